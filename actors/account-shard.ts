@@ -142,6 +142,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
   }
 
   async #lockAndRead(tx: Transaction, steps: readonly Step<Unit>[]) {
+    // `check` throws a Failure for problems that can be seen before anything is locked.
     for (const { task, accounts } of steps) this.#strategy.check(task, accounts);
     await lockGuards(
       tx,

@@ -60,6 +60,7 @@ async function workStep(
   tx: Transaction,
   claimed: ClaimedTask,
 ): Promise<TaskResult> {
+  // Reads the stored progress. Throws if another worker has taken over the task.
   const task = await lockClaimedTask(tx, claimed);
   const progress = progressOfBulkAction(task.result);
   const action = await findBulkAction(tx, actionIdOf(task));

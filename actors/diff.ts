@@ -133,7 +133,8 @@ class DiffActor implements StageHandler {
   }
 
   /**
-   * An unexpected error splits the message. An outage, or an error that concerns the whole partner, does not (DIF-16).
+   * An unexpected error splits the message into smaller tasks, so that one broken station does not block the others.
+   * An outage, or an error that concerns the whole partner, does not split it (DIF-16).
    */
   async onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): Promise<TaskResult> {
     const message = messageOf(task);
@@ -226,6 +227,7 @@ class DiffActor implements StageHandler {
       tx,
       comparisons.map((comparison) => notApplicable(comparison, paid)),
     );
+    // Removes the results of payment checks, such as the pre-rent check, from the differences.
     await clearPaymentConclusions(
       tx,
       comparisons.map((comparison) => comparison.difference.id),
@@ -280,6 +282,7 @@ function withPlatformStation<Station>(
  * the clock, so that a later retry has the same result (DIF-3).
  */
 function requireEventMonth(message: AnyDifferenceMessage): string {
+  // The first valid time counts, normally `startTime`. An id from `newTaskMainId` is too large to be a valid time.
   const month = eventMonth([message.startTime, message.taskMainId, message.recordTimestamp]);
   if (month !== null) return month;
   const text = 'Neither startTime, taskMainId nor the record timestamp is an instant between 2000 and 2100';

@@ -439,6 +439,7 @@ async function measureInspection(bench: Bench, rounds: number): Promise<BenchRes
   const unchanged: number[] = [];
   const monthEnd: number[] = [];
   for (const partner of bench.partners.slice(0, rounds)) {
+    // Makes all earlier work look a day old, so that the next inspection finds no changes.
     await backdateChanges(bench.store);
     unchanged.push(await inspectChanges(bench.store));
     await bench.monthEndOf(partner);

@@ -142,6 +142,7 @@ describe('texts of errors', () => {
       expect(textOf(fromDatabase(errno, "'name' failed\nZhang")), String(errno)).to.equal("'name' failed");
   });
 
+  // An identifier has up to 60 characters: letters, digits and `_.:-`.
   it('RUN-1 a name or code that is not an identifier is left out, and so is the content of a thrown object', () => {
     const error = Object.assign(new Error('no'), {
       name: 'Zhang San',

@@ -38,8 +38,8 @@ export async function makePreRentChecks(
 }
 
 /**
- * A check is due if the push has brought a deduction, or if the difference has no result yet. A difference that belongs
- * to another push by now is checked by the refresh of that push.
+ * A check is due if a total deduction was recorded with the push, or if the bill has a deduction and no result yet. A
+ * difference that belongs to another push by now is checked by the refresh of that push.
  */
 function isCheckDue({ push }: AccountToRefresh, difference: DifferenceWithBill): boolean {
   if (push !== null && push.acceptNo !== difference.acceptNo) return false;

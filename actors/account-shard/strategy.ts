@@ -3,8 +3,8 @@
  * rest of the stage is the same for both.
  *
  * In each transaction, `actors/account-shard.ts` calls `next`, `check` and `read`, writes what is payable, and then
- * calls `clearUnusedChecks` and `moveRows`. `Unit` is what a strategy knows about an account before reading it: at least its
- * platform station and the number of its differences.
+ * calls `clearUnusedChecks` and `moveRows`. `Unit` is what a strategy knows about an account before reading it: at
+ * least its platform station and the number of its differences.
  */
 import type { AccountUnit, RefreshProgress } from '../../src/domain/account-refresh.ts';
 import type { StageName } from '../../src/domain/stage.ts';

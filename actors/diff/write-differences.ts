@@ -62,9 +62,11 @@ function differenceOf(terms: PartnerTerms, side: StationSides, month: ComparedMo
     partnerBillId: bill?.billId ?? null,
     platformBillId: platformBill?.billId ?? null,
     partnerAccountId: bill?.accountId ?? side.partnerAccountId,
+    // There is at most one: a station with several accounts of ours is not compared (`set-aside.ts`).
     platformAccountId: side.platformAccountIds[0] ?? null,
     ...comparison,
     partnerQueryStatus: bill?.partnerQueryStatus ?? null,
+    // These two are the order number of the partner's bill. Without a bill, both are '0'.
     acceptNo: bill?.acceptNo ?? NO_PUSH,
     dataVersion: bill?.dataVersion ?? NO_PUSH,
   };

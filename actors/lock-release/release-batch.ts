@@ -39,6 +39,7 @@ export async function releaseNextBatch(
   progress: ReleaseProgress,
 ): Promise<BatchOutcome> {
   const { identity, version, scope, batch } = context;
+  // True if the reason is a failed or cancelled submit, such as BUILD_FAILED.
   const onlyIfUnpublished = stopsAtPublishBoundary(identity.lockReleaseReason);
   if (onlyIfUnpublished && (await isPublished(tx, version.id))) return { kind: 'published' };
   const ids = await listNextLockIds(tx, scope, progress.cursor, batchSizeOf(batch));

@@ -55,6 +55,7 @@ export async function loadExample(store: Store): Promise<LoadedExample> {
       partners.map((partner) => partner.partnerOrgId),
     );
     await insertSnapshots(tx, snapshots);
+    // With `{}`, a partner gets the default number of slots at every stage.
     for (const partner of partners) await ensureSlots(tx, partner.partnerOrgId, {});
   });
   for (const cancelled of readSeeds<CancelledSnapshotSeed>('cancelled-snapshots')) {

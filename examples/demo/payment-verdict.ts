@@ -6,10 +6,15 @@ import type { Text } from '../../src/domain/text.ts';
  * of the published order, which must stay.
  */
 export interface PaymentScenes {
+  /** An order of four bills is submitted and published. */
   readonly published: SceneState;
+  /** Another clerk submits two bills, one of which is already in that order. */
   readonly failed: SceneState;
+  /** A release of the published order's locks is requested and refused. */
   readonly refused: SceneState;
+  /** A revision of the order becomes invalid while it is being submitted. */
   readonly revised: SceneState;
+  /** The results of the audit and the bank release all four bills. */
   readonly results: SceneState;
 }
 

@@ -13,5 +13,6 @@ export async function printCoverage({ say }: DemoContext, push: SentPush, report
     en: `\n${expected.orgCode} ${expected.partnerName}, push ${pushId} (${expected.file}: ${expected.title.en})`,
     zh: `\n${expected.orgCode} ${expected.partnerName}，推送 ${pushId}（${expected.file}：${expected.title.zh}）`,
   });
+  // These notes are the reasons why rows were refused, failed, skipped or replaced. They are read from the API.
   for (const line of coverageText(report, await readNotes(push, report))) say(`  ${line}`);
 }

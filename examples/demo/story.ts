@@ -35,6 +35,7 @@ export interface StoryResult {
 }
 
 export async function tellStory(context: DemoContext): Promise<StoryResult> {
+  // `examples/expected.json`: the files to push, the month to lock (`lockedMeanwhile`), and the expected results.
   const expectation = readExpectation();
   await prepareStory(context, expectation);
   try {
@@ -127,7 +128,7 @@ export async function resumeStages(world: World): Promise<void> {
     await world.admin.post(`/admin/api/v1/stages/${stage}/resume`);
 }
 
-/** Collects the values that the verdict compares. */
+/** Collects the expected and the actual results of each push, for the demo's final check (`verdict.ts`). */
 export function observedOf({ sent, before, repair }: StoryResult): Observed[] {
   return sent.map(({ expected, fileTotals, reply }, index) => ({
     expected,

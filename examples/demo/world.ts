@@ -77,6 +77,7 @@ async function buildWorld(
       en: `database schema: ${migrations.length} migration(s) applied`,
       zh: `数据库结构：已执行 ${migrations.length} 个迁移`,
     });
+  // Gives an empty database its installation number. Throws if the database has data and another number.
   await claimInstallation(store, config.installation);
   const example = await loadExample(store);
   say({
@@ -121,6 +122,7 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
+/** Writes address and keys into a file, so that commands in a second terminal can find this demo. */
 function writeState(
   world: Pick<World, 'url' | 'adminToken' | 'userPassword' | 'example'> & { readonly databaseUrl: string },
 ): void {

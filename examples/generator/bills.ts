@@ -47,7 +47,7 @@ export function billsOf(station: ExampleStation): ExampleBill[] {
 function billOf(station: ExampleStation, month: string, index: number, random: Random): ExampleBill {
   const curtailed = random.chance(CURTAILMENT_CHANCE);
   const yieldPercent = (curtailed ? 70 : 90) + random.between(0, 20);
-  // W × h × yield % × 1/10000 CNY per kWh gives fen. Nothing is rounded before the final division.
+  // The tariff is in 1/10000 CNY per kWh. The divisor is 1000 (Wh to kWh) × 100 (percent) × 100 (tariff to fen).
   const settlement = Math.round(
     (station.modules * MODULE_WATTS * SUN_HOURS[index]! * yieldPercent * station.county.tariff) / 10_000_000,
   );

@@ -91,6 +91,7 @@ function placeOf(push: ExamplePush, row: Row, repaired: boolean): string {
   if (push.kind === 'main' && isCorrected(push, row)) return 'SUPERSEDED';
   if (isStation(NO_PLATFORM_STATION, push, row)) return 'DIFF_FAILED';
   if (push.partner.paymentFlow === 'DISABLED') return 'PAYMENT_DISABLED';
+  // An account cannot be refreshed while its snapshot task is cancelled, so the account stage skips it.
   if (isStation(SNAPSHOT_CANCELLED, push, row)) return 'SKIPPED';
   const station = stationNumber(row);
   return isOneOf(NO_SNAPSHOT, push.partner.orgCode, station, row.billYearMonth) ? 'NO_SNAPSHOT' : 'CURRENT';

@@ -44,7 +44,7 @@ export const SNAPSHOT_CANCELLED_REASON =
 
 /**
  * The meters were read with a wrong factor. The correction arrives while the regular file is still being processed, so
- * its bills become SUPERSEDED.
+ * the regular file's bills for these stations and months become SUPERSEDED.
  */
 export const CORRECTED = {
   partner: QINGGENG,

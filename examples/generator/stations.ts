@@ -71,6 +71,7 @@ function stationOf(partner: ExamplePartner, number: number, random: Random): Exa
 
 function preRentOf(random: Random): { preRent: Fen; monthlyDeduction: Fen } {
   if (!random.chance(PRE_RENT_CHANCE)) return { preRent: 0, monthlyDeduction: 0 };
+  // In fen (1/100 CNY), so 20.00 to 50.00 CNY.
   const monthlyDeduction = random.between(2, 5) * 1000;
   return { preRent: monthlyDeduction * 12, monthlyDeduction };
 }

@@ -27,6 +27,7 @@ const FAILED_PLACES = [
   Place.STATION_FAILED,
   Place.DIFF_FAILED,
   Place.ACCOUNT_FAILED,
+  // The refresh of the bill's account failed three times, and its task continued without this account.
   Place.SKIPPED,
   Place.SNAPSHOT_FAILED,
 ];

@@ -49,6 +49,7 @@ export async function retryItems(
   const obstacles = new Map(
     [...itemsByTask].map(([taskId, [item]]) => {
       const task = tasksById.get(taskId);
+      // `taskAttempt` is the attempt that the preview showed. Null: the task is checked without the place of a bill.
       return [taskId, task === undefined ? CHANGED_SINCE : findRetryObstacle(task, item!.taskAttempt, null)];
     }),
   );

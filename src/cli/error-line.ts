@@ -16,6 +16,7 @@ export function errorLine(error: unknown): string {
 
 /** Returns the error with a stack trace, unless its message already says what to do. */
 export function errorText(error: unknown): string {
+  // `reportError` logs nothing. It only returns a description of the error without secrets.
   return hasUserMessage(error) ? errorLine(error) : reportError(error).stack;
 }
 

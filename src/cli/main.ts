@@ -48,6 +48,7 @@ async function buildProgram(called: string | undefined): Promise<Command> {
   const isKnown = called !== undefined && Object.hasOwn(COMMANDS, called);
   for (const name of isKnown ? [called] : Object.keys(COMMANDS)) {
     const { load, requiredFolder } = COMMANDS[name]!;
+    // The container image lacks some folders. Their commands are replaced by one that fails with an explanation.
     if (requiredFolder === undefined || isInstalled(requiredFolder)) program.addCommand(await load());
     else program.addCommand(refusalCommand(name, requiredFolder), { hidden: true });
   }

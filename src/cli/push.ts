@@ -38,6 +38,7 @@ export function pushCommand(): Command {
 }
 
 async function push(file: string, options: PushOptions): Promise<void> {
+  // If no key or partner is given, the name of an example file selects its demo partner.
   const client = partnerClient(options, file);
   const reply = await sendPush(client, file, options.identity ?? `cli-${randomUUID()}`);
   for (const line of receiptText(reply)) console.log(line);

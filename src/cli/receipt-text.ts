@@ -6,6 +6,7 @@ import { say } from './say.ts';
 
 const REFUSED_SHOWN_MAX = 20;
 
+/** The first line is like "push 7: ACCEPTED, 12 of 12 rows, 1,440.00 of 1,440.00 CNY accepted". */
 export function receiptText(reply: PushReply): string[] {
   const { counts, amounts } = reply;
   const refused = reply.receipts.filter((receipt) => receipt.receipt === 'REFUSED');

@@ -19,6 +19,7 @@ export function testWebhooksCommand(): Command {
       const config = readMessageConfig();
       for (const webhook of chooseWebhooks(config.webhooks, names)) {
         const { outcome, answer } = await deliverTest(webhook, config);
+        // Both print a line. `reportFailed` also sets the exit code to 1.
         const report = outcome === 'delivered' ? reportPassed : reportFailed;
         report(`${webhook.name} (${webhook.kind})`, answer);
       }

@@ -29,6 +29,7 @@ import { taskView } from './task-view.ts';
 
 export const fullRefreshBody = z.strictObject({
   partnerOrgId: fields.id,
+  /** Default: the current month. If a replaced request had a later cut-off month, that month is used. */
   cutOffMonth: z
     .string()
     .refine((text) => isMonth(text) && text >= FIRST_BILL_MONTH, MUST_BE_MONTH)

@@ -27,6 +27,7 @@ export function billFilter(given: BillQuery): BillFilter {
 export function partnerBillFilter(
   given: BillQuery & Omit<PartnerBillFilter, keyof BillFilter>,
 ): PartnerBillFilter {
+  // `part` selects the bills behind one figure of the page "Today", such as PAID or IN_PAYMENT.
   const { verification, paymentStatus, lostVerification, part } = given;
   return { ...billFilter(given), verification, paymentStatus, lostVerification, part };
 }

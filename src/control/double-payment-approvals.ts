@@ -37,6 +37,7 @@ function listRoute(db: Sql): RequestHandler {
     name: 'double-payment-approvals',
     filters: FILTERS.approvals,
     columns: [
+      // The columns of the exported file. `words` has the texts that it shows instead of codes.
       ...STATION,
       'billYearMonth',
       'amount',

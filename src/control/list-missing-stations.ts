@@ -19,6 +19,7 @@ export function listMissingStationsRoute(db: Sql): RequestHandler {
   return serveList(db, {
     name: 'missing-stations',
     filters: FILTERS.missingStations,
+    // The columns of the list when it is downloaded as a file.
     columns: [
       ...STATION,
       'projectCompanyName',
@@ -28,6 +29,7 @@ export function listMissingStationsRoute(db: Sql): RequestHandler {
       ...LAST_NOTE,
     ],
     read: async (given, { cursor, limit }, _request, language) => {
+      // The default is the latest past month for which any partner has sent bills.
       const month = given.month ?? (await findDefaultMonth(db));
       const page = { afterStationId: readIdCursor(cursor), limit };
       const { items, nextCursor } = await listMissingStations(db, { ...given, month }, page);

@@ -17,6 +17,7 @@ export function listOperationsRoute(db: Sql): RequestHandler {
   return serveList(db, {
     name: 'operations',
     filters: FILTERS.operations,
+    // The columns of the exported file.
     columns: ['createTime', 'actor', 'action', 'subject.name', 'target', 'before', 'after', 'reason'],
     read: async (given, { cursor, limit }) => {
       if (given.subjectKind !== null && given.target === null)

@@ -12,6 +12,7 @@ export function listStationMappingsRoute(db: Sql): RequestHandler {
   return serveList(db, {
     name: 'station-mappings',
     filters: FILTERS.stationMappings,
+    // The columns of the list when it is exported as a file.
     columns: [
       'partnerName',
       'partnerStationNo',
@@ -32,6 +33,7 @@ export function listStationMappingsRoute(db: Sql): RequestHandler {
   });
 }
 
+/** A mapping as it is returned after it was created or changed. */
 export function mappingView(mapping: MappingRow) {
   return { ...mapping, updateTime: isoInstant(mapping.updateTime) };
 }

@@ -38,6 +38,7 @@ export function listTasksRoute(db: Sql): RequestHandler {
         status: given.status === null ? null : TaskStatus[given.status],
       };
       const page = { beforeId: readIdCursor(cursor), limit };
+      // The list of all stages is no filter. It lets the query use indexes that begin with the stage.
       const { items, nextCursor } = await listTasks(db, filter, page, ROUTED_STAGES);
       return {
         items: items.map((task) => ({ ...taskView(task, language), partnerName: task.partnerName })),

@@ -67,6 +67,7 @@ export function checkMappingImport(store: Store): RequestHandler<{ partnerOrgId:
     });
     const createdBy = operatorName(request);
     const importId = await insertImport(store, { partnerOrgId, ignoredHeadings, createdBy });
+    // Like `rows.map`, but lets other requests run in between.
     const requests = await mapInPieces(rows, (row) => readRow(partner, row));
     // `checkImport` compares the rows with the stored mappings, and yields their receipts in groups.
     const check = { partnerOrgId, rows: requests, describe: toRowRefusal };

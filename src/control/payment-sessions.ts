@@ -195,6 +195,7 @@ function selectRoute({ store }: Engine): SessionRoute {
   };
 }
 
+/** `batchSize` sets how many bills or bill locks one transaction of the submit handles. */
 export const submitSessionBody = z.strictObject({ batchSize: z.int().min(1).max(BATCH_SIZE_MAX).optional() });
 
 function submitRoute({ store }: Engine): SessionRoute {

@@ -42,6 +42,7 @@ async function revoke(
   const key = await tx.lock(PartnerCredential, { id, partnerOrgId });
   if (key === null) throw noSuchKey(id);
   if (key.revokedAt === null) {
+    // The transaction writes the change of a locked entity automatically, before the key is read again below.
     key.revoke();
     await recordOperation(tx, {
       actor,

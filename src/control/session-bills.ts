@@ -108,6 +108,7 @@ export function listChosenRoute(db: Sql): RequestHandler {
           currentPayable: row.currentPayable,
           // True if the bill was selected by its id, not by a filter.
           named: row.named === 1,
+          // A stored reason may end with an id, as in `LOCKED_BY_ORDER:7`. Only its code is returned.
           reason: row.dropReason === null ? null : codeOfReason(row.dropReason),
           heldBy: row.heldBy,
         })),

@@ -67,6 +67,7 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
   return serveList(db, {
     name: 'push-rows',
     filters: FILTERS.pushRows,
+    // `columns` and `words` are only for the exported file, which shows words instead of codes.
     columns: [
       'partnerStationNo',
       'householdName',

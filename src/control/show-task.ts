@@ -19,6 +19,7 @@ export function showTask(sql: Sql): RequestHandler<{ code: string }> {
     const task = await findTaskByCode(sql, request.params.code);
     if (task === null) throw noSuchTask(request.params.code);
     const outcomes = await listAccountOutcomes(sql, task.id, OUTCOMES_MAX);
+    // Chooses the language that the request asks for, and names it in the headers of the answer.
     const language = setLanguage(response);
     const accountOutcomes = outcomes.map((row) => ({
       ...row,

@@ -21,6 +21,7 @@ type TaskCommand = RequestHandler<{ code: string }>;
 /** Answers 202 if a worker is running the task. The task then stops at its next step. */
 export function stopTaskRoute(engine: Engine): TaskCommand {
   return async (request, response) => {
+    // Throws 400 if the body has any field.
     readBody(request, emptyBody);
     const { code: taskCode } = request.params;
     const outcome = await stopTask(engine, { taskCode, actor: operatorName(request) });

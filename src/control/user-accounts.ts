@@ -34,6 +34,7 @@ interface NewAccount {
 export async function createUser(store: Store, account: NewAccount, audit: AuditInfo): Promise<string> {
   const name = requireName(account.name);
   const passwordHash = await hashPassword(requirePassword(account.password));
+  // Adds the role `viewer`, which every user has.
   const roles = completeRoles(account.roles);
   return store.transaction('create user', async (tx) => {
     let id = '';
@@ -125,7 +126,10 @@ export async function getUserId(db: Sql, name: string): Promise<string> {
   return user.id;
 }
 
-/** `work` changes the entity in memory. The transaction writes these changes, at the latest before it commits. */
+/**
+ * `work` changes the entity in memory. The transaction writes these changes before the next statement on its table, so
+ * that `requireAdmin` sees them, and at the latest before it commits.
+ */
 function withLockedUser<Result>(
   store: Store,
   id: string,

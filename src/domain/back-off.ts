@@ -7,7 +7,7 @@ const EXPONENTIAL_MAX_MS = 600_000;
 const JITTER_SHARE = 0.2;
 
 /**
- * For the stages that process pushes: 2 s, 4 s, … up to 10 minutes, each ± 20 %. `retryCount` is the number of failures
+ * For all stages but `lock-release`: 2 s, 4 s, … up to 10 minutes, each ± 20 %. `retryCount` is the number of failures
  * so far, from 1.
  */
 export const exponentialBackOff: BackOff = (retryCount, random) => {

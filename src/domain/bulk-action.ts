@@ -53,6 +53,7 @@ export type BulkActionState = (typeof BULK_ACTION_STATES)[number];
 export interface BulkActionTask {
   readonly status: number;
   readonly activation: number;
+  /** A person has asked the running task to stop. Once it has stopped, `activation` is `STOPPED`. */
   readonly stopRequested: boolean;
   /** The task has failed and will not be retried automatically. */
   readonly hasGivenUp: boolean;

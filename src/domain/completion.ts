@@ -5,11 +5,14 @@ import { PLACE_MEANINGS, placeName } from './place.ts';
 /** The number and the total rent of all rows of the push, and how it ended. */
 export interface Completion extends Share {
   readonly state: Exclude<PushState, 'IN_PROGRESS'>;
-  /** The refused, failed and skipped rows. */
+  /** The refused, failed, skipped and cancelled rows. */
   readonly exceptions: Share;
 }
 
-/** @returns null while any row is being processed */
+/**
+ * @param groups the rows of the push, counted by place and reason
+ * @returns null while any row is being processed
+ */
 export function completionOf(groups: readonly PlaceGroup[]): Completion | null {
   const state = stateOf(groups);
   if (state === 'IN_PROGRESS') return null;

@@ -61,6 +61,7 @@ export function faultOfState(reason: LockReleaseReason, subject: ReleaseSubject)
     case 'RESUBMIT_REFRESH':
       return faultOfSuperseded(subject);
     case 'COMPENSATION_RELEASE':
+      // A repair by an operator. It is allowed in every state, except while the version is still being submitted.
       return isUnpublished(versionStatus)
         ? {
             en: `the version is being submitted; its status is ${versionStatus}`,

@@ -2,6 +2,7 @@
 export const PAYMENT_STATUSES = [
   /** The partner pays its households itself. */
   'NOT_APPLICABLE',
+  /** A clerk has checked the bill and rejected it. */
   'UNQUALIFIED',
   'NOT_VERIFIED',
   'PAID',
@@ -9,6 +10,7 @@ export const PAYMENT_STATUSES = [
   /** Nothing was paid and nothing is due, for example because the deduction covers the rent. */
   'SETTLED',
   'PAYABLE',
+  /** The bill is verified, but has a deduction that was not yet compared with the station's pre-rent. */
   'PRE_RENT_NOT_CHECKED',
 ] as const;
 export type PaymentStatus = (typeof PAYMENT_STATUSES)[number];

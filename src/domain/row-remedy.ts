@@ -33,6 +33,7 @@ const BY_REASON: Readonly<Record<string, Remedy>> = {
 export function remedyOf(place: PlaceName, reason: string | null): Remedy {
   const { kind } = PLACE_MEANINGS[place];
   if (kind === 'under way') return { code: 'WAIT', actor: 'NOBODY' };
+  // The bill is done, or has ended early without an error, for example because a later push has replaced it.
   if (kind !== 'exception') return { code: 'NONE', actor: 'NOBODY' };
   if (place === 'CANCELLED') return { code: 'PUSH_AGAIN', actor: 'PARTNER' };
   // This bill was accepted before its month was locked. We have its data, so the partner need not push it again.

@@ -5,11 +5,14 @@
 export const STAGES = [
   'bill-station',
   'income-diff',
+  // Refreshes the payment status and amounts of a small group (shard) of accounts whose bills have changed.
   'account-shard',
+  // Refreshes all accounts of a partner, for example after its payment flow has changed. Pushes do not use it.
   'account-full',
   'bill-snapshot',
   'payment-submit',
   'lock-release',
+  // Cancels a selection session whose revision of a payment order has become invalid.
   'session-cleanup',
   'bulk-action',
   'mapping-import',

@@ -32,6 +32,7 @@ export interface WaitingBills {
 export function sumWaitingBills(rows: readonly WaitingRow[]): WaitingBills {
   const accepted = rows.filter((row) => row.accepted);
   const stillCurrent = accepted.filter((row) => row.billAcceptNo === row.acceptNo);
+  // A refused month must be pushed again, unless a later push has stored its bill. Only its last refusal counts.
   const latestRefusedByMonth = new Map<string, WaitingRow>();
   for (const row of rows) {
     const known = latestRefusedByMonth.get(row.billYearMonth);

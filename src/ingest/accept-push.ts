@@ -52,6 +52,7 @@ export interface Acceptance {
   readonly amounts: PushAmounts;
   readonly push: ReadPush;
   readonly order: RowOrder;
+  /** Whether each row is accepted or refused. These are not the verdicts of a verification. */
   readonly verdicts: AcceptanceResults;
 }
 
@@ -88,6 +89,7 @@ async function accept(tx: Transaction, acceptance: Acceptance): Promise<AcceptOu
 
 async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpired: boolean): Promise<string> {
   const { push, order, verdicts, partnerOrgId } = acceptance;
+  // A range is a station's first and last `rowNo`. A station without an accepted row has no range, and gets no task.
   const { ranges, stationCount } = stationRanges(push, order, (index) => verdicts.isAccepted(index));
   const pushId = await insertPush(tx, {
     ...acceptance,

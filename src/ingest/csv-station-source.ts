@@ -13,6 +13,7 @@ export const csvStations: StationSource = {
   read: readCsvStations,
 };
 
+/** @param strict if true, a header line with an unknown column is refused */
 async function* readCsvStations(
   pieces: AsyncIterable<Uint8Array>,
   strict: boolean,

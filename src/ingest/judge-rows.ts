@@ -72,6 +72,7 @@ async function loadLocks(
     const stationMonth = hasInvalidFields(push, index) ? null : stationMonthToCheck(push, index, mappingOf);
     if (stationMonth !== null) monthsByRow.set(index, stationMonth);
   }
+  // Each answer is LOCKED, FREE, or UNKNOWN if the check gave no answer for this month.
   const answers = await askForLocks(lockCheck, [...monthsByRow.values()]);
   for (const [index, stationMonth] of monthsByRow) verdicts.setLock(index, answers.get(stationMonth));
 }

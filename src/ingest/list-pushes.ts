@@ -30,6 +30,7 @@ export function listOwnPushes(sql: Sql): RequestHandler {
     response.json({
       items: pushes.map((push) => ({
         ...push,
+        // `<partner code>_<idempotency key>`
         identity: shownIdentity(partner.orgCode, push.idempotencyKey),
         links: pushLinks(push.pushId),
       })),

@@ -22,7 +22,9 @@ async function* readNdjsonStations(
   pieces: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<readonly SourceEvent[]> {
   const reader = new JsonLineReader();
+  // 'stations': the input begins with a station, without the object and the array that surround it in a JSON push.
   const shape = new PushShape(ndjsonStations.pointers, 'stations');
+  // A block has whole lines. `ends` has, for each line, the offset in `bytes` at which the next line begins.
   for await (const { firstLine, bytes, ends } of lineBlocks(pieces)) {
     const events: SourceEvent[] = [];
     let start = 0;

@@ -158,6 +158,7 @@ async function judge(
   requestIdentity: RequestedIdentity,
   ingest: Ingest,
 ): Promise<Omit<JudgedPush, 'traceId'>> {
+  // The order in which the rows get their numbers: by station, then by month.
   const order = orderRows(push);
   const verdicts = await checkAcceptance(push, order, {
     sql: ingest.store,

@@ -57,6 +57,7 @@ export function replyAccepted(
   const { pushId, traceId, counts, amounts, ignoredFieldCount, expiresAt } = accepted;
   const { identity, code, pausedSince, receipts } = details;
   const links = pushLinks(pushId);
+  // Streams one JSON object: the members of `head`, then `receipts` and `links`.
   return sendWithReceipts(response.set('Location', links.self), {
     status: 202,
     contentType: JSON_TYPE,

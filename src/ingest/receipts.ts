@@ -13,6 +13,7 @@ import type { AcceptanceResults } from './verdicts.ts';
 
 const PAGE_SIZE = 1_000;
 
+/** The receipts of a push that was just checked. `verdicts` has the results for mapping, duplicates and locks. */
 export async function* judgedReceipts(
   push: ReadPush,
   verdicts: AcceptanceResults,

@@ -52,6 +52,7 @@ export function listWrongAccounts<Total extends string>(
   const findingColumns = totals.map(
     (name) => `${a[name]} ${name}, COALESCE(computed.${name}, 0) ${name}OfBills`,
   );
+  // `TOTAL_COUNT` is no total of an account: it counts all findings, also those beyond `FINDINGS_LIMIT`.
   return reader.many<FoundRow>(
     typed`SELECT ${a.id.as('targetId')}, ${TOTAL_COUNT},
             ${a.partnerOrgId.text} partnerOrgId, ${stationColumn.text}, ${findingColumns.join(', ')}

@@ -19,6 +19,7 @@ import type { InvariantRule } from './rule.ts';
 const a = alias(PartnerAccount, 'a');
 const g = alias(StationGuard, 'g');
 const m = alias(StationMappingTable, 'm');
+/** Our platform stations. */
 const p = alias(PropStation, 'p');
 
 export const guardWithoutStation: InvariantRule = {

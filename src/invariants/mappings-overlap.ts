@@ -30,6 +30,7 @@ export const mappingsOverlap: InvariantRule = {
     en: 'End the mapping of the partner that no longer operates the roof: POST /admin/api/v1/station-mappings with activeToMonth',
     zh: '结束屋顶已离开的合作方的映射：POST /admin/api/v1/station-mappings，填写 activeToMonth',
   },
+  // The query runs once for each range of mapping ids, so that no statement takes long.
   find: (reader) => findInRanges(reader, STATION_MAPPINGS, listOverlappingMappings),
 };
 

@@ -11,6 +11,7 @@ import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
 const payments = alias(PaymentFact);
+/** The columns of the subquery `f` below, which has the sum of each bill's payments. */
 const f = picked(PaymentFact, 'f');
 
 export const overpaid: InvariantRule = {
@@ -30,6 +31,7 @@ export const overpaid: InvariantRule = {
     en: 'Agree with the partner on a recovery, or reverse the payment; nothing is recovered automatically',
     zh: '与合作方商定追回，或撤销付款；系统不会自动收回',
   },
+  // The query runs once for each range of bill ids, so that no statement takes long.
   find: (reader) => findInRanges(reader, PAID_BILLS, listOverpaidBills),
 };
 

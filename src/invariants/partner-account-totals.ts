@@ -34,7 +34,9 @@ function listWrongPartnerAccounts(reader: Reader, range: KeyRange): Promise<Foun
     accounts,
     bills,
     stationColumn: accounts.partnerStationNo.as('partnerStationNo'),
+    // Each stored total of the account, with the SQL that calculates it from the bills.
     sums: { ...sumsOf(bills), cumulativeDeduction: `SUM(COALESCE(${bills.deductionAmount}, 0))` },
+    // The SQL condition for accounts that are left out because their totals are still to be updated: here, none.
     isRefreshPending: 'FALSE',
   });
 }

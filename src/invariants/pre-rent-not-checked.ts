@@ -1,7 +1,7 @@
 /**
  * Inspection rule. The refresh of an account checks that no more was deducted than was paid in advance, and stores the
- * result in the difference: PASS, FAIL, or null before the check. A bill is not reported as payable without a check
- * while its own push will still refresh it.
+ * result in the difference: PASS, FAIL, or null before the check. A missing check is no finding while a refresh of
+ * the bill is still to come.
  */
 import { OWN_REFRESH_OVER } from '../store/bills/unchecked-bills.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';

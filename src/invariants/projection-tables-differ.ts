@@ -41,6 +41,7 @@ export const projectionTablesDiffer: InvariantRule = {
     en: 'Request a full refresh of the partner, and find out what changed the value (the audit of operations may show it)',
     zh: '请求全量刷新该合作方，并查明是什么改写了不同的一方（可查看操作记录）',
   },
+  // Runs the statement once for each range of difference ids, so that no statement takes long.
   find: (reader) => findInRanges(reader, DIFFERENCES, listDifferingProjections),
 };
 

@@ -40,6 +40,7 @@ const FORBIDDEN_REASONS = LOCK_RELEASE_REASONS.filter(
   (reason) => stopsAtPublishBoundary(reason) || reason === 'REVIEW_REJECTED',
 );
 
+/** A lock belongs to the version with the same order, version number (`dataVersion`), session and submit attempt. */
 function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(

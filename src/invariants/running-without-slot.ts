@@ -31,6 +31,7 @@ export const runningWithoutSlot: InvariantRule = {
     en: 'Report it as a software error; until it is repaired, push the bills again so that a new task does the work',
     zh: '作为程序错误上报；修复前请重推相关账单，由新任务处理',
   },
+  // Runs the statement for one range of push ids at a time. `TOTAL_COUNT` also counts the findings beyond the limit.
   find: (reader) => findInRanges(reader, TASKS_BY_PUSH, listTasksWithoutSlot),
 };
 

@@ -37,6 +37,7 @@ export const slotWithoutOwner: InvariantRule = {
 /** The slot of a worker that died is normally taken over within seconds (ENG-7). After a minute it is a finding. */
 const EXPIRED_SECONDS_MAX = 60;
 
+/** `FINDINGS_LIMIT` returns only the first findings, and the column `TOTAL_COUNT` says how many there are in all. */
 function listExpiredSlots(reader: Reader): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
     typed`SELECT CONCAT(${s.stage}, ':', ${s.partnerOrgId}, ':', ${s.slotNo}) ${AS.text('targetId')}, ${TOTAL_COUNT},

@@ -39,6 +39,7 @@ export const submitWithoutTask: InvariantRule = {
     en: 'Cancel the session of an unpublished version (POST /admin/api/v1/payment-sessions/{id}/cancel) and submit again; report a published one as a software error',
     zh: '未发布的版本：取消其会话（POST /admin/api/v1/payment-sessions/{id}/cancel）后重新提交；已发布的版本：作为程序错误上报',
   },
+  // Runs the statement for one range of version ids at a time, and adds up the findings.
   find: (reader) => findInRanges(reader, ORDER_VERSIONS, listSubmitsWithoutTask),
 };
 

@@ -16,6 +16,7 @@ import type { InvariantRule } from './rule.ts';
 
 const s = alias(StageSlot, 's');
 const t = alias(Task, 't');
+/** The columns of the subquery `u`, under the names that `pick` gives them there. */
 const u = picked(Task, 'u');
 
 export const taskStuck: InvariantRule = {

@@ -11,6 +11,7 @@ type Verdict = VerdictToWrite & DifferenceOfBill & { readonly partnerOrgId: stri
 
 /**
  * The caller holds the guards of the platform stations.
+ * @param origin the source of the verdicts: a clerk's verification, or the audit of a payment order
  * @returns the codes of the tasks that refresh the accounts
  */
 export async function recordVerdicts(

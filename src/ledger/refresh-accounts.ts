@@ -42,6 +42,7 @@ export async function refreshAccounts(
   const source = {
     partnerOrgId,
     requestId: `${origin}-${randomUUID()}`,
+    // The current month. If the clocks of database and process disagree, the earlier one decides.
     eventMonth: shanghaiMonth(await readMonthTimeMs(tx)),
     pushId: NO_PUSH,
     acceptNo: NO_PUSH,

@@ -83,6 +83,7 @@ export async function writePlatformBills(
     // 2. Decide for each bill whether it is created, changed, deleted or unchanged. One fault refuses all.
     const nowMs = await readMonthTimeMs(tx);
     const state = await readPlatformBillState(tx, command, shanghaiMonth(nowMs));
+    // Throws a RefusedError if any bill cannot be changed.
     refuseFaults(command.requests, state);
     const planned = command.requests.map((requested) => ({
       requested,

@@ -21,6 +21,9 @@ export interface CountedLine extends RepeatedLine {
 interface TrackedWarning {
   last: RepeatedLine;
   times: number;
+  /**
+   * The different values of two fields of the counted lines. `where` names the work during which the error occurred.
+   */
   readonly seen: Record<'where' | 'traceId', Set<string>>;
 }
 
@@ -36,7 +39,10 @@ export class RepeatedWarnings {
     return this.#known.size;
   }
 
-  /** @returns true if the line must be written now; otherwise it is counted */
+  /**
+   * Returns true if the line must be written now; otherwise it is counted. Lines with the same `key` count as equal;
+   * `log.ts` builds it from their texts, without numbers and ids.
+   */
   isNew(key: string, line: RepeatedLine): boolean {
     const known = this.#known.get(key);
     if (known === undefined) {
@@ -50,7 +56,7 @@ export class RepeatedWarnings {
     return false;
   }
 
-  /** Returns the counts and starts the next minute. */
+  /** Returns the counts and starts the next minute. `log.ts` calls it regularly, and writes the result. */
   takeCounted(): CountedLine[] {
     const counted: CountedLine[] = [];
     for (const [key, { last, times, seen }] of [...this.#known]) {

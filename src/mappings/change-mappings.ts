@@ -105,6 +105,7 @@ function outcomeOf(before: MappingRow | null, judgement: Judgement): MappingOutc
   return before === null ? { kind: 'CREATED', before, after } : { kind: 'CHANGED', before, after };
 }
 
+/** `seenTime` is the mapping's `updateTime` as the user saw it. Null: there was no mapping. Undefined: do not check. */
 function hasChangedSince(before: MappingRow | null, { seenTime }: MappingRequest): boolean {
   return seenTime !== undefined && seenTime !== (before?.updateTime ?? null);
 }

@@ -35,6 +35,7 @@ export function createRequestCounter(registry: Registry): RequestCounter {
     return routes.has(route) ? route : OTHER;
   };
   return (request) => {
+    // The route is not known yet. `patternOf` later returns its pattern, or null if no route handled the request.
     const patternOf = followRoute(request);
     return (response, durationMs) => {
       // Pages and files without a route of their own are counted under the path where they are mounted.

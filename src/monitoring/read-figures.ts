@@ -46,6 +46,7 @@ export function readRegularly(
   return {
     name,
     everyMs: Math.min(...readers.map((reader) => reader.everyMs)),
+    // Only starts the reading, unless one is still running. `settled` waits for its end.
     runOnce: async (engine) => {
       running ??= readAllDue(engine).finally(() => {
         running = null;

@@ -49,6 +49,7 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
   const earlier = await findPublishedBefore(tx, version);
   // Throws BusyError if the phase must wait. The engine then rolls back, and runs the task again later.
   await postponeWhileReleasing(tx, version);
+  // Marks the phase as running. Throws if it has ended and must not run again.
   beginPhase(task, submit);
   const locksMax = batch.batchSize ?? LOCKS_PER_STEP;
 

@@ -49,6 +49,7 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
     tx,
     stations.map((station) => ({ key: platformStationGuard(station) })),
   );
+  // Marks the phase as running. Throws if it has ended and must not run again.
   beginPhase(task, submit);
 
   // 2. In the last call, none is left: the version is BUILT, and the publish phase gets its task.

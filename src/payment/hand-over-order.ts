@@ -20,6 +20,7 @@ export async function handOverOrder(
     if (order === null) throw noSuchOrder(orderId);
     requireOpenOrder(order);
     const before = { creatorUserId: order.createUserId };
+    // The transaction saves the changes of a locked entity by itself.
     order.createUserId = creatorUserId;
     await recordOperation(tx, {
       actor,

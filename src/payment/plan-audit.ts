@@ -13,10 +13,13 @@ import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
 
 export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, order, batch } = submit;
+  // Marks the progress row as running. Throws if the phase has already ended.
   beginPhase(task, submit);
   const { bills, amount } = await sumOrderBills(tx, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
+  // These calls change the locked rows in memory; the transaction writes them before its commit. The phase has only one
+  // step, so it counts all bills at once and stores no position from which to continue.
   order.startAudit(version);
   batch.advance(task, NO_LAST_ITEM, bills);
   batch.finish(task);

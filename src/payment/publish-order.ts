@@ -22,18 +22,19 @@ export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: S
 
   // Rare: locks of another version are being released. Kept bills could then lose their locks after the count. A
   // payment result cannot request a new release meanwhile, because it needs the order's row.
+  // During such a release, this call throws `BusyError`, and the engine runs the task again later.
   await postponeWhileReleasing(tx, version);
 
-  // 1. Check that each bill of the version has its lock.
+  // 1. Check that each bill of the version has its lock. `bills` is their number.
   const bills = await requireAllBillsLocked(tx, submit);
 
-  // 2. Publish the version.
+  // 2. Publish the version. The transaction writes the changes of these locked entities automatically.
   beginPhase(task, submit);
   version.move('BUILT', 'PUBLISHED');
   order.publish(version);
   session.move(version, 'PUBLISHING', 'PUBLISHED_LOCK_SYNCING');
 
-  // 3. End this phase, and create the task of the next one.
+  // 3. End this phase, and create the task of the next one. It has one step, so it needs no cursor (`NO_LAST_ITEM`).
   batch.advance(task, NO_LAST_ITEM, bills);
   batch.finish(task);
   await createPhaseTask(tx, 'LOCK_ACTIVATE', submit);

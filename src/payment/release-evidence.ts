@@ -12,7 +12,7 @@ import {
 import type { Sql } from '../store/sql.ts';
 import { RELEASE_NOT_IMPLIED } from './accept-lock-release.ts';
 
-/** @throws Failure `RELEASE_NOT_IMPLIED` */
+/** @throws Failure `RELEASE_NOT_IMPLIED` if there is no bill, or a bill has no result that fits the reason */
 export async function requireEvidence(
   sql: Sql,
   versionId: string,
@@ -46,6 +46,7 @@ async function readEvidence(
     case 'PARTIAL_PAYMENT':
     case 'PAYMENT_FAIL':
       return readPaymentEvidence(sql, versionId, orderBillIds, reason);
+    // The audit has approved the order, but excluded these bills as unqualified.
     case 'REVIEW_APPROVED_UNQUALIFIED':
       return readAuditEvidence(sql, versionId, orderBillIds);
     default:

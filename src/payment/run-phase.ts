@@ -36,7 +36,8 @@ export async function runPhase(tx: Transaction, task: ClaimedTask): Promise<Task
   if (data.phase === 'LOCK_ACTIVATE') await lockEarlierVersion(tx, data);
   const submit = await lockSubmit(tx, task);
 
-  // Rare: the submit was given up, or its session may no longer revise the order.
+  // Rare: the submit was given up (it failed, was cancelled, or a later attempt has replaced it), or its session may no
+  // longer revise the order.
   const givenUp = endIfGivenUp(task, submit);
   if (givenUp !== null) return givenUp;
   if (hasLostRightToRevise(submit)) return endInvalidRevise(tx, data.phase, submit, task.taskCode);

@@ -96,6 +96,7 @@ async function requireSubmittable(
   if (order !== null) requireOpenOrder(order);
   if (session.mode === 'REVISE' && order !== null) {
     const revise = { session, paymentOrderId: order.id, orderCreateUserId: order.createUserId };
+    // Only the order's current creator may revise it. Handing the order over changes its creator.
     if (isInvalidRevise(revise))
       throw refuse('NOT_THE_CREATOR', {
         en: `Payment order ${order.id} was handed over to ${order.createUserId}, who must submit it.`,

@@ -65,6 +65,7 @@ export async function takeAuditResult(
         zh: '驳回针对整个付款单，请不要指定账单。',
       });
     requirePublishedVersion(version, order);
+    // Throws if this person has submitted the order. A program that sends the admin token is exempt.
     await requireSecondPerson(tx, order, requester);
     const bills = await lockUnqualified(tx, version, order, audit);
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
@@ -142,6 +143,7 @@ async function disqualify(
       reason: reasons.get(bill.orderBillId)!,
     })),
   );
+  // The bill locks are released later, by the task that this creates.
   await acceptLockRelease(tx, {
     paymentOrderVersionId: audit.paymentOrderVersionId,
     lockReleaseReason: 'REVIEW_APPROVED_UNQUALIFIED',

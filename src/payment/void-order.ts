@@ -88,6 +88,7 @@ async function refuseRunningSubmit(
   order: OrderRow,
   versions: readonly VersionRow[],
 ): Promise<void> {
+  // "Unpublished" means BUILDING or BUILT. Failed and cancelled versions do not count.
   const unpublished = versions.find((version) => isUnpublished(version.versionBuildStatus));
   if (unpublished !== undefined)
     throw refuse('SUBMIT_UNDER_WAY', {

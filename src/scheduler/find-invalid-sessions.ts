@@ -17,6 +17,7 @@ export function findInvalidSessions(everyMs = RUN_EVERY_MS): SchedulerJob {
 
 /** Each session has its own transaction, and a session whose task cannot be created does not stop the others. */
 async function findOnce({ store, observer }: Engine): Promise<void> {
+  // "Closed out": the locks of the invalid revision are released. Sessions with a clean-up task are not listed.
   for (const session of await listClosedOutSessions(store, SESSIONS_MAX))
     await store
       .transaction('request clean-up', (tx) => acceptSessionCleanup(tx, session))

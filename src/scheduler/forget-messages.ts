@@ -14,6 +14,7 @@ export function forgetMessages(): SchedulerJob {
 }
 
 async function forgetOnce(engine: Engine): Promise<void> {
+  // Null if the clocks of database and process disagree: the age of a message is then unknown.
   const now = await findRemovalTime(engine, engine.store, JOB_NAME);
   if (now !== null) await removeSentMessages(engine.store, now, KEPT_DAYS, ROWS_MAX);
 }

@@ -18,6 +18,7 @@ export function forgetNonces(everyMs = FORGET_EVERY_MS): SchedulerJob {
 }
 
 async function forgetOnce(engine: Engine): Promise<void> {
+  // The database's time. Null if it differs too much from this process's clock, so that no age is certain.
   const now = await findRemovalTime(engine, engine.store, JOB_NAME);
   if (now === null) return;
   for (let chunk = 0; chunk < CHUNKS_MAX && !engine.stopping.aborted; chunk++)

@@ -7,6 +7,7 @@ import type { DatabaseProgram } from './programs.ts';
 export function mysqlArguments(program: DatabaseProgram, dataFolder: string): string[] {
   const installation = program.installation;
   return [
+    // An unpacked server is started through its own dynamic loader. These are the arguments of the loader.
     ...program.leadingArgs,
     // Ignores the machine's my.cnf. It must be the server's first argument.
     '--no-defaults',

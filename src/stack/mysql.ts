@@ -114,6 +114,7 @@ async function whenServing(port: number, signal: AbortSignal): Promise<void> {
     async () => {
       signal.throwIfAborted();
       try {
+        // The server sends a greeting on each new connection, so this check needs no login.
         return await readGreeting({ host: LOOPBACK, port, timeoutMs: GREETING_TIMEOUT_MS, signal });
       } catch {
         return null;

@@ -55,7 +55,7 @@ export function updateFaultCounts(faults: ConsecutiveFaults, fault: Infrastructu
 /** How long statements may be refused for an unknown reason before this can end a task. */
 export const UNKNOWN_ERROR_GRACE_PERIOD_S = 3_600;
 
-/** @returns null if the work itself is at fault, or something else that is not the database */
+/** @returns null if the database is not the cause, for example after an error in the work itself */
 export function infrastructureFaultOf(thrown: unknown): InfrastructureFault | null {
   if (isDatabaseUnavailable(thrown)) return 'outage';
   // `toFailure` gives 'platform' for an unknown error: one that is neither a programming error nor refused data.

@@ -31,6 +31,7 @@ export async function changePartnerPause(
     const partner = await tx.lock(Partner, partnerOrgId);
     if (partner === null) return false;
     const wasPaused = partner.paused === 1;
+    // Changes the locked entity, which the transaction writes automatically.
     changePause(partner, change);
     await auditChange(tx, 'PARTNER', partnerOrgId, wasPaused, change);
     return true;

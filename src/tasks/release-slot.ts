@@ -28,6 +28,7 @@ export async function releaseSlot(engine: Engine, right: SlotRight): Promise<voi
     await releaseSlotIfHeld(tx, right);
     return count;
   });
+  // Counts the returned tasks in the metrics, with a run time of 0 ms.
   if (handedBack > 0) engine.observer.ended(right.stage, 'handed-back', handedBack, 0);
 }
 

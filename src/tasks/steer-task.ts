@@ -104,6 +104,7 @@ export async function cancelTask(
         kind: 'refused',
         reason: { en: 'The task is running. Stop it first.', zh: '该任务正在运行，请先停止。' },
       };
+    // Some tasks, such as lock releases, must not be cancelled, because other work would wait for them forever.
     const obstacle = FINAL_STATUSES.includes(task.status) ? null : obstacleToCancel(task);
     if (obstacle !== null) return { kind: 'refused', reason: obstacle };
     if (!(await cancelIfWaiting(tx, task.id, command.reason))) return REFUSED_AS_ENDED;

@@ -108,6 +108,7 @@ async function failCrashed(engine: Engine, tx: Transaction, before: TaskRow): Pr
   try {
     await tx.nested(async (inner) => handler.onStatusChange?.(inner, task!, 'FAILED', 'CRASHED'));
   } catch (error) {
+    // After a deadlock or lock timeout, the whole transaction must run again. Other errors undo only the savepoint.
     if (isConflict(error)) throw error;
     engine.observer.warn(`failing ${before.taskCode} after its third crash`, error);
     await reviveCrashed(tx, before, {

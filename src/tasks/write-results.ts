@@ -129,7 +129,7 @@ function groupByResult(tasks: readonly ClaimedTask[], results: TaskResults): Map
   for (const task of tasks) {
     const result = results.get(task.id);
     assert(result !== undefined, `the handler returned no result for task ${task.taskCode}`);
-    // `next` is not stored, so results that differ only in it are equal.
+    // `next`, the ids of the next stage's tasks, is not stored. So results that differ only in it are equal.
     const key = result.kind === 'failed' ? null : JSON.stringify({ ...result, next: undefined });
     const shared = key === null ? result : (firstResultByKey.get(key) ?? result);
     if (key !== null) firstResultByKey.set(key, shared);

@@ -411,6 +411,7 @@ describe('actors: difference', () => {
 
     it('DIF-9 ENG-17 monthly summaries are written after the differences, in one statement', async () => {
       const world = await makeWorld(store);
+      // Two project companies and two months make four summaries.
       const second = await makeMapping(store, world.partnerOrgId, { project_company_id: '30' });
       await store.change(
         `UPDATE ${Mappings} SET ${Mappings.projectCompanyId} = 200 WHERE ${Mappings.partnerStationNo} = ?`,
@@ -617,6 +618,7 @@ describe('actors: difference', () => {
         currentMonth: new Date(Number(startTime) + 8 * 3_600_000).toISOString().slice(0, 7),
         pushId: made.pushId,
         acceptNo: made.acceptNo,
+        // The last part numbers the account tasks of a message, from 1.
         changeId: `${requestIdOf(message!.taskData as DifferenceMessage)}:${world.partnerOrgId}:1`,
       });
       expect(refresh!.differenceFactIds).to.have.members(ledger.map((row) => row.id));
@@ -657,6 +659,7 @@ describe('actors: difference', () => {
           scope.platformAccountId,
         ]),
       ).to.deep.equal([
+        // The canonical account is the one that represents the station in the refresh.
         ['PLATFORM', accountId, partnerAccounts[0]!.id, accountId],
         ['PARTNER', partnerAccounts[1]!.id, partnerAccounts[1]!.id, null],
       ]);

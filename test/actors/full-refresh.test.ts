@@ -648,6 +648,7 @@ describe('actors: full refresh', () => {
       const world = await makeRefreshedWorld({ stations: 3 });
       const { partnerOrgId } = world;
       await verify(partnerOrgId);
+      // The second station loses its accounts on both sides but keeps its differences, so its refresh fails.
       const [first, second, third] = stationsOf(world);
       await store.change(
         `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1

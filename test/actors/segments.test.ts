@@ -499,6 +499,7 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(await listPushesToSegment(store, partnerOrgId)).to.deep.equal(pushIds);
     const own = pushIds.map((pushId) => String(stationTaskIdOf(pushId, 0)));
     const closeOwn = () => store.transaction('test', (tx) => closeOwnSegments(tx, partnerOrgId, own));
+    // `next` has the task ids of the new messages, one for each push.
     const { next } = await closeOwn();
     expect(next).to.have.length(2);
     expect(await listRangesOfMessage(store, { id: next[0]!, partnerOrgId })).to.deep.equal([

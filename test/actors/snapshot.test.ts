@@ -448,10 +448,11 @@ describe('actors: snapshot', () => {
         preRent: 'PASS',
       });
       const { diff, bill: billFits, account } = detail as Record<string, unknown>;
+      // The canonical account is our own, or else the partner's. This station has only the partner's.
       expect([diff, billFits, account].map(Number)).to.deep.equal([1, 1, 1]);
     });
 
-    // The difference has version 1.
+    // The financial version of a difference grows when its figures or its verification change. Here it is 1.
     for (const [what, version, taken] of [
       ['lower', 0, true],
       ['equal', 1, true],
@@ -556,6 +557,7 @@ describe('actors: snapshot', () => {
       expect((await snapshotsOf(world))[0]).to.include({ rent: '7.00', generation: 2, version: 2 });
     });
 
+    // One statement renews up to 200 tasks.
     it('SNP-1 each of 201 tasks that are requested again together gets its own data', async () => {
       const { partnerOrgId } = await makeSnapshotWorld();
       const stations = Array.from({ length: 201 }, (_, index) => String(index + 1));

@@ -1202,6 +1202,7 @@ describe('actors: station', () => {
         `SELECT ${pick(Places, 'leftAt')}, ${Places.reason} FROM ${Places} WHERE ${Places.pushId} = ?`,
         [pushed.pushId],
       );
+      // `leftAt` is the first step of the funnel that the row did not reach.
       expect(rows).to.deep.equal([{ leftAt: funnelStageNumber('committed'), reason: 'PAYMENT_LOCKED' }]);
     });
 

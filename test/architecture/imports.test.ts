@@ -88,6 +88,7 @@ describe('architecture: the dependency linter', () => {
   before(async () => {
     tree = mkdtempSync(join(tmpdir(), 'rooftally-imports-'));
     plantPackages(tree);
+    // The last entry closes the circle that `src/store/one.ts` begins.
     plantFiles(tree, [...REFUSED, ...ALLOWED, ['src/store/two.ts', './one.ts']]);
     report = await lint(tree);
   });
@@ -135,7 +136,10 @@ async function lint(folder: string): Promise<Report> {
   return JSON.parse(stdout) as Report;
 }
 
-/** Half of the files import values and half types: both count. */
+/**
+ * Writes each file with its imports, and the imported files except `nowhere.ts`. Every second import is a type import,
+ * because the rules must apply to these too.
+ */
 function plantFiles(root: string, files: readonly (readonly string[])[]): void {
   const sources = new Map<string, string[]>();
   const add = (file: string, line: string | null) =>

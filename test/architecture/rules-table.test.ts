@@ -1,4 +1,5 @@
-// Checks that the table of rules reports errors: each possible error occurs once in a small example folder.
+// `bin/rules-table.mjs` writes docs/rules.md from the headings of the rules and the titles of their tests. With
+// `--check`, it writes nothing and fails if the table is out of date. Each test runs it on a small example folder.
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -31,6 +31,7 @@ const tables = all.map(({ meta }) => meta.tableName).join('|');
 const columns = all
   .flatMap((table) => columnNames(table, ...Object.keys(table.meta.properties)).text.split(', '))
   .filter((name) => name.includes('_'));
+/** Matches the database name of a table after an SQL keyword, or the database name of a column anywhere. */
 const PLAIN_NAME = new RegExp(
   `\\b(FROM|JOIN|UPDATE|INTO|TABLE|LIKE)\\s+(${tables})\\b|\\b(${columns.join('|')})\\b`,
 );
@@ -67,7 +68,8 @@ describe('architecture: source files', () => {
   });
 
   it('tests have no statements of their own on the task table', () => {
-    // Patterns that recognise the product's statements are allowed.
+    // Allowed are texts that only recognise the product's statements: regular expressions, and names of kill points,
+    // which end with " written".
     const statement =
       /(?<!RegExp\(.*)\b(FROM|JOIN|UPDATE|INTO|ON)\s+\$\{Tasks\}(?! written)|[aA]lias\(Task\b/;
     const files = filesThatSay(new RegExp(`${statement.source}|${Tasks}`), ['test/**/*.test.ts']);

@@ -228,6 +228,7 @@ describe('bulk: retry', () => {
       });
     const retriable = STAGES.filter((stage) => stage !== 'payment-submit' && stage !== 'bulk-action');
     expect((await preview({ partnerOrgId })).total.items).to.equal(retriable.length);
+    // A preview that finds nothing is refused, so its answer has no total.
     expect((await preview({ partnerOrgId, stage: 'payment-submit' })).total).to.equal(undefined);
     // These stages would look for the pushed bills of their tasks.
     await removeTasks(store, { taskCode: ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'] });
@@ -369,6 +370,7 @@ describe('bulk: retry', () => {
 
   it('BLK-4 more failed bills and tasks than fit on a page are all found, each once', async () => {
     const mapping = await makeMapping(world.store, partnerOrgId);
+    // A page has 1,000 items, so the bills and the tasks each need two pages.
     const { pushId, taskIds } = await acceptPush(world.store, partnerOrgId, [
       { mapping, bills: Array(1_001).fill(bill(JANUARY)) },
     ]);

@@ -228,6 +228,7 @@ describe('bulk: verification', () => {
       partnerOrgId,
       lostVerification: 'PLATFORM_BILL_CHANGED',
     });
+    // `differing` sums up the selected bills that do not match our own.
     expect([total, differing]).to.deep.equal(Array(2).fill({ items: 1, amount: '90.00' }));
     await start(id);
     await runBulkActions();

@@ -1,4 +1,7 @@
-/** The first start after an upgrade, with bills that are older than the rule about pre-rent checks (ACC-16). */
+/**
+ * The first start after an upgrade, with bills that are older than the rule about pre-rent checks (ACC-16). The
+ * scheduler's job `ask-pre-rent-checks` finds them and requests a full refresh of their partner, which checks them.
+ */
 
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';

@@ -1,3 +1,7 @@
+/**
+ * `coverageText` turns the report of a push into lines for the terminal. Its second argument has the "notes": why rows
+ * are in their place. `notesOf` makes one note for all rows that have the same reason.
+ */
 import { expect } from 'chai';
 import { coverageText } from '../../src/cli/coverage-text.ts';
 import { grouped } from '../../src/cli/figures.ts';

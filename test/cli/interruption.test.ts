@@ -8,6 +8,7 @@ describe('interrupting a command', () => {
 
   it('the first signal asks to stop; another one ends the process only after three seconds', () =>
     withStoppedClock(async (setMs) => {
+      // No real signal is sent: the test collects the listeners of `process.on`, and calls them itself.
       const listeners = new Map<string, (signal: string) => void>();
       mock.method(process, 'on', listeners.set.bind(listeners));
       const exit = mock.method(process, 'exit', () => {});
@@ -21,6 +22,7 @@ describe('interrupting a command', () => {
         listeners.get(signal)!(signal);
       }
       expect(await interrupted).to.equal('SIGHUP');
+      // Only SIGTERM came more than three seconds after the first signal. Its exit code is 128 + 15.
       expect(exit.mock.calls.map((call) => call.arguments)).to.deep.equal([[143]]);
     }));
 });

@@ -1,3 +1,7 @@
+/**
+ * `LiveLines` rewrites its last lines with ANSI escape sequences, which begin with `\u001b[`. Then `2A` moves the
+ * cursor up two lines, `2K` erases the line, and `0J` erases everything below the cursor.
+ */
 import { expect } from 'chai';
 import { LiveLines } from '../../src/cli/live-lines.ts';
 
@@ -28,6 +32,7 @@ describe('lines that are updated on a terminal', () => {
   it('lines are cut to the width of the terminal, because wrapped lines would be counted wrongly', () => {
     const terminal = screen({ isTTY: true, columns: 6 });
     new LiveLines(terminal).show(['1234567890']);
+    // The last of the six columns stays free.
     expect(terminal.written[0]).to.contain('12345\n');
   });
 

@@ -1,3 +1,7 @@
+/**
+ * The demo compares the state after each payment scene with the expected one. In the scene "refused", it tries to
+ * release the four locks of a published order. This must fail with RELEASE_NOT_IMPLIED, and leave them ACTIVE.
+ */
 import { expect } from 'chai';
 import { EXPECTED_PAYMENT_SCENES, paymentFaults } from '../../examples/demo/payment-verdict.ts';
 

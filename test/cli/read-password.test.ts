@@ -24,6 +24,7 @@ describe('reading a password from standard input', () => {
       const terminal = Object.assign(new Readable({ read() {} }), { isTTY: true });
       const lines = ['secret', again];
       mock.getter(process, 'stdin', () => terminal);
+      // Prompts go to stderr and end with ": ". Each prompt is answered with the next line.
       mock.method(process.stderr, 'write', (text: string) => {
         if (text.endsWith(': ')) setImmediate(() => terminal.push(`${lines.shift()}\n`));
       });

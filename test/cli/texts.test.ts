@@ -90,6 +90,7 @@ describe('texts for the terminal', () => {
     const open = { url: 'http://127.0.0.1:1', adminToken: 'the-token', example } as unknown as Parameters<
       typeof invitation
     >[0];
+    // The invitation is the text that tells the user where the running demo can be opened.
     const text = invitation(open, [{ title: 'metrics', path: '/metrics' }]).join('\n');
     expect(text).to.contain('http://127.0.0.1:1/metrics').and.to.contain('the-token');
     expect(text).to.contain(

@@ -1,4 +1,9 @@
-/** The questions that finance clerks answer with the console, in a real browser on the example's data. */
+/**
+ * The questions that finance clerks answer with the console, in a real browser on the example's data.
+ *
+ * The expected names, ids and figures follow from the files in `examples/`. `open` and `moveTo` both show a page of
+ * the console, but `moveTo` may do so without loading it anew. `settle` waits until the page has loaded its data.
+ */
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import readXlsx from 'read-excel-file/node';
@@ -449,6 +454,7 @@ describe('console', () => {
         { times: 1 },
       );
       await open('/missing?partnerOrgId=860101');
+      // The texts are "Quote this id when you report the problem", "Retry" and "2 in total".
       const error = page.getByRole('alert').filter({ hasText: '报告问题时请附上编号' });
       await error.getByRole('button', { name: '重试' }).click();
       await page.getByText('共 2 条').waitFor();

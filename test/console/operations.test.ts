@@ -70,6 +70,7 @@ describe('console: operations', function () {
   });
   after(() => world?.stop());
 
+  // `npm test` uses only English here; the full run uses both languages.
   for (const words of languagesOf(LANGUAGES, 'en-GB')) {
     describe(`in ${words.locale}`, () => {
       let visit: Visit;
@@ -119,6 +120,7 @@ describe('console: operations', function () {
         const coverage = await coverageOf(world.system.url, roofs.partner.key, sent.body.pushId);
         expect(coverage.state).to.equal('IN_PROGRESS');
         for (const path of ['/today', '/pushes', '/bills', '/tasks', `/stations/${await stationId(roofs)}`]) {
+          // `open` loads a page anew. `moveTo` goes to it as a link does, which is faster.
           await visit.moveTo(path);
           await notice.filter({ hasText: REASON }).waitFor();
         }

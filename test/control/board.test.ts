@@ -2,7 +2,8 @@
  * Bull Board at `/admin/board`, which shows each stage as a queue and the tasks in MySQL as its jobs.
  *
  * Each test begins without tasks. `makeTask` creates a due task of type TOY for partner 7 at `bill-station`, with
- * eight attempts. Its second argument is the task's code.
+ * eight attempts. Its second argument is the task's code. `plane.askBare` sends a request without adding the admin
+ * token, and follows no redirect. `session()` is the cookie of a signed-in person named Li.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';

@@ -1039,6 +1039,7 @@ describe('control: filters', () => {
           ),
           lock: { platform_station_id: 4 },
           chosen: [
+            // `named`: the bill was selected by its id, not by a filter.
             { named: 1 },
             OTHER.month,
             OTHER.station,
@@ -1298,6 +1299,7 @@ describe('control: filters', () => {
   describe('each condition of the lists of payments', () => {
     const SESSION = { sessionId: '1', partnerOrgId: '1', ownLocks: null };
     const MONTHS = { months: ['2026-10', '2026-08'], stationSelection: '1' };
+    // By default, a lock is RESERVED.
     const RELEASED = { lock_status: 'RELEASED' } satisfies Columns<typeof Locks>;
 
     it('PAY-9 CON-11 candidates are the partner’s bills in the months of the session and on the selected stations', async () => {

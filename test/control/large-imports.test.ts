@@ -140,6 +140,7 @@ describe('imports of many station mappings', function () {
     expect(done.pendingRows).to.equal(0);
     return { done, waitsDuringImport, tookMs: performance.now() - fromMs };
   };
+  /** Returns, by row number, the outcome and whether it was carried out, such as `CREATED true`. */
   const receiptsOf = async (id: string) => {
     const receipts = new Map<number, string>();
     for (let cursor: string | null = ''; cursor !== null; ) {

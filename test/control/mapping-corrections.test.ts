@@ -37,6 +37,7 @@ describe('control: corrections of station mappings', () => {
     roofs = await makePayableRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
   });
 
+  /** Changes the given fields of the station's mapping. The other fields keep their values. */
   const put = (body: object) =>
     world.plane.ask('POST', '/station-mappings', {
       partnerOrgId: roofs.partnerOrgId,
@@ -100,6 +101,7 @@ describe('control: corrections of station mappings', () => {
   });
 
   it('DEC-23 the payment status decides whether a bill is open', async () => {
+    // By the expected refusal. REASON_NEEDED shows that the bill is not open: the request only lacks a reason.
     const statuses = {
       MAPPING_HAS_OPEN_BILLS: ['NOT_VERIFIED', 'PRE_RENT_NOT_CHECKED', 'PARTIALLY_PAID'],
       REASON_NEEDED: ['PAID', 'SETTLED', 'UNQUALIFIED', 'NOT_APPLICABLE'],

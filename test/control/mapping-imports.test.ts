@@ -196,6 +196,7 @@ describe('control: imports of station mappings', () => {
       'B,SID-B,,Twin,,2026-01,',
       'C,SID-C,TWIN,Single,,2026-01,',
     ]);
+    // Two companies are called "Twin", so row B gets no company id, which a new mapping needs.
     expect(await outcomesOf(body.id)).to.deep.equal(['CREATED', 'FIELDS_MISSING', 'STATION_NOT_UNIQUE']);
     expect((await rowsOf(body.id))[0].changes.projectCompanyId).to.deep.equal([null, '501']);
   });
@@ -407,6 +408,7 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 an import is running while its task has attempts left, and stopped if its task is stopped or cancelled', () => {
+    // `hasGivenUp` means that no automatic retry is left. The import has failed only if its task is FAILED as well.
     const task = { status: TaskStatus.RUNNING, activation: Activation.ACTIVE, hasGivenUp: false };
     for (const [change, state] of [
       [{ status: TaskStatus.FAILED }, 'RUNNING'],

@@ -28,6 +28,7 @@ describe('control: overlapping station mappings', () => {
     platformStationId = await makePropStation(store);
   });
 
+  /** Creates the partner's mapping S-1 (201), or changes the given fields of the existing one (200). */
   const put = (partnerOrgId: string, body: object) =>
     plane.ask('POST', '/station-mappings', { partnerOrgId, partnerStationNo: 'S-1', ...body });
   const newMapping = (body: object = {}) => ({
@@ -111,6 +112,7 @@ describe('control: overlapping station mappings', () => {
       platform_station_id: platformStationId,
       partner_station_no: 'S-1',
     } satisfies Columns<typeof Mappings>;
+    // Inserted directly, without the check for overlaps. Both begin in 2010-01 and have no end.
     await makeMapping(testStore.store, first, sameStation);
     await makeMapping(testStore.store, second, sameStation);
     expect((await put(first, { projectCompanyName: 'Renamed' })).status).to.equal(200);

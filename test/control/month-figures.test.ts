@@ -134,6 +134,7 @@ describe('control: a month with bills in every state', () => {
   });
 
   it('CON-6 CON-9 COV-5 bills of a push that is being processed are received, and lead to the pushes of their month', async () => {
+    // `bill` has a rent of 120.00 by default.
     const month = '2026-02';
     await acceptPush(test.store, '7', [{ mapping: mappings.get('7/settled')!, bills: [bill(month)] }]);
     const { parts, partners } = await get(`/today?month=${month}`);
@@ -687,6 +688,7 @@ describe('control: a month with bills in every state', () => {
           [{ lock: OTHER.month }, [0, 0]],
           [{ lock: {}, bill: { current_payable: 0 } }, [0, 0]],
           [{ lock: { lock_status: 'RELEASED' } }, [0, 1]],
+          // By default, the payment is not newer than the failure. A negative amount is a reversal.
           [{ payment: {} }, [0, 1]],
           [{ payment: { create_time: LATER } }, [0, 0]],
           [{ payment: { create_time: LATER, amount: -3 } }, [0, 1]],
@@ -730,6 +732,7 @@ describe('control: a month with bills in every state', () => {
     });
 
     it('COV-5 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
+      // The first station without a bill for October. `OTHER.month` moves a row to September.
       const first = async (db: Sql) =>
         (
           await listMissingStations(

@@ -13,6 +13,7 @@ describe('control: password hashes', () => {
 
   it('USR-1 each new hash has the full cost and its own salt of 16 bytes', async () => {
     const [one, other] = await Promise.all([hashPassword('the same'), hashPassword('the same')]);
+    // The format is `scrypt:<log2 N>:<r>:<p>:<salt>:<hash>`. In base64url, 16 bytes are 22 characters.
     expect(one)
       .to.match(/^scrypt:15:8:3:[\w-]{22}:[\w-]{43}$/)
       .and.not.to.equal(other);

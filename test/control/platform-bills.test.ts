@@ -245,6 +245,7 @@ describe('control: platform bills', () => {
         deductionAmount: null,
       };
       const rows = await listAudit(world.store);
+      // `verdictReset` is null, because these changes ended no verification of a partner's bill.
       expect(rows.map(({ actor, ...row }) => row)).to.deep.equal([
         {
           action: 'PLATFORM_BILL_CREATED',

@@ -34,6 +34,7 @@ describe('control: conditions for releasing bills', () => {
 
   before(async () => {
     testStore = await openTestStore();
+    // Gives orders, versions and bills different ids, so that a test fails if the code confuses them.
     await spreadIds(testStore.store);
     wake = new RecordingWake();
     plane = await startControlPlane({ engine: makeWorker(testStore.store, { wake }).engine });
@@ -73,6 +74,7 @@ describe('control: conditions for releasing bills', () => {
 
   /**
    * Stores a payment result in the same form as the API does; `test/payment/payment-results.test.ts` compares the two.
+   * The result is an event with its answer and, if it has an amount, a payment (a "fact").
    */
   const storeResult = async (
     orderBillId: string,

@@ -70,6 +70,7 @@ describe('control: releasing locks', () => {
     });
   });
 
+  // A selection names the order bills to release. PAYMENT_FAIL needs one; BUILD_FAILED always releases all bills.
   const invalidReleases: Record<string, object> = {
     'a rejected review': { lockReleaseReason: 'REVIEW_REJECTED' },
     'an unknown reason': { lockReleaseReason: 'NONE' },

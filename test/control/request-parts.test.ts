@@ -127,6 +127,8 @@ describe('control: the parts of a request', () => {
 
   it('RUN-8 a request is ours only if it comes from the same host and port', () => {
     const origin = 'https://a.example';
+    // `Sec-Fetch-Site` decides if it is there; `none` means that the user opened the address directly. Otherwise, the
+    // origin must match `Host` or the first host in `X-Forwarded-Host`.
     for (const [headers, provenance] of [
       [{}, 'unknown'],
       [{ 'sec-fetch-site': 'none' }, 'ours'],

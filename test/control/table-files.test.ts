@@ -267,6 +267,7 @@ describe('control: table files', () => {
   });
 
   it('CON-21 a small file that expands to a huge one, repeats a long text or names a distant row is refused and does not crash the server', async () => {
+    // A file may unpack to 80 MiB, and its cells may have about 20 million characters together.
     const bomb = await sheet('', { 'xl/comments1.xml': ' '.repeat(90 * 2 ** 20) });
     expect(bomb.length).to.be.lessThan(200_000);
     expect((await refusalOf(bomb)).code).to.equal('FILE_TOO_LARGE');

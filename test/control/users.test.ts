@@ -247,6 +247,7 @@ describe('control: users', () => {
 
   it('USR-10 the admin token alone cannot create a session of a user', async () => {
     const userId = await addUser(testStore.store, 'Li', ['clerk']);
+    // This cookie is signed with the admin token, but is valid only with the session row that `addUser` has stored.
     const own = signedInAs(ADMIN_TOKEN, userId);
     expect((await me(own)).status).to.equal(200);
     await testStore.store.change(`DELETE FROM ${ConsoleSessions}`);

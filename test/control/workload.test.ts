@@ -275,6 +275,7 @@ describe('control: current work', () => {
           return [lanes[0]!.running, lanes[0]!.waitingS !== null, ...(await countDueTasks(db, lanes))];
         },
         [
+          // The held slot names two running tasks. The list creates two other tasks, of which only T2 is due.
           [{ slot: { holder: 'worker' }, task: [future, { id: 2, task_code: 'T2' }] }, [2, true, 1]],
           ...[future, OTHER.partner, { stage: 'income-diff' }, { status: TaskStatus.SUCCESS }].map(
             (columns): RowCase => [{ task: columns }, [0, false, 0]],

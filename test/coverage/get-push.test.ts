@@ -370,6 +370,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
   it('ING-2 a push can be found by its key, in case the response was lost', async () => {
     const mapped = await makeMapping(database.store, partner.partnerOrgId);
     const { body } = await client.push(
+      // The repeated month is refused, so the push is accepted only in part. `identity` is its idempotency key.
       { stations: [stationOf(mapped.partnerStationNo, ['2026-05', '2026-05'])] },
       { identity: 'lost' },
     );

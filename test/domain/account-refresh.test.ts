@@ -165,6 +165,7 @@ describe('the identity of a refresh task', () => {
   });
 
   it('DIF-13 the key contains bulk type, partner, change id with part number, month and payload version', () => {
+    // The change id is `<request id>:<partner>:<part number>`. The hashes are of the accounts and of the differences.
     expect(keyOf()).to.match(
       /^ACCOUNT_STAT_RECALCULATE\|7\|MONTHLY_DIFF:1:7:1\|2026-03\|v1\|[0-9a-f]{32}\|[0-9a-f]{32}$/,
     );

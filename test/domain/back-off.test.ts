@@ -1,3 +1,7 @@
+/**
+ * How long a failed task waits before its retry. Both functions take the number of failures so far and a random number
+ * from 0 to 1, and return milliseconds. The random number 0.5 gives the wait without variation.
+ */
 import { expect } from 'chai';
 import {
   exponentialBackOff,

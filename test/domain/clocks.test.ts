@@ -26,6 +26,7 @@ describe('comparing clocks', () => {
     });
 
   it('DIF-3 ENG-19 months follow the database’s clock; if the clocks do not agree, the earlier one is used', () => {
+    // The first argument is the database's time, the second that of the process.
     expect(monthTimeMs(NOW + MINUTE_MS, NOW)).to.equal(NOW + MINUTE_MS);
     expect(monthTimeMs(NOW + 40 * 86_400_000, NOW)).to.equal(NOW);
     expect(monthTimeMs(NOW - 40 * 86_400_000, NOW)).to.equal(NOW - 40 * 86_400_000);

@@ -96,6 +96,7 @@ describe('decimals as written', () => {
   it('DEC-1 DEC-6 DEC-17 our own bills, payments and tolerances have the same limits as pushed amounts', () => {
     const bill = { platformStationId: '1', billYearMonth: '2026-01' };
     const payment = { eventId: 'paid', outcome: 'PAID', orderBillId: '1', paidTime: '2026-02-01T00:00:00Z' };
+    /** Sends the amount in seven fields: five of our bill, the tolerance and a payment. Undefined means refused. */
     const read = (amount: string) => {
       const [paid] =
         paymentResultsBody.safeParse({ paymentOrderVersionId: '1', results: [{ ...payment, amount }] }).data

@@ -17,6 +17,7 @@ describe('domain: conditions for the reason of a release', () => {
     failureCode: null,
     targetDataVersion,
     currentPublishVersion,
+    // The published version has finished activating its locks.
     currentActivation: 'DONE',
     orderStatus: 'OPEN',
     paymentOrderId: '1',

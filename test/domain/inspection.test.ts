@@ -1,7 +1,12 @@
+/**
+ * A complete inspection checks all data, not only the changes. `isEverythingDue` takes the start of the last complete
+ * inspection (null: there was none) and the current time.
+ */
 import { expect } from 'chai';
 import { isEverythingDue } from '../../src/domain/inspection.ts';
 
 describe('when a complete inspection runs', () => {
+  /** `12T02:05` is 12 November at 02:05 in Shanghai. */
   const at = (time: string) => Date.parse(`2026-11-${time}:00+08:00`);
 
   it('INV-1 the first inspection is complete, and so is the first one after two in the morning in Shanghai', () => {

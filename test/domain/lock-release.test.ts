@@ -122,6 +122,7 @@ describe('domain: lock release', () => {
     const asked = { paymentOrderVersionId: '1', lockReleaseReason: reason, note: 'because' };
     const isRefused = (selection: Parameters<typeof judgeIdentity>[0]['selection']) =>
       'fault' in judgeIdentity({ ...asked, selection });
+    // After a rejected audit, the order keeps its bills until it is revised or voided.
     const never = reason === 'REVIEW_REJECTED';
     const some = needsSelection(reason);
     it(`LCK-4, DEC-27 ${reason} ${never ? 'is always refused' : some ? 'requires a selection of bills' : 'allows no selection'}`, () => {

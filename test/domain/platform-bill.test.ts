@@ -1,3 +1,7 @@
+/**
+ * A request writes or deletes one of our own (platform) bills. `faultOfPlatformBill` returns the first reason to refuse
+ * it, and `effectOf` says what it changes.
+ */
 import { expect } from 'chai';
 import {
   effectOf,
@@ -16,6 +20,7 @@ const amounts: PlatformBillAmounts = {
 };
 const write: PlatformBillRequest = { platformStationId: '7', billYearMonth: '2026-01', amounts };
 const remove: PlatformBillRequest = { ...write, amounts: null };
+/** A stored state in which nothing prevents a request. The stored rent differs, so `write` is a change. */
 const free: PlatformBillFacts = {
   currentMonth: '2026-01',
   stationExists: true,

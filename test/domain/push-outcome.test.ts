@@ -14,6 +14,7 @@ describe('the result of accepting a push', () => {
     });
   }
 
+  // The counted rows and their rent. `totalsMismatches` compares them with the totals that the partner has stated.
   const found = { count: 3, cents: 30_050n };
   it('ING-9 totals that match or are not sent cause no error', () => {
     expect(totalsMismatches({ count: 3, amount: '300.50' }, found)).to.deep.equal([]);
@@ -28,6 +29,7 @@ describe('the result of accepting a push', () => {
   });
 
   it('DEC-1 a sum that is too large for its column is detected', () => {
+    // The sums are in cents. The column has 18 digits, including the two decimals.
     expect(exceedsMoney(999_999_999_999_999_999n)).to.equal(false);
     expect(exceedsMoney(1_000_000_000_000_000_000n)).to.equal(true);
   });

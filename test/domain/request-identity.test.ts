@@ -1,3 +1,7 @@
+/**
+ * The identity of a request is its idempotency key. It is sent in the header `Idempotency-Key` (`key`), or in the alias
+ * `X-Request-Id` (`requestId`). It has 1 to 200 printable ASCII characters, without spaces.
+ */
 import { expect } from 'chai';
 import { readIdentity, shownIdentity } from '../../src/domain/request-identity.ts';
 

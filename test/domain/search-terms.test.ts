@@ -1,3 +1,7 @@
+/**
+ * `searchTerms` turns the text of the search box into values to look up: possible station numbers (`numbers`),
+ * beginnings or ends of names (`words`), and complete names (`names`).
+ */
 import { expect } from 'chai';
 import { searchTerms, spellingsOf, splitNumbers } from '../../src/domain/search-terms.ts';
 
@@ -7,6 +11,7 @@ describe('domain: the terms of a search', () => {
   });
 
   it('CON-5 a number is also searched with ordinary letters and hyphens, in upper and lower case', () => {
+    // The escapes are three kinds of dashes. The first text also has full-width characters, as Chinese keyboards write.
     for (const typed of ['Ａb\u2010１', 'Ab\u20151', 'Ab\u22121'])
       expect(spellingsOf(typed)).to.deep.equal([typed, 'AB-1', 'ab-1', 'Ab-1']);
   });
@@ -20,6 +25,7 @@ describe('domain: the terms of a search', () => {
   });
 
   it('CON-5 the whole text, or any part of 2 to 12 characters, may be a name', () => {
+    // Chinese has no spaces between words. 𠮷 takes two UTF-16 units, but must count as one character.
     expect(searchTerms('王𠮷明').names).to.have.members(['王𠮷明', '王𠮷', '𠮷明']);
     const lengths = searchTerms('王'.repeat(14)).names.map((name) => name.length);
     expect(lengths.filter((length) => length > 10)).to.have.members([11, 12, 14]);

@@ -1,3 +1,7 @@
+/**
+ * The result of a push at the stage that stores its bills. The numbers count its station tasks: all of them, those that
+ * are still in their first attempt, and those that have succeeded. Null means that there is no result yet.
+ */
 import { expect } from 'chai';
 import { stationOutcome } from '../../src/domain/station-outcome.ts';
 

@@ -3,6 +3,7 @@ import { andOthers, isText, joinTexts, sameText } from '../../src/domain/text.ts
 
 describe('texts in two languages', () => {
   it('after the listed items, English gives the number of the others, and Chinese the total number', () => {
+    // The arguments: the number of all items, the number of listed ones, and the Chinese word that follows a number.
     expect(andOthers(7, 5, '个字段')).to.deep.equal({ en: ' and 2 more', zh: ' 等 7 个字段' });
     expect(andOthers(2, 1, '笔')).to.deep.equal({ en: ' and 1 more', zh: ' 等 2 笔' });
   });

@@ -17,6 +17,7 @@ describe('domain: names of users', () => {
   });
 
   it('a person is the same with the admin token and as a user', () => {
+    // A person who signs in with the admin token is recorded as `console:<name>`.
     expect(isSamePerson('console:Li', 'ｌｉ')).to.equal(true);
     expect(isSamePerson('li', 'console: LI')).to.equal(true);
     expect(isSamePerson('console:Li', 'console:Lin')).to.equal(false);

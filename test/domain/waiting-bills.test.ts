@@ -1,3 +1,8 @@
+/**
+ * `sumWaitingBills` adds up the pushed rows of one station whose mapping was missing or incomplete. Accepted rows can
+ * be retried; refused rows must be pushed again. `acceptNo` is the order number of the row's push, and `billAcceptNo`
+ * that of the push which wrote the month's current bill (null: there is no bill).
+ */
 import { expect } from 'chai';
 import { sumWaitingBills, type WaitingRow } from '../../src/domain/waiting-bills.ts';
 
@@ -18,6 +23,7 @@ describe('domain: bills that wait for a station mapping', () => {
     const rows = [
       row({}),
       row({ billYearMonth: '2026-02', rent: '0.10' }),
+      // Replaced by push 5, so it is not counted. Its task is still listed, because only a retry marks it as replaced.
       row({ acceptNo: '4', rent: '90.00', taskCode: 'task-4' }),
     ];
     expect(sumWaitingBills(rows)).to.deep.equal({
@@ -37,6 +43,7 @@ describe('domain: bills that wait for a station mapping', () => {
     ];
     expect(sumWaitingBills(rows)).to.deep.equal({
       toRetry: { bills: 0, amount: '0.00' },
+      // January from push 10 (2.00), and March (3.00).
       toPushAgain: { bills: 2, amount: '5.00' },
       taskCodes: [],
     });

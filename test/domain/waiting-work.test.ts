@@ -1,3 +1,7 @@
+/**
+ * Sums of waiting tasks for monitoring. `oldestS` is how many seconds the oldest task has been due. Partner 0 stands
+ * for tasks without a partner, and is never listed as a partner.
+ */
 import { expect } from 'chai';
 import { backlogByStage, largestBacklogs, type WaitingWork } from '../../src/domain/waiting-work.ts';
 
@@ -12,6 +16,7 @@ describe('domain: waiting work', () => {
   ];
 
   it('paused work is counted, but does not add to the waiting time of its stage', () => {
+    // `income-diff` and partner 4 are paused. `pausedOldestS` counts only paused partners, also at a paused stage.
     const backlogs = backlogByStage(work, { stages: new Set(['income-diff']), partners: new Set(['4']) });
     expect(backlogs).to.deep.include.members([
       { stage: 'bill-station', tasks: 5, oldestS: 20, pausedOldestS: 30 },

@@ -55,6 +55,7 @@ describe('the examples in the documents', () => {
     chmodSync(join(project, 'programs/npx'), 0o755);
     system = await startTestSystem();
     example = await loadExample(system.store);
+    // The commands read the address and keys of the demo from its state files. These point them at the test system.
     const state = {
       pid: process.pid,
       url: system.url,
@@ -99,6 +100,7 @@ describe('the examples in the documents', () => {
       it(`${document}, example ${index + 1}, works without changes`, async () => {
         const { code, text } = await run(block);
         expect(code, text).to.equal(0);
+        // curl also exits with 0 after an HTTP error, so the output is searched for an error response of the API.
         expect(text).to.not.contain('urn:rooftally:problem');
       });
     }

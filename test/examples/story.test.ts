@@ -38,7 +38,7 @@ const STORY_TIMEOUT_MS = 120_000;
 describe('the demo, on a complete system', () => {
   let system: TestSystem;
   const output: string[] = [];
-  /** The differences and the output of the first run, which the other tests need. */
+  /** The unexpected results and the output of the first run, which the other tests need. */
   let firstRun: { readonly differences: readonly Text[]; readonly text: string };
 
   before(async function () {
@@ -66,7 +66,10 @@ describe('the demo, on a complete system', () => {
     };
   }
 
-  /** @returns where the results differ from the expected ones */
+  /**
+   * Sends the example's pushes and waits for their processing (`tellStory`). Returns a sentence for each result that
+   * differs from the expected one (`verdict`).
+   */
   async function runDemoPushes(): Promise<Text[]> {
     return verdict(observedOf(await tellStory(await makeDemoContext())));
   }

@@ -167,6 +167,7 @@ describe('the HTTP server', () => {
     await client.push(empty, { identity: 'counted' });
     const broken = mock.method(database.store, 'transaction', () => Promise.reject(new Error('broken')));
     await client.push(empty).finally(() => broken.mock.restore());
+    // A push without bills counts as SKIPPED. `identity` is the idempotency key, so its second use is REPEATED.
     expect(api.results).to.deep.equal(['DRY_RUN', 'INVALID', 'SKIPPED', 'REPEATED', 'FAILED']);
   });
 

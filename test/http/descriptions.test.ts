@@ -99,6 +99,7 @@ describe('the OpenAPI descriptions', () => {
   });
 
   const pathOf = (path: string) => path.replaceAll(/\{\w+\}/g, '1');
+  /** Calls a described route with the credentials of its API. Each path parameter is 1. */
   const askAs = (path: string, method: string, query: string, body = '{}') =>
     fetch(`${url}${pathOf(path)}?${query}`, {
       method: method.toUpperCase(),
@@ -138,7 +139,7 @@ describe('the OpenAPI descriptions', () => {
     let asked = 0;
     for (const [path, methods] of Object.entries(documents[1]!.paths)) {
       for (const [method, { requestBody }] of Object.entries(methods)) {
-        // A file is read otherwise.
+        // Skips routes without a JSON body, such as file uploads.
         if (!JSON.stringify(requestBody ?? null).includes('application/json')) continue;
         const at = path.replace('{name}', 'bill-station');
         // Each body has half of a surrogate pair. `pointer` is where the fault is reported; null is not checked.
@@ -197,6 +198,7 @@ describe('the OpenAPI descriptions', () => {
     for (const [path] of paths) {
       const answer = await get(path);
       expect(answer.status, path).to.equal(200);
+      // `findAnswer` returns the zod schema from which the route's response is described.
       const parsed = findAnswer('GET', path.replace('/admin/api/v1', ''))!.safeParse(await answer.json());
       expect(parsed.error?.issues, path).to.equal(undefined);
     }

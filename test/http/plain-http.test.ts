@@ -72,6 +72,7 @@ describe('plain HTTP with another host name than localhost', () => {
     'another port of this host': 'http://rooftally.example:9999',
     'this host without its port': 'http://rooftally.example',
     'a page without an origin': 'null',
+    // Without a scheme, this text is not a valid origin.
     'no origin at all': 'rooftally.example:8080',
   })) {
     it(`RUN-8 signing in from ${what} is refused`, async () => {

@@ -1,3 +1,7 @@
+/**
+ * `toProblem` turns any thrown value into an HTTP error. A `Failure` is retryable by default and then gives 500; one
+ * that is not retryable gives 409 with its own code.
+ */
 import { DeadlockException } from '@mikro-orm/core';
 import { expect } from 'chai';
 import { BusyError, Failure, FencedOutError, RefusedError } from '../../src/errors.ts';
@@ -8,6 +12,7 @@ import { Partners } from '../support/tables.ts';
 /** Errors as the MySQL driver creates them: for a broken connection, and for a refusal by the server. */
 const connectionError = (code: string) => Object.assign(new Error(code), { code, fatal: true });
 const serverError = (errno: number) => Object.assign(new Error('x'), { errno, sqlState: 'HY000' });
+/** An error with an HTTP status, as Express's body parsers throw it. */
 const clientFault = (status: number) => Object.assign(new Error('the message of a parser'), { status });
 
 describe('errors as problem documents', () => {

@@ -21,10 +21,12 @@ describe('stopping the server', () => {
     await busy.close(0);
     expect(await answer.text().catch((error: unknown) => error)).to.be.instanceOf(Error);
     const idle = await listen(() => {}, options);
+    // `delaysOf` returns the delays of the timers that the call starts.
     expect(delaysOf('setTimeout', () => idle.close())).to.deep.equal([5_000]);
   });
 
   it('ING-6 ENG-11 RUN-7 a connection ends after its current response, and then the server is closed', async () => {
+    // A `signal` is a promise (`given`) with the function that resolves it (`give`).
     const begun = signal<ServerResponse>();
     const server = await listen((_request, response) => begun.give(response), {
       host: '127.0.0.1',

@@ -1,4 +1,7 @@
-/** A push is accepted in one transaction, whichever statement fails, and the order number is written last (ING-6). */
+/**
+ * A push is accepted in one transaction, whichever statement fails, and the order number is written last (ING-6). The
+ * `identity` of a push is its idempotency key. `untilWaiting` returns when a transaction waits for a row lock.
+ */
 import { IsolationLevel } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { pick } from '../../src/store/statement.ts';

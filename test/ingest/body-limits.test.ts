@@ -8,6 +8,8 @@ describe('the exact limits of a body', () => {
   const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
   const STATION = '{"bills":[]}';
 
+  // `source` parses one format. `bodyOf(n)` builds a body with exactly n levels, fields or bytes. Where it uses n - 1,
+  // the remaining one is the outer object, the field `stations`, or the line feed.
   for (const [what, max, source, bodyOf, status] of [
     ['levels in JSON', 32, jsonStations, (n: number) => `{"stations":[],"a":${nested(n - 1)}}`, 400],
     ['levels in a line', 32, ndjsonStations, (n: number) => `{"bills":[],"a":${nested(n - 1)}}`, 400],
@@ -34,6 +36,7 @@ describe('the exact limits of a body', () => {
     });
 
   it('ING-7 the limit of one value does not apply to several values together', async () => {
+    // One value may have 1 MiB. The two expected events are the top-level fields `a` and `b`.
     const value = 'x'.repeat(700_000);
     expect(await eventsOf(jsonStations, JSON.stringify({ stations: [], a: value, b: value }))).to.have.length(
       2,

@@ -22,11 +22,14 @@ describe('checked rows of a push', () => {
   });
 
   it('ING-3 equal stations are stored once, but each entry has its own pointer', () => {
+    // An entry is one occurrence of a station in the request. Entries with equal fields share one "content".
     const stations = new ReadStations(jsonStations.pointers);
     const invalid = { partnerStationNo: '电站😀', householdName: true };
     const valid = { partnerStationNo: '电站😀', partnerStationId: 'ID' };
     const entries = [invalid, invalid, valid, valid];
     const writtenAt: number[] = [];
+    // 70,000 + index is the entry's position, for its pointer. The callback stands for writing a station to the spool
+    // file, and is called only for a new content: here for the entries 0 and 2.
     for (const [index, fields] of entries.entries())
       stations.push(70_000 + index, checkStation(new Map(Object.entries(fields)), '', RULES), () => {
         writtenAt.push(index);

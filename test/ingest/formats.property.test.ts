@@ -121,6 +121,7 @@ async function readAs(source: StationSource, body: string, { zipped, pieceBytes 
   const verdicts = new AcceptanceResults(push, () => MAPPING);
   for (const index of orderRows(push)) verdicts.judge(index);
   const receipts: unknown[] = [];
+  // Pointers differ by format (`/stations/…` or `/lines/…`), so they are removed from receipts and messages.
   for await (const page of judgedReceipts(push, verdicts, 'en')) {
     for (const { pointer: _pointer, message, ...receipt } of page)
       receipts.push({
@@ -131,7 +132,7 @@ async function readAs(source: StationSource, body: string, { zipped, pieceBytes 
   return { digest: push.contentDigest, cents: push.cents, receipts };
 }
 
-/** A refusal quotes what was sent: in JSON a number differs from a text of digits, in a cell it does not. */
+/** A refusal shows the JSON number -2 without quotes, but the same CSV cell as "-2". This adds the quotes. */
 function asCellsSayIt(message: string | null | undefined): string | undefined {
   return message?.replace(/ Received: (-?[\d.eE+-]+)\.$/, ' Received: "$1".');
 }

@@ -9,6 +9,7 @@ import { LIMITS } from '../support/partner-api.ts';
 describe('limits of reading a push', () => {
   it('ING-7 a station counts once, one without a number does not count, and the entries have a limit of their own', () => {
     const limits = new PushLimits({ ...LIMITS, rowsMax: 3, stationsMax: 2 });
+    // Each call is an entry. A push may have `rowsMax` + `stationsMax` = 5 entries, so the sixth is refused.
     for (const stationNo of ['A', 'B', null, 'A', 'B']) limits.countStation(stationNo);
     expect(() => limits.countStation('A'))
       .to.throw()
@@ -29,6 +30,7 @@ describe('limits of reading a push', () => {
   });
 
   it('ING-7 each line may have exactly 1 MiB, with or without a line feed', async () => {
+    // One byte below the limit. A line feed counts as a byte of its line.
     const almost = 'x'.repeat(1024 * 1024 - 1);
     const read = (...pieces: string[]) =>
       Readable.from(lineBlocks(Readable.from(pieces.map((piece) => Buffer.from(piece)))))

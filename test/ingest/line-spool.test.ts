@@ -21,6 +21,7 @@ describe('lines in a temporary file', () => {
       await spool.flushIfFull();
     }
     await spool.flush();
+    // A fixed shuffle: 1,237 is a prime, so its multiples modulo 4,000 reach every line once.
     const order = lines.map((_, at) => (at * 1_237) % lines.length);
     expect(await spool.lines(order.map((at) => refs[at]!))).to.deep.equal(order.map((at) => lines[at]));
     expect(await spool.lines([refs[7]!, refs[7]!])).to.deep.equal([lines[7], lines[7]]);
@@ -33,6 +34,7 @@ describe('lines in a temporary file', () => {
     await spool.flush();
     const read = mock.method(SpoolFile.prototype, 'read');
     await spool.lines(refs).finally(() => read.mock.restore());
+    // The size of each read, in KB. Together they are the 2,500 lines.
     expect(read.mock.calls.map(({ arguments: [, bytes] }) => bytes! / 1_024)).to.deep.equal([
       1_024, 1_024, 452,
     ]);

@@ -45,6 +45,7 @@ describe('an NDJSON push as a stream', () => {
     const text =
       '\ufeff{"partnerStationNo":"电站😀\\u7535\\"","bills":[{"rent":12345.67,"isSupplement":true,"remark":null}]}\r\n{"bills":[{"reason":"x","reason":"y"}]}\n';
     const whole = await read(text);
+    // The third event is the bill of line 2. `RepeatedValue` stands for a field that is named twice.
     expect((whole[2] as { fields: unknown }).fields).to.deep.equal(
       new Map([['reason', new RepeatedValue()]]),
     );

@@ -706,6 +706,7 @@ describe('POST /api/v1/pushes', () => {
     expect(task!.taskData).to.include({ partnerStationNo: 'B', firstRowNo: 3, lastRowNo: 5 });
     const { items } = (await client.get(`/api/v1/pushes/${pushId}/bills`)).body;
     expect(items.map((item: { index: number }) => item.index)).to.deep.equal([4, 2, 3, 0, 1]);
+    // A counts as a station, although its only row was refused.
     expect(await findPush(store, partner.partnerOrgId, pushId)).to.include({ stationCount: 2 });
     expect(await store.many(`SELECT ${OpenPushes.pushId} pushId FROM ${OpenPushes}`)).to.deep.include({
       pushId,

@@ -379,6 +379,7 @@ describe('inspection: a run', () => {
       const { pushes } = await readChanges(tx, '2037-01-01');
       // Push ids that are close together share a range.
       expect(pushes.map(({ from, to }) => `${from}-${to}`)).to.deep.equal(['9-19', '30-30', '100-100']);
+      // A range has up to 200 stations, so the 401 changed ones need three.
       await makeMappings(tx, '72', 402);
       const mappings = await tx.many(sql`SELECT ${pick(Mappings, 'id')} FROM ${Mappings}`);
       const stationIds = mappings.slice(1).map(({ id }) => id);
@@ -426,6 +427,7 @@ describe('inspection: a run', () => {
   });
 
   it('INV-1 findings that need several statements are each stored once', async () => {
+    // One statement inserts up to 200 findings.
     const ids = Array.from({ length: 401 }, (_, at) => String(at));
     const { runId } = await inspect(store, [ruleFinding('FINDS', ...ids)], { trigger: 'HAND' });
     const stored = await store.many(
@@ -479,6 +481,7 @@ describe('inspection: a run', () => {
 
     it('INV-1 CON-4 USR-8 an inspection on request returns a result for each rule and an overall result, and is audited', async () => {
       expect([answer.status, answer.headers.get('preference-applied')]).to.deep.equal([201, null]);
+      // An inspection is VERIFIED only if every rule is OK. This has nothing to do with the verification of bills.
       expect(answer.body).to.include({ trigger: 'HAND', verdict: 'NOT_VERIFIED' });
       expect(answer.body.results).to.have.length(rules.length);
       const found = answer.body.results.filter((result: { findingCount: number }) => result.findingCount > 0);
@@ -501,6 +504,7 @@ describe('inspection: a run', () => {
       expect(second.body.nextCursor).to.equal(null);
       const all = [...findingsOf(first), ...findingsOf(second)];
       expect(all.map(({ targetId }) => targetId)).to.include(lockId);
+      // The first rule is LOCK_WITHOUT_SUBMIT.
       expect(all[0]!.rule.whatToDo).to.equal(rules[0]!.whatToDo.en);
     });
 

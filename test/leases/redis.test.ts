@@ -93,6 +93,7 @@ describe('connections to Redis', () => {
       const redis = Object.assign(new EventEmitter(), { options: { tls } });
       mock.timers.enable({ apis: ['setTimeout'] });
       const checked = checkRedis(redis as unknown as Redis).catch((error) => error);
+      // The error comes 1 ms before the time limit. The failure contains its text only if the check was still waiting.
       mock.timers.tick(14_999);
       redis.emit('error', new Error(message));
       mock.timers.tick(1);

@@ -36,6 +36,7 @@ describe('lock release: requests', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    // Lets the ids of each table begin at another number, so that mixed-up ids are noticed.
     await spreadIds(testStore.store);
   });
   after(() => testStore.drop());
@@ -163,6 +164,7 @@ describe('lock release: requests', () => {
 
   describe('identity', () => {
     const bad: Record<string, { lockReleaseReason: string; paymentOrderVersionId?: string }> = {
+      // A rejected audit releases no locks, so this reason cannot be requested.
       REVIEW_REJECTED: { lockReleaseReason: 'REVIEW_REJECTED' },
       'an unknown reason': { lockReleaseReason: 'BUILD_FAILURE' },
       'an invalid version id': { lockReleaseReason: 'BUILD_FAILED', paymentOrderVersionId: '0' },
@@ -208,6 +210,7 @@ describe('lock release: requests', () => {
     });
   });
 
+  // RELEASE_NOT_IMPLIED means that the stored state does not fit the reason of the release.
   describe('the condition of each reason', () => {
     const version = (version_build_status: string, more: Columns<typeof Versions> = {}): SubmitParts => ({
       version: { version_build_status, ...more },

@@ -82,6 +82,7 @@ describe('lock release: published versions', () => {
         expect(task).to.deep.include({ errorCode: 'PUBLISHED', retryCount: 3, maxRetryCount: 3 });
         expect(task.nextExecuteTime).to.not.equal(null);
         expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED', 'RESERVED']);
+        // `leaseVersion` counts how often the phase was begun or continued.
         expect(await readBatch(store, submit.versionId)).to.deep.include({ status: 'INIT', leaseVersion: 0 });
       });
     }

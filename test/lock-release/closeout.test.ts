@@ -31,6 +31,7 @@ describe('lock release: cancelling an invalid revision', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    // Lets the ids of each table begin at another number, so that mixed-up ids are noticed.
     await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
@@ -85,6 +86,7 @@ describe('lock release: cancelling an invalid revision', () => {
     expect(version).to.deep.equal({
       status: 'CANCELLED',
       code: 'INVALID_REVISE_SESSION',
+      // A fixed code (`CLOSEOUT_PHASE`): the submit ended when the locks of its invalid revision were released.
       phase: 'AUTH_REVISE_INVARIANT_RESERVED_RELEASED',
     });
     expect(await readSession(store, submit.sessionId)).to.deep.equal({

@@ -54,6 +54,7 @@ describe('lock release: failures', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    // Lets the ids of each table begin at another number, so that mixed-up ids are noticed.
     await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
@@ -123,6 +124,7 @@ describe('lock release: failures', () => {
       status: TaskStatus.FAILED,
       errorCode: 'RELEASE_BATCH_CANCELLED',
     });
+    // Unless a phase is given, `readBatch` reads the phase LOCK_RELEASE.
     expect((await readBatch(store, submit.versionId)).status).to.equal('CANCELLED');
     expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED']);
   });
@@ -271,6 +273,7 @@ describe('lock release: failures', () => {
     });
   }
 
+  // A rejected audit releases no locks. Tasks with the reason REVIEW_REJECTED exist only in old data.
   it('LCK-11 LCK-23 an old REVIEW_REJECTED task is cancelled permanently, even if version, phase and locks are missing', async () => {
     const { store } = testStore;
     const due = '2026-01-01 00:00:00.000';

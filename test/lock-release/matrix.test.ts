@@ -50,6 +50,7 @@ describe('lock release: which reason releases which locks', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    // Gives each table its own range of ids, so that a mix-up of two ids fails a test.
     await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
@@ -129,6 +130,7 @@ describe('lock release: which reason releases which locks', () => {
       processedCount: 5,
       payableCount: 0,
       unqualifiedCount: 0,
+      // How often the phase was begun or continued.
       leaseVersion: 1,
       workerId: 'worker-a',
       ownerTaskId: task.id,

@@ -39,6 +39,7 @@ describe('lock release: only the locks of its submit', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    // Gives each table its own range of ids, so that mixed-up ids are noticed.
     await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });

@@ -83,6 +83,7 @@ describe('session clean-up', () => {
     expect(await statusOf(store, `RIPSC:${submit.sessionId}`)).to.equal('SUCCESS');
     expect(await readSession(store, submit.sessionId)).to.deep.include({
       status: 'CANCELLED',
+      // While these unique keys are set, no other session can revise the order.
       activeReviseKey: null,
       activeScopeKey: null,
       stateVersion: 10,
@@ -102,6 +103,7 @@ describe('session clean-up', () => {
     const { engine } = makeWorker(store);
     const watched = new WatchedStore(store.orm);
     let statements = 0;
+    // Fails the first statement that runs in a transaction, which belongs to the request for `failing`.
     watched.before = () => {
       if (statements++ === 0) throw new Error('refused');
     };

@@ -1,3 +1,8 @@
+/**
+ * Of the warnings with the same key, only the first is logged: `isNew` returns true for it, and counts the others.
+ * `takeCounted` returns one line for each repeated warning, with the count in `times`, and begins a new period. The
+ * line's `traceId` is a list if the repetitions had several trace ids.
+ */
 import { expect } from 'chai';
 import { RepeatedWarnings } from '../../src/log/repeats.ts';
 

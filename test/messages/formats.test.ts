@@ -95,6 +95,8 @@ describe('messages: formats', () => {
   }
 
   it('MSG-2 MSG-1 refusals in a response with status 200, rate limits and unclear responses are distinguished', async () => {
+    // A chat service reports its result as a code in the body, where 0 is success. Without such a code, a status of 2xx
+    // or 5xx from it is unclear.
     const cases: [kind: WebhookKind, status: number, content: object | string, outcome: string][] = [
       ['dingtalk', 200, { errcode: 310000, errmsg: 'keywords not in content' }, 'refused'],
       ['dingtalk', 200, { errcode: -1, errmsg: 'busy' }, 'refused'],

@@ -85,6 +85,7 @@ describe('metrics: reading figures', () => {
     ]);
     await job.runOnce(engine);
     await job.runOnce(engine);
+    // The readings run one after the other, and the first one still waits for its answer.
     expect([reads, job.everyMs]).to.deep.equal([1, 3_000]);
     answer.resolve({});
     await job.settled();

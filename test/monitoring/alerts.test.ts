@@ -96,6 +96,10 @@ interface AlertCases {
  * - TasksFailed (15): a failed or stuck task. TotalsDoNotMatch (1): any finding except TASK_STUCK.
  * - InspectionMissing (15): a rule could not be checked, or no inspection has ended for more than an hour.
  * - RequestsFail (0): a request got status 500 in the last ten minutes.
+ *
+ * Consequences raise no alert of their own. While MySQL or Redis is down, DatabaseRefusesWork, DatabasePoolFull,
+ * SchedulerMissing, StageStandsStill and InspectionMissing do not fire. While tasks wait in an outage, their stage does
+ * not count as standing still, and stuck tasks are not reported.
  */
 const CASES: Readonly<Record<string, AlertCases>> = {
   RooftallyProcessDown: {

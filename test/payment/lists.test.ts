@@ -315,6 +315,7 @@ describe('payment: lists', () => {
             { del_flag: 1 },
             { payment_status: 'NOT_VERIFIED' },
             { current_payable: 0 },
+            // Not on the page, which has only the ids below 3.
             { id: 3 },
             OTHER.month,
             OTHER.account,

@@ -519,6 +519,7 @@ describe('payment: rows that miss one condition', () => {
     it('PAY-1 a snapshot is missing unless this partner has it for this station and month', async () => {
       const missing = (tx: Transaction) => countMissingSnapshots(tx, rows.partnerOrgId, [MONTH]);
       expect(await readAfter(unchanged, missing)).to.equal(0);
+      // A station with a cancelled snapshot task is not counted, because its snapshot will not be created.
       for (const given of otherSnapshots)
         await expectFound(missing, {
           given,

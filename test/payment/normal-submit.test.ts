@@ -47,6 +47,7 @@ describe('payment: a submit without errors', () => {
       session: 'PUBLISHED',
       version: 'PUBLISHED',
       failureCode: null,
+      // The number of the order's published version.
       published: '1',
       phases: {
         BUILD: 'DONE',

@@ -2,9 +2,9 @@
  * Publishing a version, and the steps after it: in which states a version can be published and its order's pointer
  * moves (PAY-4), how locks are activated and taken over, in which steps, and which audit is planned (PAY-5).
  *
- * The "pointer" is the number of the order's published version. `makePayableRoofs` creates a partner with one payable bill
- * of 110.00 for each station. `submitAll` opens a selection, selects all payable bills (or those of `selection`) and
- * submits it, without building anything. `makeSubmit` and `makeOrder` insert rows directly instead.
+ * The "pointer" is the number of the order's published version. `makePayableRoofs` creates a partner with one payable
+ * bill of 110.00 for each station. `submitAll` opens a selection, selects all payable bills (or those of `selection`)
+ * and submits it, without building anything. `makeSubmit` and `makeOrder` insert rows directly instead.
  *
  * `steps(n)` runs n transactions of the submit, and `turn()` all that are due. The steps of a submit are: reserve the
  * bills (one step, or one for each station with `batchSize: 1`), end the build, publish, activate the locks (also in
@@ -303,6 +303,7 @@ describe('payment: publishing and activating', () => {
         await turn();
       }
       const task = await readTask(world.store, activationOf(submit));
+      // `claimable: null`: no worker takes the task until a person requests another run.
       expect(task).to.include({ status: TaskStatus.FAILED, retryCount: 8, claimable: null });
       expect(await stateOf(world.store, submit)).to.deep.include({
         session: 'PUBLISHED_LOCK_SYNCING',

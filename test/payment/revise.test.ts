@@ -219,6 +219,7 @@ describe('payment: revising an order', () => {
 
   it('a revision keeps no bill while a release of the published version is unfinished', async () => {
     const { versionId } = await revise({ partnerBillIds: ids([0]) });
+    // Inserts a release task that never runs here, so the build waits.
     await makeRelease(world.store, first, 'COMPENSATION_RELEASE');
     await world.turn('payment-submit', roofs.partnerOrgId);
     expect(await bills(versionId)).to.deep.equal([]);

@@ -188,6 +188,7 @@ describe('payment: selecting bills', () => {
     const statuses = ['RESERVED', 'ACTIVE', 'RELEASED'];
     for (const lock_status of statuses)
       await makeBillWithLock(world.store, submit, { lock: { lock_status } });
+    // A second version with its own session and one RESERVED lock. It counts for the order, not for the first session.
     const later = await makeSubmit(world.store, {
       orderId: submit.orderId,
       version: { target_data_version: '2' },

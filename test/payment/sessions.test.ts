@@ -2,8 +2,8 @@
  * Opening selection sessions and selecting bills, through HTTP (PAY-1, DEC-11).
  *
  * The tests share one partner (`roofs`) with 3 stations × 2 months = 6 verified bills. Each bill has 110.00 to pay
- * (rent 120.00 - deduction 10.00). A test that submits bills creates its own partner with `makePayableRoofs`, whose bills
- * are payable, not paid. `submitAll` selects and submits all bills, and `world.settle` publishes the order.
+ * (rent 120.00 - deduction 10.00). A test that submits bills creates its own partner (`paid`), whose bills are not paid
+ * yet either. `submitAll` selects and submits all bills, and `world.settle` publishes the order.
  *
  * `select` without a body selects all payable bills by filter. In its answer, `chosen` counts the selected bills, and
  * `named` those of them that were selected by their id.

@@ -209,6 +209,7 @@ describe('payment: several months of a station in one request', () => {
     });
     const { body } = await ours.send({ bills: [ours.bill(0, LATER, { rent: '1.00' })] });
     expect(body).to.include({ changed: 1, verdictsReset: 1 });
+    // This would throw if the pending comparison of our bill also blocked the other partner's verification.
     await verify(world, other.bills, 'UNQUALIFIED');
     await ours.settle();
   });

@@ -103,6 +103,7 @@ describe('payment: missing snapshots', () => {
   it('SNP-3 all months of each station are requested, although they are read in pages', async () => {
     const { partnerOrgId } = await makePartner(world.store);
     const months = Array.from({ length: 12 }, (_, at) => `2025-${String(at + 1).padStart(2, '0')}`);
+    // 100 stations × 12 months are more than a page of 1,000, which ends in the middle of a station.
     const stations = Array.from({ length: 100 }, (_, at) => `${partnerOrgId}${100_000 + at}`);
     const rows = stations.flatMap((station_id) =>
       months.map((share_month) => ({

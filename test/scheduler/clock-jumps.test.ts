@@ -152,6 +152,7 @@ describe('after the database’s clock was ahead', () => {
       const failed = { status: TaskStatus.FAILED, retry_count: 1, error_code: 'X' } satisfies Columns<
         typeof Tasks
       >;
+      // The longest pause at `bill-station` is 256 s + 20 % = 307 s. Pauses at `lock-release` begin at 10 minutes.
       await makeTask(store, 'longest', { ...failed, due_in_s: 305 });
       await makeTask(store, 'too long', { ...failed, due_in_s: 360 });
       await makeTask(store, 'release', { ...failed, due_in_s: 900, stage: 'lock-release' });
@@ -159,6 +160,7 @@ describe('after the database’s clock was ahead', () => {
       const waitsMs = await Promise.all(
         ['longest', 'too long', 'release'].map((code) => dueInMs(store, code)),
       );
+      // `dueInMs` counts from the last write of the row, not from now, so the values are exact.
       expect(waitsMs).to.deep.equal([305_000, 0, 900_000]);
     });
 
@@ -213,6 +215,7 @@ describe('after the database’s clock was ahead', () => {
   });
 
   it('ENG-13 ENG-19 the longest pause of an outage is kept at a stage whose own pauses are shorter', async () => {
+    // An outage pauses a task for at most 60 s × 1.5 = 90 s.
     await makeTask(store, 'waits', { stage: 'payment-submit', error_code: 'INFRASTRUCTURE', due_in_s: 90 });
     await mendDueTimes().runOnce(made.engine);
     expect(await dueInMs(store, 'waits')).to.equal(90_000);

@@ -3,6 +3,7 @@ import { forgetWrongPasswords } from '../../src/scheduler/forget-wrong-passwords
 import type { Engine } from '../../src/tasks/engine.ts';
 
 describe('scheduler: forgetting wrong passwords', () => {
+  /** Runs the job on a fake store with `oldRows` rows to remove. Each statement reports up to 500 deleted rows. */
   async function countStatements(oldRows: number, stopping = new AbortController().signal) {
     let statements = 0;
     const change = async () => Math.min(500, oldRows - 500 * statements++);

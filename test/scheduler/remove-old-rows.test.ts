@@ -804,7 +804,7 @@ describe('scheduler: removing old rows', () => {
     );
     const stopping = new AbortController();
     // All three pushes are open, so they are kept. The first run stops after one, the second sees the other two, and
-    // the third sees all three.
+    // the third sees all three. `removed` is called after each step, even if the step has removed nothing.
     const observer = { ...stages.engine.observer, removed: () => stopping.abort() };
     const job = removeOldRows(OPTIONS);
     for (const engine of [

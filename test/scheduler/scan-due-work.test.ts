@@ -238,6 +238,7 @@ describe('scheduler: the scan for due work', () => {
       expect([await wakesAtFence(0), await wakesAtFence(9_999), await wakesAtFence(10_000)]).to.deep.equal([
         0, 0, 1,
       ]);
+      // Takes and releases the slot in one step, which gives it a new fence.
       await useLockedSlot(store, { ...slotOf(), holder: 'a', fence: '1' });
       expect(await wakesAtFence(11_000)).to.equal(0);
       await removeTasks(store);

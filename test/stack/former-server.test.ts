@@ -1,3 +1,7 @@
+/**
+ * `endFormerServer` ends the process in the pid file, but only if its command line contains the data folder. Here the
+ * pid file names the test's own process.
+ */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,10 +30,13 @@ describe('stack: processes of an earlier run', () => {
 
   it('a server that does not end gets SIGTERM, then SIGKILL, and is then reported', async () => {
     const kill = mock.method(process, 'kill', () => true);
+    // Each reading of the clock is a minute later, so all waits time out at once.
     let minutes = 0;
     mock.method(performance, 'now', () => 60_000 * minutes++);
+    // With its own command line as the "folder", this process counts as the former server.
     const ending = endFormerServer({ pidFile, folder: findCommandLine(process.pid)!, log: () => {} });
     expect(await ending.catch(String)).to.contain('does not end');
+    // The filter drops signal 0, which only checks whether the process is alive.
     expect(kill.mock.calls.map((call) => call.arguments[1]).filter(Boolean)).to.deep.equal([
       'SIGTERM',
       'SIGKILL',

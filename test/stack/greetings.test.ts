@@ -68,6 +68,7 @@ describe('stack: detecting the type of a server', () => {
     }));
 
   it('an incomplete response is not used', async () => {
+    // `$4` announces four bytes, but only three follow.
     await withServer('$4\r\nPON', async (port) => {
       const target = { url: `redis://${LOOPBACK}:${port}`, timeoutMs: 5_000 };
       expect(await askRedis(target, [['PING']]).catch((error) => error)).to.be.instanceOf(Error);
@@ -90,6 +91,7 @@ describe('stack: detecting the type of a server', () => {
     await once(server, 'listening');
     const url = `redis://a%40b:%C3%BC@${LOOPBACK}:${(server.address() as AddressInfo).port}`;
     await askRedis({ url, timeoutMs: 5_000 }, []).finally(() => server.close());
+    // In the protocol of Redis, `*3` announces three arguments, and `$n` one of n bytes.
     expect(received.split('\r\n').join(' ')).to.equal('*3 $4 AUTH $3 a@b $2 ü ');
   });
 

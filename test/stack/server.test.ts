@@ -113,6 +113,7 @@ describe('stack: the process of a server', () => {
       'fetch',
       async () => new Response('', { status: statuses.shift()! }),
     );
+    // A stand-in for Prometheus that waits forever: it reads from a pipe to which nothing is written.
     const program = { executable: '/bin/sh', leadingArgs: ['-c', 'mkfifo never; read line < never'] };
     const { server, url } = await startPrometheus({
       program,

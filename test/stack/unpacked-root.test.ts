@@ -1,3 +1,7 @@
+/**
+ * A "root" is a folder into which Debian packages were unpacked. Its programs run through its own dynamic loader
+ * (`ld-linux-…`), because the C library of the machine may be too old for them.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -21,7 +25,9 @@ describe('programs in unpacked packages', () => {
   it('a program is called through the loader of the packages, with all their folders of libraries', () => {
     const program = create('usr/bin/redis-server');
     const library = create('usr/lib/aarch64-linux-gnu/libssl.so.3');
+    // Only folders that are named after an architecture count as folders of libraries.
     create('usr/lib/other/file');
+    // The root has no loader yet.
     expect(findInRoot(root, 'redis-server')).to.equal(null);
     const loader = create('lib/aarch64-linux-gnu/ld-linux-aarch64.so.1');
     expect(findInRoot(root, 'redis-server')).to.deep.equal({

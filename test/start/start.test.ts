@@ -135,6 +135,7 @@ describe('starting and stopping', () => {
     });
 
     it('IDS-2 a database that another installation has used is refused', async () => {
+      // An empty database would take the new number. With any data, it stays with installation 0.
       await insertRow(testStore.store, Audits, {
         actor: 'Lin',
         action: 'SIGN_IN',
@@ -429,6 +430,7 @@ describe('starting and stopping', () => {
             Number(line.slice(line.lastIndexOf(' ') + 1)),
           ]),
       );
+      // Each of the three stations has its own task at the first and last stage. The stages between need only one.
       for (const [stage, tasks] of [
         ['bill-station', 3],
         ['income-diff', 1],

@@ -197,6 +197,7 @@ describe('store: guards', () => {
     mayGo.give();
     await holder;
     expect(outcome).to.be.instanceOf(BusyError).with.property('message').that.includes('platform:6');
+    // A lock wait ends after 2 s. With the usual five retries, the transaction would take at least 12 s.
     expect(performance.now() - startedMs, 'one lock wait, not six').to.be.below(8_000);
     expect(conflicts).to.equal(0);
   });

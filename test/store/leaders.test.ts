@@ -35,6 +35,7 @@ describe('store: electing the scheduler', () => {
   });
 
   it('ENG-7 if many ask at the same time, exactly one is elected, without a row and after an expired lease', async () => {
+    // The first election finds an empty table. Before the second, the winner's lease is ended.
     for (const result of [async () => {}, endTerm]) {
       await result();
       const answers = await Promise.all(

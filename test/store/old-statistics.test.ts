@@ -40,6 +40,7 @@ describe('store: table statistics from a time when the tables were small', funct
 
   it('ENG-17 no statement of the bill chain reads or locks more rows than it needs', async () => {
     await setStatistics(stages.store, ROWS_AT_FIRST);
+    // In this table, MySQL counts the calls and the examined rows of each kind of statement.
     await stages.store.change('TRUNCATE performance_schema.events_statements_summary_by_digest');
     const pushId = await pushThrough(roofs.stations.slice(-STATIONS));
     expect(new Set(await placesByRow(stages.store, pushId))).to.deep.equal(new Set(['CURRENT']));
@@ -67,5 +68,6 @@ async function setStatistics(sql: Sql, rows: number): Promise<void> {
     "UPDATE mysql.innodb_index_stats SET stat_value = ? WHERE database_name = DATABASE() AND stat_name LIKE 'n_diff%'",
     [rows],
   );
+  // Makes the server load the changed statistics.
   await sql.change(`FLUSH TABLES ${tables.map(({ name }) => name).join(', ')}`);
 }

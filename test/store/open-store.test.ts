@@ -77,6 +77,7 @@ describe('store: connecting', () => {
     const store = await openStore(mikroOrmOptions({ databaseUrl: given().href, poolMax: 1, entities: [] }));
     try {
       const statements = await store.transaction('test', async () => {
+        // The transaction holds the only connection. These statements run outside it, so they wait until it ends.
         const waiting = [store.many('SELECT 1'), store.many('SELECT 2')];
         await eventually('both to wait', async () => (await readPoolFigures(store)).waiting === 2);
         return waiting;

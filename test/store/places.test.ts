@@ -58,6 +58,7 @@ const OTHER_TASK = '71';
  * ids of bill, difference and account task; `by` is the push that has replaced the row.
  */
 const BEFORE = {
+  // `leftAt` is the first step of the funnel that a row did not reach.
   leftAt: funnelStageNumber('valid'),
   reason: 'BEFORE',
   bill: '900',
@@ -126,6 +127,7 @@ describe('store: places of pushed rows', () => {
         push_id: id,
         row_no: rowNo,
         receipt_index: rowNo,
+        // The first two places, INVALID and LOCKED, are those of refused rows.
         accepted: rowNo > Place.LOCKED ? 1 : 0,
         content_hash: 'x',
         partner_station_no: station,

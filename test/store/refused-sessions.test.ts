@@ -7,9 +7,12 @@ import { isDatabaseUnavailable } from '../../src/store/database-unavailable.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 
-/** More than the pool of a test has connections. */
+/** More than a test's pool has connections. If each attempt lost a connection, the later ones would get none. */
 const ATTEMPTS = 15;
-/** A session is prepared with four statements; then a transaction begins, reads, and commits. */
+/**
+ * Each case has the number of statements that the server allows; it refuses the next one. Statements 1 to 4 prepare the
+ * session, 5 begins the transaction, 6 reads, and 7 commits.
+ */
 const REFUSED = [
   [1, 'that is not prepared yet'],
   [3, 'that is almost prepared'],
@@ -42,6 +45,7 @@ describe('store: a connection that refuses statements', () => {
       const limited = await openLimited(user, allowed);
       try {
         for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+          // Resets the user's count of statements.
           await testStore.store.change('FLUSH USER_RESOURCES');
           const error = await limited
             .transaction('test', (tx) => tx.many('SELECT 1 one'))

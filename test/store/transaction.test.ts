@@ -224,6 +224,7 @@ describe('store: transactions', () => {
   });
 
   it('ENG-13 after a deadlock the whole outer transaction is repeated immediately, and its later work runs once', async () => {
+    // One side of the test awaits a signal's `given`, until the other side calls its `give`.
     const bothHoldOne = signal();
     const otherHoldsB = signal();
     const done: string[] = [];
@@ -257,6 +258,7 @@ describe('store: transactions', () => {
   });
 
   it('ENG-13 after a lock timeout the transaction is repeated, and nothing of its first run is kept', async () => {
+    // Another transaction locks "b", so the first run waits for it until MySQL's lock timeout.
     const held = await holdRows(other, lockStatement({ taskCode: 'b' }));
     let runs = 0;
     await inTransaction(async (tx) => {

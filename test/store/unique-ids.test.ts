@@ -52,6 +52,7 @@ describe('store: unique ids', () => {
          FROM information_schema.columns c
         WHERE c.table_schema = DATABASE() AND c.extra LIKE '%auto_increment%' AND c.table_name <> 'schema_migration'`,
     );
+    // A counter is raised by inserting a row and rolling it back. This row needs valid JSON in these columns.
     const known = listIdTables(store.orm);
     expect(known.map(({ name, jsonColumns }) => [name, jsonColumns.join()])).to.have.deep.members(
       rows.map(({ name, json }) => [name, json ?? '']),
@@ -167,6 +168,7 @@ describe('store: unique ids', () => {
     await store.change(`TRUNCATE ${TABLE}`);
     const ids = await Promise.all(stores.map(create));
     expect(ids.every((id) => id > RAISED)).to.equal(true);
+    // The ids are close together. Each further raise would have made the counter jump again.
     const millions = new Set(ids.map((id) => id / 1_000_000n));
     expect(millions.size, 'counted on from one number').to.equal(1);
   });
@@ -197,6 +199,7 @@ describe('store: unique ids', () => {
 
   it('IDS-2 a copy of a database with its own number creates no id that the original also creates', async () => {
     await create();
+    // `renumberInstallation` returns the previous number.
     expect(await renumberInstallation(store, 5)).to.equal(0);
     expect((await create()) / 10n ** 15n).to.equal(5n);
     await claimInstallation(store, 5);
@@ -209,6 +212,7 @@ describe('store: unique ids', () => {
     const own = await testStore.openAnother();
     await renumberInstallation(own, 5);
     const { waitS } = await own.one<{ waitS: string }>('SELECT @@session.lock_wait_timeout waitS');
+    // Raising the counters changes this setting for a moment. Two seconds is the default of our sessions.
     expect(Number(waitS)).to.equal(2);
   });
 

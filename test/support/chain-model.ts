@@ -50,7 +50,7 @@ export interface ModelRow extends RowPlan {
   /** Order number of its push among the partner's pushes. */
   readonly acceptNo: number;
   receipt: string;
-  /** Null unless the row was refused, has failed or is stale. `finalPlacesOf` then calculates its place. */
+  /** Set if the row was refused, has failed or is stale. If it is null, `finalPlacesOf` calculates the place. */
   place: string | null;
 }
 

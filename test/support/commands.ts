@@ -35,6 +35,7 @@ export async function withDemoState(state: Partial<DemoState> | null, work: () =
   const read = mock.method(fs, 'readFileSync', (file: string, encoding: 'utf8') =>
     file === join(DEMO_FOLDER, DEMO_STATE) ? text : readFileSync(file, encoding),
   );
+  // Lets modules that import `readFileSync` by name see the mock, too.
   syncBuiltinESMExports();
   try {
     await work();

@@ -19,7 +19,8 @@ const m = alias(StationMappingTable, 'm');
 const o = alias(PlatformAccount, 'o');
 
 /**
- * Creates a bill of 120.00 for each station and month of the roofs.
+ * Creates the partner's bill, with a rent of 120.00, and a MATCHED difference for each station and month of the roofs.
+ * Mappings, our own bills and snapshots must already exist (`makeRoofs`).
  * @returns the number of bills
  */
 export async function makeComparedBills(store: Store, { partner, months, stations }: Roofs): Promise<number> {

@@ -18,6 +18,7 @@ export interface PartnerPush {
 
 export interface PushEffects {
   readonly bills: number;
+  /** Log entries about the changes that this push made to the partner's accounts. */
   readonly accountLogs: number;
   /** Stations whose written bills were passed on to a task of `income-diff`. */
   readonly handedOver: number;

@@ -7,8 +7,8 @@
 export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
 
 /**
- * Returns the points at which a process is killed: a few in `npm test`, since each costs the start of a process, and all in
- * the full run.
+ * Returns the points at which a process is killed: a few in `npm test`, since each costs the start of a process, and
+ * all in the full run.
  */
 export function selectKillPoints<Point>(
   all: readonly Point[],

@@ -56,6 +56,7 @@ export function makeHandover(
   });
 }
 
+/** Records the result of one account in a refresh task. */
 export function makeOutcome(sql: Sql, taskId: string, columns: Columns<typeof Outcomes> = {}): Promise<void> {
   return insertRow(sql, Outcomes, {
     task_id: taskId,

@@ -125,8 +125,8 @@ async function readStoredState(store: Store) {
 type StoredState = Awaited<ReturnType<typeof readStoredState>>;
 
 /**
- * Finds the message of each row. If a message was split or a station set aside, the row is also in a later message.
- * That one counts, and has the higher id.
+ * Finds each row's comparison task (its "message"), by `pushId/rowNo`. If a message was split or a station set aside,
+ * the row is also in a later message. That one counts, and has the higher id.
  */
 function messagesByRow(tasks: readonly Task[]): Map<string, Task> {
   const found = new Map<string, Task>();
@@ -212,7 +212,10 @@ function waitingFor(snapshotTask: Task): string {
   return hasFailedPermanently(snapshotTask) ? 'SNAPSHOT_FAILED' : 'SNAPSHOT_PENDING';
 }
 
-/** The places of a push must have the same number of rows and the same amount as its receipts. */
+/**
+ * The places of a push must have the same number of rows and the same amount as its receipts. Retired pushes are
+ * skipped, because the removal of their rows has begun.
+ */
 async function checkTotals(store: Store): Promise<string[]> {
   const wrong = await store.many<{ pushId: string }>(
     `SELECT ${pick(p, 'pushId')} FROM ${p}

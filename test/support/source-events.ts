@@ -13,6 +13,7 @@ export async function* piecesOf(body: string | Uint8Array, pieceBytes = 64 * 102
   }
 }
 
+/** With `strict`, the CSV parser refuses unknown columns. */
 export async function eventsOf(
   source: StationSource,
   body: string | Uint8Array,

@@ -15,7 +15,7 @@ export const PASSWORD = 'seven green roofs';
 /** All users have the same hash, because hashing takes a tenth of a second. */
 let hash: Promise<string> | null = null;
 
-/** @returns the user's id */
+/** Creates a user with `PASSWORD`, and the session that `signedInAs` uses. @returns the user's id */
 export async function addUser(sql: Sql, name: string, roles: readonly UserRole[]): Promise<string> {
   hash ??= hashPassword(PASSWORD);
   const userId = await insertUser(sql, {
@@ -31,7 +31,10 @@ export async function addUser(sql: Sql, name: string, roles: readonly UserRole[]
 /** The secret in the cookie of a user from `addUser`. */
 const secretOf = (userId: string) => `secret-of-user-${userId}`;
 
-/** Returns the headers of a request from one of our own pages, in a browser in which the user has just signed in. */
+/**
+ * Returns the headers of a request from one of our own pages, in a browser in which the user has just signed in.
+ * @param signInNumber must equal the user's number, which grows when the password is changed or the user is disabled
+ */
 export function signedInAs(adminToken: string, userId: string, signInNumber = 1): Record<string, string> {
   const session = sealUserSession(new AdminToken(adminToken), { secret: secretOf(userId), signInNumber });
   return { cookie: `${COOKIE_NAME}=${session}`, 'sec-fetch-site': 'same-origin' };

@@ -77,6 +77,7 @@ export async function makeVariedMonth(store: Store): Promise<ReadonlyMap<string,
     mappings.set(station, await makeStation(store, station, bills));
   await makeMapping(store, '8', { partner_station_no: 'unmapped', platform_station_id: null });
   await makeMapping(store, '7', { partner_station_no: 'ended', active_to_month: APRIL });
+  // Our own bills of May for the two silent stations. The second one is deleted.
   for (const [partnerOrgId, columns] of [
     ['7', { rent: 61 }],
     ['8', { rent: 99, del_flag: 1 }],

@@ -21,6 +21,7 @@ export async function assertNoFindings(
     throw new Error(`the database is not as the rules say:\n${faults.slice(0, SHOWN_MAX).join('\n')}`);
 }
 
+/** The outcome `BROKEN` means that the rule itself failed, not that the data violates it. */
 function faultsOf({ code, outcome, error, findings }: RuleResult): string[] {
   if (outcome === 'BROKEN') return [`${code} is broken: ${error}`];
   return findings.map(

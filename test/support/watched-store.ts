@@ -8,6 +8,8 @@ export class WatchedStore extends Store {
 
   override transaction<T>(name: string, work: (tx: Transaction) => Promise<T>): Promise<T> {
     return super.transaction(name, async (outer) => {
+      // `tx` wraps the same database transaction as `outer`, but the store knows only `outer`. So the `atEnd` work of
+      // `tx` is run here (`finish`), and its after-commit callbacks are passed on to `outer`.
       const callbacks: Parameters<Transaction['afterCommit']>[0][] = [];
       const tx = new WatchedTransaction(outer.em, callbacks);
       tx.before = (statement) => this.before(statement);

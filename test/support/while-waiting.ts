@@ -21,6 +21,7 @@ export async function whileTurnWaits(
     await untilWaiting(stages.store);
     await act(tx);
   });
+  // The signal was given the turn's promise, so this waits until the turn has ended.
   await running.given;
 }
 

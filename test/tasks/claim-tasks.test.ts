@@ -167,6 +167,7 @@ describe('tasks: claiming', () => {
           errorCode: 'NOT_CLAIMED',
           errorMessage: 'It could not be claimed: not this one',
         });
+      // The task waits for the stage's longest retry delay.
       expect(await dueInMs(store, 'a')).to.be.above(60_000);
       expect((await readSlot(store, slotOf()))?.taskIds).to.have.length(2);
     });

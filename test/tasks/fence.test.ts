@@ -84,6 +84,7 @@ describe('tasks: the fence', () => {
 
   /** Runs a turn of `old` with one transaction for each task, and calls `whenOvertaken` after the first commit. */
   const overtakenBetweenRounds = async (whenOvertaken: () => Promise<void>) => {
+    // Tasks with the same key never share a transaction.
     old.toy.serialKey = () => 'same';
     old.toy.script('first', async (tx) => {
       tx.afterCommit(whenOvertaken);
@@ -104,6 +105,7 @@ describe('tasks: the fence', () => {
       ['first', 'worker-old'],
       ['second', 'worker-new'],
     ]);
+    // The takeover has counted a crash, but the success has reset the count.
     expect(await readTask(store, 'second')).to.include({
       status: TaskStatus.SUCCESS,
       crashCount: 0,

@@ -129,6 +129,7 @@ describe('tasks: outages', () => {
         await turn();
         expect(await readTask(store, 'refused')).to.include({
           status: TaskStatus.FAILED,
+          // It stays 1 in every round: in the first hour, the last attempt is not counted.
           retryCount: 1,
           claimable: 1,
         });
@@ -211,6 +212,7 @@ describe('tasks: outages', () => {
       begun = true;
     });
     const running = turn().catch((error: Error) => error.message);
+    // After the warning, the turn keeps trying to release its slot. This succeeds once writes are accepted again.
     while (!made.observed.events.some(([what]) => what === 'warn'))
       await new Promise((resolve) => setTimeout(resolve, 20));
     await acceptWrites(store);

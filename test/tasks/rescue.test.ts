@@ -173,6 +173,7 @@ describe('tasks: recovery after a crash', () => {
   it('ENG-11 after a success, earlier crashes do not count if the task is requested again', async () => {
     await makeTask(store, 'again', { crash_count: 1 });
     await makeTask(store, 'renewed', { crash_count: 1 });
+    // The task is requested again while it runs. So this result makes it PENDING once more, instead of SUCCESS.
     next.toy.script('renewed', async (tx) => {
       await changeTasks(tx, { taskCode: 'renewed' }, { requestGeneration: 2 });
       return { kind: 'succeeded-unless-renewed' };

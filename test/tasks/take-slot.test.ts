@@ -69,6 +69,7 @@ describe('tasks: taking a slot', () => {
     await takeSlot(engine, slotOf());
     expect(await takeSlot(makeEngine(other, { worker: 'worker-b' }).engine, slotOf())).to.equal(null);
     expect(await takeSlot(engine, slotOf())).to.equal(null);
+    // The engine reports each failed attempt to take a slot as `claimLost`. This one has had one such attempt.
     expect(observed.of('claimLost')).to.deep.equal([[STAGE]]);
   });
 

@@ -51,6 +51,7 @@ describe('spans', () => {
   });
 
   it('RUN-10 ING-8 if a transaction has tasks of two traces, each trace contains the stage, and later work stays in its own trace', async () => {
+    // `traceparentFor` returns the parent for a new task of this trace, or null if the trace is not active.
     const created = await traceTasks(
       'bill-station',
       [taskOf(TRACE_A, '1'.repeat(16)), taskOf(TRACE_A, '1'.repeat(16)), taskOf(TRACE_B, null)],
@@ -105,6 +106,7 @@ describe('spans', () => {
       end({ route: '/page', status });
     }
     await stopTracing();
+    // Spans arrive in the order in which they ended, so the innermost is first.
     const [statement, transaction, request] = collector.spans;
     expect(statement).to.include({ traceId: TRACE_A, parentSpanId: transaction!.spanId });
     expect(transaction).to.include({ name: 'TRANSACTION read', parentSpanId: request!.spanId });
@@ -143,6 +145,7 @@ describe('spans', () => {
   });
 
   it('RUN-10 spans have the kinds and attributes of the OpenTelemetry conventions, and name their process', async () => {
+    // `traceRequest` returns the function that ends the span. Here it is called at once.
     traceRequest({ method: 'PUT', traceId: TRACE_A, traceparent: '' }, () => {})({
       route: '/page',
       status: 201,

@@ -31,6 +31,7 @@ export function AccountPage() {
   );
 }
 
+/** A button that opens a dialog with the fields in `about`. Every user has the role `viewer`, so all may use it. */
 function ChangePassword() {
   const { actions, people: words } = useTexts();
   const [currentPassword, setCurrent] = useState('');

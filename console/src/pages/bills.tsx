@@ -33,6 +33,7 @@ export function BillsPage() {
   ]);
   // `part` is a part of the month's amount on the start page, such as PAYABLE. This list cannot filter by PROCESSING.
   const { PROCESSING: _processing, ...billParts } = parts;
+  // The field "payment status" below sets `part`. `paymentStatus` comes only from the address, and is shown as a tag.
   const listFilters = {
     ...filters,
     verification: filters.verification as Verification | undefined,

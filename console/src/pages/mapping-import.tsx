@@ -64,6 +64,7 @@ export function MappingImportPage() {
           <>
             <PauseNotice partnerOrgId={loaded.partnerOrgId} stages={['mapping-import']} />
             <Summary mappingImport={loaded} />
+            {/* A new state mounts the rows again. They are then reloaded, unless their cached answer is fresh. */}
             <Rows key={loaded.state} importId={loaded.id} />
           </>
         )}

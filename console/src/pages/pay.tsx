@@ -42,6 +42,7 @@ function NewSelection() {
   const [chosenMonths, setMonths] = useState<string[] | null>(null);
   const today = useQuery(showTodayOptions());
   const { partnerOrgId, stationSelection } = filters;
+  // Not today's month, but the latest past month for which any partner has sent bills.
   const newest = today.data?.month;
   const defaultMonth = filters.billYearMonth ?? newest;
   const months = chosenMonths ?? (defaultMonth === undefined ? [] : [defaultMonth]);

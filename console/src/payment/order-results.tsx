@@ -1,4 +1,7 @@
-/** Dialogs to enter results of a payment order by hand: its audit result, and the payments of the selected bills. */
+/**
+ * Dialogs to enter results of a payment order by hand: its audit result, and the payments of the selected bills. An
+ * `ActionButton` opens a dialog that shows `about`. Once it is `ready`, the user can confirm it, which calls `run`.
+ */
 import { DatePicker, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';

@@ -23,6 +23,7 @@ export function OrderState({ order }: { order: PaymentOrderDetail }) {
       <Alert type="info" showIcon title={held === 0 ? words.voided : words.voiding(formats.count(held))} />
     );
   }
+  // A selection session of this order is unfinished: it is neither published nor cancelled.
   if (order.openSessionId !== null)
     return (
       <Alert

@@ -142,6 +142,7 @@ function LeftOut({ session, title }: { session: PaymentSessionDetail; title: str
   const query = useInfiniteQuery({
     ...listSelectedBillsInfiniteOptions({ path, query: { dropped: 'true' } }),
     ...PAGED,
+    // The first page has no cursor, but the types of the generated client require the path here too.
     initialPageParam: { path },
   });
   return (

@@ -14,6 +14,7 @@ import { payments } from './en/payments.ts';
 import { people } from './en/people.ts';
 import type { Texts } from './zh.ts';
 
+/** The words for the API's codes, which the server uses too. */
 const WORDS = codeWords('en');
 const reasonSuffix = (code: string | undefined) => (code === undefined ? '' : `: ${WORDS.reason(code)}`);
 const amountSuffix = (amount: string | null) => (amount === null ? '' : `, ${amount}`);

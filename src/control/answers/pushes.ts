@@ -106,6 +106,7 @@ export const pushRows = namedSchema(
           stationId: id.nullable(),
           householdName: text.nullable(),
           remedy,
+          /** The payment order that has locked the bill, if any. */
           heldBy: holder,
         }),
       ),

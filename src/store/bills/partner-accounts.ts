@@ -28,7 +28,11 @@ const IS_LATER = isLaterInSql(
 const setIfLater = (column: Column<unknown>) =>
   `${column} = IF(${IS_LATER}, VALUES(${column}), ${stored(column)})`;
 
-/** For each station: the position of its first accepted row in the request, and its highest data version. */
+/**
+ * For each station: the position of its first accepted row in the request, and its highest data version. The caller
+ * adds WHERE and GROUP BY. `ROWS_WITH_PARTNER` joins the pushed rows with their push and partner. `ROW_VERSION` is a
+ * row's `dataVersion`, or 0 if the partner sends no versions.
+ */
 const HEADERS = `SELECT ${pick(pushedRow, 'pushId', 'partnerStationNo')}, MIN(${pushedRow.receiptIndex}) firstIndex,
     MAX(${ROW_VERSION}) dataVersion
   FROM ${ROWS_WITH_PARTNER}`;
@@ -48,7 +52,10 @@ const OR_UPDATE = `ON DUPLICATE KEY UPDATE
  * Creates or updates one account for each station number of the partner (STA-5). An existing account keeps its id. The
  * header fields come from the first station entry of the request that has an accepted row, unless a later push has
  * already written them. The columns of the order number come last, because MySQL assigns from left to right and the
- * comparison reads them. An existing account is given with its id, so that the database does not insert a row first.
+ * comparison reads them.
+ *
+ * `ACCOUNT_OF_ROW` joins the station's existing account, whose id goes into the INSERT. The database then finds the
+ * duplicate by its primary key, and does not insert a row first. For a new station, the id is NULL and is generated.
  */
 export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const where = inRanges(pushedRow, ranges);

@@ -29,6 +29,7 @@ export interface AccountPage {
  * Lists the platform stations for which the partner or we have an account, or for which there is a difference, in
  * ascending order. Each of the three is read in the order of an index and limited to the page's size, so every page
  * costs the same.
+ * `scopeCount` is the number of the station's differences up to `cutOffMonth`.
  */
 export async function listAccountStations(sql: Sql, page: AccountPage): Promise<AccountUnit[]> {
   const { partnerOrgId, afterStationId, cutOffMonth, limit } = page;

@@ -3,8 +3,8 @@
  * the difference of such a bill is outdated.
  *
  * The bill itself has no mark for this. So the statements search the data of the comparison tasks that belong to no
- * push (`pushId` 0). It looks like `{ requestparams: { stations: [{ platformStationId, bills: [{ billYearMonth }] }] }
- * }`.
+ * push (`pushId` 0). It looks like this:
+ * `{ requestparams: { stations: [{ platformStationId, bills: [{ billYearMonth }] }] } }`
  */
 import { Task } from '../entities/engine.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';

@@ -70,6 +70,7 @@ export interface VerdictToWrite {
   readonly reason: string | null;
 }
 
+/** Turns a JSON array of rows into the table `v`, so that one UPDATE writes many different verdicts. */
 const VERDICTS = `JSON_TABLE(?, '$[*]' COLUMNS (billId BIGINT UNSIGNED PATH '$[0]', diffId BIGINT UNSIGNED PATH '$[1]',
   verdict VARCHAR(16) CHARACTER SET utf8mb4 PATH '$[2]', reason VARCHAR(255) CHARACTER SET utf8mb4 PATH '$[3]')) v`;
 const UNQUALIFIED = "v.verdict = 'UNQUALIFIED'";

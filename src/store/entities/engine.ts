@@ -42,6 +42,7 @@ export const Task = defineEntity({
     taskType: text(64),
     /** Built from the subject of the work, so that the same request cannot create a second task. */
     taskCode: text(160),
+    /** Names what the task is about, so that operators can search for it. Several tasks may share it. */
     businessKey: text(400),
     taskData: json(),
     /** A `TaskStatus`; 0 is PENDING. */

@@ -90,6 +90,7 @@ export class PartnerCredential extends PartnerCredentialTable.class {
     return this.revokedAt === null && this.signingSecret !== null;
   }
 
+  /** Makes signatures either required or optional. */
   requireSigning(signing: Exclude<Signing, 'NONE'>): void {
     assert(this.canSign(), `key ${this.id} is revoked or has no signing secret`);
     this.signing = signing;

@@ -337,6 +337,7 @@ export const SubmitBatchTable = defineEntity({
     /** The last platform station, bill lock or order bill that the phase has processed; 0 at its beginning. */
     lastItemId: id().defaultRaw('0'),
     processedCount: p.integer().default(0),
+    /** No phase writes these two counts, so they stay 0. */
     payableCount: p.integer().default(0),
     unqualifiedCount: p.integer().default(0),
     /** How often the phase was begun or continued. */

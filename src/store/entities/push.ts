@@ -126,6 +126,7 @@ export const PushedRow = defineEntity({
     message: text(500).nullable(),
     /** The message in Chinese. Null in rows that are older than this column. */
     messageZh: text(500).nullable(),
+    /** The partner's own id of the bill, if it sent one. */
     rowId: text(64).nullable(),
     contentHash: digest(),
     partnerStationNo: text(64).nullable(),
@@ -209,7 +210,9 @@ export const AccountOutcome = defineEntity({
     taskId: id(),
     platformStationId: id(),
     runningAttempt: p.integer(),
+    /** REFRESHED, FAILED (the account is tried again) or SKIPPED (it has failed too often). */
     outcome: text(16),
+    /** The number of the account's differences in this refresh. */
     scopeCount: counter(),
     errorCode: text(40).nullable(),
     errorMessage: text(1000).nullable(),

@@ -7,6 +7,9 @@
  * before its first insert, and compares it just before its commit. The tables that it has written to cannot be replaced
  * before it ends, so it never commits an id of an old counter. If the incarnation has changed, the transaction is
  * rolled back, the counters are raised, and the transaction runs again.
+ *
+ * `IdWatch` makes these two checks for one transaction: read it first. `UniqueIds` is shared by the transactions. It
+ * remembers the last verified state and raises the counters.
  */
 import type { MikroORM } from '@mikro-orm/mysql';
 import { baseOfInstallation, findIdAboveAll } from '../../domain/id-range.ts';

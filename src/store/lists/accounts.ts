@@ -115,7 +115,11 @@ async function listPlatformAccounts(db: Sql, filter: AccountFilter, page: IdPage
   return { items, nextCursor };
 }
 
-/** Without a station selection, an index is read. The indexes do not have `del_flag`, but few accounts are deleted. */
+/**
+ * With a station selection, the accounts are joined to its stations by `joinCondition`. Otherwise they are read by
+ * `partnerIndex`, or for all partners by the primary key. `partnerIndex` lacks `del_flag`, but few accounts are
+ * deleted.
+ */
 function fromClause(
   table: Statement,
   partnerIndex: string,

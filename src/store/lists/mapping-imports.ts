@@ -49,6 +49,7 @@ export async function showImport(db: Sql, id: string) {
 
 async function readImports(db: Sql, ids: readonly string[]) {
   if (ids.length === 0) return [];
+  // `textInSql` builds the code of the import's task, `MAPPINGS:<id>`, in SQL. `narrowed` only declares exact types.
   const rows = await db.many(
     sql`SELECT ${pick(i, 'id', 'partnerOrgId', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
                ${narrowed<{ ignoredHeadings: string[] }>(i.ignoredHeadings.as('ignoredHeadings'))}, ${partnerName},

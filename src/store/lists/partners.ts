@@ -73,6 +73,7 @@ export async function findListedPartner(db: Sql, partnerOrgId: string): Promise<
 
 /** This needs no index, because there are at most some thousand partners. */
 function matches(search: string): Statement {
+  // `beginningWith` escapes wildcards and appends `%`, so the pattern is `%text%`.
   const containing = `%${beginningWith(search.toLowerCase())}`;
   return sql`(LOWER(${partner.name}) LIKE ${containing} OR LOWER(${partner.orgCode}) LIKE ${containing}
     OR CAST(${partner.partnerOrgId} AS CHAR) = ${search})`;

@@ -95,6 +95,7 @@ export async function searchStations(db: Sql, terms: SearchTerms, limit: number)
   ))
     if (!firstLookupById.has(id)) firstLookupById.set(id, Number(lookupNo));
   const ids = [...firstLookupById.keys()].slice(0, limit);
+  // `loadRows` keeps the order of `ids`. `joinByStationNo` joins the tables from which `stationNames` selects.
   const rows = await loadRows(
     db,
     ids,

@@ -35,6 +35,7 @@ export class Migration20261207CompletionsAndRetention extends Migration {
 }
 
 const TABLES: Record<string, string> = {
+  // `waits_for_row` is a row that was still being processed at the last check. The next check reads it first.
   open_push: `
     push_id bigint unsigned not null,
     waits_for_row int unsigned not null default '0',
@@ -57,5 +58,6 @@ const TABLES: Record<string, string> = {
     primary key (name)`,
 };
 
+/** `retired_at` is when the removal of the push's rows began, and `rows_removed_at` when it ended. */
 const PUSH_CHANGES = `add column kept_coverage json null, add column retired_at datetime(3) null,
   add column rows_removed_at datetime(3) null, add key idx_push_retention (rows_removed_at, expires_at, push_id)`;

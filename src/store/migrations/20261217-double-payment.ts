@@ -19,6 +19,7 @@ export class Migration20261217DoublePayment extends Migration {
   }
 
   override async up(): Promise<void> {
+    // `live_bill_id` becomes null when an approval is withdrawn. So its unique key allows one valid approval per bill.
     this.addSql(
       `create table if not exists double_payment_approval (
          id bigint unsigned not null auto_increment primary key,
@@ -45,6 +46,7 @@ export class Migration20261217DoublePayment extends Migration {
       this.addSql(
         `alter table ${ORDER_BILLS} add key ${INDEX} (platform_station_id, bill_year_month, partner_org_id)`,
       );
+    // The reason why a mapping may share its platform station and months with a mapping of another partner.
     if ((await this.execute(COLUMN_IS_THERE)).length === 0)
       this.addSql('alter table station_mapping add column overlap_reason varchar(255) null');
   }

@@ -1,4 +1,4 @@
-/** Imports of station mappings, with a receipt for each row. */
+/** Imports of station mappings, with a receipt for each row. `../entities/mapping-import.ts` explains the columns. */
 import { Migration } from '@mikro-orm/migrations';
 
 const TABLE_OPTIONS = 'default character set utf8mb4 collate utf8mb4_bin engine = InnoDB';

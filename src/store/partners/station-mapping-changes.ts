@@ -13,6 +13,7 @@ const partnerAccount = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
 const stationMapping = alias(StationMappingTable, 'm');
 const partner = alias(PartnerTable, 'p');
+/** Our own accounts. Their `smallStationId` is the id of the platform station. */
 const platformAccount = alias(PlatformAccount, 'a');
 const platformBill = alias(PlatformBill, 'b');
 const platformStation = alias(PropStation);

@@ -241,7 +241,10 @@ export interface HeldBills {
   readonly kept: number;
 }
 
-/** `reserved` and `kept` must add up to `bills` (PAY-3, PAY-4). */
+/**
+ * `reserved` and `kept` must add up to `bills` (PAY-3, PAY-4). `publishedVersion` is the number of the order's
+ * published version, or null if it has none.
+ */
 export async function countHeldBills(
   sql: Sql,
   version: VersionRow,

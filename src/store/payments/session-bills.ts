@@ -77,7 +77,7 @@ export async function selectFiltered(
   await db.change(selected.text, selected.values);
 }
 
-/** For the revision of an order: selects the bills that its published version has locked. */
+/** For the revision of an order: selects the bills that its published version (number `own.dataVersion`) has locked. */
 export async function selectHeld(db: Sql, sessionId: string, own: OwnLocks): Promise<void> {
   await db.change(
     `INSERT INTO ${tableName(SelectionSessionBill)}
@@ -104,7 +104,7 @@ export async function deselectFiltered(
   await db.change(deselected.text, deselected.values);
 }
 
-/** Removes bills from the selection that are no longer selectable. */
+/** Removes bills from the selection that are no longer selectable: the join finds no selectable snapshot for them. */
 export async function deselectUnpayable(
   db: Sql,
   { sessionId, partnerOrgId, ownLocks }: SelectingSession,

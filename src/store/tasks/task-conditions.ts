@@ -35,7 +35,7 @@ export function isPendingOrFailed(task: Columns<'status'>): string {
   return `${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
 }
 
-/** True if the task has had no end, retry, crash or stop yet (STA-17, STA-18). */
+/** True if the task is pending or running, has neither failed nor crashed, and is not stopped (STA-17, STA-18). */
 export function isInFirstAttempt(
   task: Columns<'status' | 'retryCount' | 'crashCount' | 'activation'>,
 ): string {

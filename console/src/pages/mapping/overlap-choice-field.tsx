@@ -8,6 +8,7 @@ export function OverlapChoiceField({ saving }: { saving: SavingMapping }) {
   const { mappingForms: words } = useTexts();
   const formats = useFormats();
   const { overlaps, overlapChoice, setOverlapChoice } = saving;
+  // The overlaps come from the server's refusal, so the field appears only after an attempt to save.
   if (overlaps.length === 0) return null;
   const endOthersLabel = overlaps
     .map((other) =>
@@ -27,6 +28,7 @@ export function OverlapChoiceField({ saving }: { saving: SavingMapping }) {
         onChange={({ target }) => setOverlapChoice(target.value)}
         options={[
           { value: 'OTHER_MONTHS', label: words.otherMonths },
+          // Another mapping can end before the shared months only if it has an earlier month.
           ...(overlaps.every(canEndEarlier) ? [{ value: 'END_OTHER', label: endOthersLabel }] : []),
           { value: 'ALLOW_BOTH', label: words.allowBoth },
         ]}
