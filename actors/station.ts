@@ -54,6 +54,7 @@ import type {
   NextTasks,
   StageHandler,
   StatusChange,
+  TaskLeases,
   TaskResult,
   TaskResults,
 } from '../src/tasks/stage-handler.ts';
@@ -130,23 +131,20 @@ class StationActor implements StageHandler {
   }
 
   /**
-   * The engine calls this around the transaction of `work`. It takes a Redis lease for each guard, and runs the tasks
-   * whose leases it gets. The engine postpones the others, so a busy station causes no wait for a row lock.
+   * The engine calls this before the transaction of `work`. It takes a Redis lease for each guard. The engine postpones
+   * the tasks that do not get theirs, so a busy station causes no wait for a row lock.
    */
-  async withLeases(
-    tasks: readonly ClaimedTask[],
-    run: (leased: readonly ClaimedTask[]) => Promise<void>,
-  ): Promise<void> {
+  async takeLeases(tasks: readonly ClaimedTask[]): Promise<TaskLeases> {
     const units = await readUnits(this.#needs.store, tasks);
     const leases = await this.#acquire(units);
-    if (leases === null) return;
-    try {
-      const leased = leases.areTrusted() ? units.filter((unit) => holdsAll(leases, unit)) : [];
-      for (const { task } of leased) this.#leasesOf.set(task, leases);
-      if (leased.length > 0) await run(leased.map((unit) => unit.task));
-    } finally {
-      await leases.release();
+    const leased = leases?.areTrusted() ? units.filter((unit) => holdsAll(leases, unit)) : [];
+    if (leases === null || leased.length === 0) {
+      await leases?.release();
+      return { busy: tasks, release: async () => {} };
     }
+    for (const { task } of leased) this.#leasesOf.set(task, leases);
+    const busy = units.filter((unit) => !leased.includes(unit)).map((unit) => unit.task);
+    return { busy, release: () => leases.release() };
   }
 
   /**

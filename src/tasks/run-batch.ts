@@ -1,19 +1,5 @@
-/**
- * Runs a claimed batch. Batches exist for speed only: they leave the same data as their tasks would one by one
- * (ENG-15). A batch is split into rounds. Each round is one transaction. Tasks that must run one after another, such
- * as two pushes of one station, have the same serial key and are put into different rounds.
- *
- * A round that fails is halved until the task that causes the failure stands alone. The failure is then recorded in a
- * round of its own (ENG-13). An outage is not caused by a task, so the whole round waits until it is over.
- *
- * An error does not tell whether the transaction was committed, because only the answer may have been lost. The slot
- * row tells it: each commit extends the slot's lease and writes the ids of the unfinished tasks to the row. So this row
- * is read before anything else is done about the error.
- */
-import { FencedOutError } from '../errors.ts';
 import { listHeldTasks } from '../store/tasks/held-tasks.ts';
-import { extendSlotIfHeld } from '../store/tasks/slots.ts';
-import { traceTasks } from '../tracing/spans.ts';
+import { extendSlotIfHeld, type HeldSlot } from '../store/tasks/slots.ts';
 import { type Claim, LEFT_TO_SCAN, NO_CLAIM_MADE } from './claim-tasks.ts';
 import { type FailedRun, faultOf } from './failed-run.ts';
 import {
@@ -22,7 +8,7 @@ import {
   infrastructureFaultOf,
   updateFaultCounts,
 } from './infrastructure-fault.ts';
-import { lockSlotOrThrow, type Round, type RoundProgress, runRound, type Turn } from './run-round.ts';
+import { type InterruptedRound, lockSlotOrThrow, type Round, runRound, type Turn } from './run-round.ts';
 import type { ClaimedTask, StageHandler } from './stage-handler.ts';
 
 /**
@@ -36,26 +22,20 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
   let next = NO_CLAIM_MADE;
   while (rounds.length > 0 && !turn.engine.stopping.aborted) {
     const [round, ...rest] = rounds as [Round, ...Round[]];
-    // `runRound` notes here how far it has come, so that this is known even if it throws.
-    const progress: RoundProgress = { begun: false, slot: null, triedNextStages: false };
-    try {
-      // One transaction, whose steps are `runSteps` in `run-round.ts`.
-      const outcome = await traceTasks(turn.right.stage, round.tasks, () =>
-        runRound(turn, round, tasksOf(rest), progress),
-      );
+    const outcome = await runRound(turn, round, tasksOf(rest));
 
-      // Rare: the work is paused, or the database keeps failing. The turn ends without a further wake; the scheduler's
-      // scan finds the remaining tasks later.
-      const isDatabaseFailing = trackDatabaseFaults(turn, round);
-      if (isDatabaseFailing || progress.slot?.paused === true) return LEFT_TO_SCAN;
-
-      next = outcome.next;
-      // Tasks with more steps go first.
-      rounds = outcome.continuing.length === 0 ? rest : [workRound(outcome.continuing), ...rest];
-    } catch (error) {
-      // Rare: repeat the round, halve it, or record its failure.
-      rounds = await planAfterError(turn, round, rest, progress, error);
+    // Rare: after an error, repeat the round, halve it, or record its failure.
+    if (outcome.kind === 'interrupted') {
+      rounds = await planAfterError(turn, round, rest, outcome);
+      continue;
     }
+    // Rare: the database keeps failing, or the work is paused. The scheduler's scan finds the remaining tasks later.
+    const isDatabaseFailing = trackDatabaseFaults(turn, round);
+    if (isDatabaseFailing || outcome.isPaused) return LEFT_TO_SCAN;
+
+    next = outcome.next;
+    // Tasks with more steps go first.
+    rounds = outcome.continuing.length === 0 ? rest : [workRound(outcome.continuing), ...rest];
   }
   return next;
 }
@@ -84,6 +64,13 @@ function tasksOf(rounds: readonly Round[]): ClaimedTask[] {
 }
 
 // The rest of this file deals with errors.
+//
+// A round that fails is halved until the task that causes the failure stands alone. The failure is then recorded in a
+// round of its own (ENG-13). An outage is not caused by a task, so the whole round waits until it is over.
+//
+// An error does not tell whether the transaction was committed, because only the answer may have been lost. The slot
+// row tells it: each commit extends the slot's lease and writes the ids of the unfinished tasks to the row. So this row
+// is read before anything else is done about the error.
 
 /**
  * Called after each commit. A `failureRound` commits too: it has recorded the error of an earlier round. Errors of the
@@ -102,21 +89,16 @@ async function planAfterError(
   turn: Turn,
   round: Round,
   rest: readonly Round[],
-  progress: RoundProgress,
-  error: unknown,
+  { error, slot, triedNextStages }: InterruptedRound,
 ): Promise<Round[]> {
-  // Locking the slot is the first statement of a round. If even that fails, no failure can be recorded either.
-  const couldNotLockSlot = progress.begun && progress.slot === null;
-  if (error instanceof FencedOutError || couldNotLockSlot) throw error;
-
-  const unfinished = await findUnfinishedIfCommitted(turn, progress);
+  const unfinished = await findUnfinishedIfCommitted(turn, slot);
   if (unfinished !== null) {
     turn.engine.observer.warn(`a commit at ${turn.right.stage}, whose answer was lost`, error);
     return roundsOf(turn.handler, unfinished);
   }
 
   // The error may belong to a later stage, and must not count against these tasks (ENG-20).
-  if (progress.triedNextStages) return [{ ...round, mayGoOn: false }, ...rest];
+  if (triedNextStages) return [{ ...round, mayGoOn: false }, ...rest];
   if (round.failed === null) return [...planAfterFailedWork(turn, round.tasks, error), ...rest];
   return [planAfterFailedRecording(turn, round.tasks, round.failed, error), ...rest];
 }
@@ -128,12 +110,12 @@ async function planAfterError(
  */
 async function findUnfinishedIfCommitted(
   { engine, right }: Turn,
-  progress: RoundProgress,
+  slotBefore: HeldSlot | null,
 ): Promise<readonly ClaimedTask[] | null> {
   return engine.store.transaction('check last commit', async (tx) => {
     const slot = await lockSlotOrThrow(tx, right);
     await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, slot.taskIds);
-    if (progress.slot === null || progress.slot.leaseEnd === slot.leaseEnd) return null;
+    if (slotBefore === null || slotBefore.leaseEnd === slot.leaseEnd) return null;
     return listHeldTasks(tx, { ids: slot.taskIds, slotNo: right.slotNo, fence: right.fence });
   });
 }

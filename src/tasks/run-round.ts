@@ -1,9 +1,9 @@
 /**
  * One round of a batch is one transaction. It locks the slot (ENG-9) and honours pauses and stop requests (ENG-14).
  * Then it does the tasks' work, or records why the work failed (ENG-13), and writes the results (ENG-10). If no
- * unfinished task is left, it also claims the next batch (ENG-8). `runSteps` lists these steps: read it first.
+ * unfinished task is left, it also claims the next batch (ENG-8).
  *
- * `runRound` is the entry. It wraps the steps in the stage's Redis leases (if it has any) and in the transaction.
+ * `runRound` takes the stage's leases and begins the transaction. `runSteps` lists the steps inside it.
  */
 import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
@@ -11,6 +11,7 @@ import { FencedOutError } from '../errors.ts';
 import { handBackIfRunning } from '../store/tasks/running-tasks.ts';
 import { extendSlotIfHeld, type HeldSlot, lockHeldSlot, type SlotRight } from '../store/tasks/slots.ts';
 import type { Transaction } from '../store/transaction.ts';
+import { traceTasks } from '../tracing/spans.ts';
 import { type Claim, claimTasks, LEFT_TO_SCAN, NO_CLAIM_MADE } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import {
@@ -54,82 +55,143 @@ export interface Round {
   readonly mayGoOn: boolean;
 }
 
-export interface RoundOutcome {
+export interface CommittedRound {
+  readonly kind: 'committed';
   /** The next batch, claimed in the same transaction. */
   readonly next: Claim;
   /** Tasks with more steps to do. */
   readonly continuing: readonly ClaimedTask[];
+  /** An operator has paused the work. */
+  readonly isPaused: boolean;
 }
 
-/** How far a round came. After an error, this helps to find out whether the round was committed. */
-export interface RoundProgress {
-  /** The transaction was started. Before that, the stage only requested its leases in Redis. */
-  begun: boolean;
-  /** The slot row as it was when this round locked it; null until then. */
-  slot: HeldSlot | null;
-  /** The next stages were tried. A later error may come from their writes, so the round is repeated without them. */
-  triedNextStages: boolean;
+/** A round that ended with an error. It may be committed nevertheless, if only the database's answer was lost. */
+export interface InterruptedRound {
+  readonly kind: 'interrupted';
+  readonly error: unknown;
+  /** The slot row as the round found it; null if the transaction had not begun. */
+  readonly slot: HeldSlot | null;
+  /** The next stages were tried, so the error may come from their writes. */
+  readonly triedNextStages: boolean;
 }
 
-/** The tasks of a round, after the stage has requested their leases. */
-interface LeasedRound extends Round {
-  /** Tasks whose leases another worker holds. They are postponed (ENG-18). */
-  readonly busy: readonly ClaimedTask[];
+/** A round while it runs. The steps note here how far they have come, for the metrics and for an `InterruptedRound`. */
+interface RunningRound extends Round {
   /** The tasks of later rounds. Their ids stay in the slot row. */
   readonly later: readonly ClaimedTask[];
+  /** Tasks whose leases another worker holds. They are postponed (ENG-18). */
+  busy: readonly ClaimedTask[];
+  hasBegun: boolean;
+  /** How often the transaction has run. After a deadlock or a lock wait timeout, the store runs it again. */
+  tries: number;
+  slot: HeldSlot | null;
+  triedNextStages: boolean;
+  readonly counts: ResultCounts;
 }
 
 /**
- * The engine's steps, in their order. All of them are in one transaction.
- * @param progress filled in for `runBatch`, which reads it if this function throws
- * @param counts filled in for the metrics
+ * @param later the tasks of the batch's later rounds
+ * @throws FencedOutError, or the error for which the slot cannot be locked
  */
-async function runSteps(
+export async function runRound(
   turn: Turn,
-  tx: Transaction,
-  round: LeasedRound,
-  progress: RoundProgress,
-  counts: ResultCounts,
-): Promise<RoundOutcome> {
-  const { engine, right } = turn;
+  planned: Round,
+  later: readonly ClaimedTask[],
+): Promise<CommittedRound | InterruptedRound> {
+  const round = startRound(planned, later);
+  try {
+    return await traceTasks(turn.right.stage, round.tasks, async () => {
+      // The leases are released at the end of this block, after the commit or rollback (ENG-18).
+      await using leases = await takeLeases(turn, round);
+      round.busy = leases.busy;
+      round.hasBegun = true;
+      const startedMs = monotonicMs();
+      const committed = await turn.engine.store.transaction('run tasks', (tx) => runSteps(turn, tx, round));
+      reportResults(turn, round, monotonicMs() - startedMs);
+      return committed;
+    });
+  } catch (error) {
+    // Rare. Without the slot, not even a failure can be recorded, so the turn ends.
+    const couldNotLockSlot = round.hasBegun && round.slot === null;
+    if (error instanceof FencedOutError || couldNotLockSlot) throw error;
+    return { kind: 'interrupted', error, slot: round.slot, triedNextStages: round.triedNextStages };
+  }
+}
+
+/** The engine's steps, in their order. All of them are in one transaction. */
+async function runSteps(turn: Turn, tx: Transaction, round: RunningRound): Promise<CommittedRound> {
+  startTry(round);
 
   // 1. Lock the slot. Also lock a free slot of each next stage, so that this transaction may do their work too.
-  progress.slot = await lockSlotOrThrow(tx, right);
+  round.slot = await lockSlotOrThrow(tx, turn.right);
   // Rare: the work has failed in an earlier round and this one records the failure, or an operator has paused the work.
-  if (round.failed !== null) return recordFailure(turn, tx, round, round.failed, counts);
-  if (progress.slot.paused) return { next: LEFT_TO_SCAN, continuing: [] };
-  const nextSlots = round.mayGoOn ? await lockNextSlots(engine, tx, right, round.tasks) : [];
+  if (round.failed !== null) return recordFailure(turn, tx, round, round.failed);
+  if (round.slot.paused) return { kind: 'committed', next: LEFT_TO_SCAN, continuing: [], isPaused: true };
+  const nextSlots = await lockNextSlotsIfAllowed(turn, tx, round);
 
   // 2. Honour stop requests, and postpone tasks whose station another worker is busy with.
-  const tasks = await withoutStoppedAndBusy(tx, round, counts);
+  const tasks = await withoutStoppedAndBusy(tx, round);
 
   // 3. Do the work: call the stage's `work`. The tasks that it creates are passed at once to the `work` of the next
   //    stage, with the same `tx`, and so on (`go-on.ts`).
-  const results = await doWork(turn, tx, tasks, nextSlots, progress);
+  const results = await doWork(turn, tx, tasks, nextSlots, round);
 
   // 4. Write the results, such as SUCCESS.
   const isOver = turn.limits.isOver();
-  const continuing = await writeRoundResults(engine, tx, { tasks, results, isOver }, counts);
+  const continuing = await writeRoundResults(turn.engine, tx, { tasks, results, isOver }, round.counts);
 
   // 5. Claim the next tasks, unless tasks of this batch are left for later rounds.
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
-  return { next, continuing };
+  return { kind: 'committed', next, continuing, isPaused: false };
+}
+
+function startRound(planned: Round, later: readonly ClaimedTask[]): RunningRound {
+  return {
+    ...planned,
+    later,
+    busy: [],
+    hasBegun: false,
+    tries: 0,
+    slot: null,
+    triedNextStages: false,
+    counts: new Map(),
+  };
+}
+
+/** Forgets the results of a try that was rolled back. */
+function startTry(round: RunningRound): void {
+  round.tries += 1;
+  round.triedNextStages = false;
+  round.counts.clear();
+}
+
+/** Takes the stage's leases in Redis, if it has any. Recording a failure needs none. */
+async function takeLeases(
+  { engine, handler }: Turn,
+  { tasks, failed }: Round,
+): Promise<AsyncDisposable & { readonly busy: readonly ClaimedTask[] }> {
+  const leases = failed === null ? await handler.takeLeases?.(tasks) : undefined;
+  return {
+    busy: leases?.busy ?? [],
+    // Leases that cannot be released expire by themselves, so this error must not change the round's outcome.
+    [Symbol.asyncDispose]: async () =>
+      leases?.release().catch((error) => engine.observer.warn(`after work at ${handler.stage}`, error)),
+  };
 }
 
 /** Replaces steps 2 to 5 after a failure. Neither a pause nor a stop request prevents the failure from being recorded. */
 async function recordFailure(
   turn: Turn,
   tx: Transaction,
-  { tasks, later }: LeasedRound,
+  { tasks, later, slot, counts }: RunningRound,
   failed: FailedRun,
-  counts: ResultCounts,
-): Promise<RoundOutcome> {
+): Promise<CommittedRound> {
   const results = await resultsOfFailedRun(turn.handler, tx, tasks, failed);
   const isOver = isTurnOverAfterFailure(turn, failed, results);
   const continuing = await writeRoundResults(turn.engine, tx, { tasks, results, isOver }, counts);
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...later], isOver);
   if (continuing.length === 0) await stopIfAsked(tx, tasks);
-  return { next, continuing };
+  return { kind: 'committed', next, continuing, isPaused: slot?.paused === true };
 }
 
 /** @throws FencedOutError if the slot has another holder by now, or its lease has expired */
@@ -141,19 +203,28 @@ export async function lockSlotOrThrow(tx: Transaction, right: SlotRight): Promis
   );
 }
 
+/** A second try leaves out the next stages, because they may have caused the conflict that ended the first. */
+async function lockNextSlotsIfAllowed(
+  { engine, right }: Turn,
+  tx: Transaction,
+  round: RunningRound,
+): Promise<readonly SlotRight[]> {
+  if (!round.mayGoOn || round.tries > 1) return [];
+  return lockNextSlots(engine, tx, right, except(round.tasks, round.busy));
+}
+
 /** Stops the tasks that have a stop request, and postpones the busy ones. @returns the tasks to work on */
 async function withoutStoppedAndBusy(
   tx: Transaction,
-  { tasks, busy }: LeasedRound,
-  counts: ResultCounts,
+  { tasks, busy, counts }: RunningRound,
 ): Promise<readonly ClaimedTask[]> {
-  const stopped = await honourStopRequests(tx, [...tasks, ...busy], counts);
+  const stopped = await honourStopRequests(tx, tasks, counts);
   const waiting = busy.filter((task) => !stopped.has(task.id));
   if (waiting.length > 0) {
     await handBackIfRunning(tx, waiting, { dueInMs: BUSY_DUE_IN_MS, busy: true });
     countResults(counts, 'postponed', waiting.length);
   }
-  return tasks.filter((task) => !stopped.has(task.id));
+  return except(tasks, busy).filter((task) => !stopped.has(task.id));
 }
 
 async function doWork(
@@ -161,14 +232,14 @@ async function doWork(
   tx: Transaction,
   tasks: readonly ClaimedTask[],
   nextSlots: readonly SlotRight[],
-  progress: RoundProgress,
+  round: RunningRound,
 ): Promise<TaskResults> {
   if (tasks.length === 0) return new Map();
   if (nextSlots.length === 0) return handler.work(tx, tasks, right);
   return tx.deferringWrites(async () => {
     const results = await handler.work(tx, tasks, right);
     await goOnAtNextStages(engine, tx, nextSlots, { handler, tasks, results });
-    progress.triedNextStages = true;
+    round.triedNextStages = true;
     return results;
   });
 }
@@ -214,56 +285,10 @@ async function claimOrKeepTasks(
   return NO_CLAIM_MADE;
 }
 
-/**
- * Runs the steps in a transaction. If the stage needs leases, it holds them until the transaction has ended (ENG-18).
- * @throws FencedOutError
- */
-export async function runRound(
-  turn: Turn,
-  round: Round,
-  later: readonly ClaimedTask[],
-  progress: RoundProgress,
-): Promise<RoundOutcome> {
-  const commitFor = (tasks: readonly ClaimedTask[]) =>
-    runInTransaction(turn, { ...round, tasks, busy: except(round.tasks, tasks), later }, progress);
-  if (round.failed !== null || turn.handler.withLeases === undefined) return commitFor(round.tasks);
-  // Gets one entry at the commit, so that an error after the commit can be told from one before it.
-  const committed: RoundOutcome[] = [];
-  try {
-    await turn.handler.withLeases(round.tasks, async (leased) => {
-      committed.push(await commitFor(leased));
-    });
-  } catch (error) {
-    if (committed.length === 0) throw error;
-    // The work is committed. Leases that could not be released expire by themselves.
-    turn.engine.observer.warn(`after work at ${turn.right.stage}`, error);
-  }
-  // If no lease was free, nothing has run. A round without work then postpones the busy tasks.
-  return committed[0] ?? commitFor([]);
-}
-
-/** Reports the results only after the commit. */
-async function runInTransaction(
-  turn: Turn,
-  round: LeasedRound,
-  progress: RoundProgress,
-): Promise<RoundOutcome> {
-  const { engine, right } = turn;
-  const startedMs = monotonicMs();
-  const counts: ResultCounts = new Map();
-  let tries = 0;
-  progress.begun = true;
-  const outcome = await engine.store.transaction('run tasks', (tx) => {
-    counts.clear();
-    progress.triedNextStages = false;
-    // After a conflict this function runs again. The next stages may have caused the conflict, so they are left out.
-    const mayGoOn = round.mayGoOn && tries++ === 0;
-    return runSteps(turn, tx, { ...round, mayGoOn }, progress, counts);
-  });
-  for (const [label, tasks] of counts)
-    engine.observer.ended(right.stage, label, tasks, monotonicMs() - startedMs);
+/** Called after the commit, so that the metrics and the log contain nothing that was rolled back. */
+function reportResults({ engine, right }: Turn, round: RunningRound, durationMs: number): void {
+  for (const [label, tasks] of round.counts) engine.observer.ended(right.stage, label, tasks, durationMs);
   if (round.failed !== null) reportUnexpected(engine, round.tasks, round.failed.thrown);
-  return outcome;
 }
 
 function except(tasks: readonly ClaimedTask[], others: readonly ClaimedTask[]): ClaimedTask[] {

@@ -70,6 +70,13 @@ export interface NextTasks {
   readonly othersWait: boolean;
 }
 
+export interface TaskLeases {
+  /** The tasks whose leases could not be taken. The engine postpones them, and passes the others to `work`. */
+  readonly busy: readonly ClaimedTask[];
+  /** Called after the commit or rollback. */
+  release(): Promise<void>;
+}
+
 export interface StageHandler {
   readonly stage: StageName;
   /** Tasks of one batch with equal keys run one after another, in order, each in a transaction of its own (ENG-15). */
@@ -87,14 +94,8 @@ export interface StageHandler {
    * called only if the transaction goes on (ENG-20). Otherwise the next stage creates them in its `prepare`.
    */
   createNextTasks?(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<NextTasks>;
-  /**
-   * Takes the leases that the work needs, calls `run` with the tasks whose leases it got, and releases the leases after
-   * the transaction has ended (ENG-18). The engine postpones the other tasks.
-   */
-  withLeases?(
-    tasks: readonly ClaimedTask[],
-    run: (free: readonly ClaimedTask[]) => Promise<void>,
-  ): Promise<void>;
+  /** Called before the transaction of `work` begins: takes the leases in Redis that the tasks need (ENG-18). */
+  takeLeases?(tasks: readonly ClaimedTask[]): Promise<TaskLeases>;
   /**
    * Decides the result of a single task that failed, in the transaction that records the failure. Without this
    * function, the engine's own rule applies (ENG-13). It is not called if the task's data cannot be understood.

@@ -7,7 +7,7 @@
  *                                    └─slice over─▶ successor queued ─▶ released
  *                                    └─fenced─▶ another has the slot: nothing is written
  *
- * Next: `runBatch` in `run-batch.ts`, then `runSteps` in `run-round.ts`.
+ * Next: `runBatch` in `run-batch.ts`, then `runRound` in `run-round.ts`.
  */
 import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
@@ -66,13 +66,10 @@ async function workWhileHeld(turn: Turn, first: Claim): Promise<TurnOutcome> {
   const { engine, right } = turn;
 
   // 1. If more than one batch is due, ask another worker to help.
-  const hasAskedForHelp = first.moreMayBeDue;
-  if (hasAskedForHelp) void wakeNextSlot(turn);
+  if (first.moreMayBeDue) void wakeNextSlot(turn);
 
-  // Special case: the comparison stage first turns waiting hand-overs into tasks, so more may be due afterwards. For all
-  // other stages, `claim` is `first`.
-  let claim = await prepareAndClaim(turn, first);
-  if (claim.moreMayBeDue && !hasAskedForHelp) void wakeNextSlot(turn);
+  // Special case: only the comparison stage has a preparation, which turns waiting hand-overs into tasks.
+  let claim = turn.handler.prepare === undefined ? first : await prepareAndClaim(turn, first);
 
   // 2. Run batches. Each one claims the next; it claims none if nothing is due or the time slice is over.
   while (claim.tasks.length > 0 && !engine.stopping.aborted) claim = await runBatch(turn, claim.tasks);
@@ -88,20 +85,22 @@ async function workWhileHeld(turn: Turn, first: Claim): Promise<TurnOutcome> {
  * Runs the stage's preparation (STA-17). If no tasks are claimed yet, it then claims those that the preparation made
  * due. If the preparation fails, tasks that are already due are still processed.
  */
-async function prepareAndClaim(turn: Turn, claim: Claim): Promise<Claim> {
+async function prepareAndClaim(turn: Turn, first: Claim): Promise<Claim> {
   const { engine, handler, right } = turn;
-  if (handler.prepare === undefined) return claim;
   try {
-    await handler.prepare(right);
+    await handler.prepare?.(right);
   } catch (error) {
     if (error instanceof FencedOutError) throw error;
     engine.observer.warn(`preparing a turn at ${right.stage}`, error);
   }
-  if (claim.tasks.length > 0) return claim;
-  return engine.store.transaction('claim tasks', async (tx) => {
+  if (first.tasks.length > 0) return first;
+  const claim = await engine.store.transaction('claim tasks', async (tx) => {
     await lockSlotOrThrow(tx, right);
     return claimTasks(engine, tx, right, routeOf(right.stage).claimSizeMax);
   });
+  // Ask for help, unless the first claim has led to that already.
+  if (claim.moreMayBeDue && !first.moreMayBeDue) void wakeNextSlot(turn);
+  return claim;
 }
 
 function sliceLimits(engine: Engine, contended: boolean): TurnLimits {

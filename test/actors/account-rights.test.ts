@@ -2,8 +2,8 @@
  * Claims of account tasks. A worker that has lost its task or slot writes nothing (ACC-1, ACC-2, ENG-9).
  *
  * `turn` lets the real engine run all due tasks. To change something between the claim and the work, a test calls
- * `claim`, and then the engine's `runRound`, which is one transaction for the claimed tasks. Its last two arguments do
- * not matter here: no other claimed tasks, and the initial state of the round.
+ * `claim`, and then the engine's `runRound`, which is one transaction for the claimed tasks. Its last argument, `[]`,
+ * says that no other tasks are claimed.
  */
 
 import { expect } from 'chai';
@@ -159,13 +159,12 @@ describe('actors: claiming account tasks', () => {
     it('ACC-11 ENG-14 a stop request during a failed step takes effect before the smaller step that follows', async () => {
       const world = await makeComparedWorld(2);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      const run = (round: Round) =>
-        runRound(turnOf(claimed), round, [], { begun: false, slot: null, triedNextStages: false });
+      const run = (round: Round) => runRound(turnOf(claimed), round, []);
       await requestStop(store, claimed.tasks[0]!.id, 'test');
       const thrown = new Failure('FACTS_MISSING', 'a failure of one of the accounts');
-      const { continuing } = await run({ ...roundOf(claimed), failed: { thrown, recordingError: null } });
+      const outcome = await run({ ...roundOf(claimed), failed: { thrown, recordingError: null } });
       // The task continues, with half of its accounts.
-      expect(continuing).to.have.length(1);
+      expect(outcome).to.have.property('continuing').with.length(1);
       await run(roundOf(claimed));
       await expectStoppedWithoutWork(world);
       await unclaim(store, claimed);
@@ -175,11 +174,7 @@ describe('actors: claiming account tasks', () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await requestStop(store, claimed.tasks[0]!.id, 'test');
-      await runRound(turnOf(claimed), roundOf(claimed), [], {
-        begun: false,
-        slot: null,
-        triedNextStages: false,
-      });
+      await runRound(turnOf(claimed), roundOf(claimed), []);
       await expectStoppedWithoutWork(world);
       await unclaim(store, claimed);
     });
@@ -257,11 +252,7 @@ describe('actors: claiming account tasks', () => {
         const failure = new Failure('FACTS_MISSING', 'a failure of the account');
         for (const failed of [null, { thrown: failure, recordingError: null }]) {
           const round = { tasks: claimed.tasks, failed, mayGoOn: false };
-          const outcome = await runRound(turnOf(claimed), round, [], {
-            begun: false,
-            slot: null,
-            triedNextStages: false,
-          }).catch((error: Error) => error);
+          const outcome = await runRound(turnOf(claimed), round, []).catch((error: Error) => error);
           expect(outcome, failed === null ? 'work' : 'failure').to.be.instanceOf(FencedOutError);
         }
         expect(await outcomeCount(world)).to.equal(0);
@@ -274,11 +265,7 @@ describe('actors: claiming account tasks', () => {
     it('ACC-2 the result is written if the slot and the task are unchanged since the claim', async () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      await runRound(turnOf(claimed), roundOf(claimed), [], {
-        begun: false,
-        slot: null,
-        triedNextStages: false,
-      });
+      await runRound(turnOf(claimed), roundOf(claimed), []);
       expect(await statusOf(store, world.codes[0]!)).to.equal('SUCCESS');
       expect(await statuses(world)).to.deep.equal(['PAYABLE']);
       expect(await outcomeCount(world)).to.equal(1);

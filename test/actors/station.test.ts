@@ -1430,23 +1430,18 @@ describe('actors: station', () => {
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
         const handler = stages.handlerOf(STAGE);
         const others: (string | undefined)[] = [];
-        const outcome = await handler.withLeases!(claimed.tasks, async (free) => {
-          await workDirectly(
-            store,
-            handler,
-            { ...claimed, tasks: free },
-            {
-              beforeCommit: async () => {
-                for (const name of names)
-                  others.push((await acquireLeases(stages.leases, requestFor(name))).fenceOf(name));
-                if (breaks) throw new Error('broken before the commit');
-              },
-            },
-          );
-        }).then(
+        const beforeCommit = async () => {
+          for (const name of names)
+            others.push((await acquireLeases(stages.leases, requestFor(name))).fenceOf(name));
+          if (breaks) throw new Error('broken before the commit');
+        };
+        const leases = await handler.takeLeases!(claimed.tasks);
+        const outcome = await workDirectly(store, handler, claimed, { beforeCommit }).then(
           () => 'committed',
           () => 'rolled back',
         );
+        // That the engine makes this call in both cases is shown in `test/tasks/batches.test.ts`.
+        await leases.release();
         expect(outcome).to.equal(breaks ? 'rolled back' : 'committed');
         expect(others, 'what others got meanwhile').to.deep.equal([undefined, undefined]);
         for (const name of names) {
@@ -1638,9 +1633,9 @@ describe('actors: station', () => {
         const other = await acquireLeases(stages.leases, [{ name, floor: '0' }]);
         expect(other.fenceOf(name), 'another got it').to.be.a('string');
       };
-      await handler.withLeases!(claimed.tasks, async (free) => {
-        await workDirectly(store, handler, { ...claimed, tasks: free }, { beforeCommit });
-      });
+      const leases = await handler.takeLeases!(claimed.tasks);
+      await workDirectly(store, handler, claimed, { beforeCommit });
+      await leases.release();
       expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING']);
       const third = await acquireLeases(stages.leases, [{ name, floor: '0' }]);
       expect(third.fenceOf(name), 'the other’s lease was left alone').to.equal(undefined);

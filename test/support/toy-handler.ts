@@ -78,7 +78,7 @@ export class ToyHandler implements StageHandler {
   // Optional parts of a handler, for tests that are about them.
   serialKey?: NonNullable<StageHandler['serialKey']>;
   prepare?: NonNullable<StageHandler['prepare']>;
-  withLeases?: NonNullable<StageHandler['withLeases']>;
+  takeLeases?: NonNullable<StageHandler['takeLeases']>;
   onFailure?: (tx: Transaction, task: ClaimedTask, failure: Failure) => Promise<TaskResult>;
   /**
    * Returns the unique key of an effect. By default this is the task's code, so that a second effect causes an error.

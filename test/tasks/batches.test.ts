@@ -320,14 +320,12 @@ describe('tasks: batches', () => {
     beforeEach(() => {
       busy.clear();
       log = [];
-      made.toy.withLeases = async (tasks, run) => {
+      made.toy.takeLeases = async (tasks) => {
         log.push(`asked ${tasks.map((task) => task.taskCode).join(' ')}`);
-        const free = tasks.filter((task) => !busy.has(task.taskCode));
-        try {
-          if (free.length > 0) await run(free);
-        } finally {
-          log.push('released');
-        }
+        return {
+          busy: tasks.filter((task) => busy.has(task.taskCode)),
+          release: async () => void log.push('released'),
+        };
       };
     });
 
@@ -374,10 +372,10 @@ describe('tasks: batches', () => {
 
     it('ENG-18 if leases cannot be released after the commit, the work is not undone', async () => {
       await makeTasks(store, ['a', 'b']);
-      made.toy.withLeases = async (tasks, run) => {
-        await run(tasks);
-        throw new Error('redis is away');
-      };
+      made.toy.takeLeases = async () => ({
+        busy: [],
+        release: () => Promise.reject(new Error('redis is away')),
+      });
       expect(await turn()).to.equal('IDLE');
       expect(made.toy.calls).to.deep.equal([['a', 'b']]);
       expect(await effectKeys(store)).to.deep.equal(['a', 'b']);
@@ -387,26 +385,30 @@ describe('tasks: batches', () => {
 
     it('ENG-15 if the leases of one task fail, only this task fails', async () => {
       await makeTasks(store, ['a', 'b', 'c']);
-      made.toy.withLeases = async (tasks, run) => {
+      made.toy.takeLeases = async (tasks) => {
         if (tasks.some((task) => task.taskCode === 'b')) throw new Error('no lease can be named after it');
-        await run(tasks);
+        return { busy: [], release: async () => {} };
       };
       await turn();
       expect(await effectKeys(store)).to.deep.equal(['a', 'c']);
       expect(await readTask(store, 'b')).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
     });
 
-    it('if a handler hides an error of its work, no task stays in the state RUNNING', async () => {
+    it('ENG-18 if leases cannot be released after a rollback, the error of the work is recorded, and no task stays RUNNING', async () => {
       await makeTasks(store, ['a', 'b']);
-      breaks('b');
-      made.toy.withLeases = async (tasks, run) => {
-        await run(tasks).catch(() => undefined);
-      };
+      made.toy.script('b', () => Promise.reject(new Failure('FACTS_MISSING', 'b breaks')));
+      made.toy.takeLeases = async () => ({
+        busy: [],
+        release: () => Promise.reject(new Error('redis is away')),
+      });
       await turn();
-      // The engine sees neither a commit nor an error, so it postpones both tasks as if their leases were taken.
-      for (const code of ['a', 'b'])
-        expect(await readTask(store, code)).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
-      expect(await effectKeys(store)).to.deep.equal([]);
+      expect(await readTask(store, 'a')).to.include({ status: TaskStatus.SUCCESS, crashCount: 0 });
+      expect(await readTask(store, 'b')).to.include({
+        status: TaskStatus.FAILED,
+        crashCount: 0,
+        errorCode: 'FACTS_MISSING',
+      });
+      expect(await effectKeys(store)).to.deep.equal(['a']);
     });
 
     it('ENG-14 a busy task stops when it is asked to', async () => {

@@ -135,7 +135,7 @@ describe('tasks: the fence', () => {
   it('ENG-9 a worker whose lease has ended after a failure neither records it nor renews the lease', async () => {
     await makeTask(store, 'fails');
     // This hook runs outside the transaction, while the row of the slot is not locked.
-    old.toy.withLeases = async () => {
+    old.toy.takeLeases = async () => {
       await endLease(other, slotOf());
       throw new Error('broken');
     };
