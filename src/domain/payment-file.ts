@@ -86,7 +86,8 @@ function resultIn({ paymentResult }: PaymentRow): string {
  * Refuses a row that contradicts the recorded result. If such a row were ignored as a repetition, a returned payment
  * would stay recorded as paid, and a bill that the bank has paid after all would be paid again.
  */
-function findContradiction(row: PaymentRow, { paid }: NamedOrderBill): RowVerdict | null {
+function findContradiction(row: PaymentRow, bill: NamedOrderBill): RowVerdict | null {
+  const { paid } = bill;
   const isPaid = !amount(paid).isZero();
   const result = resultIn(row);
   if (WORDS_FOR_FAILED.has(result) && isPaid)
@@ -94,10 +95,22 @@ function findContradiction(row: PaymentRow, { paid }: NamedOrderBill): RowVerdic
       `The file says that the payment failed, but ${paid} is recorded as paid. If the money came back, the payment must be reversed.`,
       `文件写明付款失败，但系统已录入付款 ${paid}。如款项已退回，须冲销该付款。`,
     );
-  if (!WORDS_FOR_PAID.has(result) || isPaid) return null;
+  if (!WORDS_FOR_PAID.has(result)) return null;
+  if (isPaid) return findOtherAmount(row, bill);
   return refuse(
     'The file says that the bill was paid, but its payment is recorded as failed or reversed. Ask the bank before you pay the bill again.',
     '文件写明已付款，但系统记录为付款失败或已冲销。再次付款前请先与银行核实。',
+  );
+}
+
+/** The amount of the bill is no contradiction: the order's downloaded list has it even if only a part was paid. */
+function findOtherAmount(row: PaymentRow, bill: NamedOrderBill): RowVerdict | null {
+  if (row.amount === null) return null;
+  const inFile = amount(row.amount);
+  if (inFile.equals(bill.paid) || inFile.equals(bill.amount)) return null;
+  return refuse(
+    `The file says that ${row.amount} was paid, but ${bill.paid} is recorded as paid. Ask the bank how much it has paid.`,
+    `文件写明已付款 ${row.amount}，但系统已录入付款 ${bill.paid}。请与银行核实实际付款金额。`,
   );
 }
 

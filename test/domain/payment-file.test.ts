@@ -32,6 +32,15 @@ describe('domain: a row in a file of payment results', () => {
     for (const amount of [null, '0.00', '100.01']) expect(pay(amount).kind).to.equal('refused');
   });
 
+  it('PAY-10 a payment of another amount than the recorded one is refused', () => {
+    const bill = { ...BILL, hasResult: true, paid: '40.00' };
+    const pay = (amount: string | null) => judgePaymentRow({ amount, paymentResult: 'paid' }, bill).kind;
+    for (const amount of ['39.99', '60.00', '100.01']) expect(pay(amount), amount).to.equal('refused');
+    // The downloaded list of the order has the amount of the bill, even if only a part was paid.
+    for (const amount of ['40.00', '40', '100.00', null])
+      expect(pay(amount), String(amount)).to.equal('known');
+  });
+
   const released = (releaseReason: string | null, paid = '0.00') => ({ held: false, releaseReason, paid });
   // Each case: the state, its values, and the results for a row that says "paid" and for one that says "failed".
   // `known` means that this result is recorded already. A row that contradicts the paid amount is refused.
