@@ -7,7 +7,7 @@
  * `traceOf` turns the database's form (`TracedRow`) into the API's form (`RowTrace`).
  */
 
-import { FUNNEL_STAGES, type FunnelStage, type PlaceName, placeName } from './place.ts';
+import { FUNNEL_STAGES, type FunnelStage, funnelStageNumber, type PlaceName, placeName } from './place.ts';
 import type { ReceiptKind } from './receipt.ts';
 import { messageIn, type StoredMessage } from './refusal.ts';
 import type { Language } from './text.ts';
@@ -154,8 +154,9 @@ function errorSourceOf(row: TracedRow): TaskError | AccountError | null {
   switch (placeName(row.place)) {
     case 'STATION_PENDING':
     case 'STATION_FAILED':
-    case 'CANCELLED':
       return row.station;
+    case 'CANCELLED':
+      return cancelledTaskOf(row);
     case 'DIFF_PENDING':
     case 'DIFF_FAILED':
       return row.difference;
@@ -168,5 +169,19 @@ function errorSourceOf(row: TracedRow): TaskError | AccountError | null {
       return row.snapshot;
     default:
       return null;
+  }
+}
+
+/** A row can be cancelled in each of its four tasks. The step that it did not reach tells which one (DEC-22). */
+function cancelledTaskOf(row: TracedRow): TaskError {
+  switch (row.leftAt) {
+    case funnelStageNumber('inDifference'):
+      return row.difference;
+    case funnelStageNumber('refreshed'):
+      return row.account;
+    case funnelStageNumber('snapshotCurrent'):
+      return row.snapshot;
+    default:
+      return row.station;
   }
 }

@@ -67,6 +67,13 @@ describe('the last error of a row', () => {
     });
   }
 
+  it('COV-3 DEC-22 a cancelled row shows the error of the task that was cancelled', () => {
+    const codes = (['committed', 'inDifference', 'refreshed', 'snapshotCurrent'] as const).map(
+      (stage) => at('CANCELLED', { leftAt: funnelStageNumber(stage) }).lastError?.code,
+    );
+    expect(codes).to.deep.equal(['STATION_ERROR', 'DIFF_ERROR', 'ACCOUNT_ERROR', 'SNAPSHOT_ERROR']);
+  });
+
   it('COV-3 if an account has no result yet, the error of its task is shown', () => {
     const silent = { outcome: null, errorCode: null, errorMessage: null };
     expect(at('ACCOUNT_PENDING', { accountOutcome: silent }).lastError?.code).to.equal('ACCOUNT_ERROR');
