@@ -99,11 +99,8 @@ function unknownCompany(name: string): RowRefusal {
   return { code: 'UNKNOWN_COMPANY', message };
 }
 
-async function checkRows(
-  sql: Sql,
-  { partnerOrgId, describe }: ImportCheck,
-  rows: readonly FileRow[],
-): Promise<ImportRow[]> {
+async function checkRows(sql: Sql, check: ImportCheck, rows: readonly FileRow[]): Promise<ImportRow[]> {
+  const { partnerOrgId, describe } = check;
   const withStationIds = await findPlatformStations(sql, rows);
   const notRefused = withStationIds.filter((row) => row.refusal === null);
   const judged = await judgeMappings(
@@ -113,12 +110,37 @@ async function checkRows(
     notRefused.map((row) => ({ ...row.requested!, reason: 'given later' })),
   );
   const outcomes = new Map(notRefused.map((row, at) => [row.rowNo, judged[at]!]));
+  const isAmbiguous = (row: FileRow) => changesCompanyWithoutId(row, outcomes.get(row.rowNo));
+  // Rare: the other rows are judged again, because they may depend on a change that is refused now.
+  if (rows.some(isAmbiguous))
+    return checkRows(
+      sql,
+      check,
+      rows.map((row) => (isAmbiguous(row) ? { ...row, refusal: COMPANY_NOT_UNIQUE } : row)),
+    );
   const stationNos = await listPlatformStationNos(
     sql,
     judged.flatMap((outcome) => (outcome.kind === 'CHANGED' ? (outcome.before.platformStationId ?? []) : [])),
   );
   return withStationIds.map((row) => checkedRow(row, outcomes.get(row.rowNo), { describe, stationNos }));
 }
+
+/** If `withCompany` found several ids for a new name, the mapping would keep the id of its former company. */
+function changesCompanyWithoutId({ requested }: FileRow, outcome: MappingOutcome | undefined): boolean {
+  return (
+    outcome?.kind === 'CHANGED' &&
+    requested?.projectCompanyId === undefined &&
+    outcome.after.projectCompanyName !== outcome.before.projectCompanyName
+  );
+}
+
+const COMPANY_NOT_UNIQUE: RowRefusal = {
+  code: 'COMPANY_NOT_UNIQUE',
+  message: {
+    en: 'Several project companies have this name. Give the id of the company too.',
+    zh: '有多个项目公司使用该名称。请同时填写项目公司编号。',
+  },
+};
 
 async function findPlatformStations(sql: Sql, rows: readonly FileRow[]): Promise<FileRow[]> {
   const named = rows.flatMap((row) => (row.refusal === null ? (row.platformStationNo ?? []) : []));

@@ -182,6 +182,32 @@ describe('control: imports of station mappings', () => {
     });
   });
 
+  it('CON-42 a name that several companies have cannot change the company of a mapping', async () => {
+    for (const [partner_station_no, project_company_id, project_company_name] of [
+      ['A', 511, 'Former'],
+      ['B', 512, 'Namesake'],
+      ['C', 513, 'Namesake'],
+      ['D', 511, 'Former'],
+    ] as const)
+      await makeMapping(testStore.store, partnerOrgId, {
+        partner_station_no,
+        project_company_id,
+        project_company_name,
+      });
+    const { body } = await checkFile([
+      'A,,,Namesake,,,',
+      'B,,,Namesake,,,',
+      'C,NEW-ID,,Namesake,,,',
+      'D,,,Namesake,512,,',
+    ]);
+    expect(await outcomesOf(body.id)).to.deep.equal([
+      'COMPANY_NOT_UNIQUE',
+      'UNCHANGED',
+      'CHANGED',
+      'CHANGED',
+    ]);
+  });
+
   it('CON-42 a company is found by its name and our station by its number, but only if there is exactly one', async () => {
     const { store } = testStore;
     for (const [project_company_id, project_company_name] of [
