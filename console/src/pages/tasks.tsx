@@ -3,6 +3,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
 import { NO_PUSH } from '../../../src/domain/ids.ts';
+import { STAGES } from '../../../src/domain/stage.ts';
 import { type ListedTask, listTasksInfiniteOptions, type StageName } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -12,7 +13,7 @@ import { RetryAllButton } from '../parts/bulk-buttons.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
 import { Page } from '../parts/page.tsx';
-import { BILL_STAGES, PAYMENT_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
+import { PauseNotice } from '../parts/pause-notice.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { TaskActions } from '../parts/task-actions.tsx';
@@ -88,7 +89,7 @@ export function TasksPage() {
         />
         <ChoiceField
           label={operations.stage}
-          choices={Object.fromEntries([...BILL_STAGES, ...PAYMENT_STAGES].map((name) => [name, stage(name)]))}
+          choices={Object.fromEntries(STAGES.map((name) => [name, stage(name)]))}
           value={filters.stage}
           onChange={(name) => change({ stage: name })}
         />
