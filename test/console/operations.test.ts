@@ -38,6 +38,7 @@ const LANGUAGES = [
     missing: '请填写原因。',
     inspect: '立即巡检',
     findings: '巡检发现',
+    importStage: '导入电站映射',
     retry: '重试',
     confirm: '确认',
   },
@@ -55,6 +56,7 @@ const LANGUAGES = [
     missing: 'Please give a reason.',
     inspect: 'Inspect now',
     findings: 'Inspection findings',
+    importStage: 'Import station mappings',
     retry: 'Retry',
     confirm: 'Confirm',
   },
@@ -189,6 +191,27 @@ describe('console: operations', function () {
         for (const path of ['/operations', '/findings', '/tasks?status=FAILED']) {
           await visit.moveTo(path);
           expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+        }
+      });
+
+      it('CON-62 the filter of the tasks knows the stages that handle no bills', async () => {
+        await visit.moveTo('/tasks?stage=mapping-import');
+        expect(await page.locator('.filters').textContent()).to.contain(words.importStage);
+      });
+
+      it('CON-62 the page does not say that all is well if the findings cannot be loaded', async () => {
+        const json = workload.parse({ stages: [], partners: [], pauses: [] });
+        await page.route('**/v1/workload', (route) => route.fulfill({ json }));
+        // The console does not retry after this status.
+        await page.route(/\/v1\/.*findings\?/, (route) =>
+          route.fulfill({ status: 429, json: { detail: 'Too busy' } }),
+        );
+        try {
+          await visit.open('/operations');
+          expect(await page.locator('.ant-alert-success').count()).to.equal(0);
+          await page.getByRole('alert').filter({ hasText: 'Too busy' }).waitFor();
+        } finally {
+          await page.unrouteAll();
         }
       });
 

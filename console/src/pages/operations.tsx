@@ -8,7 +8,7 @@ import { listFindingsOptions, pausePartner, showWorkloadOptions, type Workload }
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { PartnerField } from '../parts/filter-fields.tsx';
-import { Loaded } from '../parts/loaded.tsx';
+import { Loaded, LoadingFailed } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { PauseButton } from '../parts/pause-button.tsx';
 import { Pauses } from '../parts/pause-notice.tsx';
@@ -115,6 +115,8 @@ function HealthSummary({ workload }: { workload: Workload }) {
         ))}
       />
     );
+  if (findings.isError) return <LoadingFailed error={findings.error} retry={() => findings.refetch()} />;
+  if (findings.isPending) return null;
   // During a pause, the page shows the pause instead of "all is well".
   return workload.pauses.length > 0 ? null : <Alert type="success" showIcon title={words.allWell} />;
 }
