@@ -147,7 +147,8 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
   const saving = useSavingMapping();
   const [draft, setDraft] = useState(mapping);
   const set = (fields: Partial<ShownMapping>) => setDraft({ ...draft, ...fields });
-  const change = changeOf(mapping, draft);
+  // The server refuses an empty name; null removes the name.
+  const change = changeOf(mapping, { ...draft, householdName: draft.householdName || null });
   const about = (
     <Flex vertical gap={12}>
       <span>{words.correctAbout}</span>
