@@ -35,14 +35,17 @@ const LANGUAGES = [
     tolerance: '更改容差',
     toleranceField: '容差 (¥)',
     complete: '补全',
+    correct: '更正',
+    household: '户主姓名',
     platformStation: '平台电站',
     retry: '重试这些账单',
     waiting: '2 张账单（¥240.00）在等待此映射。',
     retried: '2 张账单正在继续处理。',
     checkFile: '检查文件',
-    willChange: '将新建 1 个映射，更改 0 个。',
+    willChange: '将新建 2 个映射，更改 0 个。',
     startImport: '开始导入',
     imported: '导入完成。',
+    refused: '拒绝',
     endOther: /终止于 2026年7月/,
     twoPaid: /可能会向两个合作方付款/,
   },
@@ -64,14 +67,17 @@ const LANGUAGES = [
     tolerance: 'Change tolerance',
     toleranceField: 'Tolerance (¥)',
     complete: 'Complete',
+    correct: 'Correct',
+    household: 'Household',
     platformStation: 'Platform station',
     retry: 'Retry these bills',
     waiting: '2 bills (¥240.00) wait for this mapping.',
     retried: '2 bills are being processed again.',
     checkFile: 'Check the file',
-    willChange: '1 mapping will be created, and 0 changed.',
+    willChange: '2 mappings will be created, and 0 changed.',
     startImport: 'Start import',
     imported: 'The import is done.',
+    refused: 'Refused',
     endOther: /End the mapping of .* with July 2026/,
     twoPaid: /Two partners could be paid/,
   },
@@ -211,6 +217,19 @@ describe('console: partners', () => {
         expect(await readMapping()).to.include({ platformStationId });
       });
 
+      it('DEC-23 a correction can remove the name of the household', async () => {
+        const { store, url } = world.system;
+        const { partnerOrgId } = await makePartner(store);
+        await makeMapping(store, partnerOrgId, { household_name: 'Wang' });
+        const path = `/station-mappings?partnerOrgId=${partnerOrgId}`;
+        await visit.moveTo(path);
+        await button(words.correct).click();
+        await dialog().getByLabel(words.household).clear();
+        await dialog().getByLabel(words.reason).fill('Wrong name');
+        await confirm(words.correct);
+        expect((await askControlOrThrow(url, 'GET', path)).items[0]).to.include({ householdName: null });
+      });
+
       it('DEC-28 if another partner has the platform station, the same dialog can end that partner’s mapping', async () => {
         const { store, url } = world.system;
         const [old, next] = [await makePartner(store), await makePartner(store)];
@@ -253,6 +272,7 @@ describe('console: partners', () => {
           'partnerStationNo,partnerStationId,platformStationNo,projectCompanyId,projectCompanyName,activeFromMonth',
           `S-1,SID-1,FILE-${partnerOrgId},77,Sunny project,2026-01`,
           'S-2,SID-2,NO-SUCH-STATION,77,Sunny project,2026-01',
+          'S-3,SID-3,,77,Sunny project,2026-01',
         ];
         await visit.open(`/station-mappings/imports?partnerOrgId=${partnerOrgId}`);
         await page.locator('input[type=file]').setInputFiles({
@@ -265,16 +285,29 @@ describe('console: partners', () => {
         await page.getByText(words.willChange).waitFor();
         await page.getByText('NO-SUCH-STATION').waitFor();
         await expectAccessible();
+        // The import waits, so that the page loads its rows once more before the worker refuses one of them.
+        await askControlOrThrow(world.system.url, 'POST', '/stages/mapping-import/pause', { reason: 'Test' });
+        await makeMapping(store, partnerOrgId, { partner_station_no: 'S-3' });
         await button(words.startImport).click();
         await dialog().getByLabel(words.reason).fill('New stations');
         await confirm(words.startImport);
+        await page.getByRole('progressbar').waitFor();
+        await askControlOrThrow(world.system.url, 'POST', '/stages/mapping-import/resume');
         await page.getByText(words.imported, { exact: true }).waitFor();
+        await page
+          .getByRole('row')
+          .filter({ hasText: 'S-3' })
+          .getByText(words.refused, { exact: true })
+          .waitFor();
         const { items } = await askControlOrThrow(
           world.system.url,
           'GET',
           `/station-mappings?partnerOrgId=${partnerOrgId}`,
         );
-        expect(items.map((one: { partnerStationNo: string }) => one.partnerStationNo)).to.deep.equal(['S-1']);
+        expect(items.map((one: { partnerStationNo: string }) => one.partnerStationNo)).to.deep.equal([
+          'S-1',
+          'S-3',
+        ]);
       });
 
       it('CON-8 the pages have no errors and no accessibility problems', async () => {

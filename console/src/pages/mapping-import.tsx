@@ -25,6 +25,7 @@ import { PauseNotice } from '../parts/pause-notice.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
 
 const REFRESH_MS = 1_000;
 
@@ -45,6 +46,7 @@ export function MappingImportPage() {
     refetchInterval: ({ state }) => (state.data?.state === 'RUNNING' ? REFRESH_MS : false),
   });
   const mappingImport = query.data;
+  useReloadOnChange(mappingImport?.state ?? null);
   return (
     <Page
       title={
@@ -64,8 +66,7 @@ export function MappingImportPage() {
           <>
             <PauseNotice partnerOrgId={loaded.partnerOrgId} stages={['mapping-import']} />
             <Summary mappingImport={loaded} />
-            {/* A new state mounts the rows again. They are then reloaded, unless their cached answer is fresh. */}
-            <Rows key={loaded.state} importId={loaded.id} />
+            <Rows importId={loaded.id} />
           </>
         )}
       </Loaded>
