@@ -3,18 +3,19 @@
  */
 
 import { moneyText, sumOf } from './money.ts';
+import { isLater, type OrderNumber } from './order-number.ts';
 import type { Bills } from './today.ts';
 
 /** A pushed bill that was refused or failed, because its station had no mapping or no platform station. */
-export interface WaitingRow {
+export interface WaitingRow extends OrderNumber {
   readonly billYearMonth: string;
   readonly rent: string;
-  /** The order number of the push. */
-  readonly acceptNo: string;
   /** False if the bill was refused, and therefore not stored. */
   readonly accepted: boolean;
   /** The order number of the push that wrote the month's current bill; null if the month has no bill. */
   readonly billAcceptNo: string | null;
+  /** The version of that bill; 0 if there is none. */
+  readonly billDataVersion: string;
   /** The failed task that must be retried. */
   readonly taskCode: string | null;
 }
@@ -36,8 +37,8 @@ export function sumWaitingBills(rows: readonly WaitingRow[]): WaitingBills {
   const latestRefusedByMonth = new Map<string, WaitingRow>();
   for (const row of rows) {
     const known = latestRefusedByMonth.get(row.billYearMonth);
-    if (row.accepted || isLater(row.billAcceptNo, row)) continue;
-    if (known === undefined || isLater(row.acceptNo, known)) latestRefusedByMonth.set(row.billYearMonth, row);
+    if (row.accepted || isReplaced(row)) continue;
+    if (known === undefined || isLater(row, known)) latestRefusedByMonth.set(row.billYearMonth, row);
   }
   return {
     toRetry: sum(stillCurrent),
@@ -46,8 +47,9 @@ export function sumWaitingBills(rows: readonly WaitingRow[]): WaitingBills {
   };
 }
 
-function isLater(acceptNo: string | null, than: WaitingRow): boolean {
-  return acceptNo !== null && BigInt(acceptNo) > BigInt(than.acceptNo);
+function isReplaced(row: WaitingRow): boolean {
+  const { billAcceptNo: acceptNo, billDataVersion: dataVersion } = row;
+  return acceptNo !== null && isLater({ dataVersion, acceptNo }, row);
 }
 
 function sum(rows: readonly WaitingRow[]): Bills {

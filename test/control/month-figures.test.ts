@@ -22,6 +22,7 @@ import { showToday } from '../../src/control/today.ts';
 import { Place } from '../../src/domain/place.ts';
 import { searchTerms } from '../../src/domain/search-terms.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { sumWaitingBills } from '../../src/domain/waiting-bills.ts';
 import { readMonth } from '../../src/monitoring/figures.ts';
 import { beginInspection, saveInspectionResults } from '../../src/store/invariants/inspections.ts';
 import { findLatestBillMonth } from '../../src/store/lists/default-month.ts';
@@ -30,6 +31,7 @@ import { listPartners } from '../../src/store/lists/partners.ts';
 import { searchStations } from '../../src/store/lists/search.ts';
 import { readStationMonths, type ShownStation } from '../../src/store/lists/station-months.ts';
 import { readLockedOrFailed, readUnfinishedBills } from '../../src/store/lists/today.ts';
+import { listRowsWaitingForMapping } from '../../src/store/lists/waiting-bills.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { callRoute } from '../support/call-route.ts';
 import { withProcessClock } from '../support/clock.ts';
@@ -696,6 +698,40 @@ describe('control: a month with bills in every state', () => {
         ],
       );
     });
+
+    it('STA-11 CON-43 for a partner that sends versions, the version decides whether a refused bill was replaced', () =>
+      expectCases(
+        test.store,
+        {
+          partner: { versioned: 1 },
+          mapping: {},
+          push: { refused_count: 1 },
+          pushMonth: {},
+          sent: { accepted: 0, refusal_reason: 'UNKNOWN_STATION', data_version: 2 },
+          place: { place: Place.INVALID },
+          account: {},
+        },
+        // Whether the overview counts the bill, and whether its station does.
+        async (db) => [
+          (await readUnfinishedBills(db, '2026-10')).failed.size,
+          sumWaitingBills(await listRowsWaitingForMapping(db, '1')).toPushAgain.bills,
+        ],
+        [
+          [{ bill: { data_version: 1, accept_no: 6 } }, [1, 1]],
+          [{ bill: { data_version: 2, accept_no: 4 } }, [1, 1]],
+          [{ bill: { data_version: 2, accept_no: 6 } }, [0, 0]],
+          [{ bill: { data_version: 3, accept_no: 4 } }, [0, 0]],
+          [{ bill: { accept_no: 6 }, partner: { versioned: 0 } }, [0, 0]],
+          // The row was refused because it has no version.
+          [
+            {
+              bill: { data_version: 3, accept_no: 4 },
+              sent: { refusal_reason: 'INVALID_FIELD', data_version: null },
+            },
+            [1, 0],
+          ],
+        ],
+      ));
 
     it('a pushed bill counts as failed until a later push replaces it', async () => {
       const later = { accept_no: 6 } satisfies Columns<typeof PartnerBills>;

@@ -11,7 +11,9 @@ describe('domain: bills that wait for a station mapping', () => {
     billYearMonth: '2026-01',
     rent: '100.00',
     acceptNo: '5',
+    dataVersion: '0',
     accepted: true,
+    billDataVersion: '0',
     billAcceptNo: '5',
     taskCode: 'task-5',
     ...fields,
@@ -47,6 +49,11 @@ describe('domain: bills that wait for a station mapping', () => {
       toPushAgain: { bills: 2, amount: '5.00' },
       taskCodes: [],
     });
+  });
+
+  it('CON-43 STA-11 of several refused bills of a month the one with the highest version counts', () => {
+    const rows = [refused({ dataVersion: '2', rent: '2.00' }), refused({ dataVersion: '1', acceptNo: '6' })];
+    expect(sumWaitingBills(rows).toPushAgain).to.deep.equal({ bills: 1, amount: '2.00' });
   });
 
   it('CON-43 a refused bill is never retried, and counts even if its own push wrote the bill of its month', () => {

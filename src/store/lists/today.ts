@@ -12,6 +12,7 @@ import { BillLock, PaymentFailure, SelectionSessionTable } from '../entities/pay
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
+import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, pick, picked, sql, verbatim } from '../statement.ts';
 import { hasFailedPayment, isHeld } from './held-or-failed.ts';
@@ -158,8 +159,10 @@ export async function readUnfinishedBills(
     OR EXISTS (SELECT 1 FROM ${openPush} WHERE ${openPush.pushId} = ${push.pushId})
     OR EXISTS (SELECT 1 FROM ${completion}
                 WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > 0))`;
+  // A refused row may lack its version. Then only the order of the pushes decides.
+  const dataVersion = `IF(${pushedRow.dataVersion} IS NULL, ${billOfRow.dataVersion}, ${versionOfRow(pushedRow, partner)})`;
   // The stored bill is from a later push, or this row was refused and another row of its push wrote the bill.
-  const isReplaced = sql`COALESCE(${billOfRow.acceptNo} > ${push.acceptNo}
+  const isReplaced = sql`COALESCE(${verbatim(isLaterInSql(billOfRow, { dataVersion, acceptNo: push.acceptNo }))}
     OR (${billOfRow.acceptNo} = ${push.acceptNo} AND ${rowPlace.place} IN (${REFUSED})), FALSE)`;
   const rows = await db.many(
     sql`SELECT ${pick(ofStation, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
@@ -172,6 +175,7 @@ export async function readUnfinishedBills(
                AND ${rowPlace.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
               JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
                AND ${pushedRow.billYearMonth} = ${month}
+              LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
               LEFT JOIN ${account}
                      ON ${account.partnerOrgId} = ${push.partnerOrgId}
                     AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}

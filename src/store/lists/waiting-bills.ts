@@ -4,10 +4,11 @@ import { stationTaskCode } from '../../domain/task-codes.ts';
 import type { WaitingRow } from '../../domain/waiting-bills.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
-import { StationMappingTable } from '../entities/partner.ts';
+import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { versionOfRow } from '../pushes/station-units.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, typed } from '../statement.ts';
+import { AS, alias, pick, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const account = alias(PartnerAccount, 'account');
@@ -16,6 +17,7 @@ const handover = alias(DiffHandover, 'handover');
 const place = alias(PushedRowPlace, 'its_place');
 const mapping = alias(StationMappingTable, 'mapping');
 const comparisonTask = alias(Task, 'comparison_task');
+const partner = alias(PartnerTable, 'partner');
 const push = alias(Push, 'push');
 const sent = alias(PushedRow, 'sent');
 const stationTask = alias(Task, 'station_task');
@@ -25,16 +27,18 @@ const stationTask = alias(Task, 'station_task');
  * but its comparison fails (the other two reasons).
  *
  * `taskCode` names the comparison task to retry. It is found through the task that wrote the station's bills, and its
- * hand-over. `billAcceptNo` is the order number of the stored bill; it shows whether a later push has replaced the row.
+ * hand-over. The order number of the stored bill shows whether a later push has replaced the row.
  *
  * @param stationId the id of the station mapping
  */
 export async function listRowsWaitingForMapping(db: Sql, stationId: string): Promise<WaitingRow[]> {
   const rows = await db.many<Omit<WaitingRow, 'accepted'> & { readonly accepted: number }>(
     typed`SELECT ${pick(sent, 'billYearMonth')}, ${pick(place, 'rent')}, ${pick(push, 'acceptNo')},
-            ${pick(sent, 'accepted')},
+            ${pick(sent, 'accepted')}, ${versionOfRow(sent, partner)} ${AS.text('dataVersion')},
+            COALESCE(${bill.dataVersion}, 0) ${AS.text('billDataVersion')},
             ${bill.acceptNo.as('billAcceptNo')}, ${pick(comparisonTask, 'taskCode')}
        FROM ${mapping}
+       JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
        JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
          ON ${sent.partnerStationNo} = ${mapping.partnerStationNo}
        JOIN ${push} ON ${push.pushId} = ${sent.pushId} AND ${push.partnerOrgId} = ${mapping.partnerOrgId}

@@ -89,13 +89,17 @@ export const ROWS_WITH_PUSH = `${pushedRow} JOIN ${push} ON ${push.pushId} = ${p
  */
 export const ROWS_WITH_PARTNER = `${ROWS_WITH_PUSH}
   JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}`;
-/** The row's `dataVersion`; 0 unless the partner is set up to send versions (STA-11). */
-export const ROW_VERSION = `IF(${partner.versioned} = 1, COALESCE(${pushedRow.dataVersion}, 0), 0)`;
+export const ROW_VERSION = versionOfRow(pushedRow, partner);
 /** This and `BILL_OF_ROW` follow a JOIN keyword. Before the station is written, account and bill may not exist. */
 export const ACCOUNT_OF_ROW = `${account} ON ${account.partnerOrgId} = ${push.partnerOrgId}
                             AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}`;
 export const BILL_OF_ROW = `${partnerBill} ON ${partnerBill.customerAccountId} = ${account.id}
                          AND ${partnerBill.billYearMonth} = ${pushedRow.billYearMonth}`;
+
+/** The row's `dataVersion`; 0 unless its partner is set up to send versions (STA-11). */
+export function versionOfRow(row: Columns<'dataVersion'>, sender: Columns<'versioned'>): string {
+  return `IF(${sender.versioned} = 1, COALESCE(${row.dataVersion}, 0), 0)`;
+}
 
 type OrderNumberInSql = Readonly<Record<keyof OrderNumber, Column<unknown> | string>>;
 
