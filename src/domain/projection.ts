@@ -52,7 +52,10 @@ export function project(basis: ProjectionBasis | null, paymentEnabled: boolean):
   };
 }
 
-/** The amount of the bill that is not paid yet, whether it can be paid now or not. */
+/**
+ * The amount of the bill that is not paid yet, whether it can be paid now or not. `payableValueOf` is the same rule for
+ * statements, before any payment. `test/actors/account.test.ts` compares both.
+ */
 export function remainderOf(bill: Pick<ProjectionBasis, 'rent' | 'deduction' | 'freeze' | 'paid'>): Amount {
   const due = amount(bill.rent).minus(amount(bill.deduction)).minus(amount(bill.freeze));
   return maxOfZeroAnd(due.minus(amount(bill.paid)));

@@ -71,7 +71,8 @@ export interface BillToSelect {
 }
 
 /**
- * Returns why the bill cannot be selected, or null if it can.
+ * Returns why the bill cannot be selected, or null if it can. `isSelectable` is the same rule for statements;
+ * `test/payment/sessions.test.ts` gives both the same cases.
  * @param bill undefined if the bill has no snapshot
  * @param revised the order version that is being revised, whose own locks are no obstacle; null for a new order
  */

@@ -52,7 +52,7 @@ export const projectionNotFacts: InvariantRule = {
 };
 
 /**
- * Works out the payment status again in SQL, independently of the code that writes it (DEC-20). `q` has a difference
+ * Works out the payment status again in SQL, independently of the function `project` (DEC-20). `q` has a difference
  * with the amounts of its bill; `remainder` is what is left to pay. Without a partner's bill, `rent` is null.
  */
 const EXPECTED_STATUS = `CASE

@@ -20,6 +20,7 @@ import {
 } from '../../src/domain/account-refresh.ts';
 import { funnelOf } from '../../src/domain/funnel.ts';
 import { addMonths } from '../../src/domain/month.ts';
+import { remainderOf } from '../../src/domain/projection.ts';
 import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
@@ -1285,14 +1286,19 @@ describe('actors: account', () => {
   });
 
   it('ACC-8 in SQL too, a bill is worth its rent minus deduction and frozen amount, but at least 0', async () => {
-    const readValue = async (sql: Sql) =>
-      Number(
-        (
-          await sql.one<{ worth: string }>(
-            `SELECT ${payableValueOf(PartnerBills)} worth FROM ${PartnerBills}`,
-          )
-        ).worth,
+    const readValue = async (sql: Sql) => {
+      const stored = await sql.one<{
+        worth: string;
+        rent: string;
+        deduction: string | null;
+        freeze: string | null;
+      }>(
+        `SELECT ${payableValueOf(PartnerBills)} worth, ${PartnerBills.rent}, ${PartnerBills.deductionAmount} deduction,
+                ${PartnerBills.freezeAmount} freeze FROM ${PartnerBills}`,
       );
+      expect(remainderOf({ ...stored, paid: '0.00' }).toFixed(2)).to.equal(stored.worth);
+      return Number(stored.worth);
+    };
     // Each case is [changes to the stored bill, its expected value].
     await expectCases(store, { bill: { rent: 10, pre_rent: 4 } }, readValue, [
       [{}, 10],

@@ -174,7 +174,10 @@ export async function sumStationAmounts(
   );
 }
 
-/** The value of a partner bill, CNY: rent minus deduction and frozen amount, never below 0 (ACC-8). */
+/**
+ * The value of a partner bill, CNY: rent minus deduction and frozen amount, never below 0 (ACC-8). It is `remainderOf`
+ * for statements, before any payment.
+ */
 export function payableValueOf(
   bill: Readonly<Record<'rent' | 'deductionAmount' | 'freezeAmount', Column<unknown>>>,
 ): string {

@@ -57,6 +57,7 @@ export function heldByOther(own: OwnLocks | null): Statement {
 /**
  * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
  * is not locked by another order, and was not paid to another partner. `IS TRUE` turns NULL into false.
+ * `reasonAgainst` is the same rule for a single bill.
  */
 export function isSelectable(own: OwnLocks | null): Statement {
   return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
