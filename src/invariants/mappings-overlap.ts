@@ -34,7 +34,10 @@ export const mappingsOverlap: InvariantRule = {
   find: (reader) => findInRanges(reader, STATION_MAPPINGS, listOverlappingMappings),
 };
 
-/** Two partners' mappings of the same platform station that cover the same month (DEC-28). */
+/**
+ * Two partners' mappings of the same platform station that cover the same month (DEC-28). Station 0 means "not mapped".
+ * NULLIF leaves it out; with `> 0` and outdated statistics, MySQL read all mappings again for each one.
+ */
 function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([m.id], range);
   return reader.many<FoundRow>(
@@ -48,10 +51,10 @@ function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<Found
                ${m.activeToMonth}) sharedToMonth,
             COALESCE(${m.overlapReason}, ${other.overlapReason}) overlapReason
        FROM ${m}
-       JOIN ${other} FORCE INDEX (idx_mapping_platform)
-         ON ${other.platformStationId} = ${m.platformStationId} AND ${other.partnerOrgId} <> ${m.partnerOrgId}
-        AND ${other.id} < ${m.id}
-      WHERE ${where.sql} AND ${m.platformStationId} > 0
+       STRAIGHT_JOIN ${other} FORCE INDEX (idx_mapping_platform)
+         ON ${other.platformStationId} = NULLIF(${m.platformStationId}, 0)
+        AND ${other.partnerOrgId} <> ${m.partnerOrgId} AND ${other.id} < ${m.id}
+      WHERE ${where.sql}
         AND (${m.activeToMonth} IS NULL OR ${other.activeFromMonth} <= ${m.activeToMonth})
         AND (${other.activeToMonth} IS NULL OR ${m.activeFromMonth} <= ${other.activeToMonth})
       ORDER BY ${m.id}, ${other.id} ${FINDINGS_LIMIT}`,

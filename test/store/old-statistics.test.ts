@@ -7,59 +7,90 @@ import { expect } from 'chai';
 import type { Sql } from '../../src/store/sql.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { acceptPush, bill, openStages, placesByRow, type Stages } from '../support/stages.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const STATIONS_BEFORE = 600;
 const STATIONS = 20;
-/** The number of rows in the statistics of every table: more than in a batch, and fewer than there are. */
-const ROWS_AT_FIRST = 100;
+/** What MySQL believes about every table. The first case must come first: it keeps the statistics of the new tables. */
+const OLD_STATISTICS = [
+  { name: 'never renewed since the tables were created', rows: null },
+  { name: 'of empty tables', rows: 0 },
+  { name: 'with more rows than in a batch, but fewer than there are', rows: 100 },
+];
 const MONTH = '2026-01';
 /** A statement may read a few rows for each of its stations (here up to 420), but never the whole table. */
 const ROWS_PER_CALL_MAX = 500;
+/** The inspection reads all stations. It must not read all of them again for each one, which is over 400,000 rows. */
+const INSPECTED_ROWS_MAX = 30_000;
 
 describe('store: table statistics from a time when the tables were small', function () {
   this.timeout(120_000);
   let stages: Stages;
   let roofs: Roofs;
+  let unpushed: Roofs['stations'][number][];
   before(async () => {
     stages = await openStages();
-    roofs = await makeRoofs(stages.store, { stations: STATIONS_BEFORE + STATIONS, months: [MONTH] });
-    await pushThrough(roofs.stations.slice(0, STATIONS_BEFORE));
+    for (const table of await listTables(stages.store))
+      await stages.store.change(`ALTER TABLE ${table} STATS_AUTO_RECALC = 0`);
+    const stations = STATIONS_BEFORE + 2 * OLD_STATISTICS.length * STATIONS;
+    roofs = await makeRoofs(stages.store, { stations, months: [MONTH] });
+    unpushed = [...roofs.stations];
+    await pushThrough(unpushed.splice(0, STATIONS_BEFORE), { combineStages: true });
   });
   after(() => stages.close());
 
-  async function pushThrough(stations: Roofs['stations']): Promise<string> {
+  async function pushThrough(stations: Roofs['stations'], limits: { combineStages: boolean }): Promise<void> {
     const { partnerOrgId } = roofs.partner;
-    const accepted = await acceptPush(
+    Object.assign(stages.engine.limits, limits);
+    const { pushId } = await acceptPush(
       stages.store,
       partnerOrgId,
       stations.map((mapping) => ({ mapping, bills: [bill(MONTH)] })),
     );
     await stages.turnsUpTo('bill-snapshot', partnerOrgId);
-    return accepted.pushId;
+    expect(new Set(await placesByRow(stages.store, pushId))).to.deep.equal(new Set(['CURRENT']));
   }
 
-  it('ENG-17 no statement of the bill chain reads or locks more rows than it needs', async () => {
-    await setStatistics(stages.store, ROWS_AT_FIRST);
-    // In this table, MySQL counts the calls and the examined rows of each kind of statement.
+  /** Checks how many rows each statement of the work has read on average, as the server reports it. */
+  async function expectRowsPerCall(rowsMax: number, work: () => Promise<void>): Promise<void> {
     await stages.store.change('TRUNCATE performance_schema.events_statements_summary_by_digest');
-    const pushId = await pushThrough(roofs.stations.slice(-STATIONS));
-    expect(new Set(await placesByRow(stages.store, pushId))).to.deep.equal(new Set(['CURRENT']));
+    await work();
     const statements = await stages.store.many<{ statement: string; rowsPerCall: string }>(
       `SELECT LEFT(digest_text, 160) statement, sum_rows_examined / count_star rowsPerCall
          FROM performance_schema.events_statements_summary_by_digest
         WHERE schema_name = DATABASE() ORDER BY rowsPerCall DESC`,
     );
     expect(statements.length, 'statements seen').to.be.above(20);
-    expect(statements.filter((one) => Number(one.rowsPerCall) > ROWS_PER_CALL_MAX)).to.deep.equal([]);
-  });
+    expect(statements.filter((one) => Number(one.rowsPerCall) > rowsMax)).to.deep.equal([]);
+  }
+
+  for (const { name, rows } of OLD_STATISTICS)
+    describe(name, () => {
+      if (rows !== null) beforeEach(() => setStatistics(stages.store, rows));
+
+      for (const combineStages of [false, true])
+        it(`ENG-17 no statement of the bill chain reads or locks more rows than it needs, with ${combineStages ? 'combined' : 'separate'} stages`, async () => {
+          const stations = unpushed.splice(0, STATIONS);
+          await expectRowsPerCall(ROWS_PER_CALL_MAX, () => pushThrough(stations, { combineStages }));
+          // The second push changes the rows that the first has inserted.
+          await expectRowsPerCall(ROWS_PER_CALL_MAX, () => pushThrough(stations, { combineStages }));
+        });
+
+      it('no statement of the inspection reads a whole table again for each station', async () => {
+        await expectRowsPerCall(INSPECTED_ROWS_MAX, () => assertNoFindings(stages.store));
+      });
+    });
 });
 
-/** Sets the statistics of every table and index of this database to this number of rows. */
-async function setStatistics(sql: Sql, rows: number): Promise<void> {
+async function listTables(sql: Sql): Promise<string[]> {
   const tables = await sql.many<{ name: string }>(
     "SELECT table_name name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE'",
   );
-  for (const { name } of tables) await sql.change(`ALTER TABLE ${name} STATS_AUTO_RECALC = 0`);
+  return tables.map(({ name }) => name);
+}
+
+/** Sets the statistics of every table and index of this database to this number of rows. */
+async function setStatistics(sql: Sql, rows: number): Promise<void> {
   await sql.change(
     'UPDATE mysql.innodb_table_stats SET n_rows = ?, clustered_index_size = 1 WHERE database_name = DATABASE()',
     [rows],
@@ -69,5 +100,5 @@ async function setStatistics(sql: Sql, rows: number): Promise<void> {
     [rows],
   );
   // Makes the server load the changed statistics.
-  await sql.change(`FLUSH TABLES ${tables.map(({ name }) => name).join(', ')}`);
+  await sql.change(`FLUSH TABLES ${(await listTables(sql)).join(', ')}`);
 }

@@ -25,14 +25,14 @@ const BILL_COLUMNS = typed`${pick(partnerBill, 'rent', 'partnerQueryStatus')},
   ${partnerBill.deductionAmount.as('deduction')},
   ${partnerBill.freezeAmount.as('freeze')}, ${partnerBill.pushId.as('billPushId')}`;
 const NO_BILL = { rent: null, partnerQueryStatus: null, deduction: null, freeze: null, billPushId: null };
-const BILLS = typed`SELECT ${pick(partnerBill, 'id')}, ${BILL_COLUMNS} FROM ${partnerBill}
+const BILLS = typed`SELECT ${pick(partnerBill, 'id')}, ${BILL_COLUMNS} FROM ${partnerBill} FORCE INDEX (PRIMARY)
   WHERE ${partnerBill.id} IN (?)`;
 const WITH_BILLS = typed`SELECT ${difference.id.as('diffId')},
     ${pick(difference, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
     ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
     ${BILL_COLUMNS}, ${pick(difference, 'preRentCheckResult')}
-  FROM ${difference}
-  LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}`;
+  FROM ${difference} FORCE INDEX (PRIMARY, uk_income_difference)
+  LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}`;
 const BY_ID = typed`${WITH_BILLS}
   WHERE ${difference.id} IN (?) AND ${difference.stationId} IN (?) AND ${difference.partnerOrgId} = ?`;
 const UP_TO_MONTH = typed`${WITH_BILLS}
@@ -93,9 +93,9 @@ export async function listDifferencesUpTo(
 }
 
 const EXISTING_ACCOUNTS = {
-  PLATFORM: typed`SELECT ${pick(platformAccounts, 'id')} FROM ${platformAccounts}
+  PLATFORM: typed`SELECT ${pick(platformAccounts, 'id')} FROM ${platformAccounts} FORCE INDEX (PRIMARY)
     WHERE ${platformAccounts.id} IN (?) AND ${platformAccounts.delFlag} = 0`,
-  PARTNER: typed`SELECT ${pick(partnerAccounts, 'id')} FROM ${partnerAccounts}
+  PARTNER: typed`SELECT ${pick(partnerAccounts, 'id')} FROM ${partnerAccounts} FORCE INDEX (PRIMARY)
     WHERE ${partnerAccounts.id} IN (?) AND ${partnerAccounts.delFlag} = 0`,
 };
 

@@ -147,7 +147,7 @@ export async function lockOpenHandovers(
   ]);
 }
 
-const ASSIGN = `UPDATE ${handoverTable} SET ${handoverTable.messageTaskId} = ?
+const ASSIGN = `UPDATE ${handoverTable} FORCE INDEX (PRIMARY) SET ${handoverTable.messageTaskId} = ?
   WHERE ${handoverTable.stationTaskId} IN (?) AND ${handoverTable.messageTaskId} = ?`;
 
 /**

@@ -39,8 +39,8 @@ const PARTNER_BILL_SIDE = typed`${partnerBill.id.as('billId')}, ${partnerAccount
     COALESCE(${partnerBill.deductionAmount}, 0.00) ${AS.text('deduction')},
     ${pick(partnerBill, 'partnerQueryStatus', 'pushId', 'acceptNo', 'dataVersion')}`;
 const PARTNER_BILLS = typed`SELECT ${PARTNER_BILL_SIDE}
-  FROM ${partnerBill}
-  LEFT JOIN ${partnerAccount}
+  FROM ${partnerBill} FORCE INDEX (PRIMARY)
+  LEFT JOIN ${partnerAccount} FORCE INDEX (PRIMARY)
     ON ${partnerAccount.id} = ${partnerBill.customerAccountId} AND ${partnerAccount.delFlag} = 0
   WHERE ${partnerBill.id} IN (?)`;
 /**
@@ -87,7 +87,7 @@ export type PlatformAccountId = RowOf<typeof PLATFORM_ACCOUNTS>;
 
 const PLATFORM_ACCOUNTS = typed`SELECT ${platformAccounts.id.as('accountId')},
     ${platformAccounts.smallStationId.as('platformStationId')}
-  FROM ${platformAccounts}
+  FROM ${platformAccounts} FORCE INDEX (idx_platform_account)
   WHERE ${platformAccounts.partnerOrgId} = ? AND ${platformAccounts.smallStationId} IN (?)
     AND ${platformAccounts.delFlag} = 0 ORDER BY ${platformAccounts.id}`;
 
@@ -110,7 +110,7 @@ const PLATFORM_BILLS = typed`SELECT ${platformBills.id.as('billId')},
     COALESCE(${platformBills.preRent}, 0.00) ${AS.text('preRent')},
     COALESCE(${platformBills.freezeAmount}, 0.00) ${AS.text('freeze')},
     COALESCE(${platformBills.deductionAmount}, 0.00) ${AS.text('deduction')}
-  FROM ${platformBills}
+  FROM ${platformBills} FORCE INDEX (uk_platform_bill)
   WHERE ${platformBills.customerAccountId} IN (?) AND ${platformBills.billYearMonth} IN (?)
     AND ${platformBills.delFlag} = 0`;
 

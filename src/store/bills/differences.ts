@@ -215,7 +215,7 @@ const STORED_COLUMNS = typed`${pick(difference, 'id', 'partnerOrgId', 'stationId
     ${pick(difference, 'partnerRent', 'platformRent', 'diffRent', 'status')}`;
 const STORED = typed`SELECT ${STORED_COLUMNS},
     ${pick(difference, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
-  FROM ${difference}`;
+  FROM ${difference} FORCE INDEX (uk_income_difference)`;
 const OF_MONTHS = typed`${STORED}
   WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} IN (?) AND ${difference.shareMonth} IN (?)`;
 const OF_STATION = typed`${STORED} WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} = ?`;

@@ -185,7 +185,7 @@ export function payableValueOf(
 }
 
 /** `partnerQueryStatus` is the verification status. `AND NOT` skips bills that already have these values. */
-const RESET_VERIFICATION = `UPDATE ${bills}
+const RESET_VERIFICATION = `UPDATE ${bills} FORCE INDEX (PRIMARY)
   SET ${bills.lostVerification} = IF(${bills.partnerQueryStatus} = 'VERIFIED', ?, ${bills.lostVerification}),
       ${bills.partnerQueryStatus} = 'NOT_VERIFIED', ${bills.unqualifiedFlag} = 0, ${bills.unqualifiedReason} = NULL,
       ${bills.lastUnqualifiedTime} = NULL, ${bills.reverifyFlag} = 1

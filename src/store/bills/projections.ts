@@ -55,7 +55,7 @@ const BILL_TABLES = [
 /** `checked` is 1 if the row brings a new pre-rent check, with its `result` and `reason`. */
 const UPDATE_DIFFERENCES = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS}, checked INT PATH '$[4]',
                      result VARCHAR(8) PATH '$[5]', reason VARCHAR(255) PATH '$[6]')) v
-   STRAIGHT_JOIN ${difference} ON ${difference.id} = v.id
+   STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = v.id
     SET ${assignProjection(difference)},
         ${difference.preRentCheckResult} = IF(v.checked = 1, v.result, ${difference.preRentCheckResult}),
         ${difference.preRentCheckReason} = IF(v.checked = 1, v.reason, ${difference.preRentCheckReason})`;
@@ -99,7 +99,7 @@ type ProjectionColumns = Readonly<Record<'paymentStatus' | 'paidAmount' | 'curre
 /** Most pushes leave these values as they are. The WHERE clause skips such bills. */
 function billUpdateOf(bill: Statement & ProjectionColumns & { readonly id: Column<unknown> }): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS})) v
-   STRAIGHT_JOIN ${bill.text} ON ${bill.id} = v.id
+   STRAIGHT_JOIN ${bill.text} FORCE INDEX (PRIMARY) ON ${bill.id} = v.id
     SET ${assignProjection(bill)}
   WHERE ${bill.paymentStatus} <> v.paymentStatus COLLATE utf8mb4_bin OR ${bill.paidAmount} <> v.paidAmount
      OR ${bill.currentPayable} <> v.currentPayable`;
@@ -154,14 +154,17 @@ const SUMS = [
 
 const ACCOUNTS = {
   partner: {
-    sum: selectSumsOf(partnerBill),
+    sum: selectSumsOf(partnerBill, 'uk_partner_bill'),
     // The deduction of this account alone (STA-15). The deduction of a station is the sum over all partners (STA-13).
     write: updateTotalsOf(
       partnerAccount,
       `${partnerAccount.cumulativeDeduction} = COALESCE(v.deduction, 0),`,
     ),
   },
-  platform: { sum: selectSumsOf(platformBill), write: updateTotalsOf(platformAccount, '') },
+  platform: {
+    sum: selectSumsOf(platformBill, 'uk_platform_bill'),
+    write: updateTotalsOf(platformAccount, ''),
+  },
 } as const;
 
 /** As `currentMonth`: the account's current month and the rent of this month stay as they are. */
@@ -237,7 +240,7 @@ async function writeTotals(
   await sql.change(write, [JSON.stringify(sortById(rows)), currentMonth, currentMonth, currentMonth]);
 }
 
-function selectSumsOf(bills: typeof partnerBill | typeof platformBill) {
+function selectSumsOf(bills: typeof partnerBill | typeof platformBill, indexByAccount: string) {
   return typed`SELECT ${bills.customerAccountId.as('accountId')}, COUNT(*) ${AS.text('billCount')},
                       SUM(${bills.rent}) ${AS.text('rent')},
        SUM(COALESCE(${bills.preRent}, 0)) ${AS.text('preRent')},
@@ -246,7 +249,7 @@ function selectSumsOf(bills: typeof partnerBill | typeof platformBill) {
        SUM(${bills.currentPayable}) ${AS.text('payable')}, SUM(${bills.paidAmount}) ${AS.text('paid')},
        MIN(${bills.billYearMonth}) ${AS.text('firstMonth')}, MAX(${bills.billYearMonth}) ${AS.text('lastMonth')},
        SUM(IF(${bills.billYearMonth} = ?, ${bills.rent}, 0)) ${AS.text('monthRent')}
-  FROM ${bills} WHERE ${bills.customerAccountId} IN (?) AND ${bills.delFlag} = 0
+  FROM ${bills} FORCE INDEX (${indexByAccount}) WHERE ${bills.customerAccountId} IN (?) AND ${bills.delFlag} = 0
  GROUP BY ${bills.customerAccountId}`;
 }
 
@@ -263,7 +266,7 @@ function updateTotalsOf(
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',
          firstMonth CHAR(7) PATH '$[8]', lastMonth CHAR(7) PATH '$[9]', monthRent DECIMAL(30, 2) PATH '$[10]')) v
-  STRAIGHT_JOIN ${account} ON ${account.id} = v.id
+  STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = v.id
     SET ${account.billCount} = COALESCE(v.billCount, 0), ${account.totalRent} = COALESCE(v.rent, 0),
         ${account.totalPreRent} = COALESCE(v.preRent, 0), ${account.totalFreeze} = COALESCE(v.freeze, 0),
         ${account.totalDeduction} = COALESCE(v.deduction, 0), ${account.totalPayable} = COALESCE(v.payable, 0),

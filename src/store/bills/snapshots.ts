@@ -34,7 +34,7 @@ const INSERT_MISSING = `INSERT INTO ${tableName(BillSnapshot)}
   SELECT ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth}
     FROM JSON_TABLE(?, '$[*]' COLUMNS (partnerOrgId BIGINT UNSIGNED PATH '$[0]', stationId BIGINT UNSIGNED PATH '$[1]',
            shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[2]')) v
-    STRAIGHT_JOIN ${difference}
+    STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
        ON ${difference.partnerOrgId} = v.partnerOrgId AND ${difference.stationId} = v.stationId
       AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
    ORDER BY ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth}
@@ -59,7 +59,7 @@ export async function insertMissingSnapshots(
  * The platform account of the station, if there is exactly one (DIF-11). The difference may be older than the account,
  * so the account is looked up again.
  */
-const ONLY_PLATFORM_ACCOUNT = `(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id}), NULL) FROM ${ownAccount}
+const ONLY_PLATFORM_ACCOUNT = `(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id}), NULL) FROM ${ownAccount} FORCE INDEX (idx_platform_account)
   WHERE ${ownAccount.partnerOrgId} = ${difference.partnerOrgId}
     AND ${ownAccount.smallStationId} = ${difference.stationId} AND ${ownAccount.delFlag} = 0)`;
 
@@ -67,14 +67,14 @@ const ONLY_PLATFORM_ACCOUNT = `(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id}), N
 const REFRESH = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (taskId BIGINT UNSIGNED PATH '$[0]', generation INT PATH '$[1]',
          partnerOrgId BIGINT UNSIGNED PATH '$[2]', stationId BIGINT UNSIGNED PATH '$[3]',
          shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[4]')) v
-  STRAIGHT_JOIN ${snapshot}
+  STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
      ON ${snapshot.partnerOrgId} = v.partnerOrgId AND ${snapshot.platformStationId} = v.stationId
     AND ${snapshot.billYearMonth} = v.shareMonth COLLATE utf8mb4_bin
-  STRAIGHT_JOIN ${difference}
+  STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
      ON ${difference.partnerOrgId} = ${snapshot.partnerOrgId}
     AND ${difference.stationId} = ${snapshot.platformStationId}
     AND ${difference.shareMonth} = ${snapshot.billYearMonth}
-  LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}
+  LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
   SET ${snapshot.partnerBillId} = ${difference.partnerBillId},
       ${snapshot.platformBillId} = ${difference.platformBillId}, ${snapshot.diffId} = ${difference.id},
       ${snapshot.canonicalAccountId} = COALESCE(${ONLY_PLATFORM_ACCOUNT}, ${difference.platformAccountId},

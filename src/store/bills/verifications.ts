@@ -74,13 +74,13 @@ export interface VerdictToWrite {
 const VERDICTS = `JSON_TABLE(?, '$[*]' COLUMNS (billId BIGINT UNSIGNED PATH '$[0]', diffId BIGINT UNSIGNED PATH '$[1]',
   verdict VARCHAR(16) CHARACTER SET utf8mb4 PATH '$[2]', reason VARCHAR(255) CHARACTER SET utf8mb4 PATH '$[3]')) v`;
 const UNQUALIFIED = "v.verdict = 'UNQUALIFIED'";
-const UPDATE_BILLS = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${bill} ON ${bill.id} = v.billId
+const UPDATE_BILLS = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = v.billId
   SET ${bill.partnerQueryStatus} = v.verdict, ${bill.unqualifiedFlag} = IF(${UNQUALIFIED}, 1, 0),
       ${bill.unqualifiedReason} = IF(${UNQUALIFIED}, v.reason, NULL),
       ${bill.lastUnqualifiedTime} = IF(${UNQUALIFIED}, NOW(3), ${bill.lastUnqualifiedTime}), ${bill.reverifyFlag} = 0,
       ${bill.lostVerification} = NULL,
       ${bill.updateTime} = NOW(3)`;
-const UPDATE_DIFFERENCES = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${difference} ON ${difference.id} = v.diffId
+const UPDATE_DIFFERENCES = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = v.diffId
   SET ${difference.partnerQueryStatus} = v.verdict, ${difference.financialVersion} = ${difference.financialVersion} + 1,
       ${difference.updateTime} = NOW(3)`;
 

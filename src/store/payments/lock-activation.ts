@@ -87,7 +87,7 @@ export async function relabelLocks(
     'relabelling kept bill locks',
     `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]',
                                           orderBillId BIGINT UNSIGNED PATH '$[1]')) v
-       STRAIGHT_JOIN ${billLock} ON ${billLock.id} = v.id
+       STRAIGHT_JOIN ${billLock} FORCE INDEX (PRIMARY) ON ${billLock.id} = v.id
         SET ${billLock.paymentOrderVersionId} = ?, ${billLock.orderBillId} = v.orderBillId, ${billLock.sessionId} = ?,
             ${billLock.submitAttempt} = ?,
             ${billLock.submitToken} = ?, ${billLock.dataVersion} = ?, ${billLock.lockStatus} = 'ACTIVE',

@@ -64,7 +64,7 @@ async function writePlaces(sql: Sql, ofPush: readonly PlaceRow[]): Promise<void>
   // `valueById` is an SQL expression that gives each row its own value. Here, the row number serves as the id.
   const columnValue = (name: keyof PlaceRow) => valueById(w.rowNo, rows, ({ row }) => row[name]);
   const assignments = WRITTEN_COLUMNS.map((name) => statement`${w[name]} = ${columnValue(name)}`);
-  const { text, values } = statement`UPDATE ${w} SET ${joined(assignments, ', ')}
+  const { text, values } = statement`UPDATE ${w} FORCE INDEX (PRIMARY) SET ${joined(assignments, ', ')}
     WHERE ${w.pushId} = ${ofPush[0]!.pushId} AND ${w.rowNo} IN (${rowNos}) AND ${w.place} = ${columnValue('storedPlace')}`;
   await sql.changeExactly(rows.length, 'moving pushed rows', text, values);
 }

@@ -244,9 +244,9 @@ const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${otherWr
   FROM JSON_TABLE(?, '$[*]' COLUMNS (n FOR ORDINALITY, diffId BIGINT UNSIGNED PATH '$[0]',
                                      billId BIGINT UNSIGNED PATH '$[1]', pushId BIGINT UNSIGNED PATH '$[2]',
                                      rowNo INT UNSIGNED PATH '$[3]')) v
-  STRAIGHT_JOIN ${difference} ON ${difference.id} = v.diffId
-  STRAIGHT_JOIN ${bill} ON ${bill.id} = v.billId
-  LEFT JOIN ${snapshot}
+  STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = v.diffId
+  STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = v.billId
+  LEFT JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
     ON ${snapshot.partnerOrgId} = ${difference.partnerOrgId} AND ${snapshot.platformStationId} = ${difference.stationId}
    AND ${snapshot.billYearMonth} = ${difference.shareMonth}`;
 

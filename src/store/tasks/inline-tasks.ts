@@ -69,7 +69,7 @@ async function finishGroup(
   const storedStatuses = isRenewed ? [TaskStatus.SUCCESS] : [TaskStatus.PENDING, TaskStatus.FAILED];
   // Each row must still have its values from before the claim and the renewal, which add 1 to the attempt and to the
   // generation. `valueById` gives each row its own value.
-  const { text, values } = statement`UPDATE ${t} SET ${joined(steps, ', ')}
+  const { text, values } = statement`UPDATE ${t} FORCE INDEX (PRIMARY) SET ${joined(steps, ', ')}
     WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${t.status} IN (${storedStatuses})
       AND ${t.runningAttempt} = ${valueById(t.id, runs, (run) => run.runningAttempt - 1)}
       AND ${t.requestGeneration} = ${valueById(t.id, runs, (run) => run.requestGeneration - (isRenewed ? 1 : 0))}`;

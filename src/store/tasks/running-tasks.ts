@@ -102,7 +102,7 @@ export function setRunning({ slotNo, fence, worker }: Holder): Statement {
 /** Marks tasks that this transaction has locked as running (ENG-8). */
 export async function markRunning(sql: Sql, ids: readonly string[], holder: Holder): Promise<void> {
   const { text, values } =
-    statement`UPDATE ${taskTable} SET ${setRunning(holder)} WHERE ${taskTable.id} IN (${ids})`;
+    statement`UPDATE ${taskTable} FORCE INDEX (PRIMARY) SET ${setRunning(holder)} WHERE ${taskTable.id} IN (${ids})`;
   await sql.changeExactly(ids.length, 'claiming tasks', text, values);
 }
 
@@ -206,7 +206,7 @@ export async function finishIfRunning(sql: Sql, runs: readonly TaskRun[], end: S
   await sql.changeExactly(
     runs.length,
     'finishing tasks',
-    `UPDATE ${taskTable} SET ${set.text} WHERE ${condition}`,
+    `UPDATE ${taskTable} FORCE INDEX (PRIMARY) SET ${set.text} WHERE ${condition}`,
     [...set.values, ...values],
   );
 }
@@ -225,7 +225,7 @@ export async function finishOrRenew(
   const set = setSucceeded(runs.map(({ id }) => ({ id, ...end })));
   const generation = valueById(taskTable.id, runs, (run) => run.requestGeneration);
   const finished = await sql.change(
-    `UPDATE ${taskTable} SET ${set.text} WHERE ${condition} AND ${taskTable.requestGeneration} = ${generation.text}`,
+    `UPDATE ${taskTable} FORCE INDEX (PRIMARY) SET ${set.text} WHERE ${condition} AND ${taskTable.requestGeneration} = ${generation.text}`,
     [...set.values, ...values, ...generation.values],
   );
   const renewed = runs.length - finished;

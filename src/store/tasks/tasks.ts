@@ -112,7 +112,7 @@ export async function listTaskIdentities(sql: Sql, codes: readonly string[]): Pr
   if (codes.length === 0) return [];
   return sql.many(
     typed`SELECT ${pick(t, 'id', 'taskCode', 'taskType', 'businessKey', 'status')}
-       FROM ${t} WHERE ${t.taskCode} IN (?)`,
+       FROM ${t} FORCE INDEX (uk_task_code_business) WHERE ${t.taskCode} IN (?)`,
     [codes],
   );
 }
