@@ -23,12 +23,16 @@ interface Attempt {
 }
 
 /** `too many` means that the password was not checked. */
-export type Verdict =
+export type PasswordCheck =
   | { readonly kind: 'right' }
   | { readonly kind: 'wrong' }
   | { readonly kind: 'too many'; readonly retryAfterS: number };
 
-export async function checkPassword(store: Store, request: Request, attempt: Attempt): Promise<Verdict> {
+export async function checkPassword(
+  store: Store,
+  request: Request,
+  attempt: Attempt,
+): Promise<PasswordCheck> {
   const address = addressOf(request);
   const key = createHash('sha256')
     .update(`${userNameKey(attempt.name)}\n${address}`)
@@ -47,15 +51,15 @@ export async function checkPassword(store: Store, request: Request, attempt: Att
 const queuesByAddress = new Map<string, { count: number; last: Promise<unknown> }>();
 
 /** Runs `work` after the earlier checks of this address in this process, by chaining their promises. */
-async function runQueued(address: string, work: () => Promise<Verdict>): Promise<Verdict> {
+async function runQueued(address: string, work: () => Promise<PasswordCheck>): Promise<PasswordCheck> {
   const queue = queuesByAddress.get(address) ?? { count: 0, last: Promise.resolve() };
   if (queue.count > WAITING_MAX) return { kind: 'too many', retryAfterS: RETRY_AFTER_S };
-  const verdict = queue.last.then(work);
+  const check = queue.last.then(work);
   queue.count += 1;
-  queue.last = verdict.catch(() => undefined);
+  queue.last = check.catch(() => undefined);
   queuesByAddress.set(address, queue);
   try {
-    return await verdict;
+    return await check;
   } finally {
     queue.count -= 1;
     if (queue.count === 0) queuesByAddress.delete(address);

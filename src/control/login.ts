@@ -118,9 +118,9 @@ async function openUserSession(
   const user = found === null || found.disabledTime !== null ? null : found;
   const passwordHash = user?.passwordHash ?? null;
   // Also called for an unknown user, so that the answer does not reveal which names exist.
-  const verdict = await checkPassword(db, request, { name, password, passwordHash });
-  if (verdict.kind === 'too many') return { kind: 'refused', retryAfterS: verdict.retryAfterS };
-  if (verdict.kind === 'wrong' || user === null) return REFUSED;
+  const check = await checkPassword(db, request, { name, password, passwordHash });
+  if (check.kind === 'too many') return { kind: 'refused', retryAfterS: check.retryAfterS };
+  if (check.kind === 'wrong' || user === null) return REFUSED;
   await recordSignInTime(db, user.id);
   await recordSignIn(db, user.name);
   return { kind: 'signed in', cookie: await beginUserSession(db, token, user) };

@@ -12,7 +12,7 @@ import type { Store } from '../store/transaction.ts';
 import type { AdminToken } from './admin-token.ts';
 import { getOperator, operatorName } from './authenticate.ts';
 import * as fields from './body-fields.ts';
-import { checkPassword, type Verdict } from './check-password.ts';
+import { checkPassword, type PasswordCheck } from './check-password.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { message } from './schema-texts.ts';
@@ -106,8 +106,8 @@ export function changeOwnPassword(store: Store, token: AdminToken): RequestHandl
     if (userId === null) throw notAUser();
     const stored = await findUserPassword(store, userId);
     const attempt = { name, password: currentPassword, passwordHash: stored?.passwordHash ?? null };
-    const verdict = await checkPassword(store, request, attempt);
-    if (verdict.kind !== 'right') throw wrongPassword(verdict);
+    const check = await checkPassword(store, request, attempt);
+    if (check.kind !== 'right') throw wrongPassword(check);
     // A new password raises the sign-in number, which ends all sessions that have the old number.
     const signInNumber = await changePassword(
       store,
@@ -156,12 +156,12 @@ function notAUser(): Problem {
   return new Problem(409, 'NOT_A_USER', detail);
 }
 
-function wrongPassword(verdict: Exclude<Verdict, { kind: 'right' }>): Problem {
-  if (verdict.kind === 'wrong') {
+function wrongPassword(check: Exclude<PasswordCheck, { kind: 'right' }>): Problem {
+  if (check.kind === 'wrong') {
     const detail = { en: 'The current password is not correct.', zh: '当前密码不正确。' };
     return new Problem(403, 'WRONG_PASSWORD', detail);
   }
-  const seconds = String(verdict.retryAfterS);
+  const seconds = String(check.retryAfterS);
   const detail = {
     en: `Too many wrong passwords. Try again in ${seconds} seconds.`,
     zh: `多次输错密码，请在 ${seconds} 秒后再试。`,

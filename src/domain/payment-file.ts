@@ -23,7 +23,7 @@ export interface NamedOrderBill {
   readonly releaseReason: string | null;
 }
 
-export type RowVerdict =
+export type RowDecision =
   | { readonly kind: 'paid'; readonly orderBillId: string; readonly amount: string }
   | { readonly kind: 'failed'; readonly orderBillId: string }
   /** A result for this bill was recorded before, for example from the same file. */
@@ -52,7 +52,7 @@ export type ReceiptStatus = (typeof RECEIPT_STATUSES)[number];
 const WORDS_FOR_FAILED: ReadonlySet<string> = new Set(['failed', 'failure', '失败', '付款失败', '退票']);
 
 /** @param bill undefined if the version does not contain the bill */
-export function judgePaymentRow(row: PaymentRow, bill: NamedOrderBill | undefined): RowVerdict {
+export function judgePaymentRow(row: PaymentRow, bill: NamedOrderBill | undefined): RowDecision {
   if (bill === undefined) return refuse('This payment order has no such bill.', '该付款单中没有这张账单。');
   const { orderBillId } = bill;
   // `PAYMENT_REASONS` are the release reasons that follow from a payment result.
@@ -86,7 +86,7 @@ function resultIn({ paymentResult }: PaymentRow): string {
  * Refuses a row that contradicts the recorded result. If such a row were ignored as a repetition, a returned payment
  * would stay recorded as paid, and a bill that the bank has paid after all would be paid again.
  */
-function findContradiction(row: PaymentRow, bill: NamedOrderBill): RowVerdict | null {
+function findContradiction(row: PaymentRow, bill: NamedOrderBill): RowDecision | null {
   const { paid } = bill;
   const isPaid = !amount(paid).isZero();
   const result = resultIn(row);
@@ -104,7 +104,7 @@ function findContradiction(row: PaymentRow, bill: NamedOrderBill): RowVerdict | 
 }
 
 /** The amount of the bill is no contradiction: the order's downloaded list has it even if only a part was paid. */
-function findOtherAmount(row: PaymentRow, bill: NamedOrderBill): RowVerdict | null {
+function findOtherAmount(row: PaymentRow, bill: NamedOrderBill): RowDecision | null {
   if (row.amount === null) return null;
   const inFile = amount(row.amount);
   if (inFile.equals(bill.paid) || inFile.equals(bill.amount)) return null;
@@ -114,6 +114,6 @@ function findOtherAmount(row: PaymentRow, bill: NamedOrderBill): RowVerdict | nu
   );
 }
 
-function refuse(en: string, zh: string): RowVerdict {
+function refuse(en: string, zh: string): RowDecision {
   return { kind: 'refused', why: { en, zh } };
 }

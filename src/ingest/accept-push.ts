@@ -33,10 +33,10 @@ import { insertPush, takeAcceptNo } from '../store/pushes/pushes.ts';
 import type { TaskSeed } from '../store/tasks/tasks.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
+import type { AcceptanceResults } from './acceptance-results.ts';
 import { type ReadPush, readStationLine } from './check-rows.ts';
 import { refusalOf } from './receipts.ts';
 import { type RowOrder, type StationRange, stationRanges } from './row-order.ts';
-import type { AcceptanceResults } from './verdicts.ts';
 
 const ROWS_READ_AT_ONCE_MAX = 5_000;
 const ROWS_WRITTEN_AT_ONCE_MAX = 500;
@@ -52,8 +52,8 @@ export interface Acceptance {
   readonly amounts: PushAmounts;
   readonly push: ReadPush;
   readonly order: RowOrder;
-  /** Whether each row is accepted or refused. These are not the verdicts of a verification. */
-  readonly verdicts: AcceptanceResults;
+  /** Whether each row is accepted or refused. */
+  readonly rowResults: AcceptanceResults;
 }
 
 export type AcceptOutcome =
@@ -88,9 +88,9 @@ async function accept(tx: Transaction, acceptance: Acceptance): Promise<AcceptOu
 }
 
 async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpired: boolean): Promise<string> {
-  const { push, order, verdicts, partnerOrgId } = acceptance;
+  const { push, order, rowResults, partnerOrgId } = acceptance;
   // A range is a station's first and last `rowNo`. A station without an accepted row has no range, and gets no task.
-  const { ranges, stationCount } = stationRanges(push, order, (index) => verdicts.isAccepted(index));
+  const { ranges, stationCount } = stationRanges(push, order, (index) => rowResults.isAccepted(index));
   const pushId = await insertPush(tx, {
     ...acceptance,
     stationCount,
@@ -145,7 +145,7 @@ async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string
  * Reads the checked rows back from the push's temporary file (`push.lines`), in groups. `order` lists their indexes,
  * sorted by station and month. A row's position in it gives its `rowNo`.
  */
-async function* rowsToWrite({ push, order, verdicts }: Acceptance): AsyncGenerator<NewPushedRow[]> {
+async function* rowsToWrite({ push, order, rowResults }: Acceptance): AsyncGenerator<NewPushedRow[]> {
   for (let from = 0; from < order.length; from += ROWS_READ_AT_ONCE_MAX) {
     const indexes = [...order.subarray(from, from + ROWS_READ_AT_ONCE_MAX)];
     const lines = await push.lines.lines(indexes.map((index) => push.rows.line(index)));
@@ -155,7 +155,7 @@ async function* rowsToWrite({ push, order, verdicts }: Acceptance): AsyncGenerat
       const rows: NewPushedRow[] = [];
       for (let at = start; at < end; at++) {
         rows.push(
-          newRow(push, verdicts, { index: indexes[at]!, rowNo: from + at + 1, line: lines[at]!, stations }),
+          newRow(push, rowResults, { index: indexes[at]!, rowNo: from + at + 1, line: lines[at]!, stations }),
         );
       }
       yield rows;
@@ -175,7 +175,7 @@ async function stationValues(push: ReadPush, indexes: readonly number[]): Promis
 
 function newRow(
   push: ReadPush,
-  verdicts: AcceptanceResults,
+  rowResults: AcceptanceResults,
   from: { index: number; rowNo: number; line: string; stations: StationsByContent },
 ): NewPushedRow {
   const { index, rowNo, stations } = from;
@@ -184,7 +184,7 @@ function newRow(
   return {
     rowNo,
     receiptIndex: index,
-    refusal: refusalOf(push, verdicts, index, line),
+    refusal: refusalOf(push, rowResults, index, line),
     // The `shown…` values are for the receipt: as the partner sent them, even if they are invalid.
     shownStationNo: push.stations.shownStationNo(stationIndex),
     shownMonth: line.shownMonth,

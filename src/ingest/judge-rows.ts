@@ -10,10 +10,10 @@ import { isActive } from '../domain/mapping-period.ts';
 import { listStationMappings } from '../store/partners/station-mappings.ts';
 import type { StationMonth } from '../store/payments/bill-locks.ts';
 import type { Sql } from '../store/sql.ts';
+import { AcceptanceResults, type MappingOf } from './acceptance-results.ts';
 import { hasInvalidFields, type ReadPush } from './check-rows.ts';
 import { askForLocks, type PaymentLockCheck } from './payment-lock-check.ts';
 import type { RowOrder } from './row-order.ts';
-import { AcceptanceResults, type MappingOf } from './verdicts.ts';
 
 const MAPPINGS_AT_ONCE_MAX = 500;
 const ROWS_AT_ONCE_MAX = 1_000;
@@ -32,13 +32,13 @@ export async function checkAcceptance(
   const mappings = await loadMappings(push, lookups);
   const mappingOf: MappingOf = (stationIndex) =>
     mappings.get(push.stations.shownStationNo(stationIndex)!) ?? null;
-  const verdicts = new AcceptanceResults(push, mappingOf);
+  const rowResults = new AcceptanceResults(push, mappingOf);
   for (let from = 0; from < order.length; from += ROWS_AT_ONCE_MAX) {
     const indexes = order.subarray(from, from + ROWS_AT_ONCE_MAX);
-    await loadLocks(push, indexes, mappingOf, lookups.lockCheck, verdicts);
-    for (const index of indexes) verdicts.judge(index);
+    await loadLocks(push, indexes, mappingOf, lookups.lockCheck, rowResults);
+    for (const index of indexes) rowResults.judge(index);
   }
-  return verdicts;
+  return rowResults;
 }
 
 async function loadMappings(
@@ -65,7 +65,7 @@ async function loadLocks(
   indexes: Uint32Array,
   mappingOf: MappingOf,
   lockCheck: PaymentLockCheck,
-  verdicts: AcceptanceResults,
+  rowResults: AcceptanceResults,
 ): Promise<void> {
   const monthsByRow = new Map<number, StationMonth>();
   for (const index of indexes) {
@@ -74,7 +74,7 @@ async function loadLocks(
   }
   // Each answer is LOCKED, FREE, or UNKNOWN if the check gave no answer for this month.
   const answers = await askForLocks(lockCheck, [...monthsByRow.values()]);
-  for (const [index, stationMonth] of monthsByRow) verdicts.setLock(index, answers.get(stationMonth));
+  for (const [index, stationMonth] of monthsByRow) rowResults.setLock(index, answers.get(stationMonth));
 }
 
 function stationMonthToCheck(push: ReadPush, index: number, mappingOf: MappingOf): StationMonth | null {

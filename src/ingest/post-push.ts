@@ -7,7 +7,7 @@
  * - Protected by: the lock on the identity row.
  *
  * `answerPush` lists the steps. A request's *identity* is its partner and idempotency key: a repeated request gets the
- * first answer again (a replay). The *verdicts* say which bills are accepted.
+ * first answer again (a replay).
  */
 import type { Request, RequestHandler, Response } from 'express';
 import { monthTimeMs } from '../domain/clocks.ts';
@@ -23,6 +23,7 @@ import { findPush, type PushRow } from '../store/pushes/pushes.ts';
 import type { Store } from '../store/transaction.ts';
 import { AcceptGate } from './accept-gate.ts';
 import { acceptPush } from './accept-push.ts';
+import type { AcceptanceResults } from './acceptance-results.ts';
 import { checkRows, type ReadPush } from './check-rows.ts';
 import { checkTotals } from './check-totals.ts';
 import { earlierPush, findEarlierPush, type RequestedIdentity, refuseWhileRunning } from './earlier-push.ts';
@@ -34,7 +35,6 @@ import { replyAccepted, replyDryRun, replyRejected, summaryOf } from './push-rep
 import { judgedReceipts, storedReceipts } from './receipts.ts';
 import { receiveBody } from './receive-body.ts';
 import { orderRows, type RowOrder } from './row-order.ts';
-import type { AcceptanceResults } from './verdicts.ts';
 
 /** How many pushes of one partner this process accepts at the same time: a fraction of its database connections. */
 const ACCEPTED_AT_ONCE_MAX = 4;
@@ -63,7 +63,7 @@ interface JudgedPush {
   readonly traceId: string;
   readonly push: ReadPush;
   readonly order: RowOrder;
-  readonly verdicts: AcceptanceResults;
+  readonly rowResults: AcceptanceResults;
 }
 
 /** Wraps `answerPush`, so that `onResult` is also called for a request that ends with an error. */
@@ -108,16 +108,16 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
   // 2. Check the partner's control totals. Then accept or refuse each bill, by its station mapping and bill lock.
   //    Wrong totals throw 422, which refuses the whole push.
   checkTotals(push);
-  const { order, verdicts } = await judge(push, requestIdentity, ingest);
+  const { order, rowResults } = await judge(push, requestIdentity, ingest);
 
   // Special cases that store nothing: a dry run, and a push whose bills are all refused.
   if (options.dryRun) {
     ingest.onResult({ result: 'DRY_RUN' });
-    return await replyDryRun(request, response, push, verdicts);
+    return await replyDryRun(request, response, push, rowResults);
   }
-  if (push.rows.length > 0 && verdicts.acceptedCount === 0) {
-    ingest.onResult(countedPush(push, verdicts));
-    return await replyRejected(request, response, push, verdicts);
+  if (push.rows.length > 0 && rowResults.acceptedCount === 0) {
+    ingest.onResult(countedPush(push, rowResults));
+    return await replyRejected(request, response, push, rowResults);
   }
 
   // 3. Store the push, its bills (place STATION_PENDING, unless refused) and one task for each station, in one
@@ -126,12 +126,12 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
     traceId: traceIdOf(request),
     push,
     order,
-    verdicts,
+    rowResults,
   });
 }
 
-function countedPush(push: ReadPush, verdicts: AcceptanceResults): CountedPush {
-  const { code, ...judged } = summaryOf(push, verdicts);
+function countedPush(push: ReadPush, rowResults: AcceptanceResults): CountedPush {
+  const { code, ...judged } = summaryOf(push, rowResults);
   return { result: code, judged };
 }
 
@@ -160,12 +160,12 @@ async function judge(
 ): Promise<Omit<JudgedPush, 'traceId'>> {
   // The order in which the rows get their numbers: by station, then by month.
   const order = orderRows(push);
-  const verdicts = await checkAcceptance(push, order, {
+  const rowResults = await checkAcceptance(push, order, {
     sql: ingest.store,
     partnerOrgId: requestIdentity.partnerOrgId,
     lockCheck: ingest.lockCheck,
   });
-  return { push, order, verdicts };
+  return { push, order, rowResults };
 }
 
 async function acceptAndReply(
@@ -185,14 +185,14 @@ async function acceptAndReply(
       await earlierPush(ingest.store, requestIdentity, outcome.identity),
     );
   }
-  ingest.onResult(countedPush(judged.push, judged.verdicts));
+  ingest.onResult(countedPush(judged.push, judged.rowResults));
   const accepted = await findPush(ingest.store, requestIdentity.partnerOrgId, outcome.pushId);
   if (accepted === null) throw new Error(`Broken assumption: push ${outcome.pushId} is gone`);
   return replyAccepted(response, accepted, {
     identity: shownIdentity(requestIdentity.orgCode, requestIdentity.key),
     code: accepted.code,
     pausedSince: await readPausedSince(ingest.store, requestIdentity.partnerOrgId, accepted.pushId),
-    receipts: judgedReceipts(judged.push, judged.verdicts, languageOf(response.req)),
+    receipts: judgedReceipts(judged.push, judged.rowResults, languageOf(response.req)),
   });
 }
 
@@ -203,7 +203,7 @@ function accept(ingest: Ingest, requestIdentity: RequestedIdentity, judged: Judg
       idempotencyKey: requestIdentity.key,
       identityDays: ingest.limits.identityDays,
       ...judged,
-      ...summaryOf(judged.push, judged.verdicts),
+      ...summaryOf(judged.push, judged.rowResults),
     }),
   );
 }

@@ -7,10 +7,10 @@ import { languageOf } from '../http/language.ts';
 import { PROBLEM_TYPE, Problem, problemHead } from '../http/problem.ts';
 import { traceIdOf } from '../http/trace.ts';
 import type { PushRow } from '../store/pushes/pushes.ts';
+import type { AcceptanceResults } from './acceptance-results.ts';
 import type { ReadPush } from './check-rows.ts';
 import { judgedReceipts } from './receipts.ts';
 import { sendWithReceipts } from './send-receipts.ts';
-import type { AcceptanceResults } from './verdicts.ts';
 
 const JSON_TYPE = 'application/json; charset=utf-8';
 
@@ -20,17 +20,17 @@ export interface PushSummary {
   readonly amounts: PushAmounts;
 }
 
-export function summaryOf(push: ReadPush, verdicts: AcceptanceResults): PushSummary {
+export function summaryOf(push: ReadPush, rowResults: AcceptanceResults): PushSummary {
   const requested = push.rows.length;
-  const accepted = verdicts.acceptedCount;
+  const accepted = rowResults.acceptedCount;
   const counts = { requested, accepted, refused: requested - accepted };
   return {
     code: pushCode(counts),
     counts,
     amounts: {
       requested: centsText(push.cents),
-      accepted: centsText(verdicts.acceptedCents),
-      refused: centsText(push.cents - verdicts.acceptedCents),
+      accepted: centsText(rowResults.acceptedCents),
+      refused: centsText(push.cents - rowResults.acceptedCents),
     },
   };
 }
@@ -72,7 +72,7 @@ export function replyDryRun(
   request: Request,
   response: Response,
   push: ReadPush,
-  verdicts: AcceptanceResults,
+  rowResults: AcceptanceResults,
 ): Promise<void> {
   return sendWithReceipts(response, {
     status: 200,
@@ -81,9 +81,9 @@ export function replyDryRun(
       traceId: traceIdOf(request),
       dryRun: true,
       ignoredFieldCount: push.ignoredFieldCount,
-      ...summaryOf(push, verdicts),
+      ...summaryOf(push, rowResults),
     },
-    receipts: judgedReceipts(push, verdicts, languageOf(request)),
+    receipts: judgedReceipts(push, rowResults, languageOf(request)),
     links: {},
   });
 }
@@ -93,9 +93,9 @@ export function replyRejected(
   request: Request,
   response: Response,
   push: ReadPush,
-  verdicts: AcceptanceResults,
+  rowResults: AcceptanceResults,
 ): Promise<void> {
-  const { counts, amounts } = summaryOf(push, verdicts);
+  const { counts, amounts } = summaryOf(push, rowResults);
   const detail = {
     en: 'No bill was accepted and nothing was stored. The receipts say what to correct.',
     zh: '没有账单被接收，未保存任何数据。请按回执更正。',
@@ -106,7 +106,7 @@ export function replyRejected(
     status: problem.status,
     contentType: PROBLEM_TYPE,
     head: problemHead(problem, traceIdOf(request)),
-    receipts: judgedReceipts(push, verdicts, languageOf(request)),
+    receipts: judgedReceipts(push, rowResults, languageOf(request)),
     links: {},
   });
 }

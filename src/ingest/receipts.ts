@@ -8,15 +8,15 @@ import { type RowLine, readRowLine } from '../domain/row-line.ts';
 import type { Language } from '../domain/text.ts';
 import { listReceipts } from '../store/pushes/pushed-rows.ts';
 import type { Sql } from '../store/sql.ts';
+import type { AcceptanceResults } from './acceptance-results.ts';
 import type { ReadPush } from './check-rows.ts';
-import type { AcceptanceResults } from './verdicts.ts';
 
 const PAGE_SIZE = 1_000;
 
-/** The receipts of a push that was just checked. `verdicts` has the results for mapping, duplicates and locks. */
+/** The receipts of a push that was just checked. `rowResults` has the results for mapping, duplicates and locks. */
 export async function* judgedReceipts(
   push: ReadPush,
-  verdicts: AcceptanceResults,
+  rowResults: AcceptanceResults,
   language: Language,
 ): AsyncGenerator<Receipt[]> {
   for (let from = 0; from < push.rows.length; from += PAGE_SIZE) {
@@ -25,7 +25,7 @@ export async function* judgedReceipts(
     const lines = await push.lines.lines(indexes.map((index) => push.rows.line(index)));
     yield indexes.map((index, at) => {
       const line = readRowLine(lines[at]!);
-      return receiptOf(push, index, line, refusalOf(push, verdicts, index, line), language);
+      return receiptOf(push, index, line, refusalOf(push, rowResults, index, line), language);
     });
   }
 }
@@ -72,12 +72,12 @@ function receiptOf(
  */
 export function refusalOf(
   push: ReadPush,
-  verdicts: AcceptanceResults,
+  rowResults: AcceptanceResults,
   index: number,
   line: RowLine,
 ): Refusal | null {
   const stationRefusal = push.stations.refusal(push.rows.stationIndex(index));
-  return stationRefusal ?? line.refusal ?? verdicts.refusal(index);
+  return stationRefusal ?? line.refusal ?? rowResults.refusal(index);
 }
 
 function rangeOf(from: number, end: number): number[] {

@@ -1,8 +1,8 @@
-/** Sends one message to one webhook. Failures are returned as a verdict, not thrown. It takes at most ten seconds. */
+/** Sends one message to one webhook. Failures are returned as a result, not thrown. It takes at most ten seconds. */
 import { hideCredentials, textOf } from '../error-text.ts';
 import { composeMessage, LISTED_MAX, repeatedLine, testMessage, type Wording } from './compose.ts';
 import { contentOf } from './data.ts';
-import { FORMATS, type Request, type Verdict, type Webhook } from './formats.ts';
+import { FORMATS, type ReplyResult, type Request, type Webhook } from './formats.ts';
 import type { News } from './news.ts';
 
 export const SEND_TIMEOUT_MS = 10_000;
@@ -20,7 +20,7 @@ export interface Delivery {
   readonly repeated: boolean;
 }
 
-export interface SendResult extends Verdict {
+export interface SendResult extends ReplyResult {
   /** False: the receiver was not reached, or said nothing. */
   readonly hasResponded: boolean;
 }

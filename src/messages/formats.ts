@@ -33,7 +33,7 @@ export interface Request {
   readonly body: string;
 }
 
-export interface Verdict {
+export interface ReplyResult {
   /** `limited`: the receiver accepts no more messages for a while. `unclear`: the message may have arrived. */
   readonly outcome: 'delivered' | 'refused' | 'limited' | 'unclear';
   /** A short text with the receiver's answer. */
@@ -47,7 +47,7 @@ interface Format {
   readonly rateLimitPauseMs: number;
   write(outgoing: Outgoing, webhook: Webhook, nowMs: number): Request;
   /** Interprets the receiver's response. */
-  judge(status: number, body: string): Verdict;
+  judge(status: number, body: string): ReplyResult;
 }
 
 /** The error codes with which the receivers report too many messages. */
@@ -173,7 +173,7 @@ function judgeByCode(
 }
 
 /** Judges by the HTTP status, if the body has no result. After a proxy's error, the message may still have arrived. */
-function outcomeOf(status: number): Verdict['outcome'] {
+function outcomeOf(status: number): ReplyResult['outcome'] {
   if (status === 429) return 'limited';
   return isSuccess(status) || status >= 500 ? 'unclear' : 'refused';
 }

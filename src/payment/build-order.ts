@@ -66,7 +66,7 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
 
 interface CheckedBill {
   readonly bill: ReservableBill;
-  readonly verdict: Reservation;
+  readonly decision: Reservation;
 }
 
 /** Reserves the bills of these stations, as they are now under the guards. @returns how many were reserved or kept */
@@ -81,12 +81,12 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
 
   // Normally each bill is reserved. A bill is kept if the order's published version has locked it already, and dropped
   // from the selection if it cannot be paid now.
-  const reserved = checked.flatMap(({ bill, verdict }) =>
-    verdict.kind === 'reserve' ? [{ ...bill, amount: verdict.amount }] : [],
+  const reserved = checked.flatMap(({ bill, decision }) =>
+    decision.kind === 'reserve' ? [{ ...bill, amount: decision.amount }] : [],
   );
-  const kept = checked.flatMap(({ bill, verdict }) => (verdict.kind === 'keep' ? [bill.lockId!] : []));
-  const drops = checked.flatMap(({ bill, verdict }) =>
-    verdict.kind === 'refuse' ? [{ ...bill, reason: verdict.reason }] : [],
+  const kept = checked.flatMap(({ bill, decision }) => (decision.kind === 'keep' ? [bill.lockId!] : []));
+  const drops = checked.flatMap(({ bill, decision }) =>
+    decision.kind === 'refuse' ? [{ ...bill, reason: decision.reason }] : [],
   );
   await insertReservedBills(tx, partnerOrgId, version, reserved);
   await insertKeptBills(tx, version, kept);
@@ -118,7 +118,7 @@ async function checkBills(
   );
   const { id: paymentOrderId, currentPublishVersion: publishedVersion } = submit.order;
   return bills.map((bill) => {
-    const verdict = judgeReservation(
+    const decision = judgeReservation(
       {
         basis: basisOf(bill, paid.get(bill.partnerBillId) ?? '0.00'),
         paymentEnabled: bill.paymentFlow === 'ENABLED',
@@ -128,9 +128,9 @@ async function checkBills(
       },
       { paymentOrderId, publishedVersion },
     );
-    if (verdict.kind === 'wait')
+    if (decision.kind === 'wait')
       throw new BusyError(`an earlier attempt of order ${paymentOrderId} still holds some of its bills`);
-    return { bill, verdict };
+    return { bill, decision };
   });
 }
 
@@ -155,14 +155,14 @@ function lockOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
  * left out with its reason (DEC-11).
  */
 function failIfBillSelectedByIdIsRefused(checked: readonly CheckedBill[]): void {
-  for (const { bill, verdict } of checked) {
+  for (const { bill, decision } of checked) {
     const isSelectedById = bill.named !== 0;
-    if (!isSelectedById || verdict.kind !== 'refuse') continue;
-    const conflict = bill.lockOrderId !== null && verdict.reason === lockedBy(bill.lockOrderId);
-    const text = `Bill ${bill.partnerBillId} (platform station ${bill.platformStationId}, ${bill.billYearMonth}) was selected by its id, but cannot be reserved: ${verdict.reason}`;
+    if (!isSelectedById || decision.kind !== 'refuse') continue;
+    const conflict = bill.lockOrderId !== null && decision.reason === lockedBy(bill.lockOrderId);
+    const text = `Bill ${bill.partnerBillId} (platform station ${bill.platformStationId}, ${bill.billYearMonth}) was selected by its id, but cannot be reserved: ${decision.reason}`;
     throw new Failure(conflict ? 'BILL_LOCK_CONFLICT' : 'NAMED_BILL_NOT_PAYABLE', text, {
-      retryable: isTemporaryReason(verdict.reason),
-      fields: { partnerBillId: bill.partnerBillId, reason: verdict.reason },
+      retryable: isTemporaryReason(decision.reason),
+      fields: { partnerBillId: bill.partnerBillId, reason: decision.reason },
     });
   }
 }

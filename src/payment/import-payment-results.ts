@@ -4,13 +4,13 @@
  * can be sent again, even at the same time. The event id contains the bill's id, so a bill takes only one result from
  * files.
  *
- * A row's verdict is `paid` or `failed` (the bank's result, to be recorded), `known` (recorded before), or `refused`.
+ * A row's decision is `paid` or `failed` (the bank's result, to be recorded), `known` (recorded before), or `refused`.
  */
 
 import { isId } from '../domain/ids.ts';
 import { isLiveLockStatus } from '../domain/lock-status.ts';
 import { amount } from '../domain/money.ts';
-import { judgePaymentRow, type ReceiptStatus, type RowVerdict } from '../domain/payment-file.ts';
+import { judgePaymentRow, type ReceiptStatus, type RowDecision } from '../domain/payment-file.ts';
 import { isCurrentVersion } from '../domain/payment-submit.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors.ts';
@@ -55,7 +55,7 @@ export interface ResultReceipt {
 interface JudgedRow {
   readonly row: ResultFileRow;
   readonly bill: FoundOrderBill | null;
-  readonly verdict: RowVerdict;
+  readonly decision: RowDecision;
 }
 
 export interface PublishedVersion {
@@ -103,14 +103,14 @@ export async function importPaymentRows(
 ): Promise<ResultReceipt[]> {
   const judged = await judgeRows(store, version, rows);
   // By row number. `record` adds the rows that passed the check, but were refused when they were recorded.
-  const revisedVerdicts = new Map<number, RowVerdict>();
-  const recordable = judged.filter(({ verdict }) => verdict.kind === 'paid' || verdict.kind === 'failed');
+  const revisedDecisions = new Map<number, RowDecision>();
+  const recordable = judged.filter(({ decision }) => decision.kind === 'paid' || decision.kind === 'failed');
   const record = async (chunk: readonly JudgedRow[]): Promise<void> => {
     const why = await refusalOf(() => recordRows(store, version, chunk, requester));
     if (why === null) return;
     if (chunk.length === 1) {
       const { row } = chunk[0]!;
-      revisedVerdicts.set(row.rowNo, await verdictOfRefused(store, version, row, why));
+      revisedDecisions.set(row.rowNo, await decisionOfRefused(store, version, row, why));
     } else {
       const middle = Math.floor(chunk.length / 2);
       await record(chunk.slice(0, middle));
@@ -120,19 +120,19 @@ export async function importPaymentRows(
   for (let from = 0; from < recordable.length; from += ROWS_AT_ONCE)
     await record(recordable.slice(from, from + ROWS_AT_ONCE));
   return judged.map((one) =>
-    receiptOf({ ...one, verdict: revisedVerdicts.get(one.row.rowNo) ?? one.verdict }),
+    receiptOf({ ...one, decision: revisedDecisions.get(one.row.rowNo) ?? one.decision }),
   );
 }
 
 /** The row is checked again, because another request may have recorded its result meanwhile. */
-async function verdictOfRefused(
+async function decisionOfRefused(
   db: Sql,
   version: PublishedVersion,
   row: ResultFileRow,
   why: Text,
-): Promise<RowVerdict> {
+): Promise<RowDecision> {
   const [rechecked] = await judgeRows(db, version, [row]);
-  return rechecked!.verdict.kind === 'known' ? rechecked!.verdict : { kind: 'refused', why };
+  return rechecked!.decision.kind === 'known' ? rechecked!.decision : { kind: 'refused', why };
 }
 
 async function judgeRows(
@@ -154,7 +154,7 @@ async function judgeRows(
       // A result from a file is found by its event id. A payment that came another way shows in the paid amount.
       const hasResult =
         bill !== undefined && (knownEvents.has(eventIdOf(bill.orderBillId)) || !amount(bill.paid).isZero());
-      judged.push({ row, bill: bill ?? null, verdict: judge(row, bill, { isDuplicate, hasResult }) });
+      judged.push({ row, bill: bill ?? null, decision: judge(row, bill, { isDuplicate, hasResult }) });
     }
   }
   return judged;
@@ -189,7 +189,7 @@ function judge(
   row: ResultFileRow,
   bill: FoundOrderBill | undefined,
   { isDuplicate, hasResult }: { readonly isDuplicate: boolean; readonly hasResult: boolean },
-): RowVerdict {
+): RowDecision {
   const [fault] = row.faults;
   if (fault !== undefined) return { kind: 'refused', why: fault };
   if (row.orderBillId === null && (row.partnerStationNo === null || row.billYearMonth === null))
@@ -222,18 +222,18 @@ async function recordRows(
   rows: readonly JudgedRow[],
   requester: Requester,
 ): Promise<void> {
-  const results = rows.map(({ row, verdict }) => resultOf(verdict, row));
+  const results = rows.map(({ row, decision }) => resultOf(decision, row));
   await takePaymentResults(store, { paymentOrderId, paymentOrderVersionId: id, results }, requester);
 }
 
-function resultOf(verdict: RowVerdict, row: ResultFileRow): PaymentResult {
-  if (verdict.kind === 'refused' || verdict.kind === 'known')
-    throw new Error(`a row that is ${verdict.kind} has no result`);
-  const { orderBillId } = verdict;
+function resultOf(decision: RowDecision, row: ResultFileRow): PaymentResult {
+  if (decision.kind === 'refused' || decision.kind === 'known')
+    throw new Error(`a row that is ${decision.kind} has no result`);
+  const { orderBillId } = decision;
   const eventId = eventIdOf(orderBillId);
   const time = row.paidTime ?? new Date().toISOString();
-  if (verdict.kind === 'paid')
-    return { eventId, outcome: 'PAID', orderBillId, amount: verdict.amount, paidTime: time };
+  if (decision.kind === 'paid')
+    return { eventId, outcome: 'PAID', orderBillId, amount: decision.amount, paidTime: time };
   const reason = row.failureReason?.slice(0, FAILURE_REASON_LENGTH_MAX);
   return { eventId, outcome: 'FAILED', orderBillId, reason, failedTime: time };
 }
@@ -256,12 +256,12 @@ async function refusalOf(work: () => Promise<void>): Promise<Text | null> {
 
 const STATUSES = { paid: 'PAID', failed: 'FAILED', known: 'ALREADY_RECORDED', refused: 'REFUSED' } as const;
 
-function receiptOf({ row, bill, verdict }: JudgedRow): ResultReceipt {
+function receiptOf({ row, bill, decision }: JudgedRow): ResultReceipt {
   return {
     rowNo: row.rowNo,
-    status: STATUSES[verdict.kind],
+    status: STATUSES[decision.kind],
     bill,
-    amount: verdict.kind === 'paid' ? verdict.amount : null,
-    why: verdict.kind === 'refused' ? verdict.why : null,
+    amount: decision.kind === 'paid' ? decision.amount : null,
+    why: decision.kind === 'refused' ? decision.why : null,
   };
 }

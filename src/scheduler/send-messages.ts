@@ -84,9 +84,9 @@ async function sendNext(
   if (batch === null) return;
   if (delivered.get(webhook.name) !== batch.batchNo) {
     const delivery = { id: `rooftally-${batch.id}`, news: batch.news as News[], repeated: batch.inDoubt };
-    const verdict = await deliver(webhook, delivery, wording);
-    observer.messageSent(webhook.name, verdict.outcome);
-    if (verdict.outcome !== 'delivered') return postpone(engine, webhook, batch, verdict, intervalMs);
+    const result = await deliver(webhook, delivery, wording);
+    observer.messageSent(webhook.name, result.outcome);
+    if (result.outcome !== 'delivered') return postpone(engine, webhook, batch, result, intervalMs);
     delivered.set(webhook.name, batch.batchNo);
   }
   await store.transaction('finish messages', (tx) => finishBatch(tx, batch, intervalMs));

@@ -5,6 +5,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { AcceptanceResults } from '../../src/ingest/acceptance-results.ts';
 import { bodySink } from '../../src/ingest/body-sink.ts';
 import { checkRows } from '../../src/ingest/check-rows.ts';
 import { csvStations } from '../../src/ingest/csv-station-source.ts';
@@ -14,7 +15,6 @@ import { judgedReceipts } from '../../src/ingest/receipts.ts';
 import { orderRows } from '../../src/ingest/row-order.ts';
 import { SpoolFile } from '../../src/ingest/spool-file.ts';
 import type { StationSource } from '../../src/ingest/station-source.ts';
-import { AcceptanceResults } from '../../src/ingest/verdicts.ts';
 import { LIMITS } from '../support/partner-api.ts';
 import { assertProperty } from '../support/properties.ts';
 import { COLUMNS, csvCell, type StationToSend } from '../support/push-formats.ts';
