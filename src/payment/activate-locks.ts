@@ -43,23 +43,23 @@ export async function lockEarlierVersion(tx: Transaction, data: SubmitTaskData):
   return earlier === null ? null : tx.lock(PaymentOrderVersion, earlier.id);
 }
 
-/** Does one step. The engine calls it again while it returns `continues`; the phase's `batch` row has the progress. */
+/** Does one step. The engine calls it again while it returns `continues`. */
 export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
-  const { version, batch } = submit;
+  const { version, progress } = submit;
   const earlier = await findPublishedBefore(tx, version);
   // Throws BusyError if the phase must wait. The engine then rolls back, and runs the task again later.
   await postponeWhileReleasing(tx, version);
   // Marks the phase as running. Throws if it has ended and must not run again.
   beginPhase(task, submit);
-  const locksMax = batch.batchSize ?? LOCKS_PER_STEP;
+  const locksMax = progress.batchSize ?? LOCKS_PER_STEP;
 
   // 1. While locks are RESERVED, make the next ones ACTIVE. This needs no cursor, so `lastItemId` stays as it is.
   const activated = await activateReserved(tx, version, locksMax);
   if (activated > 0)
-    return saveProgress(tx, task, submit, { lastItemId: batch.lastItemId, processed: activated });
+    return saveProgress(tx, task, submit, { lastItemId: progress.lastItemId, processed: activated });
 
   // Only in a revision: move the locks of kept bills. `lastItemId` is the last platform station that is done.
-  const kept = await listKeptBills(tx, version.id, batch.lastItemId, locksMax);
+  const kept = await listKeptBills(tx, version.id, progress.lastItemId, locksMax);
   if (kept.length > 0) {
     await moveKeptLocks(tx, version, earlier, kept);
     return saveProgress(tx, task, submit, {
@@ -75,11 +75,11 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
 async function saveProgress(
   tx: Transaction,
   task: ClaimedTask,
-  { batch }: Submit,
-  progress: { lastItemId: string; processed: number },
+  { progress }: Submit,
+  done: { lastItemId: string; processed: number },
 ): Promise<TaskResult> {
-  batch.advance(task, progress.lastItemId, progress.processed);
-  await recordProgressIfRunning(tx, task, { phase: batch.batchPhase, processed: batch.processedCount });
+  progress.advance(task, done.lastItemId, done.processed);
+  await recordProgressIfRunning(tx, task, { phase: progress.batchPhase, processed: progress.processedCount });
   return { kind: 'continues' };
 }
 
@@ -112,13 +112,13 @@ async function finish(
   submit: Submit,
   earlier: VersionRow | null,
 ): Promise<TaskResult> {
-  const { version, session, batch } = submit;
+  const { version, session, progress } = submit;
   // The kept locks have moved, so the earlier version now holds only bills that the revision has removed.
   const removed = earlier === null ? [] : await listHeldOrderBills(tx, earlier);
   session.move(version, 'PUBLISHED_LOCK_SYNCING', 'PUBLISHED');
   // The phase ends before the releases are requested. Until then, releases from the earlier version are refused
   // (LCK-3).
-  batch.finish(task);
+  progress.finish(task);
   for (let from = 0; from < removed.length; from += ORDER_BILL_IDS_MAX) {
     const orderBillIds = removed.slice(from, from + ORDER_BILL_IDS_MAX);
     await acceptLockRelease(tx, {
@@ -132,6 +132,6 @@ async function finish(
   return {
     kind: 'succeeded',
     finalResult: 'FULL_SUCCESS',
-    result: { activated: batch.processedCount, removed: removed.length },
+    result: { activated: progress.processedCount, removed: removed.length },
   };
 }

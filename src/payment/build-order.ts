@@ -36,15 +36,13 @@ import { postponeWhileReleasing } from './unfinished-releases.ts';
 /** About how many bills one transaction reserves. The bills of a station stay together. */
 const BILLS_PER_STEP = 200;
 
-/**
- * Does one step. The `batch` row has the phase's progress; its `lastItemId` is the last platform station that is done.
- */
+/** Does one step. `progress.lastItemId` is the last platform station that is done. */
 export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
-  const { session, batch } = submit;
+  const { session, progress } = submit;
 
   // 1. Take the next stations of the selection, and lock their guards.
-  const billsMax = batch.batchSize ?? BILLS_PER_STEP;
-  const stations = await listStationsToReserve(tx, session.id, batch.lastItemId, billsMax);
+  const billsMax = progress.batchSize ?? BILLS_PER_STEP;
+  const stations = await listStationsToReserve(tx, session.id, progress.lastItemId, billsMax);
   await lockGuards(
     tx,
     stations.map((station) => ({ key: platformStationGuard(station) })),
@@ -59,8 +57,8 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
   const reserved = await reserve(tx, submit, stations);
 
   // 4. Store the progress. The engine calls this function again, in a new transaction.
-  batch.advance(task, stations.at(-1)!, reserved);
-  await recordProgressIfRunning(tx, task, { phase: batch.batchPhase, processed: batch.processedCount });
+  progress.advance(task, stations.at(-1)!, reserved);
+  await recordProgressIfRunning(tx, task, { phase: progress.batchPhase, processed: progress.processedCount });
   return { kind: 'continues' };
 }
 
@@ -168,7 +166,7 @@ function failIfBillSelectedByIdIsRefused(checked: readonly CheckedBill[]): void 
 }
 
 async function finishBuild(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
-  const { version, order, session, batch } = submit;
+  const { version, order, session, progress } = submit;
   const { selected } = await countSelection(tx, session.id);
   if (selected === 0)
     throw new Failure('NOTHING_TO_PAY', 'None of the selected bills is payable any more', {
@@ -177,7 +175,7 @@ async function finishBuild(tx: Transaction, task: ClaimedTask, submit: Submit): 
   await requireAllBillsLocked(tx, submit, selected);
   version.move('BUILDING', 'BUILT');
   session.move(version, 'SUBMITTING', 'PUBLISHING');
-  batch.finish(task);
+  progress.finish(task);
   await createPhaseTask(tx, 'PUBLISH', submit);
   return {
     kind: 'succeeded',

@@ -1,7 +1,6 @@
 /**
  * The last phase of a payment submit (PAY-5): it opens the audit, in which the order is approved or rejected. The audit
- * plan records the number and the amount of the published version's bills. `batch` is the row with the phase's
- * progress.
+ * plan records the number and the amount of the published version's bills.
  */
 
 import { AuditPlan } from '../store/entities/payment.ts';
@@ -12,7 +11,7 @@ import type { Submit } from './submit-context.ts';
 import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
 
 export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
-  const { version, order, batch } = submit;
+  const { version, order, progress } = submit;
   // Marks the progress row as running. Throws if the phase has already ended.
   beginPhase(task, submit);
   const { bills, amount } = await sumOrderBills(tx, version.id);
@@ -21,7 +20,7 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   // These calls change the locked rows in memory; the transaction writes them before its commit. The phase has only one
   // step, so it counts all bills at once and stores no position from which to continue.
   order.startAudit(version);
-  batch.advance(task, NO_LAST_ITEM, bills);
-  batch.finish(task);
+  progress.advance(task, NO_LAST_ITEM, bills);
+  progress.finish(task);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { bills, amount } };
 }

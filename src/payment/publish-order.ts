@@ -1,7 +1,7 @@
 /**
  * The publish phase of a payment submit (PAY-4): the new version becomes the valid one of its order. The same
  * transaction counts the bill locks again, so no version is published without its locks. The caller has locked version,
- * order, session, and `batch`, the row with the phase's progress.
+ * order, session and progress row.
  *
  * Next: `activateLocks` in `activate-locks.ts`.
  */
@@ -16,7 +16,7 @@ import { createPhaseTask } from './submit-task.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
-  const { version, order, session, batch } = submit;
+  const { version, order, session, progress } = submit;
   if (order.orderStatus !== 'OPEN')
     throw new Failure('ORDER_NOT_OPEN', `Order ${order.id} is ${order.orderStatus}`, { retryable: false });
 
@@ -35,8 +35,8 @@ export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: S
   session.move(version, 'PUBLISHING', 'PUBLISHED_LOCK_SYNCING');
 
   // 3. End this phase, and create the task of the next one. It has one step, so it needs no cursor (`NO_LAST_ITEM`).
-  batch.advance(task, NO_LAST_ITEM, bills);
-  batch.finish(task);
+  progress.advance(task, NO_LAST_ITEM, bills);
+  progress.finish(task);
   await createPhaseTask(tx, 'LOCK_ACTIVATE', submit);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { paymentOrderId: order.id, bills } };
 }

@@ -1,6 +1,6 @@
 /**
  * Shared steps of a payment submit's phases. Each first locks these rows, in this sequence (ENG-17): the order's new
- * version, the order, the selection session, and the batch row with the phase's progress. Reserving, publishing,
+ * version, the order, the selection session, and the row with the phase's progress. Reserving, publishing,
  * cancelling and releasing all lock the version's row, so none of them can overtake another. (When the locks of a
  * revision are activated, `runPhase` locks the earlier version before all of these.)
  */
@@ -24,12 +24,13 @@ import type { Transaction } from '../store/transaction.ts';
 import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
 import { unreadableTask } from '../tasks/unreadable-task.ts';
 
-/** The locked rows of a submit. `batch` holds the progress of the task's phase. */
+/** The locked rows of a submit. */
 export interface Submit {
   readonly version: PaymentOrderVersion;
   readonly order: PaymentOrder;
   readonly session: SelectionSession;
-  readonly batch: SubmitBatch;
+  /** The progress of the task's phase. The database and the API call this row a submit batch. */
+  readonly progress: SubmitBatch;
   readonly partnerOrgId: string;
 }
 
@@ -63,8 +64,11 @@ export async function lockSubmit(tx: Transaction, task: ClaimedTask): Promise<Su
     await tx.lock(SelectionSession, version.sessionId),
     `session ${version.sessionId}`,
   );
-  const batch = requireRow(await lockBatch(tx, version.id, phase), `batch ${phase} of version ${version.id}`);
-  return { version, order, session, batch, partnerOrgId: order.partnerOrgId };
+  const progress = requireRow(
+    await lockBatch(tx, version.id, phase),
+    `batch ${phase} of version ${version.id}`,
+  );
+  return { version, order, session, progress, partnerOrgId: order.partnerOrgId };
 }
 
 function requireRow<T>(found: T | null, what: string): T {
@@ -100,8 +104,8 @@ export function hasLostRightToRevise({ version, order, session }: Submit): boole
 }
 
 /** @throws Failure `BATCH_CANCELLED` if the phase has ended and must not run again (LCK-28) */
-export function beginPhase(task: ClaimedTask, { batch }: Submit): void {
-  if (batch.isFinal())
-    throw new Failure('BATCH_CANCELLED', `The batch ${batch.batchPhase} is ${batch.batchStatus}`);
-  batch.begin(task);
+export function beginPhase(task: ClaimedTask, { progress }: Submit): void {
+  if (progress.isFinal())
+    throw new Failure('BATCH_CANCELLED', `The batch ${progress.batchPhase} is ${progress.batchStatus}`);
+  progress.begin(task);
 }
