@@ -2,11 +2,13 @@
  * Account stage: works out what is payable (ACC rules). For a verified bill this is rent − deduction − frozen amount −
  * paid, but not below 0. Nothing is payable before the verification, or while a deduction waits for its pre-rent check.
  * The formula is `project` in `src/domain/projection.ts`. The stage writes the result to both bills, the difference
- * and the account totals, and requests new snapshots. Read `#refreshAccounts` first.
+ * and the account totals, and requests new snapshots. Read `#refreshAccounts` first. After a push, it normally runs once,
+ * for all stations of the task.
  *
+ * Large refreshes and failures need three more terms:
  * - An *account* here means both sides' accounts of one platform station. Before it is read, it is a `Unit`: at least
  *   the station's id and the number of its differences (`scopeCount`). After reading, it is an `AccountToRefresh`.
- * - A *step* is those accounts of a task that one transaction refreshes. After a push, that is normally all of them.
+ * - A *step* is those accounts of a task that one transaction refreshes.
  * - The *strategy* says which differences are refreshed: those that the task names (stage `account-shard`, as after a
  *   push; `named-differences.ts`), or all up to a given month (stage `account-full`; `up-to-cut-off.ts`).
  *
@@ -288,7 +290,7 @@ async function endStep(
   if (more) return { kind: 'continues' };
   return {
     ...finalResultOf(newProgress),
-    // The engine may run these snapshot tasks in the same transaction (ENG-20).
+    // If the engine came here from an earlier stage, it may run these tasks in the same transaction too (ENG-20).
     next: accounts.flatMap((account) => snapshotTaskIds.get(account.platformStationId) ?? []),
   };
 }

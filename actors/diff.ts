@@ -106,8 +106,8 @@ class DiffActor implements StageHandler {
     const read = await lockAndReadSides(tx, task.partnerOrgId, message);
     const { terms } = read;
 
-    // Stations that cannot be compared get a failed task of their own. Normally there are none, and `sides` has an entry
-    // for each station, with the partner's bills and ours.
+    // Rare: stations that cannot be compared get a failed task of their own. Normally `sides` has an entry for each
+    // station, with the partner's bills and ours.
     const { sides, toSetAside, failure } = await separateIncomparable(tx, message, read);
     if (failure !== null) return { kind: 'failed', failure };
     await setAside(tx, task, message, toSetAside);

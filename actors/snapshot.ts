@@ -50,7 +50,8 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
   // 2. Copy the present figures into the snapshots that exist.
   await refreshExistingSnapshots(tx, refreshes);
 
-  // 3. Move the pushed bills to their last place: CURRENT, or NO_SNAPSHOT if their month has no snapshot yet.
+  // 3. Move the pushed bills to their last place: CURRENT; NO_SNAPSHOT if their month has no snapshot yet; or
+  //    SUPERSEDED if a later push has replaced them.
   await endSnapshotRows(tx, refreshes);
   const result: TaskResult = { kind: 'succeeded-unless-renewed' };
   return new Map(tasks.map((task) => [task.id, result]));

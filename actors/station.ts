@@ -95,6 +95,7 @@ class StationActor implements StageHandler {
     const units = await this.#lockUnits(tx, tasks);
 
     // Rare: leave out stations that an earlier run has written, and those with a month that a payment has locked.
+    // Normally `writable` has all units.
     const unwritten = await withoutCommitted(tx, units);
     const blocked = await findBlockedStations(tx, unwritten);
     const writable = unwritten.filter((unit) => !blocked.has(unit.data.partnerStationNo));
@@ -207,6 +208,7 @@ class StationActor implements StageHandler {
     });
   }
 
+  /** The engine drops this wake if it runs the comparison in the same transaction. */
   #wakeDifferenceStage(tx: Transaction, units: readonly StationUnit[]): void {
     for (const partnerOrgId of new Set(units.map((unit) => unit.task.partnerOrgId))) {
       tx.wake('income-diff', partnerOrgId);

@@ -74,11 +74,12 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   // Throws BusyError while another version of the order has an unfinished release. The task then runs again later.
   if (isRevision) await postponeWhileReleasing(tx, version);
   const bills = await listReservableBills(tx, session.id, stations);
+  // `judgeReservation` works out each amount again from the bill itself, because its snapshot may be out of date.
   const checked = await checkBills(tx, submit, bills);
   failIfBillSelectedByIdIsRefused(checked);
 
-  // Normally each bill is reserved. A bill is kept if the order's published version has locked it already, and dropped
-  // from the selection if it cannot be paid now.
+  // Normally each bill is reserved. A bill is kept if the order's published version has locked it already. A bill that a
+  // filter has selected, and that cannot be paid now, is dropped from the selection.
   const reserved = checked.flatMap(({ bill, decision }) =>
     decision.kind === 'reserve' ? [{ ...bill, amount: decision.amount }] : [],
   );
@@ -89,13 +90,15 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   await insertReservedBills(tx, partnerOrgId, version, reserved);
   await insertKeptBills(tx, version, kept);
   await insertReservedLocks(tx, version, reserved);
+  await dropBills(tx, session.id, drops);
+
   // Rare: a bill was reserved with the approval of a second payment, which this order now uses.
   await markApprovalsUsed(
     tx,
     order.id,
     reserved.map((bill) => bill.partnerBillId),
   );
-  await dropBills(tx, session.id, drops);
+
   return reserved.length + kept.length;
 }
 

@@ -31,9 +31,11 @@ const PHASES: Readonly<Record<SubmitPhase, Phase>> = {
 export async function runPhase(tx: Transaction, task: ClaimedTask): Promise<TaskResult> {
   const data = submitDataOf(task);
 
-  // 1. Lock version, order, session and progress row. LOCK_ACTIVATE also takes over bill locks of the previous version,
-  //    whose row must be locked first to avoid deadlocks.
+  // Only in a revision: LOCK_ACTIVATE takes over bill locks of the previous version, whose row must be locked first to
+  // avoid deadlocks.
   if (data.phase === 'LOCK_ACTIVATE') await lockEarlierVersion(tx, data);
+
+  // 1. Lock version, order, session and progress row.
   const submit = await lockSubmit(tx, task);
 
   // Rare: the submit was given up (it failed, was cancelled, or a later attempt has replaced it), or its session may no

@@ -1,3 +1,10 @@
+/**
+ * Runs a batch of claimed tasks in rounds, each with its own transaction. Normally a batch is one round, which also
+ * claims the next batch. There are more rounds if two tasks concern the same station, if a task has more steps, or after
+ * an error.
+ *
+ * Next: `runRound` in `run-round.ts`.
+ */
 import { listHeldTasks } from '../store/tasks/held-tasks.ts';
 import { extendSlotIfHeld, type HeldSlot } from '../store/tasks/slots.ts';
 import { type Claim, LEFT_TO_SCAN, NO_CLAIM_MADE } from './claim-tasks.ts';

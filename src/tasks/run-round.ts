@@ -3,7 +3,7 @@
  * Then it does the tasks' work, or records why the work failed (ENG-13), and writes the results (ENG-10). If no
  * unfinished task is left, it also claims the next batch (ENG-8).
  *
- * `runRound` takes the stage's leases and begins the transaction. `runSteps` lists the steps inside it.
+ * `runRound` takes the stage's leases and begins the transaction. `runInTransaction` lists the steps inside it.
  */
 import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
@@ -106,7 +106,7 @@ export async function runRound(
       round.busy = leases.busy;
       round.hasBegun = true;
       const startedMs = monotonicMs();
-      const committed = await turn.engine.store.transaction('run tasks', (tx) => runSteps(turn, tx, round));
+      const committed = await turn.engine.store.transaction('run tasks', (tx) => runInTransaction(turn, tx, round));
       reportResults(turn, round, monotonicMs() - startedMs);
       return committed;
     });
@@ -119,28 +119,31 @@ export async function runRound(
 }
 
 /** The engine's steps, in their order. All of them are in one transaction. */
-async function runSteps(turn: Turn, tx: Transaction, round: RunningRound): Promise<CommittedRound> {
+async function runInTransaction(turn: Turn, tx: Transaction, round: RunningRound): Promise<CommittedRound> {
   startTry(round);
 
-  // 1. Lock the slot. Also lock a free slot of each next stage, so that this transaction may do their work too.
+  // 1. Lock the slot. This throws if another worker has taken it over.
   round.slot = await lockSlotOrThrow(tx, turn.right);
+
   // Rare: the work has failed in an earlier round and this one records the failure, or an operator has paused the work.
   if (round.failed !== null) return recordFailure(turn, tx, round, round.failed);
   if (round.slot.paused) return { kind: 'committed', next: LEFT_TO_SCAN, continuing: [], isPaused: true };
+
+  // 2. Lock a free slot of each next stage, so that this transaction may do their work too.
   const nextSlots = await lockNextSlotsIfAllowed(turn, tx, round);
 
-  // 2. Honour stop requests, and postpone tasks whose station another worker is busy with.
+  // 3. Honour stop requests, and postpone tasks whose station another worker is busy with.
   const tasks = await withoutStoppedAndBusy(tx, round);
 
-  // 3. Do the work: call the stage's `work`. The tasks that it creates are passed at once to the `work` of the next
-  //    stage, with the same `tx`, and so on (`go-on.ts`).
+  // 4. Do the work: call the stage's `work`. If `nextSlots` has a slot of the next stage, the new tasks are passed at
+  //    once to the `work` of that stage, with the same `tx`, and so on (`go-on.ts`).
   const results = await doWork(turn, tx, tasks, nextSlots, round);
 
-  // 4. Write the results, such as SUCCESS.
+  // 5. Write the results, such as SUCCESS.
   const isOver = turn.limits.isOver();
   const continuing = await writeRoundResults(turn.engine, tx, { tasks, results, isOver }, round.counts);
 
-  // 5. Claim the next tasks, unless tasks of this batch are left for later rounds.
+  // 6. Claim the next tasks, unless tasks of this batch are left for later rounds.
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
   return { kind: 'committed', next, continuing, isPaused: false };
 }
@@ -179,7 +182,7 @@ async function takeLeases(
   };
 }
 
-/** Replaces steps 2 to 5 after a failure. Neither a pause nor a stop request prevents the failure from being recorded. */
+/** Replaces steps 2 to 6 after a failure. Neither a pause nor a stop request prevents the failure from being recorded. */
 async function recordFailure(
   turn: Turn,
   tx: Transaction,

@@ -55,14 +55,19 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
     // The transaction may run again after a deadlock, so the values of an earlier run are cleared.
     attempt.rescued = 0;
     attempt.right = null;
+
+    // 1. Lock the slot if it is free or its lease has expired. In the second case, take back the last holder's tasks.
     const found = await lockSlotIfFree(tx, slot);
     if (found === null) return null;
     if (found.holder !== null) attempt.rescued = await recoverTasks(engine, tx, slot, found);
-    // A slot is retired if the partner's number of slots was lowered while it was held.
+
+    // Rare: a slot is retired if the partner's number of slots was lowered while it was held.
     if (found.retired === 1) {
       await removeLockedSlot(tx, slot);
       return null;
     }
+
+    // 2. Become the holder, with a higher fence, and claim the first batch.
     const right: SlotRight = { ...slot, holder: engine.worker, fence: String(BigInt(found.fence) + 1n) };
     attempt.right = right;
     await takeLockedSlot(tx, right, engine.limits.slotLeaseMs);

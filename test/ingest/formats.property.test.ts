@@ -118,11 +118,11 @@ async function readAs(source: StationSource, body: string, { zipped, pieceBytes 
   const received = await spool.read(0, spool.sizeBytes);
   const options = { source, totals: NO_TOTALS };
   await using push = await checkRows(piecesOf(received, pieceBytes), options, RULES, LIMITS);
-  const verdicts = new AcceptanceResults(push, () => MAPPING);
-  for (const index of orderRows(push)) verdicts.judge(index);
+  const rowResults = new AcceptanceResults(push, () => MAPPING);
+  for (const index of orderRows(push)) rowResults.judge(index);
   const receipts: unknown[] = [];
   // Pointers differ by format (`/stations/…` or `/lines/…`), so they are removed from receipts and messages.
-  for await (const page of judgedReceipts(push, verdicts, 'en')) {
+  for await (const page of judgedReceipts(push, rowResults, 'en')) {
     for (const { pointer: _pointer, message, ...receipt } of page)
       receipts.push({
         ...receipt,
