@@ -157,12 +157,15 @@ function runFields(run: InspectionRunRow) {
   };
 }
 
-function textFields({ title, looksFor, why, whatToDo }: RuleText, language: Language) {
+function textFields({ title, looksFor, why, whatToDo, inConsole }: RuleText, language: Language) {
   return {
     title: title[language],
     looksFor: looksFor[language],
     why: why[language],
     whatToDo: whatToDo[language],
+    problem: inConsole.problem[language],
+    advice: inConsole.advice[language],
+    isCorrectedByRefresh: inConsole.isCorrectedByRefresh === true,
   };
 }
 

@@ -8,7 +8,15 @@ export interface RuleText {
   readonly title: Text;
   readonly looksFor: Text;
   readonly why: Text;
+  /** Instructions for an engineer. */
   readonly whatToDo: Text;
+  /** How the console presents a finding to its users. */
+  readonly inConsole: {
+    readonly problem: Text;
+    readonly advice: Text;
+    /** If true, the console offers to refresh the partner's payable amounts. */
+    readonly isCorrectedByRefresh?: boolean;
+  };
 }
 
 /** BROKEN: the rule itself failed, so it is not known whether there are findings. */

@@ -40,6 +40,16 @@ export const billWithoutDifference: InvariantRule = {
     en: 'Ask the partner to push the bill again, and report the push and the row as a software error',
     zh: '请合作方重推该账单，并将推送编号和行号作为程序错误上报',
   },
+  inConsole: {
+    problem: {
+      en: 'A stored bill is missing in the difference ledger',
+      zh: '账单已入账，但没有进入差异台账',
+    },
+    advice: {
+      en: 'Ask the partner to push the bill again, and report a fault of the system.',
+      zh: '请合作方重推这张账单，并报告系统故障。',
+    },
+  },
   find: (reader) => findInRanges(reader, PARTNER_BILLS, listBillsWithoutDifference),
 };
 

@@ -8,7 +8,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../stor
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PUSHED_ROWS } from '../store/invariants/scan-keys.ts';
 import { AS, alias, pick, typed } from '../store/statement.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REPORT, type InvariantRule } from './rule.ts';
 
 const r = alias(PushedRow, 'r');
 const w = alias(PushedRowPlace, 'w');
@@ -29,6 +29,13 @@ export const coverageConserved: InvariantRule = {
   whatToDo: {
     en: 'Report it as a software error; the receipt shows the response to the partner',
     zh: '作为程序错误上报；回执中有给合作方的答复',
+  },
+  inConsole: {
+    problem: {
+      en: 'A pushed bill is lost, or has another rent than was pushed',
+      zh: '推送的账单去向不明，或租金与推送时不同',
+    },
+    advice: ADVICE_TO_REPORT,
   },
   // Runs the statement for one range of keys at a time. `TOTAL_COUNT` also counts the findings beyond the limit.
   find: (reader) => findInRanges(reader, PUSHED_ROWS, listLostRows),

@@ -14,7 +14,7 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { isRefreshDue, NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick, typed } from '../store/statement.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -41,6 +41,11 @@ export const differenceWithoutTask: InvariantRule = {
   whatToDo: {
     en: 'Request a full refresh of the partner (POST /admin/api/v1/full-refreshes), and report it as a software error',
     zh: '请求全量刷新该合作方（POST /admin/api/v1/full-refreshes），并作为程序错误上报',
+  },
+  inConsole: {
+    problem: { en: 'Nothing updates what is payable for a difference', zh: '差异没有对应的应付更新' },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
   },
   find: (reader) => findInRanges(reader, DIFFERENCES, listDifferencesWithoutTask),
 };

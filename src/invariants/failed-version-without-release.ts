@@ -38,6 +38,10 @@ export const failedVersionWithoutRelease: InvariantRule = {
     en: 'Request the release with the matching reason: POST /admin/api/v1/lock-releases',
     zh: '按失败方式请求相应的释放：POST /admin/api/v1/lock-releases',
   },
+  inConsole: {
+    problem: { en: 'A failed payment submit still holds its bills', zh: '付款提交已失败，但仍占用账单' },
+    advice: { en: 'Release the bill locks in the payment order.', zh: '在付款单中释放账单占用。' },
+  },
   find: (reader) => findInRanges(reader, ORDER_VERSIONS, listFailedVersionsWithoutRelease),
 };
 

@@ -14,7 +14,7 @@ import {
 } from '../store/invariants/found.ts';
 import { AS, alias, pick, typed } from '../store/statement.ts';
 import { kindOf } from '../store/tasks/guards.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REPORT, type InvariantRule } from './rule.ts';
 
 const a = alias(PartnerAccount, 'a');
 const g = alias(StationGuard, 'g');
@@ -39,6 +39,10 @@ export const guardWithoutStation: InvariantRule = {
   whatToDo: {
     en: 'Find the work that named this station, and report it as a software error',
     zh: '查出使用该电站的处理，并作为程序错误上报',
+  },
+  inConsole: {
+    problem: { en: 'Work names a station that does not exist', zh: '有处理工作指向不存在的电站' },
+    advice: ADVICE_TO_REPORT,
   },
   find: async (reader) => foundOf(await listGuardsWithoutStation(reader)),
 };

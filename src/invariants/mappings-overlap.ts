@@ -30,6 +30,16 @@ export const mappingsOverlap: InvariantRule = {
     en: 'End the mapping of the partner that no longer operates the roof: POST /admin/api/v1/station-mappings with activeToMonth',
     zh: '结束屋顶已离开的合作方的映射：POST /admin/api/v1/station-mappings，填写 activeToMonth',
   },
+  inConsole: {
+    problem: {
+      en: 'Two partners have the same station at the same time',
+      zh: '同一电站同时映射到两个合作方',
+    },
+    advice: {
+      en: 'In the station mappings, end the mapping of the partner that no longer operates the station.',
+      zh: '在电站映射中，结束已不再运营该电站的合作方的映射。',
+    },
+  },
   // The query runs once for each range of mapping ids, so that no statement takes long.
   find: (reader) => findInRanges(reader, STATION_MAPPINGS, listOverlappingMappings),
 };

@@ -29,6 +29,16 @@ export const monthPaidTwice: InvariantRule = {
     en: 'If it was not approved: find out which partner the roof belonged to, have the other payment reversed, and end the mapping of that partner',
     zh: '如未经批准：查明屋顶属于哪个合作方，撤销另一笔付款，并结束那个合作方的映射',
   },
+  inConsole: {
+    problem: {
+      en: 'Two partners were paid for the same station and month',
+      zh: '同一电站同一账期向两个合作方付了款',
+    },
+    advice: {
+      en: 'If nobody approved it: find out whose station it was, reverse the other payment, and end that mapping.',
+      zh: '如果未经批准：确认电站属于哪个合作方，追回另一笔付款，然后结束其映射。',
+    },
+  },
   find: (reader) => findInRanges(reader, ORDER_BILLS_BY_STATION, listMonthsPaidTwice),
 };
 

@@ -31,6 +31,13 @@ export const overpaid: InvariantRule = {
     en: 'Agree with the partner on a recovery, or reverse the payment; nothing is recovered automatically',
     zh: '与合作方商定追回，或撤销付款；系统不会自动收回',
   },
+  inConsole: {
+    problem: { en: 'More was paid than the bill is worth', zh: '已付金额超过账单应付金额' },
+    advice: {
+      en: 'Agree with the partner on a recovery, or reverse the payment. Nothing is taken back automatically.',
+      zh: '与合作方商定追回，或撤销付款。系统不会自动扣回。',
+    },
+  },
   // The query runs once for each range of bill ids, so that no statement takes long.
   find: (reader) => findInRanges(reader, PAID_BILLS, listOverpaidBills),
 };

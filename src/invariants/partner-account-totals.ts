@@ -6,7 +6,7 @@ import type { KeyRange } from '../store/invariants/key-ranges.ts';
 import { PARTNER_ACCOUNTS } from '../store/invariants/scan-keys.ts';
 import { alias } from '../store/statement.ts';
 import { listWrongAccounts, sumsOf } from './account-totals.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const accounts = alias(PartnerAccount, 'a');
 const bills = alias(PartnerBill);
@@ -24,6 +24,14 @@ export const partnerAccountTotals: InvariantRule = {
   whatToDo: {
     en: 'Push any bill of the station again, or request a full refresh: both calculate the totals again',
     zh: '重推该电站的任一账单，或请求全量刷新：两者都会重新计算合计',
+  },
+  inConsole: {
+    problem: {
+      en: 'Totals of a partner’s station differ from its bills',
+      zh: '合作方电站账户的合计与账单不符',
+    },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
   },
   find: (reader) => findInRanges(reader, PARTNER_ACCOUNTS, listWrongPartnerAccounts),
 };

@@ -60,6 +60,13 @@ export const placeDoesNotFit: InvariantRule = {
     en: 'Read the trace of the row. If its task does not exist any more, ask the partner to push the bill again, and report it as a software error',
     zh: '查看该行的处理记录。如任务已不存在，请合作方重推该账单，并作为程序错误上报',
   },
+  inConsole: {
+    problem: { en: 'A pushed bill is shown at the wrong step', zh: '推送账单的处理位置有误' },
+    advice: {
+      en: 'Look at the push. If work on it has ended, ask the partner to push it again, and report a fault.',
+      zh: '查看推送。如果处理已经中断，请合作方重推，并报告系统故障。',
+    },
+  },
   find: (reader) => findInRanges(reader, PLACES, listMisplacedRows),
 };
 

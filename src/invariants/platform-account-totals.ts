@@ -13,7 +13,7 @@ import { PLATFORM_ACCOUNTS } from '../store/invariants/scan-keys.ts';
 import { alias } from '../store/statement.ts';
 import { isUnfinished } from '../store/tasks/task-conditions.ts';
 import { listWrongAccounts, sumsOf } from './account-totals.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const accounts = alias(PlatformAccount, 'a');
 const bills = alias(PlatformBill);
@@ -32,6 +32,14 @@ export const platformAccountTotals: InvariantRule = {
   whatToDo: {
     en: 'Request a full refresh of the partner: it calculates the totals again',
     zh: '请求全量刷新该合作方，重新计算合计',
+  },
+  inConsole: {
+    problem: {
+      en: 'Totals of our own station account differ from its bills',
+      zh: '我方电站账户的合计与账单不符',
+    },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
   },
   find: (reader) => findInRanges(reader, PLATFORM_ACCOUNTS, listWrongPlatformAccounts),
 };

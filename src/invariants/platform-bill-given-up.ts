@@ -36,6 +36,13 @@ export const platformBillGivenUp: InvariantRule = {
     en: 'Change the bill by POST /admin/api/v1/platform-bills, which sends a new message, or delete it',
     zh: '通过 POST /admin/api/v1/platform-bills 更改该账单（会发送新消息），或将其删除',
   },
+  inConsole: {
+    problem: {
+      en: 'One of our own bills is missing in the difference ledger',
+      zh: '我方账单没有进入差异台账',
+    },
+    advice: { en: 'Save our own bill again, or delete it.', zh: '重新保存这张我方账单，或将其删除。' },
+  },
   find: (reader) => findInRanges(reader, PLATFORM_BILLS, listPlatformBillsGivenUp),
 };
 

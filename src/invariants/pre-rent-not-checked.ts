@@ -44,6 +44,17 @@ export const preRentNotChecked: InvariantRule = {
     en: 'Request a full refresh of the partner, which makes the check. If the check of a reserved bill failed, void the payment order or agree on it with the partner',
     zh: '请求全量刷新该合作方以进行核对。如已预占账单的核对未通过，请作废付款单，或与合作方协商',
   },
+  inConsole: {
+    problem: {
+      en: 'A bill with a deduction is payable without its pre-rent check',
+      zh: '有抵扣的账单未核对预付租金就可以付款',
+    },
+    advice: {
+      en: 'Refresh what is payable to the partner, which makes the check. If a payment order has the bill and the check fails, void the order.',
+      zh: '刷新该合作方的应付以完成核对。如果账单已在付款单中且核对不通过，请作废付款单。',
+    },
+    isCorrectedByRefresh: true,
+  },
   find: (reader) => findInRanges(reader, DIFFERENCES, listUncheckedBills),
 };
 

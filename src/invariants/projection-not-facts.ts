@@ -14,7 +14,7 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, typed } from '../store/statement.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
@@ -47,6 +47,14 @@ export const projectionNotFacts: InvariantRule = {
   whatToDo: {
     en: 'Request a full refresh of the partner; if the finding remains, report it as a software error',
     zh: '请求全量刷新该合作方；如仍有此发现，请作为程序错误上报',
+  },
+  inConsole: {
+    problem: {
+      en: 'What is payable does not follow from bill and payments',
+      zh: '应付金额与账单和付款记录不符',
+    },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
   },
   find: (reader) => findInRanges(reader, DIFFERENCES, listWrongPaymentStates),
 };

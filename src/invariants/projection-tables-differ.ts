@@ -11,7 +11,7 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick, typed } from '../store/statement.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -40,6 +40,14 @@ export const projectionTablesDiffer: InvariantRule = {
   whatToDo: {
     en: 'Request a full refresh of the partner, and find out what changed the value (the audit of operations may show it)',
     zh: '请求全量刷新该合作方，并查明是什么改写了不同的一方（可查看操作记录）',
+  },
+  inConsole: {
+    problem: {
+      en: 'Bill and difference ledger disagree about the payment',
+      zh: '账单与差异台账的付款数据不一致',
+    },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
   },
   // Runs the statement once for each range of difference ids, so that no statement takes long.
   find: (reader) => findInRanges(reader, DIFFERENCES, listDifferingProjections),

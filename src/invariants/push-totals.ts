@@ -11,7 +11,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../stor
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PUSHES_BY_ROWS } from '../store/invariants/scan-keys.ts';
 import { alias, type Column, typed } from '../store/statement.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REPORT, type InvariantRule } from './rule.ts';
 
 const push = alias(Push, 'p');
 const unretired = alias(Push, 'unretired');
@@ -34,6 +34,10 @@ export const pushTotals: InvariantRule = {
   whatToDo: {
     en: 'Compare the receipts with the places of the push, and report it as a software error',
     zh: '比较该推送的回执和位置，并作为程序错误上报',
+  },
+  inConsole: {
+    problem: { en: 'The totals of a push differ from its bills', zh: '推送的合计与其账单不符' },
+    advice: ADVICE_TO_REPORT,
   },
   find: (reader) => findInRanges(reader, PUSHES_BY_ROWS, listPushesWithWrongTotals),
 };

@@ -31,6 +31,16 @@ export const runningWithoutSlot: InvariantRule = {
     en: 'Report it as a software error; until it is repaired, push the bills again so that a new task does the work',
     zh: '作为程序错误上报；修复前请重推相关账单，由新任务处理',
   },
+  inConsole: {
+    problem: {
+      en: 'A task is shown as running, but nothing works on it',
+      zh: '任务显示运行中，但没有进程在处理',
+    },
+    advice: {
+      en: 'Report a fault of the system. Until it is repaired, the partner can push the bills again.',
+      zh: '请报告系统故障。修复之前，可请合作方重推相关账单。',
+    },
+  },
   // Runs the statement for one range of push ids at a time. `TOTAL_COUNT` also counts the findings beyond the limit.
   find: (reader) => findInRanges(reader, TASKS_BY_PUSH, listTasksWithoutSlot),
 };

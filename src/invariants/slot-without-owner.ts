@@ -31,6 +31,16 @@ export const slotWithoutOwner: InvariantRule = {
     en: 'Make sure that a scheduler and a worker of this stage are running: the scan wakes such slots every second',
     zh: '确认调度进程和该处理阶段的工作进程正在运行：扫描每秒会唤醒这样的槽位',
   },
+  inConsole: {
+    problem: {
+      en: 'A worker has died, and nobody has taken over its tasks',
+      zh: '处理进程已停止，任务尚未被接手',
+    },
+    advice: {
+      en: 'Check that processes with the roles worker and scheduler are running.',
+      zh: '检查是否有进程以 worker 和 scheduler 角色运行。',
+    },
+  },
   find: async (reader) => foundOf(await listExpiredSlots(reader)),
 };
 

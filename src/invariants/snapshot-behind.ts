@@ -16,7 +16,7 @@ import { isRefreshDue, NOT_IN_SNAPSHOT, placeOfBill } from '../store/invariants/
 import { alias, pick, typed } from '../store/statement.ts';
 import { isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -37,6 +37,11 @@ export const snapshotBehind: InvariantRule = {
   whatToDo: {
     en: 'Request the snapshots of the partner and month again (POST /admin/api/v1/snapshots)',
     zh: '重新请求该合作方该账期的快照（POST /admin/api/v1/snapshots）',
+  },
+  inConsole: {
+    problem: { en: 'A bill snapshot for payment selection is outdated', zh: '付款选单使用的账单快照已过期' },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
   },
   find: (reader) => findInRanges(reader, SNAPSHOTS, listSnapshotsBehind),
 };

@@ -7,7 +7,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../stor
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PROJECT_COMPANIES } from '../store/invariants/scan-keys.ts';
 import { AS, alias, type Column, pick, picked, typed } from '../store/statement.ts';
-import type { InvariantRule } from './rule.ts';
+import { ADVICE_TO_REPORT, type InvariantRule } from './rule.ts';
 
 const differences = alias(IncomeDifference);
 const summaries = alias(ProjectIncomeDifference);
@@ -33,6 +33,13 @@ export const summaryTotals: InvariantRule = {
   whatToDo: {
     en: 'Report it as a software error, with the months; the finding shows the error of each column',
     zh: '连同账期作为程序错误上报；发现中列出了各列的差额',
+  },
+  inConsole: {
+    problem: {
+      en: 'Monthly totals of a project company differ from its differences',
+      zh: '项目公司的月度汇总与差异不符',
+    },
+    advice: ADVICE_TO_REPORT,
   },
   find: (reader) => findInRanges(reader, PROJECT_COMPANIES, listWrongSummaries),
 };

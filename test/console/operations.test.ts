@@ -4,6 +4,11 @@ import type { Page } from 'playwright-core';
 import { workload } from '../../src/control/answers/workload.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
+import { overpaid } from '../../src/invariants/overpaid.ts';
+import type { InvariantRule } from '../../src/invariants/rule.ts';
+import { snapshotBehind } from '../../src/invariants/snapshot-behind.ts';
+import { beginInspection, saveInspectionResults } from '../../src/store/invariants/inspections.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
 import { noteFigure } from '../support/figures.ts';
@@ -26,6 +31,7 @@ const REASON = 'Wrong rents, corrected files come tomorrow';
 const LANGUAGES = [
   {
     locale: 'zh-CN',
+    language: 'zh' as const,
     colorScheme: 'light' as const,
     operations: '运行状况',
     pause: '暂停合作方',
@@ -38,12 +44,14 @@ const LANGUAGES = [
     missing: '请填写原因。',
     inspect: '立即巡检',
     findings: '巡检发现',
+    refresh: '刷新应付',
     importStage: '导入电站映射',
     retry: '重试',
     confirm: '确认',
   },
   {
     locale: 'en-GB',
+    language: 'en' as const,
     colorScheme: 'dark' as const,
     operations: 'Operations',
     pause: 'Pause a partner',
@@ -56,6 +64,7 @@ const LANGUAGES = [
     missing: 'Please give a reason.',
     inspect: 'Inspect now',
     findings: 'Inspection findings',
+    refresh: 'Refresh payable',
     importStage: 'Import station mappings',
     retry: 'Retry',
     confirm: 'Confirm',
@@ -223,6 +232,21 @@ describe('console: operations', function () {
         await settle(page);
         await page.getByRole('heading', { level: 1, name: words.findings }).waitFor();
       });
+
+      it('INV-1 a finding says what is wrong and what to do, and offers a refresh only if that corrects it', async () => {
+        const found = [overpaid, snapshotBehind];
+        await storeFindings(world.system.store, found);
+        await visit.open('/findings');
+        for (const rule of found) {
+          const { problem, advice } = rule.inConsole;
+          const row = page.getByRole('row').filter({ hasText: problem[words.language] });
+          await row.filter({ hasText: advice[words.language] }).waitFor();
+          expect(await row.getByRole('button', { name: words.refresh }).count(), rule.code).to.equal(
+            rule === snapshotBehind ? 1 : 0,
+          );
+        }
+        await storeFindings(world.system.store, []);
+      });
     });
   }
 
@@ -383,13 +407,27 @@ describe('console: operations', function () {
       expect(tookMs).to.be.below(PAUSE_EFFECTIVE_MAX_MS);
     });
 
-  it('INV-1 each rule has a text for people in both languages', async () => {
-    for (const language of ['zh', 'en']) {
-      const { findingRules } = await import(`../../console/src/texts/${language}/findings.ts`);
-      expect(findingRules, language).to.have.all.keys(rules.map(({ code }) => code));
-    }
+  it('INV-1 each rule has a text for people in both languages', () => {
+    for (const { code, inConsole } of rules)
+      for (const { en, zh } of [inConsole.problem, inConsole.advice]) {
+        expect(en, code).to.match(/^[A-Z]\P{Script=Han}+$/u);
+        expect(zh, code).to.match(/\p{Script=Han}/u);
+      }
   });
 });
+
+/** Stores a new inspection, in which each of these rules has one finding for partner 1. */
+async function storeFindings(db: Sql, found: readonly InvariantRule[]): Promise<void> {
+  const results = found.map(({ code, targetType }) => ({
+    code,
+    outcome: 'FINDINGS' as const,
+    findingCount: 1,
+    tookMs: 0,
+    error: null,
+    findings: [{ targetType, targetId: '1', detail: { partnerOrgId: '1' } }],
+  }));
+  await saveInspectionResults(db, await beginInspection(db, 'HAND', 'EVERYTHING'), results);
+}
 
 /** Ant Design puts a space between the two characters of a short Chinese button. */
 function buttonName(name: string): string | RegExp {

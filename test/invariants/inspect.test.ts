@@ -100,6 +100,7 @@ function ruleOf(code: string, find: InvariantRule['find']): InvariantRule {
     looksFor: PLACEHOLDER,
     why: PLACEHOLDER,
     whatToDo: PLACEHOLDER,
+    inConsole: { problem: PLACEHOLDER, advice: PLACEHOLDER },
   };
   return { code, targetType: 'THING', ...texts, find };
 }
@@ -530,6 +531,7 @@ describe('inspection: a run', () => {
         looksFor: text('b'),
         why: text('c'),
         whatToDo: text('d'),
+        inConsole: { problem: text('e'), advice: text('f') },
       };
       const inspector = {
         rules: [rule, { ...rule, code: 'ADDED_LATER' }],
@@ -567,7 +569,15 @@ describe('inspection: a run', () => {
         { started_time: '2020-01-03', ended_time: '2020-01-04' },
       );
 
-      const texts = { title: 'a', looksFor: 'b', why: 'c', whatToDo: 'd' };
+      const texts = {
+        title: 'a',
+        looksFor: 'b',
+        why: 'c',
+        whatToDo: 'd',
+        problem: 'e',
+        advice: 'f',
+        isCorrectedByRefresh: false,
+      };
       const run = {
         runId,
         trigger: 'SCHEDULE',

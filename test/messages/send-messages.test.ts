@@ -209,6 +209,7 @@ describe('messages: sending', () => {
       looksFor: ANY_TEXT,
       why: ANY_TEXT,
       whatToDo: ANY_TEXT,
+      inConsole: { problem: ANY_TEXT, advice: ANY_TEXT },
       find: async () => {
         if (ids[0] === 'breaks') throw new Error('broken');
         return { count: ids.length, rows: ids.map((targetId) => ({ targetId, total: ids.length })) };

@@ -19,19 +19,8 @@ import { useTexts } from '../texts/language.ts';
 
 type Finding = Findings['items'][number];
 
-/** Findings of these rules are corrected by a new calculation of the partner's payable amounts. */
-const CORRECTED_BY_REFRESH: ReadonlySet<string> = new Set([
-  'DIFFERENCE_WITHOUT_TASK',
-  'PARTNER_ACCOUNT_TOTALS',
-  'PLATFORM_ACCOUNT_TOTALS',
-  'PRE_RENT_NOT_CHECKED',
-  'PROJECTION_NOT_FACTS',
-  'PROJECTION_TABLES_DIFFER',
-  'SNAPSHOT_BEHIND',
-]);
-
 export function FindingsPage() {
-  const { findings: words, findingRules } = useTexts();
+  const { findings: words } = useTexts();
   // The inspection that the user has started here, as long as it is running.
   const [runId, setRunId] = useState<string | null>(null);
   const end = useCallback(() => setRunId(null), []);
@@ -66,7 +55,7 @@ export function FindingsPage() {
             title: words.finding,
             render: (_, finding) => (
               <div style={{ maxWidth: 420, whiteSpace: 'normal' }}>
-                {findingRules[finding.ruleCode]?.title ?? finding.rule?.title ?? finding.ruleCode}
+                {finding.rule?.problem ?? finding.ruleCode}
                 <div className="soft">
                   {finding.targetType} {finding.targetId}
                 </div>
@@ -75,10 +64,8 @@ export function FindingsPage() {
           },
           {
             title: words.remedy,
-            render: (_, { ruleCode, rule }) => (
-              <div style={{ maxWidth: 460, whiteSpace: 'normal' }}>
-                {findingRules[ruleCode]?.advice ?? rule?.whatToDo ?? '–'}
-              </div>
+            render: (_, { rule }) => (
+              <div style={{ maxWidth: 460, whiteSpace: 'normal' }}>{rule?.advice ?? '–'}</div>
             ),
           },
           { render: (_, finding) => <FindingActions finding={finding} /> },
@@ -110,7 +97,7 @@ function FindingActions({ finding }: { finding: Finding }) {
   return (
     <Flex gap={12} align="center">
       {path === null ? null : <Link to={path}>{inspection.where}</Link>}
-      {CORRECTED_BY_REFRESH.has(finding.ruleCode) && typeof partnerOrgId === 'string' ? (
+      {finding.rule?.isCorrectedByRefresh && typeof partnerOrgId === 'string' ? (
         <ActionButton
           role="operator"
           label={words.label}

@@ -5,10 +5,9 @@ import { approvals } from './en/approvals.ts';
 import { audit } from './en/audit.ts';
 import { bulk } from './en/bulk.ts';
 import { counted } from './en/counted.ts';
-import { findingRules, refreshPartner } from './en/findings.ts';
 import { imports } from './en/imports.ts';
 import { mappingForms } from './en/mappings.ts';
-import { inspection, operations, pauses, taskActions } from './en/operations.ts';
+import { inspection, operations, pauses, refreshPartner, taskActions } from './en/operations.ts';
 import { partners } from './en/partners.ts';
 import { payments } from './en/payments.ts';
 import { people } from './en/people.ts';
@@ -304,7 +303,6 @@ export const en: Texts = {
   operations,
   pauses,
   taskActions,
-  findingRules,
   refreshPartner,
   bulk,
   approvals,

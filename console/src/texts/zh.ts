@@ -5,10 +5,9 @@ import { actions } from './zh/actions.ts';
 import { approvals } from './zh/approvals.ts';
 import { audit } from './zh/audit.ts';
 import { bulk } from './zh/bulk.ts';
-import { findingRules, refreshPartner } from './zh/findings.ts';
 import { imports } from './zh/imports.ts';
 import { mappingForms } from './zh/mappings.ts';
-import { inspection, operations, pauses, taskActions } from './zh/operations.ts';
+import { inspection, operations, pauses, refreshPartner, taskActions } from './zh/operations.ts';
 import { partners } from './zh/partners.ts';
 import { payments } from './zh/payments.ts';
 import { people } from './zh/people.ts';
@@ -347,7 +346,6 @@ export const zh = {
   operations,
   pauses,
   taskActions,
-  findingRules,
   refreshPartner,
   bulk,
   approvals,

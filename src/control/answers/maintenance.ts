@@ -8,7 +8,17 @@ import { INSPECTION_SCOPES, RULE_OUTCOMES } from '../../domain/inspection.ts';
 import { count, cursor, id, instant, namedSchema, pause, text } from './fields.ts';
 
 /** Explains an inspection rule to people. */
-const ruleText = z.strictObject({ title: text, looksFor: text, why: text, whatToDo: text });
+const ruleText = z.strictObject({
+  title: text,
+  looksFor: text,
+  why: text,
+  whatToDo: text.meta({ description: 'Instructions for an engineer.' }),
+  problem: text.meta({ description: 'What is wrong if the rule has a finding.' }),
+  advice: text.meta({ description: 'What a user of the console can do.' }),
+  isCorrectedByRefresh: z
+    .boolean()
+    .meta({ description: 'Whether a full refresh of the partner corrects a finding.' }),
+});
 const runFields = {
   runId: id,
   /** What started the inspection: `SCHEDULE`, or `HAND` if it was requested. */

@@ -6,6 +6,7 @@ import type {
   inspection as Inspection,
   operations as Operations,
   pauses as Pauses,
+  refreshPartner as RefreshPartner,
   taskActions as TaskActions,
 } from '../zh/operations.ts';
 
@@ -104,4 +105,11 @@ export const inspection: typeof Inspection = {
     `In the daytime, only changes are inspected. Everything was last inspected on ${time}.`,
   progress: (checked, all) => `Inspecting: ${checked} of ${all} rules checked`,
   where: 'Go there',
+};
+
+export const refreshPartner: typeof RefreshPartner = {
+  label: 'Refresh payable',
+  title: 'Calculate anew what is payable to this partner?',
+  about:
+    'It follows from bills, verifications and payments; no bill is changed. With many stations it takes some minutes.',
 };

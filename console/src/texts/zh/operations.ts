@@ -95,3 +95,9 @@ export const inspection = {
   progress: (checked: number, all: number) => `正在巡检：已检查 ${checked} 条规则，共 ${all} 条`,
   where: '去处理',
 };
+
+export const refreshPartner = {
+  label: '刷新应付',
+  title: '重新计算该合作方所有账单的应付？',
+  about: '会根据账单、校核和付款记录重新计算，不会更改账单。电站较多时需要几分钟。',
+};
