@@ -174,10 +174,7 @@ describe('actors: station', () => {
       ['upsert', /^INSERT INTO fi_customer_bill_partner/],
       ['read back', /^SELECT .* won FROM pushed_row/],
       ['batch deduction', /^SELECT .*SUM\(.* FROM station_mapping/],
-      [
-        'reset verification',
-        new RegExp(`^UPDATE ${PartnerBills} .*SET .*${PartnerBills.partnerQueryStatus}`),
-      ],
+      ['reset verification', new RegExp(`^UPDATE ${PartnerBills} SET .*${PartnerBills.partnerQueryStatus}`)],
       ['account’s deduction', /^UPDATE JSON_TABLE.*JOIN fi_customer_account_partner a/],
       ['hand over', /^INSERT INTO income_diff_handover/],
       ['places', /^UPDATE pushed_row_place w/],

@@ -319,7 +319,11 @@ export class WatchedTransaction extends Transaction {
     values: readonly SqlValue[],
     answer: 'all' | 'run',
   ): Promise<unknown> {
-    const text = statement.replace(/\s+/g, ' ').trim();
+    // Tests recognise a statement by its text, which must not depend on its layout or its index hints.
+    const text = statement
+      .replace(/\s+/g, ' ')
+      .replace(/ FORCE INDEX \([^)]*\)/g, '')
+      .trim();
     await this.before(text);
     this.statements.push(text);
     return super.run(statement, values, answer);
