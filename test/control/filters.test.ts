@@ -791,7 +791,9 @@ describe('control: filters', () => {
         test.store,
         {
           ...ONE_BILL,
-          sent: {},
+          partner: { ...partner, versioned: 1 },
+          bill: { ...ONE_BILL.bill, data_version: 2 },
+          sent: { data_version: 3 },
           place: { place: Place.DIFF_FAILED, reason: 'NO_PLATFORM_STATION', rent: 7 },
           task: [
             { id: 20, task_code: stationTaskCode('1', 'S1') },
@@ -806,7 +808,9 @@ describe('control: filters', () => {
               rent: '7.00',
               acceptNo: '5',
               accepted: true,
+              dataVersion: '3',
               billAcceptNo: '15',
+              billDataVersion: '2',
               taskCode: 'COMPARE',
             },
           ]);
@@ -1262,6 +1266,7 @@ describe('control: filters', () => {
 
     it('CON-43 a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
       const rows = {
+        partner: {},
         mapping: {},
         push: {},
         sent: {},
