@@ -10,11 +10,21 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
 import { AccountOutcome } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, outerAlias, pick, type RowOf, tableName, typed } from '../statement.ts';
+import {
+  alias,
+  columnNames,
+  outerAlias,
+  type Picked,
+  pick,
+  type RowOf,
+  tableName,
+  typed,
+} from '../statement.ts';
 import { CHANGED_DIFFERENCES, type DifferenceWrite } from './differences.ts';
 
 const partnerBill = outerAlias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
+const accountOutcomes = alias(AccountOutcome);
 const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 
@@ -110,15 +120,12 @@ export async function listExistingAccounts(
   return new Set(rows.map((row) => row.id));
 }
 
-export interface AccountOutcomeRow {
-  readonly taskId: string;
-  readonly platformStationId: string;
-  readonly runningAttempt: number;
+export interface AccountOutcomeRow
+  extends Picked<
+    typeof accountOutcomes,
+    'taskId' | 'platformStationId' | 'runningAttempt' | 'scopeCount' | 'errorCode' | 'errorMessage'
+  > {
   readonly outcome: 'REFRESHED' | 'FAILED' | 'SKIPPED';
-  /** The number of the account's differences that the task refreshes. */
-  readonly scopeCount: number;
-  readonly errorCode: string | null;
-  readonly errorMessage: string | null;
 }
 
 const INSERT_OUTCOMES = `INSERT INTO ${tableName(AccountOutcome)}

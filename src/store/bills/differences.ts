@@ -19,15 +19,20 @@ import { alias, type Picked, pick, type RowOf, type Statement, tableName, typed 
 const difference = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);
 
-export interface DifferenceRow {
-  readonly partnerOrgId: string;
-  readonly stationId: string;
-  readonly shareMonth: string;
-  readonly projectCompanyId: string;
-  readonly partnerBillId: string | null;
-  readonly platformBillId: string | null;
-  readonly partnerAccountId: string | null;
-  readonly platformAccountId: string | null;
+export interface DifferenceRow
+  extends Picked<
+    typeof difference,
+    | 'partnerOrgId'
+    | 'stationId'
+    | 'shareMonth'
+    | 'projectCompanyId'
+    | 'partnerBillId'
+    | 'platformBillId'
+    | 'partnerAccountId'
+    | 'platformAccountId'
+    | 'acceptNo'
+    | 'dataVersion'
+  > {
   readonly partner: SideAmounts;
   readonly platform: SideAmounts;
   readonly difference: SideAmounts;
@@ -35,8 +40,6 @@ export interface DifferenceRow {
   readonly bothSidesReady: boolean;
   /** The verification status of the partner's bill; null without such a bill. */
   readonly partnerQueryStatus: string | null;
-  readonly acceptNo: string;
-  readonly dataVersion: string;
 }
 
 const amountColumnsOf = (side: 'partner' | 'platform' | 'diff') => [

@@ -29,6 +29,7 @@ const difference = alias(IncomeDifference, 'd');
 const paymentEvent = alias(PaymentEvent, 'e');
 const payment = alias(PaymentFact, 'f');
 const paymentFact = alias(PaymentFact);
+const paymentFailure = alias(PaymentFailure);
 const lock = alias(BillLock, 'l');
 const orderBill = alias(OrderBill, 'o');
 
@@ -151,14 +152,11 @@ export function paidFor(bill: Columns<'id' | 'partnerBillId'>): Statement {
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}), 0.00)`);
 }
 
-export interface NewPayment {
-  readonly eventId: string;
-  readonly paymentOrderVersionId: string;
-  readonly orderBillId: string;
-  readonly partnerBillId: string;
-  /** CNY; negative for a reversal. */
-  readonly amount: string;
-  readonly reversedEventId: string | null;
+export interface NewPayment
+  extends Picked<
+    typeof paymentFact,
+    'eventId' | 'paymentOrderVersionId' | 'orderBillId' | 'partnerBillId' | 'amount' | 'reversedEventId'
+  > {
   /** ISO 8601 in UTC. */
   readonly paidTime: string;
 }
@@ -195,12 +193,11 @@ function toDatetime(iso: string): string {
   return iso.replace('T', ' ').replace('Z', '');
 }
 
-export interface NewFailure {
-  readonly eventId: string;
-  readonly orderBillId: string;
-  readonly partnerBillId: string;
-  readonly billYearMonth: string;
-  readonly reason: string | null;
+export interface NewFailure
+  extends Picked<
+    typeof paymentFailure,
+    'eventId' | 'orderBillId' | 'partnerBillId' | 'billYearMonth' | 'reason'
+  > {
   /** ISO 8601 in UTC; null: now. */
   readonly failedTime: string | null;
 }
@@ -214,7 +211,7 @@ export async function insertFailures(
   await sql.changeExactly(
     failures.length,
     'writing failed payments',
-    `INSERT INTO ${tableName(PaymentFailure)}
+    `INSERT INTO ${paymentFailure}
        (${columnNames(PaymentFailure, 'eventId', 'paymentOrderId', 'orderBillId', 'partnerBillId')},
         ${columnNames(PaymentFailure, 'billYearMonth', 'reason', 'failedTime')})
      VALUES ${failures.map(() => '(?, ?, ?, ?, ?, ?, COALESCE(?, CURRENT_TIMESTAMP(3)))').join(', ')}`,

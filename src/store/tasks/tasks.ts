@@ -10,19 +10,14 @@ import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed
 const t = alias(Task);
 
 /** The values of a new task (ENG-3). */
-export interface TaskSeed {
+export interface TaskSeed
+  extends Picked<typeof t, 'taskType' | 'taskCode' | 'businessKey' | 'maxRetryCount'> {
   readonly stage: StageName;
-  readonly taskType: string;
-  /** Unique over all tasks, at most 160 characters. */
-  readonly taskCode: string;
-  /** Names what the task is about, so that operators can search for it. Several tasks may share it. */
-  readonly businessKey: string;
   readonly data: object;
   /** `NO_PARTNER` if the work belongs to no partner. */
   readonly partnerOrgId: string;
   /** `NO_PUSH` if the work comes from no push. */
   readonly pushId: string;
-  readonly maxRetryCount: number;
 }
 
 /** A task as stored. Times are text in UTC, by the database's clock. */
