@@ -7,6 +7,7 @@
  * first stations form one large push; after them, every 1,000 stations form a push.
  */
 
+import { routeOf } from '../queues/route.ts';
 import { Place } from '../src/domain/place.ts';
 import { TaskStatus } from '../src/domain/task-status.ts';
 import { BillSnapshot, IncomeDifference } from '../src/store/entities/difference.ts';
@@ -219,7 +220,7 @@ function templatesOf(
       diffId: bill,
     }),
     rowTemplate(Task, 'station', {
-      taskType: "'PARTNER_STATION_BILL'",
+      taskType: `'${routeOf('bill-station').taskType}'`,
       taskCode: "CONCAT('HISTORY:', s)",
       businessKey: "CONCAT('HISTORY:', s)",
       taskData: "'{}'",

@@ -6,6 +6,7 @@
  * always attempt 1 of version 1.
  */
 
+import { routeOf } from '../../queues/route.ts';
 import { NO_PUSH } from '../../src/domain/ids.ts';
 import {
   liveLockKey,
@@ -156,7 +157,7 @@ async function ensureStoppedBuild(
   await insertTasksIfAbsent(tx, [
     {
       stage: 'payment-submit',
-      taskType: 'RESIDENT_INCOME_PAYMENT_SUBMIT',
+      taskType: routeOf('payment-submit').taskType,
       taskCode,
       businessKey: submitTaskKey(versionId, phase),
       data,

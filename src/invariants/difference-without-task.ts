@@ -2,7 +2,7 @@
  * Inspection rule. When a bill is compared, its place gets the id of the `account-shard` task that will compute the
  * payable amount. That task lists the bill's difference in `differenceFactIds`.
  */
-import { Place } from '../domain/place.ts';
+import { Place, WAITING_FOR_ACCOUNT } from '../domain/place.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
@@ -13,6 +13,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../stor
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { isRefreshDue, NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
+import { placesNamed } from '../store/pushes/place-lists.ts';
 import { alias, pick, typed } from '../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
@@ -50,7 +51,7 @@ export const differenceWithoutTask: InvariantRule = {
   find: (reader) => findInRanges(reader, DIFFERENCES, listDifferencesWithoutTask),
 };
 
-const WAITS_FOR_ACCOUNT = `${w.place} IN (${Place.ACCOUNT_PENDING}, ${Place.ACCOUNT_FAILED})`;
+const WAITS_FOR_ACCOUNT = `${w.place} IN (${placesNamed(WAITING_FOR_ACCOUNT)})`;
 /** Old tasks are removed after they have ended (RET-1), so only a bill that waits for its task must have one. */
 const TASK_IS_GONE = `(${WAITS_FOR_ACCOUNT} AND (${t.id} IS NULL
   OR NOT JSON_CONTAINS(${t.taskData}, JSON_QUOTE(CAST(${d.id} AS CHAR)), '$.differenceFactIds')))`;

@@ -2,7 +2,7 @@
  * Compares the stations that should have sent a bill for a month with those that did (COV-5). The expected stations do
  * not depend on what was received.
  */
-import { Place } from '../../domain/place.ts';
+import { Place, WAITING_FOR_STATION } from '../../domain/place.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -104,7 +104,7 @@ const mayBeUnwritten = (month: string): Statement => sql`
    WHERE ${pushMonth.billYearMonth} = ${month}`;
 
 const NOT_SUCCEEDED = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED, TaskStatus.CANCELLED];
-const UNWRITTEN_PLACES = [Place.STATION_PENDING, Place.STATION_FAILED, Place.CANCELLED];
+const UNWRITTEN_PLACES = [...WAITING_FOR_STATION.map((name) => Place[name]), Place.CANCELLED];
 
 export async function readCompleteness(db: Sql, partnerOrgId: string, month: string): Promise<Completeness> {
   const counted = await db.one(

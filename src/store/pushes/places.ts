@@ -20,6 +20,7 @@ import {
   type PlaceName,
   WAITING_FOR_ACCOUNT,
   WAITING_FOR_SNAPSHOT,
+  WAITING_FOR_STATION,
 } from '../../domain/place.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
@@ -59,7 +60,7 @@ export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): 
        FROM ${ROWS_WITH_PUSH} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}
        JOIN ${rowPlace} ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
       WHERE ${where.condition} AND ${pushedRow.accepted} = 1
-        AND ${rowPlace.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
+        AND ${rowPlace.place} IN (${placesNamed(WAITING_FOR_STATION)})`,
     where.values,
   );
   await sql.withDeferred(MOVED_PLACES, async (moved) => {
@@ -82,7 +83,7 @@ export async function listUncommitted(sql: Sql, ranges: readonly RowRange[]): Pr
   const where = inRanges(rowPlace, ranges);
   const waiting = await sql.many(
     typed`SELECT ${pick(rowPlace, 'pushId', 'rowNo')} FROM ${rowPlace}
-      WHERE ${where.condition} AND ${rowPlace.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
+      WHERE ${where.condition} AND ${rowPlace.place} IN (${placesNamed(WAITING_FOR_STATION)})`,
     where.values,
   );
   return ranges.filter(({ pushId, firstRowNo, lastRowNo }) =>
