@@ -71,27 +71,35 @@ describe('control: releasing locks', () => {
   });
 
   // A selection names the order bills to release. PAYMENT_FAIL needs one; BUILD_FAILED always releases all bills.
-  const invalidReleases: Record<string, object> = {
-    'a rejected review': { lockReleaseReason: 'REVIEW_REJECTED' },
-    'an unknown reason': { lockReleaseReason: 'NONE' },
-    'no note for a compensation': { lockReleaseReason: 'COMPENSATION_RELEASE' },
-    'a blank note for a compensation': { lockReleaseReason: 'COMPENSATION_RELEASE', note: '  ' },
-    'no selection where one is needed': { lockReleaseReason: 'PAYMENT_FAIL' },
-    'a selection with a reason that allows none': {
-      lockReleaseReason: 'BUILD_FAILED',
-      selection: { orderBillIds: ['1'] },
-    },
-    'an id twice': { lockReleaseReason: 'PAYMENT_FAIL', selection: { orderBillIds: ['1', '1'] } },
-    'an order bill of another order': {
-      lockReleaseReason: 'PAYMENT_FAIL',
-      selection: { orderBillIds: ['1'] },
-    },
+  // All cases have the same code, so each names a part of its message.
+  const invalidReleases: Record<string, [body: object, message: string]> = {
+    'a rejected review': [{ lockReleaseReason: 'REVIEW_REJECTED' }, 'revise or void'],
+    'an unknown reason': [{ lockReleaseReason: 'NONE' }, 'not a valid release reason'],
+    'no note for a compensation': [{ lockReleaseReason: 'COMPENSATION_RELEASE' }, 'requires a note'],
+    'a blank note for a compensation': [
+      { lockReleaseReason: 'COMPENSATION_RELEASE', note: '  ' },
+      'requires a note',
+    ],
+    'no selection where one is needed': [{ lockReleaseReason: 'PAYMENT_FAIL' }, 'requires a selection'],
+    'a selection with a reason that allows none': [
+      { lockReleaseReason: 'BUILD_FAILED', selection: { orderBillIds: ['1'] } },
+      'takes no selection',
+    ],
+    'an id twice': [
+      { lockReleaseReason: 'PAYMENT_FAIL', selection: { orderBillIds: ['1', '1'] } },
+      'an id twice',
+    ],
+    'an order bill of another order': [
+      { lockReleaseReason: 'PAYMENT_FAIL', selection: { orderBillIds: ['1'] } },
+      'do not belong to version',
+    ],
   };
-  for (const [what, body] of Object.entries(invalidReleases)) {
+  for (const [what, [body, message]] of Object.entries(invalidReleases)) {
     it(`DEC-27 ${what} is refused with 422`, async () => {
       const { versionId } = await makeSubmit(testStore.store);
       const answer = await ask({ paymentOrderVersionId: versionId, ...body });
       expect([answer.status, answer.body.code]).to.deep.equal([422, 'BAD_RELEASE_IDENTITY']);
+      expect(answer.body.detail).to.include(message);
       await expectNothingAccepted();
     });
   }
@@ -166,6 +174,7 @@ describe('control: releasing locks', () => {
           await makeRelease(store, done, 'BUILD_FAILED', { status: TaskStatus.SUCCESS }),
         ];
         const other = await makeRelease(store, notNamed, 'BUILD_FAILED', { due_in_s: 3600 });
+        // The first task is selected by its business key, the others by their codes.
         const { status, body } = await run(
           wrap({ taskCodes: codes.slice(1), businessKey: `LOCK_RELEASE:${good.versionId}:BUILD_FAILED` }),
         );

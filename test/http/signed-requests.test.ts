@@ -599,12 +599,11 @@ describe('signed requests', () => {
     await insert('to come', -60);
     const { engine, observed } = makeEngine(store);
     // While the database's clock is a day ahead of the process, nothing is deleted: the nonces may still be needed.
+    const countNonces = () => store.one(`SELECT COUNT(*) nonces FROM ${Nonces}`);
+    const before = await countNonces();
     await withProcessClock(-86_400_000, () => forgetNonces().runOnce(engine));
     expect(observed.of('removalSkipped')).to.deep.equal([['forget-nonces']]);
-    const { kept } = await store.one<{ kept: string }>(
-      `SELECT COUNT(*) kept FROM ${Nonces} WHERE ${Nonces.credentialId} = 1`,
-    );
-    expect(Number(kept)).to.be.above(2);
+    expect(await countNonces()).to.deep.equal(before);
     await forgetNonces().runOnce(engine);
     const left = await store.many<{ nonce: string }>(
       `SELECT ${Nonces.nonce} FROM ${Nonces} WHERE ${Nonces.credentialId} = 1 ORDER BY ${Nonces.nonce}`,
