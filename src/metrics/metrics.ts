@@ -109,7 +109,7 @@ function createObserver(
     WAIT_BUCKETS_S,
   );
   const runs = histogram('task_run_seconds', 'Time of the transaction in which tasks ended', RUN_BUCKETS_S);
-  // Prometheus does not see the first event as an increase if the series begins with it. So each series begins at 0.
+  // Prometheus does not see the first event as an increase if the series begins with it. So these series begin at 0.
   for (const state of COMPLETED_STATES) completions.inc({ state }, 0);
   for (const stage of STAGES) {
     for (const end of ['succeeded', 'failed', 'failed-for-good']) ends.inc({ stage, end }, 0);

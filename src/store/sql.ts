@@ -6,7 +6,10 @@ import type { SqlText, SqlValue, Statement, WithColumnsOf } from './statement.ts
 
 export type { SqlValue };
 
-/** Plain text, or `typed` text that selects at least the columns of `Row`. */
+/**
+ * Plain text, or `typed` text that selects at least the columns of `Row`. The first half of the union lets the compiler
+ * infer `Row`; the second accepts a `Row` that the caller has named.
+ */
 type TextFor<Row extends object> = SqlText<Row | NoInfer<WithColumnsOf<Row>>>;
 
 /**
@@ -37,8 +40,10 @@ export interface Sql {
   /** The generated id of a one-row INSERT, as a decimal string. */
   insert(statement: string, values?: readonly SqlValue[]): Promise<string>;
   /**
-   * Gives `work` the rows of this kind that are not written yet. It may add, replace and remove rows, but its statements
-   * do not see them. The rows are written right after `work`, unless the transaction defers its writes.
+   * Gives `work` the rows of this kind that are not written yet, by a key that the kind chooses. It may add, replace and
+   * remove rows, but its statements do not see them.
+   *
+   * The rows are written right after `work`, unless the transaction defers its writes.
    */
   withDeferred<Row, T>(kind: DeferredKind<Row>, work: (rows: Map<string, Row>) => Promise<T>): Promise<T>;
 }

@@ -1,6 +1,7 @@
 /**
  * LCK-3: an operator can release locks with a payment result as the reason only if each of the bills has such a
- * result.
+ * result. The last result must name this reason, and the paid amount, after all reversals, must fit it. Some tests store
+ * results that the API would refuse, to check the second condition alone.
  *
  * The same holds for bills that the audit of the order has excluded. No worker runs: the tests only check whether the
  * request is accepted.
@@ -73,7 +74,7 @@ describe('control: conditions for releasing bills', () => {
   };
 
   /**
-   * Stores a payment result in the same form as the API does; `test/payment/payment-results.test.ts` compares the two.
+   * Stores a payment result in the same form as the API does.
    * The result is an event with its answer and, if it has an amount, a payment (a "fact").
    */
   const storeResult = async (

@@ -144,7 +144,7 @@ describe('payment: results of payments', () => {
   describe('recorded', () => {
     beforeEach(arrange);
 
-    it('DEC-13 ACC-15 LCK-27 DEC-20 CON-4 full, partial and failed payments are recorded, with one release for each reason and one refresh, and lead to the right statuses', async () => {
+    it('DEC-13 ACC-15 LCK-27 DEC-20 CON-4 full, partial and failed payments are recorded, with one release for each reason, and lead to the right statuses', async () => {
       const { status, body } = await send([paid(0, '110.00'), paid(1, '30.00'), failed(2)]);
       expect(status).to.equal(200);
       expect(body.results.map((one: { lockReleaseReason: string }) => one.lockReleaseReason)).to.deep.equal([
@@ -582,7 +582,7 @@ describe('payment: results of payments', () => {
     });
   });
 
-  it('PAY-5 DEC-13 PAY-4 a payment between build and publish of a revision leaves no lock that is counted twice', async () => {
+  it('PAY-5 DEC-13 PAY-4 a revision fails if a kept bill is paid between its build and its publish', async () => {
     await arrange();
     const again = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: submit.orderId },
@@ -595,6 +595,7 @@ describe('payment: results of payments', () => {
     await world.turn('payment-submit', roofs.partnerOrgId);
     expect((await stateOf(world.store, again)).version).to.equal('BUILT');
     await world.turn('lock-release', roofs.partnerOrgId);
+    // Skips the delay of the postponed publish.
     await makeTasksDue(world.store, { partnerOrgId: roofs.partnerOrgId, status: TaskStatus.PENDING });
     await world.settle(roofs.partnerOrgId);
     expect(await stateOf(world.store, again)).to.deep.include({

@@ -128,7 +128,8 @@ describe('store: schema', () => {
         readdirSync('src/store/migrations'),
       );
       for (const migration of all) {
-        // `up` only collects the statements; it does not run them.
+        // `up` only collects the statements; it does not run them. This database is migrated already, so none of them
+        // may change an index.
         await migration.up();
         expect(migration.isTransactional(), migration.name).to.equal(false);
         expect(migration.getQueries().join(), migration.name).to.not.match(/(add|drop) key/);
@@ -267,8 +268,9 @@ describe('store: schema', () => {
   });
 
   // `expectCases` inserts the given rows, changed by the first part of each case, and expects the second part as the
-  // result. In a change, `{}` keeps a row as it is, `[]` leaves it out, and a list gives several rows. By default, ids
-  // are 1, the month is 2026-10, a bill is not verified and has `acceptNo` 5, and a failure has the time `EARLIER`.
+  // result. In a change, `{}` keeps a given row as it is or adds one with default values, `[]` leaves the row out, and a
+  // list gives several rows. By default, ids are 1, the month is 2026-10, a bill is not verified and has `acceptNo` 5,
+  // and a failure has the time `EARLIER`.
   describe('rows that migrations fill in', () => {
     /** Returns a function that runs a migration's INSERTs and UPDATEs, and returns all values of the query. */
     async function readAfter(name: string, query: string) {
