@@ -22,7 +22,10 @@ export function taskStatusName(status: number): keyof typeof TaskStatus {
   return name;
 }
 
-/** Whether the task is below its limit of automatic attempts (ENG-13). A manual run ignores this limit. */
+/**
+ * Whether the task is below its limit of automatic attempts (ENG-13). A manual run ignores this limit. In statements,
+ * `mayBeAttempted` checks both.
+ */
 export function hasAttemptsLeft(task: {
   readonly retryCount: number;
   readonly maxRetryCount: number;
