@@ -578,7 +578,7 @@ describe('actors: snapshot', () => {
       });
       expect(tasks).to.have.length(201);
       for (const { taskCode, taskData } of tasks)
-        expect(taskCode).to.equal(`BDS:${partnerOrgId}:${taskData.platformStationId}`);
+        expect(taskCode).to.equal(snapshotTaskCode(partnerOrgId, taskData.platformStationId));
     });
 
     it('SNP-1 COV-2 DEC-21 bills that failed with their task wait again after a new request', async () => {

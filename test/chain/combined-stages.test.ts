@@ -10,6 +10,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { Place } from '../../src/domain/place.ts';
 import type { StageName } from '../../src/domain/stage.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { DyingStore } from '../support/dying-store.ts';
@@ -166,7 +167,10 @@ class World {
         await this.settle();
         await changeTasks(
           store,
-          { stage: 'bill-snapshot', taskCode: `BDS:${PARTNER}:${platformOf(one.station) ?? 0}` },
+          {
+            stage: 'bill-snapshot',
+            taskCode: snapshotTaskCode(PARTNER, String(platformOf(one.station) ?? 0)),
+          },
           { status: TaskStatus.CANCELLED },
         );
         return;

@@ -8,8 +8,10 @@
  * No worker runs, so the tests write the rows that the stages would write. `leftAt` is the first step of the funnel
  * that a lost row has not reached.
  */
+
 import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
+import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -82,7 +84,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       const { rowNo, index, billYearMonth, receipt, place, leftAt, reason, pointer, taskCode } = item;
       return [rowNo, index, billYearMonth, receipt, place, leftAt, reason, pointer, taskCode];
     });
-    const task = `PSB:${pushId}:${mapped.partnerStationNo}`;
+    const task = stationTaskCode(pushId, mapped.partnerStationNo);
     expect(seen).to.deep.equal([
       [1, 1, '2026-04', 'ACCEPTED', 'STATION_PENDING', null, null, null, task],
       [2, 2, '2026-04', 'REFUSED', 'INVALID', 'valid', 'DUPLICATE_IN_PUSH', '/stations/0/bills/2', null],

@@ -3,7 +3,7 @@ import { bulkActionTaskCode, ItemState, itemStateName } from '../../src/domain/b
 import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
 import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { FUNNEL_STAGES, funnelStageNumber, Place, placeName } from '../../src/domain/place.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
+import { sessionCleanupCode, snapshotTaskCode, stationTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus, taskStatusName } from '../../src/domain/task-status.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 
@@ -64,8 +64,10 @@ describe('domain: the numbers in the database', () => {
     expect([bulkActionTaskCode('7'), mappingImportTaskCode('7')]).to.deep.equal(['BULK:7', 'MAPPINGS:7']);
   });
 
-  it('the codes by which the tasks of submits and snapshots are found never change', () => {
+  it('the codes by which the tasks of stations, snapshots, submits and clean-ups are found never change', () => {
     expect(submitTaskCode('7', 'BUILD')).to.equal('RIPPS:7:BUILD');
     expect(snapshotTaskCode('7', '8')).to.equal('BDS:7:8');
+    expect(stationTaskCode('7', 'S8')).to.equal('PSB:7:S8');
+    expect(sessionCleanupCode('7')).to.equal('RIPSC:7');
   });
 });

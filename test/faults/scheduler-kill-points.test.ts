@@ -16,11 +16,13 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { route, routeOf } from '../../queues/route.ts';
 import type { StageName } from '../../src/domain/stage.ts';
+import { sessionCleanupCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
 import { InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
 import { alias, sql, verbatim } from '../../src/store/statement.ts';
+import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { countRows } from '../support/effects.ts';
 import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
 import { FULL_RUN } from '../support/full-run.ts';
@@ -53,7 +55,6 @@ import {
   PushMonths,
   Sessions,
   Slots,
-  StopRequests,
   Tasks,
   WrongPasswords,
 } from '../support/tables.ts';
@@ -198,12 +199,10 @@ describe('kill -9 of a scheduler', function () {
   /** Requests the stop of a task that has already succeeded. */
   async function makeStaleStopRequest(): Promise<void> {
     const { pushId } = await makeCompletedPush();
-    await system.store.changeExactly(
-      1,
-      'a request that came too late',
-      `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy})
-       VALUES (?, 'an-operator')`,
-      [(await listTaskIds(system.store, { pushId, status: TaskStatus.SUCCESS }))[0]!],
+    await requestStop(
+      system.store,
+      (await listTaskIds(system.store, { pushId, status: TaskStatus.SUCCESS }))[0]!,
+      'an-operator',
     );
   }
 
@@ -221,7 +220,8 @@ describe('kill -9 of a scheduler', function () {
     return sessionId;
   }
   /** The number of clean-up tasks of the session. */
-  const cleanUpsOf = (sessionId: string) => countTasks(system.store, { taskCode: `RIPSC:${sessionId}` });
+  const cleanUpsOf = (sessionId: string) =>
+    countTasks(system.store, { taskCode: sessionCleanupCode(sessionId) });
 
   async function makeStaleNonces(): Promise<void> {
     const rows = Array.from({ length: NONCES }, (_, n) => ({

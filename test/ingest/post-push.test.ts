@@ -11,6 +11,7 @@ import { hash } from 'node:crypto';
 import { expect } from 'chai';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { Place } from '../../src/domain/place.ts';
+import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { CredentialLookup } from '../../src/http/credential-lookup.ts';
 import { readMonthTimeMs } from '../../src/store/clock.ts';
@@ -142,8 +143,8 @@ describe('POST /api/v1/pushes', () => {
       const tasks = await listTasks(database.store, { pushId });
       const task = (no: string, firstRowNo: number, lastRowNo: number) => ({
         taskType: 'PARTNER_STATION_BILL',
-        taskCode: `PSB:${pushId}:${no}`,
-        businessKey: `PSB:${pushId}:${no}`,
+        taskCode: stationTaskCode(pushId, no),
+        businessKey: stationTaskCode(pushId, no),
         taskData: {
           pushId,
           partnerStationNo: no,

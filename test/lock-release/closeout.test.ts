@@ -6,7 +6,9 @@
  * releases; with `sliceMs: 0` it stops after one group of `batch_size` locks. A "batch" is the progress row of a phase.
  * The session itself is cancelled later, by the clean-up task `RIPSC:<session id>` (SES-1).
  */
+
 import { expect } from 'chai';
+import { sessionCleanupCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -101,7 +103,7 @@ describe('lock release: cancelling an invalid revision', () => {
     });
     expect((await readBatch(store, other.versionId, 'PUBLISH')).status, 'another version').to.equal('INIT');
     expect(worker.wake.woken).to.include('session-cleanup/7');
-    expect(await statusOf(store, `RIPSC:${submit.sessionId}`)).to.equal('PENDING');
+    expect(await statusOf(store, sessionCleanupCode(submit.sessionId))).to.equal('PENDING');
   });
 
   it('LCK-19 if the submit has an active lock, the release fails before the first group, and nothing is released', async () => {

@@ -13,6 +13,7 @@
  * `ScriptedStore`, with its number. A turn ends as IDLE (no work is left), NOT_TAKEN (it did not get the slot) or
  * FENCED (it has lost its slot or task).
  */
+
 import { expect } from 'chai';
 import { lockContext } from '../../actors/lock-release/context.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -50,7 +51,7 @@ import {
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { Batches, Locks, Orders, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, countTasks, countUnlockedTasks, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
 /** Long enough to begin work within it on a machine that is busy; the test waits for it to run out. */
@@ -442,10 +443,10 @@ describe('lock release: two transactions at the same time', () => {
     try {
       await untilWaiting(store);
       // A row that exists, but that SKIP LOCKED leaves out, is locked.
-      for (const rows of [`${Tasks}`, `${Slots} WHERE ${Slots.holder} IS NOT NULL`]) {
-        expect(await store.many(`SELECT * FROM ${rows}`), rows).to.have.length(1);
-        expect(await store.many(`SELECT * FROM ${rows} FOR SHARE SKIP LOCKED`), rows).to.have.length(0);
-      }
+      const heldSlots = `SELECT * FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`;
+      expect(await store.many(heldSlots)).to.have.length(1);
+      expect(await store.many(`${heldSlots} FOR SHARE SKIP LOCKED`)).to.have.length(0);
+      expect([await countTasks(store), await countUnlockedTasks(store)]).to.deep.equal([1, 0]);
     } finally {
       await held.release();
       await turn;

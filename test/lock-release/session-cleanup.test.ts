@@ -7,8 +7,10 @@
  * the clean-up is due again in 30 seconds. All rows belong to partner 7. A release task has three attempts, and a task
  * of the submit eight.
  */
+
 import { expect } from 'chai';
 import { submitTaskCode } from '../../src/domain/payment-submit.ts';
+import { sessionCleanupCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { acceptSessionCleanup } from '../../src/payment/accept-session-cleanup.ts';
 import { findInvalidSessions } from '../../src/scheduler/find-invalid-sessions.ts';
@@ -80,7 +82,7 @@ describe('session clean-up', () => {
     const worker = await requestCleanups();
     expect(worker.wake.woken).to.deep.equal(['session-cleanup/7']);
     await worker.cleanUp();
-    expect(await statusOf(store, `RIPSC:${submit.sessionId}`)).to.equal('SUCCESS');
+    expect(await statusOf(store, sessionCleanupCode(submit.sessionId))).to.equal('SUCCESS');
     expect(await readSession(store, submit.sessionId)).to.deep.include({
       status: 'CANCELLED',
       // While these unique keys are set, no other session can revise the order.
@@ -108,9 +110,9 @@ describe('session clean-up', () => {
       if (statements++ === 0) throw new Error('refused');
     };
     await findInvalidSessions().runOnce({ ...engine, store: watched });
-    expect(await statusOf(store, `RIPSC:${other.sessionId}`)).to.equal('PENDING');
+    expect(await statusOf(store, sessionCleanupCode(other.sessionId))).to.equal('PENDING');
     await findInvalidSessions().runOnce(engine);
-    expect(await statusOf(store, `RIPSC:${failing.sessionId}`)).to.equal('PENDING');
+    expect(await statusOf(store, sessionCleanupCode(failing.sessionId))).to.equal('PENDING');
   });
 
   const ineligible: Record<string, Columns<typeof Sessions>> = {
@@ -260,7 +262,7 @@ describe('session clean-up', () => {
       const removeObstacle = await createObstacle(submit);
       const worker = await requestCleanups();
       await worker.cleanUp();
-      const code = `RIPSC:${submit.sessionId}`;
+      const code = sessionCleanupCode(submit.sessionId);
       const waiting = await readTask(store, code);
       expect(waiting).to.deep.include({
         status: TaskStatus.PENDING,
@@ -300,7 +302,7 @@ describe('session clean-up', () => {
     await untilWaiting(store);
     await changing.release();
     await cleaned;
-    const code = `RIPSC:${submit.sessionId}`;
+    const code = sessionCleanupCode(submit.sessionId);
     expect(await readTask(store, code)).to.deep.include({
       status: TaskStatus.PENDING,
       retryCount: 0,
@@ -332,7 +334,7 @@ describe('session clean-up', () => {
       ]);
       const before = await readSession(store, submit.sessionId);
       await worker.cleanUp();
-      const code = `RIPSC:${submit.sessionId}`;
+      const code = sessionCleanupCode(submit.sessionId);
       expect(await readTask(store, code)).to.deep.include({
         status: TaskStatus.PENDING,
         retryCount: 0,
@@ -407,10 +409,10 @@ describe('session clean-up', () => {
         acceptSessionCleanup(tx, { id, partnerOrgId: PAYMENT_PARTNER }),
       );
     await makeWorker(store).cleanUp();
-    expect([await statusOf(store, `RIPSC:${sessionId}`), await statusOf(store, 'RIPSC:1')]).to.deep.equal([
-      'SUCCESS',
-      'CANCELLED',
-    ]);
+    expect([
+      await statusOf(store, sessionCleanupCode(sessionId)),
+      await statusOf(store, sessionCleanupCode('1')),
+    ]).to.deep.equal(['SUCCESS', 'CANCELLED']);
   });
 
   it('SES-1 the parts of each submit of a session count, not only those of the first or last', async () => {
@@ -458,7 +460,7 @@ describe('session clean-up', () => {
     await store.change(holdSlot, [id, 'payment-submit']);
     await store.change(`UPDATE ${Slots} SET ${Slots.holder} = NULL`);
     await (await requestCleanups()).cleanUp();
-    expect((await readTask(store, `RIPSC:${submit.sessionId}`)).errorMessage).to.equal(
+    expect((await readTask(store, sessionCleanupCode(submit.sessionId))).errorMessage).to.equal(
       `Session ${submit.sessionId} still has: task ${code}; lock ${lockId} RESERVED`,
     );
   });

@@ -5,11 +5,13 @@
  * By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts. The event `scanned`
  * begins with the number of slots to wake and the number of dead ones.
  */
+
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { chooseWakes, type ScanMemory, scanDueWork, scanOnce } from '../../src/scheduler/scan-due-work.ts';
 import type { WakeCandidate } from '../../src/store/tasks/slots.ts';
 import { listWakeCandidates, useLockedSlot } from '../../src/store/tasks/slots.ts';
+import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { withStoppedClock } from '../support/clock.ts';
@@ -166,11 +168,7 @@ describe('scheduler: the scan for due work', () => {
   it('ENG-14 stop requests that came too late are removed, and others are kept', async () => {
     const ended = await makeTask(store, 'ended', { status: TaskStatus.SUCCESS });
     const running = await makeTask(store, 'running', { status: TaskStatus.RUNNING });
-    for (const id of [ended, running])
-      await store.change(
-        `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, 'ops')`,
-        [id],
-      );
+    for (const id of [ended, running]) await requestStop(store, id, 'ops');
     await scanOnce(made.engine);
     expect(await store.many(`SELECT ${StopRequests.taskId} id FROM ${StopRequests}`)).to.deep.equal([
       { id: running },

@@ -67,6 +67,11 @@ export async function countTasks(db: Sql, filter: TaskFilter = {}): Promise<numb
   return Number(tasks);
 }
 
+/** Counts the tasks whose rows no transaction has locked. */
+export async function countUnlockedTasks(db: Sql): Promise<number> {
+  return (await db.many(`SELECT * FROM ${Tasks} FOR SHARE SKIP LOCKED`)).length;
+}
+
 /** Counts the tasks that run or can be claimed, and the handovers that have no task yet. */
 export async function countOpenWork(db: Sql): Promise<number> {
   const { open } = await db.one<{ open: string }>(`SELECT (SELECT COUNT(*) FROM ${Tasks}

@@ -19,6 +19,7 @@
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { BusyError, Failure } from '../../src/errors.ts';
+import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -414,10 +415,7 @@ describe('tasks: batches', () => {
     it('ENG-14 a busy task stops when it is asked to', async () => {
       const [id] = await makeTasks(store, ['b']);
       busy.add('b');
-      await store.change(
-        `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, 'ops')`,
-        [id!],
-      );
+      await requestStop(store, id!, 'ops');
       await turn();
       expect(await readTask(store, 'b')).to.include({
         status: TaskStatus.PENDING,

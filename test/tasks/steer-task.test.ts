@@ -141,10 +141,7 @@ describe('tasks: stop, resume, cancel', () => {
 
   it('ENG-14 a task of a batch that was asked to stop before the transaction is left out, and the others are processed', async () => {
     const [id] = await makeTasks(store, ['a', 'b']);
-    await store.change(
-      `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, ?)`,
-      [id!, actor],
-    );
+    await requestStop(store, id!, actor);
     await turn();
     expect(await effectKeys(store)).to.deep.equal(['b']);
     expect(await readTask(store, 'a')).to.include({
@@ -164,10 +161,7 @@ describe('tasks: stop, resume, cancel', () => {
   it('ENG-14 if a task fails after it was asked to stop, the failure is recorded and the task is not retried', async () => {
     const id = await makeTask(store, 'a');
     made.toy.script('a', async () => {
-      await other.change(
-        `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, ?)`,
-        [id, actor],
-      );
+      await requestStop(other, id, actor);
       throw new Error('breaks');
     });
     await turn();
