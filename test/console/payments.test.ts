@@ -356,7 +356,7 @@ describe('console: payments', () => {
     await page.getByRole('button', { name: 'Hand over' }).click();
     await dialog.getByLabel('New person responsible').fill(DEFAULT_USER);
     await page.locator('.ant-select-item-option').filter({ hasText: DEFAULT_USER }).click();
-    await dialog.getByRole('button', { name: 'Hand over' }).press('Enter');
+    await dialog.getByRole('button', { name: 'Hand over' }).click();
     await page.locator('.ant-descriptions').getByText(DEFAULT_USER).waitFor();
     expect(browserErrors).to.deep.equal([]);
     await context.close();
