@@ -13,7 +13,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { launch, PROJECT_FOLDER } from './launch.mjs';
-import { distribute, filesOf, runInLanes } from './test-lanes.mjs';
+import { filesOf, runInLanes, shareFiles } from './test-lanes.mjs';
 import { reportOf } from './test-report.mjs';
 
 const TYPES = { heading: 'Types', script: 'types' };
@@ -109,7 +109,7 @@ async function runStep({ heading, script }, mochaArgs) {
 /** If addresses of running servers are given, all tests use those servers, one test after the other. */
 async function runTests(mocha, mochaArgs) {
   if (mochaArgs.length === 0 && !areServersGiven())
-    return (await runInLanes({ lanes: distribute(filesOf(ALL_TESTS), LANES) })).code;
+    return (await runInLanes({ lanes: shareFiles(filesOf(ALL_TESTS), LANES) })).code;
   const files = namesFiles(mochaArgs) ? [] : [ALL_TESTS];
   return launch(mocha, [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
 }

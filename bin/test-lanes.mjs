@@ -6,11 +6,12 @@
 // slowed it down. The output still shows the first failure.
 
 import { spawn } from 'node:child_process';
-import { globSync, statSync } from 'node:fs';
+import { globSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { forwardSignals, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
 
-const MOCHA = join(PROJECT_FOLDER, 'node_modules', 'mocha', 'bin', 'mocha.js');
+const LANE = join(PROJECT_FOLDER, 'test', 'support', 'lane.ts');
 /**
  * A lane loads many modules and keeps them to its end, so each full garbage collection is expensive and frees little.
  * With these options of Node, a lane uses more memory and less processor time.
@@ -22,47 +23,37 @@ const FEWER_COLLECTIONS = [
   '--no-flush-bytecode',
 ];
 
-/** Approximate seconds of the slowest files. Each lane prints its slowest files at its end. */
-const SECONDS = {
-  'test/console/console.test.ts': 165,
-  'test/faults/outages.test.ts': 145,
-  'test/faults/operator-kill-points.test.ts': 90,
-  'test/console/payments.test.ts': 90,
-  'test/examples/story.test.ts': 80,
-  'test/tracing/traces.test.ts': 75,
-  'test/console/viewer.test.ts': 70,
-  'test/fairness/flood.test.ts': 70,
-  'test/ingest/large-push.test.ts': 65,
-  'test/cli/commands.test.ts': 55,
-  'test/console/operations.test.ts': 45,
-  'test/chain/any-order.test.ts': 45,
-  'test/faults/restored-backup.test.ts': 45,
-  'test/console/bulk.test.ts': 45,
-  'test/payment/interleavings.test.ts': 40,
-  'test/console/partners.test.ts': 40,
-  'test/start/log-secrets.test.ts': 40,
-  'test/faults/kill-points.test.ts': 40,
-  'test/invariants/rules.test.ts': 40,
-  'test/start/tls.test.ts': 35,
-  'test/start/start.test.ts': 35,
-  'test/payment/payment-results.test.ts': 35,
-  'test/faults/payment-kill-points.test.ts': 35,
-  'test/chain/combined-stages.test.ts': 35,
-  'test/faults/kill-and-flush.test.ts': 35,
-  'test/control/users.test.ts': 35,
-  'test/payment/paid-to-another.test.ts': 30,
-  'test/bulk/large.test.ts': 30,
-  'test/control/large-imports.test.ts': 30,
-  'test/chain/side-roads.test.ts': 30,
-  'test/store/schema.test.ts': 30,
-  'test/payment/build.test.ts': 30,
-};
-/** For the other files. Tests with real processes and servers take longer than their length suggests. */
-const SECONDS_PER_KB = [
-  [/^test\/(console|faults|fairness)\//, 1.3],
-  [/^test\/(chain|examples|messages|stack|start)\//, 1.1],
-  [/^test\/domain\//, 0.02],
-  [/^test\//, 0.45],
+/** The files that take more than half a minute, the slowest first. Each lane prints its slowest files at its end. */
+const SLOW_FILES = [
+  'test/console/console.test.ts',
+  'test/faults/outages.test.ts',
+  'test/console/payments.test.ts',
+  'test/fairness/flood.test.ts',
+  'test/console/viewer.test.ts',
+  'test/console/operations.test.ts',
+  'test/tracing/traces.test.ts',
+  'test/console/partners.test.ts',
+  'test/examples/story.test.ts',
+  'test/start/log-secrets.test.ts',
+  'test/control/large-imports.test.ts',
+  'test/faults/operator-kill-points.test.ts',
+  'test/ingest/large-push.test.ts',
+  'test/faults/payment-kill-points.test.ts',
+  'test/faults/scheduler-kill-points.test.ts',
+  'test/cli/commands.test.ts',
+  'test/start/tls.test.ts',
+  'test/faults/restored-backup.test.ts',
+  'test/console/people.test.ts',
+  'test/payment/payment-results.test.ts',
+  'test/chain/any-order.test.ts',
+  'test/console/bulk.test.ts',
+  'test/faults/kill-and-flush.test.ts',
+  'test/control/users.test.ts',
+  'test/invariants/rules.test.ts',
+  'test/monitoring/alerts.test.ts',
+  'test/chain/combined-stages.test.ts',
+  'test/queues/wake.test.ts',
+  'test/messages/whole-way.test.ts',
 ];
 /**
  * Text that a lane prints when its servers run. By then their programs are unpacked, and the next lane can use them.
@@ -77,23 +68,16 @@ export function filesOf(patterns) {
 }
 
 /**
- * @param lanes the files of each lane
+ * @param lanes the files of each lane; a file that several lanes have runs in the first one that reaches it
  * @param alone the files that run after the lanes
  * @returns the exit code of the first run that failed or else 0, the numbers of tests, and all output
  */
 export async function runInLanes({ lanes, alone = [] }) {
-  const first = startLane(lanes[0], { lane: 1, quiet: false });
-  await first.started;
-  const others = lanes.slice(1).map((files, at) => startLane(files, { lane: at + 2, quiet: true }));
-  const ofLanes = [await first.result];
-  for (const { result } of others) {
-    ofLanes.push(await result);
-    console.log(`\n── Lane ${ofLanes.length}\n${ofLanes.at(-1).output}`);
-  }
+  const ofLanes = await withClaims((claims) => runTogether(lanes, claims));
   const results = await runAgain(ofLanes);
   if (alone.length > 0) {
     console.log('\n── Tests that measure time or memory, run alone');
-    results.push(await startLane(alone, { lane: 1, quiet: false, nodeOptions: [] }).result);
+    results.push(await runAlone(alone, []));
   }
   return {
     code: results.find(({ code }) => code !== 0)?.code ?? 0,
@@ -101,6 +85,18 @@ export async function runInLanes({ lanes, alone = [] }) {
     repeated: ofLanes.flatMap(failedFilesOf),
     output: results.map(({ output }) => output).join('\n'),
   };
+}
+
+async function runTogether(lanes, claims) {
+  const first = startLane(lanes[0], { lane: 1, claims, quiet: false });
+  await first.started;
+  const others = lanes.slice(1).map((files, at) => startLane(files, { lane: at + 2, claims, quiet: true }));
+  const results = [await first.result];
+  for (const { result } of others) {
+    results.push(await result);
+    console.log(`\n── Lane ${results.length}\n${results.at(-1).output}`);
+  }
+  return results;
 }
 
 function failedFilesOf({ output }) {
@@ -115,34 +111,36 @@ async function runAgain(lanes) {
   const files = lanes.flatMap(failedFilesOf);
   if (files.length === 0) return lanes;
   console.log(`\n── Running failed files again, without the other lanes: ${files.join(', ')}`);
-  const again = await startLane(files, { lane: 1, quiet: false }).result;
+  const again = await runAlone(files);
   return [...lanes.map((lane) => (failedFilesOf(lane).length > 0 ? { ...lane, code: 0 } : lane)), again];
 }
 
-/** Distributes the files, the heaviest first. Each goes to the lane that has the least weight so far. */
-export function distribute(files, count) {
-  const lanes = Array.from({ length: count }, () => ({ weight: 0, files: [] }));
-  const weighed = files.map((file) => ({ file, weight: weightOf(file) }));
-  for (const { file, weight } of weighed.toSorted((a, b) => b.weight - a.weight)) {
-    const lightest = lanes.reduce((least, lane) => (lane.weight < least.weight ? lane : least));
-    lightest.files.push(file);
-    lightest.weight += weight;
+/**
+ * Offers all files to each lane, so that the lanes end together. Half of them begin with the slow files, which often wait,
+ * and the others with the rest, which keep the processor busy.
+ */
+export function shareFiles(files, count) {
+  const slow = SLOW_FILES.filter((file) => files.includes(file));
+  const rest = files.filter((file) => !slow.includes(file));
+  return Array.from({ length: count }, (_, at) => (at % 2 === 0 ? [...rest, ...slow] : [...slow, ...rest]));
+}
+
+/** @param work gets an empty folder, in which lanes note the files that they take */
+async function withClaims(work) {
+  const folder = mkdtempSync(join(tmpdir(), 'rooftally-claims-'));
+  try {
+    return await work(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
   }
-  // Each lane begins at another folder. Otherwise all would drive a browser at one time, and wait for leases at another.
-  return lanes.map((lane, at) => {
-    const sorted = lane.files.toSorted();
-    const first = Math.floor((sorted.length * at) / count);
-    return [...sorted.slice(first), ...sorted.slice(0, first)];
-  });
 }
 
-function weightOf(file) {
-  const [, perKb] = SECONDS_PER_KB.find(([folders]) => folders.test(file));
-  return SECONDS[file] ?? (statSync(join(PROJECT_FOLDER, file)).size / 1_000) * perKb;
+function runAlone(files, nodeOptions) {
+  return withClaims((claims) => startLane(files, { lane: 1, claims, quiet: false, nodeOptions }).result);
 }
 
-function startLane(files, { lane, quiet, nodeOptions = FEWER_COLLECTIONS }) {
-  const child = spawn(process.execPath, [...nodeOptions, MOCHA, ...files], {
+function startLane(files, { lane, claims, quiet, nodeOptions = FEWER_COLLECTIONS }) {
+  const child = spawn(process.execPath, [...nodeOptions, LANE, claims, ...files], {
     cwd: PROJECT_FOLDER,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {

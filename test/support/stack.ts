@@ -23,6 +23,11 @@ export function getStack(): Stack {
   return running;
 }
 
+// An unhandled rejection ends a process in production, but mocha ignores it. Thrown again, it fails the running test.
+process.on('unhandledRejection', (reason) => {
+  throw reason;
+});
+
 /** Commands use the language of the terminal, and the tests expect English. */
 process.env.LC_ALL = 'C.UTF-8';
 
@@ -65,7 +70,18 @@ const SLOWEST_FILES = 10;
 /** Seconds that each file took, with its hooks. */
 const fileTimes = new Map<string, number>();
 
-function timeFiles(runner: Runner): void {
+const counts = { passed: 0, failed: 0 };
+
+/** Counts the results and measures the files, for the summary that `stopServers` prints. */
+export function watchRun(runner: Runner): void {
+  runner.on('pass', () => {
+    counts.passed += 1;
+  });
+  runner.on('fail', (failed: Runnable) => {
+    counts.failed += 1;
+    const file = failed.file ?? failed.parent?.file;
+    if (file !== undefined) failedFiles.add(relative(PROJECT_FOLDER, file));
+  });
   let startedMs = performance.now();
   const isTopLevel = ({ parent, file }: Suite) => parent?.root === true && file !== undefined;
   runner.on('suite', (suite) => {
@@ -78,12 +94,14 @@ function timeFiles(runner: Runner): void {
   });
 }
 
-export async function mochaGlobalSetup(this: Runner): Promise<void> {
-  timeFiles(this);
-  this.on('fail', (failed: Runnable) => {
-    const file = failed.file ?? failed.parent?.file;
-    if (file !== undefined) failedFiles.add(relative(PROJECT_FOLDER, file));
-  });
+/** Mocha's command calls these two. A lane (`lane.ts`) calls the functions behind them. */
+export function mochaGlobalSetup(this: Runner): Promise<void> {
+  watchRun(this);
+  return startServers();
+}
+export const mochaGlobalTeardown = stopServers;
+
+export async function startServers(): Promise<void> {
   running = await startStack({
     purpose: 'test',
     ...(lane === '1' ? {} : { instance: `lane-${lane}` }),
@@ -102,8 +120,7 @@ export async function mochaGlobalSetup(this: Runner): Promise<void> {
   console.log(`  Tests run on ${describe(running)}`);
 }
 
-export async function mochaGlobalTeardown(this: Runner): Promise<void> {
-  const { passes = 0, failures = 0 } = this.stats ?? {};
+export async function stopServers(): Promise<void> {
   const ranOn = running ? describe(running) : 'nothing';
   // The template is the database from which the tables of the test databases are copied.
   await dropTemplate();
@@ -114,7 +131,7 @@ export async function mochaGlobalTeardown(this: Runner): Promise<void> {
   for (const [file, seconds] of slowest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
   console.log(`Tests ran on ${ranOn}`);
   for (const file of failedFiles) console.log(`Failed in ${file}`);
-  console.log(`${passes} passed, ${failures} failed`);
+  console.log(`${counts.passed} passed, ${counts.failed} failed`);
   exitIfStillOpen();
 }
 
