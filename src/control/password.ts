@@ -19,9 +19,9 @@ const HASH_BYTES = 32;
 const derive = promisify<string, Buffer, number, object, Buffer>(scrypt);
 
 /** @returns `scrypt:<log N>:<r>:<p>:<salt>:<hash>` */
-export async function hashPassword(password: string): Promise<string> {
+export async function hashPassword(password: string, cost = COST): Promise<string> {
   const salt = randomBytes(SALT_BYTES);
-  return formatHash(COST, salt, await runScrypt(password, salt, COST));
+  return formatHash(cost, salt, await runScrypt(password, salt, cost));
 }
 
 /** Takes as long for a user that does not exist (`storedHash` is null) as for a wrong password. */

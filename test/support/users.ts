@@ -12,16 +12,15 @@ import { insertUser } from '../../src/store/people/users.ts';
 import type { Sql } from '../../src/store/sql.ts';
 
 export const PASSWORD = 'seven green roofs';
-/** All users have the same hash, because hashing takes a tenth of a second. */
-let hash: Promise<string> | null = null;
+/** A stored hash names its cost. That of production would make each sign-in of a test take up to half a second. */
+const PASSWORD_HASH = await hashPassword(PASSWORD, { logN: 4, r: 8, p: 1 });
 
 /** Creates a user with `PASSWORD`, and the session that `signedInAs` uses. @returns the user's id */
 export async function addUser(sql: Sql, name: string, roles: readonly UserRole[]): Promise<string> {
-  hash ??= hashPassword(PASSWORD);
   const userId = await insertUser(sql, {
     name,
     nameKey: userNameKey(name),
-    passwordHash: await hash,
+    passwordHash: PASSWORD_HASH,
     roles: completeRoles(roles),
   });
   await insertSession(sql, { secret: secretOf(userId), userId, lastsMs: SESSION_MS });
