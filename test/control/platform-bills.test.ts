@@ -25,6 +25,7 @@ import {
 } from '../support/factory.ts';
 import { openPayments, type Payments, submitAll } from '../support/payments.ts';
 import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
   Audits,
@@ -35,6 +36,7 @@ import {
   PartnerBills,
   PlatformAccounts,
   PlatformBills,
+  Tasks,
 } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
@@ -179,6 +181,21 @@ describe('control: platform bills', () => {
       );
       expect(anew, 'nothing of the deleted one').to.deep.equal({ status: 'NOT_VERIFIED', payable: '0.00' });
     });
+
+    for (const table of [Tasks, Audits])
+      it(`ENG-2 bill, message and audit entry are one transaction: if ${table} cannot be written, none is stored`, async () => {
+        await refuseWrites(world.store, table, UNKNOWN_REFUSAL);
+        try {
+          expect((await own.send({ bills: [own.bill(0, JANUARY)] })).status).to.equal(500);
+        } finally {
+          await acceptWrites(world.store);
+        }
+        expect([await storedBills(), await messages(), await listAudit(world.store)]).to.deep.equal([
+          [],
+          [],
+          [],
+        ]);
+      });
 
     it('DIF-1 DIF-4 CON-4 ENG-2 ENG-7 many bills and deletions in one request: one message for the changes and one for the deletions, each with its bills and its origin', async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });

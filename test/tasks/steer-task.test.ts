@@ -324,7 +324,7 @@ describe('tasks: stop, resume, cancel', () => {
     ['payment-submit', 'PAYMENT_SUBMIT:1:LOCK_ACTIVATE', false, true],
     ['payment-submit', 'PAYMENT_SUBMIT:1:AUDIT_PLAN', false, true],
   ] as const)
-    it(`ENG-14 LCK-23 a task at ${stage} (${businessKey}) ${cancellable ? 'can' : 'cannot'} be cancelled, and ${reopenable ? 'can' : 'cannot'} be reopened`, () => {
+    it(`ENG-14 LCK-8 LCK-23 a task at ${stage} (${businessKey}) ${cancellable ? 'can' : 'cannot'} be cancelled, and ${reopenable ? 'can' : 'cannot'} be reopened`, () => {
       const task = { stage, businessKey, status: TaskStatus.CANCELLED, errorCode: 'CANCELLED' };
       expect(obstacleToCancel(task) === null).to.equal(cancellable);
       expect(
