@@ -162,7 +162,7 @@ const ACCOUNTS = {
     ),
   },
   platform: {
-    sum: selectSumsOf(platformBill, 'uk_platform_bill'),
+    sum: selectSumsOf(platformBill, 'idx_platform_bill_sums'),
     write: updateTotalsOf(platformAccount, ''),
   },
 } as const;
