@@ -67,30 +67,35 @@ const CHEAP_TABLES: MysqlOptions = { 'skip-log-bin': '1', 'innodb-file-per-table
 const failedFiles = new Set<string>();
 
 const SLOWEST_FILES = 10;
-/** Seconds that each file took, with its hooks. */
+/** Seconds that each file took, with its hooks, in the order in which the files began. */
 const fileTimes = new Map<string, number>();
 
 const counts = { passed: 0, failed: 0 };
 
 /** Counts the results and measures the files, for the summary that `stopServers` prints. */
 export function watchRun(runner: Runner): void {
-  runner.on('pass', () => {
-    counts.passed += 1;
-  });
-  runner.on('fail', (failed: Runnable) => {
-    counts.failed += 1;
-    const file = failed.file ?? failed.parent?.file;
-    if (file !== undefined) failedFiles.add(relative(PROJECT_FOLDER, file));
-  });
   let startedMs = performance.now();
   const isTopLevel = ({ parent, file }: Suite) => parent?.root === true && file !== undefined;
   runner.on('suite', (suite) => {
-    if (isTopLevel(suite)) startedMs = performance.now();
+    if (!isTopLevel(suite)) return;
+    startedMs = performance.now();
+    const file = relative(PROJECT_FOLDER, suite.file!);
+    fileTimes.set(file, fileTimes.get(file) ?? 0);
   });
   runner.on('suite end', (suite) => {
     if (!isTopLevel(suite)) return;
     const file = relative(PROJECT_FOLDER, suite.file!);
-    fileTimes.set(file, (fileTimes.get(file) ?? 0) + (performance.now() - startedMs) / 1_000);
+    fileTimes.set(file, fileTimes.get(file)! + (performance.now() - startedMs) / 1_000);
+  });
+  runner.on('pass', () => {
+    counts.passed += 1;
+  });
+  runner.on('fail', (failed: Runnable, error: { uncaught?: boolean }) => {
+    counts.failed += 1;
+    // An uncaught error may come from work that the previous file has left behind.
+    if (error.uncaught) for (const file of [...fileTimes.keys()].slice(-2)) failedFiles.add(file);
+    const file = failed.file ?? failed.parent?.file;
+    if (file !== undefined) failedFiles.add(relative(PROJECT_FOLDER, file));
   });
 }
 
