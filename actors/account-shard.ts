@@ -5,16 +5,6 @@
  * and the account totals, and requests new snapshots. Read `#refreshAccounts` first. After a push, it normally runs once,
  * for all stations of the task.
  *
- * Large refreshes and failures need three more terms:
- * - An *account* here means both sides' accounts of one platform station. Before it is read, it is a `Unit`: at least
- *   the station's id and the number of its differences (`scopeCount`). After reading, it is an `AccountToRefresh`.
- * - A *step* is those accounts of a task that one transaction refreshes.
- * - The *strategy* says which differences are refreshed: those that the task names (stage `account-shard`, as after a
- *   push; `named-differences.ts`), or all up to a given month (stage `account-full`; `up-to-cut-off.ts`).
- *
- * If a step fails, it is halved until the account that fails stands alone. This account is retried, and skipped if it
- * keeps failing (`onFailure`).
- *
  * Reads: the partner's terms, differences, partner bills, payments.
  * Writes: both bills, differences, both accounts, progress, the result of each account, places.
  * Next: `work` in `snapshot.ts`.
@@ -78,6 +68,17 @@ export function fullRefreshActor(needs: AccountActorNeeds): StageHandler {
   return new AccountActor(needs, upToCutOff);
 }
 
+/**
+ * The code for large refreshes and for failures uses three terms:
+ * - An *account* here means both sides' accounts of one platform station. Before it is read, it is a `Unit`: at least
+ *   the station's id and the number of its differences (`scopeCount`). After reading, it is an `AccountToRefresh`.
+ * - A *step* is those accounts of a task that one transaction refreshes.
+ * - The *strategy* says which differences are refreshed: those that the task names (stage `account-shard`, as after a
+ *   push; `named-differences.ts`), or all up to a given month (stage `account-full`; `up-to-cut-off.ts`).
+ *
+ * If a step fails, it is halved until the account that fails stands alone. This account is retried, and skipped if it
+ * keeps failing (`onFailure`).
+ */
 class AccountActor<Unit extends AccountUnit> implements StageHandler {
   readonly stage: StageName;
   readonly #needs: AccountActorNeeds;

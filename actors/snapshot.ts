@@ -44,7 +44,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
     refreshes.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
   );
 
-  // Not for a push: create missing snapshots. Opening a selection session requests this.
+  // Special case: create missing snapshots. Opening a selection session requests this.
   await insertMissingSnapshots(tx, tasks.map(creationOf));
 
   // 2. Copy the present figures into the snapshots that exist.

@@ -108,7 +108,7 @@ class StationActor implements StageHandler {
       // 3. Reset the verifications, update the totals, and write a hand-over ("compare these bills") for each station.
       await updateLedgerAndHandOver(tx, writable, bills);
 
-      // 4. Move the written bills from STATION_PENDING to DIFF_PENDING.
+      // 4. Move the written bills from STATION_PENDING to DIFF_PENDING. The others end as STALE.
       await moveCommittedRows(tx, writable.map(rangeOf));
       this.#wakeDifferenceStage(tx, writable);
     }

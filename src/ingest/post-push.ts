@@ -4,7 +4,7 @@
  * - Reads: identities, station mappings, bill locks.
  * - Writes, in one transaction: the identity, the push, its rows with their places, one task for each station.
  * - Next: `work` in `actors/station.ts` runs these tasks.
- * - Protected by: the lock on the identity row.
+ * - Protected by: the identity's unique key and row lock.
  *
  * `answerPush` lists the steps. A request's *identity* is its partner and idempotency key: a repeated request gets the
  * first answer again (a replay).

@@ -1,8 +1,8 @@
 /**
- * Activation phase of a submit, after its version was published (PAY-5). It works in steps: reserved locks become
- * ACTIVE, and locks of bills that a revision has kept move to the new version. Then the bills that the revision has
- * removed are released from the version published before. The phase waits while a release of another version of the
- * order is unfinished.
+ * Activation phase of a submit, after its version was published (PAY-5). Step by step, its reserved locks become ACTIVE.
+ *
+ * Only in a revision: locks of kept bills move to the new version, and then the removed bills are released from the
+ * version published before. The phase waits while a release of another version of the order is unfinished.
  *
  * Next: `planAudit` in `plan-audit.ts`.
  * Protected by: the rows of both versions. The earlier one is locked first, so that its releases cannot run during a

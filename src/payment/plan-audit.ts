@@ -17,9 +17,8 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const { bills, amount } = await sumOrderBills(tx, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
-  // These calls change the locked rows in memory; the transaction writes them before its commit. The phase has only one
-  // step, so it counts all bills at once and stores no position from which to continue.
   order.startAudit(version);
+  // The phase has one step, so it stores no cursor.
   progress.advance(task, NO_LAST_ITEM, bills);
   progress.finish(task);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { bills, amount } };

@@ -20,21 +20,20 @@ export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: S
   if (order.orderStatus !== 'OPEN')
     throw new Failure('ORDER_NOT_OPEN', `Order ${order.id} is ${order.orderStatus}`, { retryable: false });
 
-  // Rare: locks of another version are being released. Kept bills could then lose their locks after the count. A
-  // payment result cannot request a new release meanwhile, because it needs the order's row.
-  // During such a release, this call throws `BusyError`, and the engine runs the task again later.
+  // Only in a revision: wait while locks of another version are being released, because kept bills could lose their
+  // locks after the count. A payment result cannot request a new release meanwhile: it needs the order's row.
   await postponeWhileReleasing(tx, version);
 
   // 1. Check that each bill of the version has its lock. `bills` is their number.
   const bills = await requireAllBillsLocked(tx, submit);
 
-  // 2. Publish the version. The transaction writes the changes of these locked entities automatically.
+  // 2. Publish the version.
   beginPhase(task, submit);
   version.move('BUILT', 'PUBLISHED');
   order.publish(version);
   session.move(version, 'PUBLISHING', 'PUBLISHED_LOCK_SYNCING');
 
-  // 3. End this phase, and create the task of the next one. It has one step, so it needs no cursor (`NO_LAST_ITEM`).
+  // 3. End this phase, and create the task of the next one. Publishing has one step, so it stores no cursor.
   progress.advance(task, NO_LAST_ITEM, bills);
   progress.finish(task);
   await createPhaseTask(tx, 'LOCK_ACTIVATE', submit);

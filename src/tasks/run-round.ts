@@ -106,7 +106,9 @@ export async function runRound(
       round.busy = leases.busy;
       round.hasBegun = true;
       const startedMs = monotonicMs();
-      const committed = await turn.engine.store.transaction('run tasks', (tx) => runInTransaction(turn, tx, round));
+      const committed = await turn.engine.store.transaction('run tasks', (tx) =>
+        runInTransaction(turn, tx, round),
+      );
       reportResults(turn, round, monotonicMs() - startedMs);
       return committed;
     });
