@@ -162,7 +162,8 @@ const ACCOUNTS = {
     ),
   },
   platform: {
-    sum: selectSumsOf(platformBill, 'idx_platform_bill_sums'),
+    // Not `idx_platform_bill_sums`: with the statistics of an empty table, MySQL reads all of that index.
+    sum: selectSumsOf(platformBill, 'uk_platform_bill'),
     write: updateTotalsOf(platformAccount, ''),
   },
 } as const;

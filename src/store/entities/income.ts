@@ -153,7 +153,7 @@ export const PlatformBill = defineEntity({
   uniques: [{ name: 'uk_platform_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
     { name: 'idx_platform_bill_list', properties: ['billYearMonth', 'partnerOrgId', 'id', 'delFlag'] },
-    // Each push adds up all bills of its accounts. With this index, their rows need not be read.
+    // Has all amounts that are added up for an account. The stages no longer use it (see `projections.ts`).
     {
       name: 'idx_platform_bill_sums',
       properties: [
