@@ -95,13 +95,13 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
   // 1. Receive the body, and check the fields of each bill. The checked bills are kept in a temporary file.
   const options = readPushOptions(request);
   await using push = await readPush(request, options, ingest);
-
-  // Special case: a repeated request gets its first answer again.
   const requestIdentity = {
     ...partnerOf(request),
     key: options.identityKey,
     contentDigest: push.contentDigest,
   };
+
+  // Special case: a repeated request gets its first answer again.
   const earlier = options.dryRun ? null : await findEarlierPush(ingest.store, requestIdentity);
   if (earlier !== null) return await replay(response, ingest, requestIdentity, earlier);
 

@@ -46,9 +46,11 @@ export async function lockEarlierVersion(tx: Transaction, data: SubmitTaskData):
 /** Does one step. The engine calls it again while it returns `continues`. */
 export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, progress } = submit;
+
+  // Only in a revision: find the version published before, and wait while another version has an open release.
   const earlier = await findPublishedBefore(tx, version);
-  // Throws BusyError if the phase must wait. The engine then rolls back, and runs the task again later.
   await postponeWhileReleasing(tx, version);
+
   // Marks the phase as running. Throws if it has ended and must not run again.
   beginPhase(task, submit);
   const locksMax = progress.batchSize ?? LOCKS_PER_STEP;
