@@ -34,12 +34,19 @@ const CHECKS = [
 const TESTS = { heading: 'Tests', script: 'mocha' };
 /** This pattern is not in .mocharc.json, because mocha would then run all tests even if files are named. */
 const ALL_TESTS = 'test/**/*.test.ts';
+/** These prove limits that show only with much data, so `npm test` leaves them to the full run. */
+const ONLY_IN_FULL_RUN = ['test/fairness/flood.test.ts', 'test/ingest/large-push.test.ts'];
 const LANES = 4;
 const FULL = '--full';
 /** The tests of the first lane mostly wait for alerts. */
 const FULL_LANES = [
   ['test/monitoring/*.test.ts', 'test/tasks/state-machine.test.ts', 'test/chain/combined-stages.test.ts'],
-  ['test/faults/*.test.ts', 'test/chain/any-order.test.ts'],
+  [
+    'test/faults/*.test.ts',
+    'test/chain/any-order.test.ts',
+    'test/start/redis-forms.test.ts',
+    'test/examples/story.test.ts',
+  ],
   ['test/console/*.test.ts', 'test/control/mapping-imports.test.ts', 'test/ingest/formats.property.test.ts'],
 ];
 const FULL_ALONE = [
@@ -108,9 +115,10 @@ async function runStep({ heading, script }, mochaArgs) {
 
 /** If addresses of running servers are given, all tests use those servers, one test after the other. */
 async function runTests(mocha, mochaArgs) {
+  const all = filesOf(ALL_TESTS).filter((file) => !ONLY_IN_FULL_RUN.includes(file));
   if (mochaArgs.length === 0 && !areServersGiven())
-    return (await runInLanes({ lanes: shareFiles(filesOf(ALL_TESTS), LANES) })).code;
-  const files = namesFiles(mochaArgs) ? [] : [ALL_TESTS];
+    return (await runInLanes({ lanes: shareFiles(all, LANES) })).code;
+  const files = namesFiles(mochaArgs) ? [] : all;
   return launch(mocha, [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
 }
 

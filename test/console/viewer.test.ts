@@ -69,7 +69,8 @@ describe('console: a viewer', () => {
       const { page, context, moveTo } = await world.visit({ locale, roles: [] });
       const withAllRoles = await world.visit({ locale });
       const requests = collectWriteRequests(page);
-      for (const route of routes) {
+      // `npm test` visits only the pages with actions; the full run visits all.
+      for (const route of FULL_RUN ? routes : ROUTES_WITH_ACTIONS) {
         const path = pathOf(route, work);
         await moveTo(path);
         const count = await page.locator(BUTTONS).count();

@@ -1,4 +1,5 @@
 /** Runs the steps of `npm run demo` on a complete system: the example's pushes, the payments and the inspection. */
+
 import { expect } from 'chai';
 import type { DemoContext } from '../../examples/demo/demo-context.ts';
 import { loadExample } from '../../examples/demo/load-example.ts';
@@ -21,6 +22,7 @@ import { ApiClient } from '../../src/cli/api-client.ts';
 import { LiveLines } from '../../src/cli/live-lines.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import type { Text } from '../../src/domain/text.ts';
+import { FULL_RUN } from '../support/full-run.ts';
 import {
   ADMIN_TOKEN,
   askControl,
@@ -146,14 +148,16 @@ describe('the demo, on a complete system', () => {
     expect(output).to.have.length(1);
   }).timeout(STORY_TIMEOUT_MS);
 
-  it('a second run on the same data gives the same results', async () => {
-    expect(await runDemoPushes()).to.deep.equal([]);
-    await assertConsistent(system.store);
-  }).timeout(STORY_TIMEOUT_MS);
+  if (FULL_RUN)
+    it('a second run on the same data gives the same results', async () => {
+      expect(await runDemoPushes()).to.deep.equal([]);
+      await assertConsistent(system.store);
+    }).timeout(STORY_TIMEOUT_MS);
 
-  it('a second run of the payment scenes uses other bills', async () => {
-    const context = await makeDemoContext();
-    expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
-    expect(await runInspection(context)).to.deep.equal([]);
-  }).timeout(STORY_TIMEOUT_MS);
+  if (FULL_RUN)
+    it('a second run of the payment scenes uses other bills', async () => {
+      const context = await makeDemoContext();
+      expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
+      expect(await runInspection(context)).to.deep.equal([]);
+    }).timeout(STORY_TIMEOUT_MS);
 });

@@ -2,10 +2,12 @@
  * The database loses its latest data: a backup is restored, or an outdated replica takes over. Ids that partners,
  * clerks and the bank have received since then are never assigned again.
  */
+
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { pick } from '../../src/store/statement.ts';
 import { type Backup, copyDataFolder, dumpDatabase, listIds } from '../support/backups.ts';
+import { FULL_RUN } from '../support/full-run.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   askControl,
@@ -137,9 +139,10 @@ describe('ids after the database has lost data', function () {
     });
   });
 
-  it('IDS-1 an outdated replica takes over while Rooftally is running: no id is assigned again', async () => {
-    stack = await startSmallStack(INSTANCE);
-    system = await startTestSystem({ stack });
-    await proveNothingIsAssignedAgain(async () => (await copyDataFolder(stack!)).restoreAsReplica);
-  });
+  if (FULL_RUN)
+    it('IDS-1 an outdated replica takes over while Rooftally is running: no id is assigned again', async () => {
+      stack = await startSmallStack(INSTANCE);
+      system = await startTestSystem({ stack });
+      await proveNothingIsAssignedAgain(async () => (await copyDataFolder(stack!)).restoreAsReplica);
+    });
 });

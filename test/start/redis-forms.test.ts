@@ -1,4 +1,5 @@
 /** Types of Redis on which accepted pushes would never be processed are refused at start. Sentinel is supported. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
@@ -6,6 +7,7 @@ import { readConfig } from '../../config/config.ts';
 import type { Failure } from '../../src/errors.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
+import { FULL_RUN } from '../support/full-run.ts';
 import { type RedisProcess, startRedisProcess } from '../support/redis-process.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, until, untilDone } from '../support/rooftally.ts';
@@ -109,31 +111,36 @@ describe('types of Redis servers', function () {
     it('RUN-3 the address of a sentinel is refused as that of Redis, and the error shows the form for sentinels', () =>
       expectRefusal(sentinel.url, /sentinel.*redis\+sentinel:\/\/.*name/));
 
-    it('RUN-3 with Sentinel, work continues after the primary has failed and the replica has taken over', async () => {
-      const client = new Redis(sentinel.url, { enableReadyCheck: false });
-      await until('the sentinel to know the replica', DEADLINE_MS, async () =>
-        ((await client.call('SENTINEL', 'REPLICAS', 'ours')) as unknown[]).length === 1 ? true : null,
-      );
-      const running = await start(`redis+sentinel://127.0.0.1:${sentinel.port}/ours`);
-      try {
-        const roofs = await makeRoofs(testStore.store, { stations: 5, months: ['2026-01'] });
-        const first = await push(running.address, roofs.partner.key, roofs.pushOf());
-        await untilDone(running.address, roofs.partner.key, first.body.pushId);
-        await primary.server.kill();
-        const second = await push(
-          running.address,
-          roofs.partner.key,
-          roofs.pushOf(() => ({ rent: '121.00' })),
+    if (FULL_RUN)
+      it('RUN-3 with Sentinel, work continues after the primary has failed and the replica has taken over', async () => {
+        const client = new Redis(sentinel.url, { enableReadyCheck: false });
+        await until('the sentinel to know the replica', DEADLINE_MS, async () =>
+          ((await client.call('SENTINEL', 'REPLICAS', 'ours')) as unknown[]).length === 1 ? true : null,
         );
-        expect(second.status).to.equal(202);
-        const done = await untilDone(running.address, roofs.partner.key, second.body.pushId, DEADLINE_MS);
-        expect(done.state).to.equal('COMPLETE');
-        const primaryAddress = (await client.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'ours')) as string[];
-        expect(Number(primaryAddress[1])).to.equal(replica.port);
-      } finally {
-        client.disconnect();
-        await running.stop();
-      }
-    });
+        const running = await start(`redis+sentinel://127.0.0.1:${sentinel.port}/ours`);
+        try {
+          const roofs = await makeRoofs(testStore.store, { stations: 5, months: ['2026-01'] });
+          const first = await push(running.address, roofs.partner.key, roofs.pushOf());
+          await untilDone(running.address, roofs.partner.key, first.body.pushId);
+          await primary.server.kill();
+          const second = await push(
+            running.address,
+            roofs.partner.key,
+            roofs.pushOf(() => ({ rent: '121.00' })),
+          );
+          expect(second.status).to.equal(202);
+          const done = await untilDone(running.address, roofs.partner.key, second.body.pushId, DEADLINE_MS);
+          expect(done.state).to.equal('COMPLETE');
+          const primaryAddress = (await client.call(
+            'SENTINEL',
+            'GET-MASTER-ADDR-BY-NAME',
+            'ours',
+          )) as string[];
+          expect(Number(primaryAddress[1])).to.equal(replica.port);
+        } finally {
+          client.disconnect();
+          await running.stop();
+        }
+      });
   });
 });

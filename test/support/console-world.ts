@@ -71,7 +71,10 @@ export async function startConsoleWorld({ withPushes = true } = {}): Promise<Con
     environment: process.env,
     log: (line) => console.log(`  ${line}`),
   });
-  const system = await startTestSystem();
+  // Most of the time this system is idle. Scanning for due work less often saves the processor for the browser.
+  const system = await startTestSystem({
+    environment: FULL_RUN ? {} : { ROOFTALLY_SCAN_INTERVAL_MS: '1000' },
+  });
   const pushIds = await pushExample(system, withPushes);
   // In the full run, a second process shares the work that people start.
   const worker = FULL_RUN ? await startWorkerProcess(system, 'second-worker') : null;

@@ -1,7 +1,7 @@
 /**
  * Decides how much a test does. `npm test` must be fast; `npm run test:full` sets ROOFTALLY_TEST_FULL and may take
- * long. Both run the same tests, except those that compare durations: these fail on a busy machine, so only the full
- * run has them.
+ * long. Only the full run has the tests that compare durations, which fail on a busy machine, and those that need a
+ * failover or much data.
  */
 
 export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
