@@ -106,15 +106,15 @@ function failedFilesOf({ output }) {
 
 /**
  * Runs the failed test files once more, alone.
- * @returns the lanes and the second run. A lane that has crashed or left something open stays failed.
+ * @returns the lanes and the second run. A lane that failed without naming a file has crashed, or has left
+ * something open, and stays failed. If it names one, the failed test may be what left something open.
  */
 async function runAgain(lanes) {
   const files = lanes.flatMap(failedFilesOf);
   if (files.length === 0) return lanes;
   console.log(`\n── Running failed files again, without the other lanes: ${files.join(', ')}`);
   const again = await runAlone(files);
-  const hasOnlyFailedTests = (lane) => lane.code === 1 && failedFilesOf(lane).length > 0;
-  return [...lanes.map((lane) => (hasOnlyFailedTests(lane) ? { ...lane, code: 0 } : lane)), again];
+  return [...lanes.map((lane) => (failedFilesOf(lane).length > 0 ? { ...lane, code: 0 } : lane)), again];
 }
 
 /**
