@@ -2,6 +2,7 @@
  * `runCommand` runs a command in this process, with only the given environment variables, and returns its printed
  * lines. `renumber` changes the number of the installation, with which its ids begin; each test starts with 0.
  */
+
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { mock } from 'node:test';
@@ -13,7 +14,7 @@ import { serveCommand } from '../../src/cli/serve.ts';
 import { findFreePort, isFree } from '../../src/stack/ports.ts';
 import { renumberInstallation } from '../../src/store/installation/claim-installation.ts';
 import { findInstallation } from '../../src/store/installation/installations.ts';
-import { Store } from '../../src/store/transaction.ts';
+import { SqlRunner } from '../../src/store/sql.ts';
 import { runCommand } from '../support/commands.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
@@ -66,8 +67,9 @@ describe('the commands renumber, migrate, doctor and serve', () => {
   });
 
   it('doctor accepts a database without the variable transaction_isolation, such as MariaDB 10.11', async () => {
-    const { many } = Store.prototype;
-    mock.method(Store.prototype, 'many', function (this: Store, statement: unknown, values: unknown) {
+    // A mock on `Store`, which only inherits the method, would leave a copy there that hides later mocks.
+    const { many } = SqlRunner.prototype;
+    mock.method(SqlRunner.prototype, 'many', function (this: SqlRunner, statement: unknown, values: unknown) {
       if (/@@\S*transaction_isolation/.test(JSON.stringify(statement)))
         throw new Error('Unknown system variable');
       return Reflect.apply(many, this, [statement, values]);
