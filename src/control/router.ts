@@ -111,7 +111,7 @@ export function createControlRouter(dependencies: ControlDependencies): Router {
   router.use('/login', loginRouter({ token, wrongTokens, db: store, home }));
   router.use('/logout', logoutRouter(store, token));
   router.use('/board', boardRouter({ engine: dependencies.engine, token, authenticate }));
-  router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument()));
+  router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument));
   const requestChecks = [
     requireRoleOfRoute(rolesOfRoutes()),
     parseBodies(),

@@ -49,7 +49,7 @@ export function createApp(dependencies: AppDependencies): Express {
   // `discardRestOfBody` acts only after an early answer, while the client is still sending.
   app.use(discardRestOfBody(), securityHeaders());
   app.use(healthRouter(readinessOf(dependencies)));
-  app.get('/openapi.json', serveOpenApi(openApiDocument()));
+  app.get('/openapi.json', serveOpenApi(openApiDocument));
   app.use('/docs', docsRouter());
   const { homePath } = dependencies;
   if (homePath !== undefined) app.get('/', (_request, response) => response.redirect(303, homePath));

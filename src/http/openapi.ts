@@ -81,9 +81,11 @@ export function openApiDocument(): Json {
   };
 }
 
-export function serveOpenApi(document: Json): RequestHandler {
-  const text = JSON.stringify(document);
+/** The document is built at the first request, because most processes are never asked for it. */
+export function serveOpenApi(buildDocument: () => Json): RequestHandler {
+  let text: string | undefined;
   return (_request, response) => {
+    text ??= JSON.stringify(buildDocument());
     response.type('json').send(text);
   };
 }
