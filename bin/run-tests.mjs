@@ -36,7 +36,8 @@ const TESTS = { heading: 'Tests', script: 'mocha' };
 const ALL_TESTS = 'test/**/*.test.ts';
 /** These prove limits that show only with much data, so `npm test` leaves them to the full run. */
 const ONLY_IN_FULL_RUN = ['test/fairness/flood.test.ts', 'test/ingest/large-push.test.ts'];
-const LANES = 4;
+/** Three lanes keep two cores busy. A fourth only makes each test slower, and waiting tests then poll for longer. */
+const LANES = 3;
 const FULL = '--full';
 /** The tests of the first lane mostly wait for alerts. */
 const FULL_LANES = [

@@ -118,7 +118,7 @@ async function runAgain(lanes) {
 }
 
 /**
- * Offers all files to each lane, so that the lanes end together. Half of them begin with the slow files, which often wait,
+ * Offers all files to each lane, so that the lanes end together. Every second one begins with the slow files, which often wait,
  * and the others with the rest, which keep the processor busy.
  */
 export function shareFiles(files, count) {
