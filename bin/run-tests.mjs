@@ -58,6 +58,7 @@ const FULL_ALONE = [
   'test/lock-release/large.test.ts',
 ];
 const QUICK = '--quick';
+const QUICK_LANES = 2;
 const QUICK_TESTS = [
   'test/*.test.ts',
   'test/domain/*.test.ts',
@@ -73,8 +74,18 @@ const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
 async function main(args) {
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   if (args[0] === FULL) return runFull(args.slice(1));
-  if (args[0] === QUICK) return runSteps([[TYPES, TESTS]], [...filesOf(QUICK_TESTS), ...args.slice(1)]);
+  if (args[0] === QUICK) return runQuick(args.slice(1));
   return runAll(args);
+}
+
+async function runQuick(mochaArgs) {
+  const files = filesOf(QUICK_TESTS);
+  if (mochaArgs.length > 0 || areServersGiven()) return runSteps([[TYPES, TESTS]], [...files, ...mochaArgs]);
+  const [typesCode, tests] = await Promise.all([
+    runSteps([[TYPES]], []),
+    runInLanes({ lanes: shareFiles(files, QUICK_LANES) }),
+  ]);
+  return typesCode || tests.code;
 }
 
 async function runFull(mochaArgs) {
