@@ -211,7 +211,7 @@ export async function insertFailures(
   await sql.changeExactly(
     failures.length,
     'writing failed payments',
-    `INSERT INTO ${paymentFailure}
+    `INSERT INTO ${tableName(PaymentFailure)}
        (${columnNames(PaymentFailure, 'eventId', 'paymentOrderId', 'orderBillId', 'partnerBillId')},
         ${columnNames(PaymentFailure, 'billYearMonth', 'reason', 'failedTime')})
      VALUES ${failures.map(() => '(?, ?, ?, ?, ?, ?, COALESCE(?, CURRENT_TIMESTAMP(3)))').join(', ')}`,
