@@ -118,8 +118,8 @@ async function runAgain(lanes) {
 }
 
 /**
- * Offers all files to each lane, so that the lanes end together. Every second one begins with the slow files, which often wait,
- * and the others with the rest, which keep the processor busy.
+ * Offers all files to each lane, so that the lanes end together. Every second one begins with the slow files, which
+ * often wait, and the others with the rest, which keep the processor busy.
  */
 export function shareFiles(files, count) {
   const slow = SLOW_FILES.filter((file) => files.includes(file));

@@ -7,7 +7,7 @@ import { type Config, readConfig } from '../../config/config.ts';
 import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from './database.ts';
-import { FULL_RUN, sizeOf } from './full-run.ts';
+import { sizeOf } from './full-run.ts';
 import { checkPlaces } from './recompute-places.ts';
 import { Places } from './tables.ts';
 import { assertNoFindings } from './verify.ts';
@@ -50,7 +50,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
     ROOFTALLY_DRAIN_MS: '0',
     ROOFTALLY_LOG_LEVEL: process.env.ROOFTALLY_LOG_LEVEL ?? 'silent',
     ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
-    ROOFTALLY_SCAN_INTERVAL_MS: FULL_RUN ? '250' : '500',
+    ROOFTALLY_SCAN_INTERVAL_MS: String(sizeOf({ short: 500, full: 250 })),
     ROOFTALLY_LEADER_LEASE_MS: '2000',
     ROOFTALLY_SLOT_LEASE_MS: '5000',
     ROOFTALLY_STATION_LEASE_MS: '5000',
