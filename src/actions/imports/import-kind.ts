@@ -1,0 +1,119 @@
+/**
+ * The contract between the import machine and a kind of import. The machine keeps the file, reads it, stores a receipt
+ * for each row, and runs the confirmed rows in steps. A kind only says which columns it has, what would become of each
+ * row, and how a row is written.
+ */
+import type {
+  ImportKindName,
+  ImportStatements,
+  RowOutcome,
+  RowRefusal,
+  ShownChanges,
+} from '../../domain/imports/import.ts';
+import type { Text } from '../../domain/text.ts';
+import type { UserRole } from '../../domain/user-role.ts';
+import type { Table, TableColumns, TableRow } from '../../files/table.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+
+export interface Importer {
+  /** The name in the audit. */
+  readonly name: string;
+  /** True for the admin token. */
+  readonly isProgram: boolean;
+}
+
+/** What an import is for, and who asks for it. */
+export interface ImportSubject {
+  /** For a payment order, this is the order's partner. */
+  readonly partnerOrgId: string | null;
+  readonly paymentOrderId: string | null;
+  /** Who has uploaded the file; once the import is started, who has started it. */
+  readonly importer: Importer;
+}
+
+export interface ImportContext extends ImportSubject {
+  readonly importId: string;
+  /** The SHA-256 of the file. */
+  readonly fileDigest: string;
+  readonly statements: ImportStatements;
+  /** Why the import was started. Null before the start, or if no reason was given. */
+  readonly reason: string | null;
+}
+
+/** What would become of a row. Only a row that is written has a `request`, which must be plain JSON. */
+export type RowVerdict<Request> = (
+  | { readonly outcome: 'CREATED' | 'CHANGED'; readonly request: Request; readonly changes?: ShownChanges }
+  | { readonly outcome: 'UNCHANGED' }
+  | { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal }
+) & {
+  /** The money of the row, for the import's totals. */
+  readonly amount?: string | null;
+  /** Values by column name that the check has found out, such as the household of a bill. They are shown with the row. */
+  readonly found?: Readonly<Record<string, string | null>>;
+};
+
+export interface CheckedRow<Name extends string, Request> {
+  readonly row: TableRow<Name>;
+  readonly verdict: RowVerdict<Request>;
+}
+
+export type RowEnd =
+  | { readonly outcome: Exclude<RowOutcome, 'REFUSED'> }
+  | { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal };
+
+interface KindBase<Name extends string, Request> {
+  readonly name: ImportKindName;
+  readonly role: UserRole;
+  /** What must be named beside the file. With `partner-or-column`, the rows may name their partners instead. */
+  readonly needs: 'partner' | 'partner-or-column' | 'order';
+  readonly columns: TableColumns<Name>;
+  /** A sentence for people about each column that needs one. */
+  readonly hints?: Readonly<Partial<Record<Name, Text>>>;
+  /** Whether a signed-in person must give a reason at the start. */
+  readonly needsReason?: boolean;
+  /**
+   * Called before a file is stored, and again before its import starts.
+   * @throws RefusedError if the subject takes no such file now
+   */
+  admit?(store: Store, subject: ImportSubject): Promise<void>;
+  /**
+   * Yields a verdict for every row, in the order of the file, and writes nothing. A row with `faults` must be refused;
+   * its message names these and all further faults. After a crash the check begins again.
+   * @throws RefusedError to refuse the whole file
+   */
+  check(
+    store: Store,
+    context: ImportContext,
+    table: Table<Name>,
+  ): AsyncIterable<readonly CheckedRow<Name, Request>[]>;
+}
+
+/** A kind whose rows are written in many small transactions. */
+export interface StepwiseKind<Name extends string = string, Request = unknown>
+  extends KindBase<Name, Request> {
+  /**
+   * Writes some rows, by the same rules as the check, because the data may have changed since. If it throws, the rows
+   * are tried again in halves, and a row that fails alone is refused.
+   * @returns an end for each request, in their order
+   */
+  write(tx: Transaction, context: ImportContext, requests: readonly Request[]): Promise<readonly RowEnd[]>;
+}
+
+/** A kind whose whole file becomes one push. */
+export interface PushKind<Name extends string = string> extends KindBase<Name, null> {
+  /**
+   * Checks the rows again and accepts them in its own transaction. After a crash it is called again, and must then
+   * return the same push and the same verdicts.
+   * @returns `pushId` is null if every row is refused
+   * @throws RefusedError to refuse the whole file
+   */
+  push(
+    store: Store,
+    context: ImportContext,
+    table: Table<Name>,
+    /** Stores the final verdicts, in the order of the file. */
+    record: (rows: readonly CheckedRow<Name, null>[]) => Promise<void>,
+  ): Promise<{ readonly pushId: string | null }>;
+}
+
+export type ImportKind = StepwiseKind | PushKind;

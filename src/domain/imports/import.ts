@@ -1,0 +1,35 @@
+/** The kinds and states of an import, and what becomes of each row of its file. */
+import type { Text } from '../text.ts';
+
+export const IMPORT_KINDS = [
+  'stations',
+  'mappings',
+  'own-bills',
+  'bills',
+  'earlier-payments',
+  'results',
+] as const;
+export type ImportKindName = (typeof IMPORT_KINDS)[number];
+
+export const ROW_OUTCOMES = ['CREATED', 'CHANGED', 'UNCHANGED', 'REFUSED'] as const;
+export type RowOutcome = (typeof ROW_OUTCOMES)[number];
+
+/** Rows with these outcomes are written when the import runs. */
+export const WRITING_OUTCOMES: readonly RowOutcome[] = ['CREATED', 'CHANGED'];
+
+export interface RowRefusal {
+  readonly code: string;
+  /** Names all faults of the row. */
+  readonly message: Text;
+}
+
+/** For people: the value before and after, by the name of the column. */
+export type ShownChanges = Readonly<Record<string, readonly [string | null, string | null]>>;
+
+/** What a person has stated about a file. Each statement answers the refusal with the code beside it. */
+export interface ImportStatements {
+  /** `ALL_PAID_NOT_STATED`: the bank's file has no result column, and lists only payments that succeeded. */
+  readonly allPaid?: boolean | undefined;
+  /** `RESULT_MAY_BE_OLD`: why the results belong to this order, although its bills were in an earlier one. */
+  readonly resultsConfirmedBecause?: string | undefined;
+}

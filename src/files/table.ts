@@ -1,0 +1,100 @@
+/**
+ * The types of the table reader (`read-table.ts`): what a caller wants from a file, and what it gets.
+ *
+ * A file that cannot be read, is ambiguous or exceeds a limit is refused as a whole. A wrong cell is a fault of its row
+ * only, so that every row can have a receipt.
+ */
+import type { Text } from '../domain/text.ts';
+
+/**
+ * Decides which spellings a cell may have, and the form of its value.
+ *
+ * - `text`: free text, such as a name or a remark
+ * - `code`: a number or id that names something; invisible characters are removed, and full-width ones made plain
+ * - `amount`: CNY with two decimals, `1234.50`; it may be negative
+ * - `decimal`: any other number, such as a ratio or a count, `0.35`
+ * - `month`: `2026-10`
+ * - `time`: an instant in ISO 8601, in UTC; without a zone, the cell is read as Shanghai time
+ */
+export type ColumnKind = 'text' | 'code' | 'amount' | 'decimal' | 'month' | 'time';
+
+export interface TableColumn {
+  readonly kind: ColumnKind;
+  /** The heading in templates and messages. The column's name in the API is recognised too. */
+  readonly heading: Text;
+  /** Further headings that mean this column and nothing else. */
+  readonly otherHeadings?: readonly string[];
+  /** Whether every row must have a value. If not, the file may also lack the column. */
+  readonly required?: boolean;
+}
+
+export type TableColumns<Name extends string = string> = Readonly<Record<Name, TableColumn>>;
+
+export interface TableLimits {
+  readonly rowsMax: number;
+  readonly unzippedBytesMax: number;
+  readonly cellLengthMax: number;
+}
+
+export interface ReadOptions {
+  /** A person's choices, by heading: the name of a column, or null to leave it unread. They override known headings. */
+  readonly assignments?: Readonly<Record<string, string | null>>;
+  /** The encoding of a text file, if the sender has named it. */
+  readonly charset?: string;
+  readonly limits?: Partial<TableLimits>;
+  /** Ends the reading early. */
+  readonly signal?: AbortSignal;
+  /** Called now and then with the number of rows that were read. */
+  readonly onProgress?: (rowCount: number) => void;
+}
+
+/** What was read as what. It can be stored as JSON. */
+export interface TableLayout<Name extends string = string> {
+  readonly format: 'xlsx' | 'xls' | 'html' | 'xml' | 'csv';
+  /** Null for a workbook. */
+  readonly encoding: string | null;
+  /** The headings of all sheets that were read, from left to right. */
+  readonly columns: readonly FileColumn<Name>[];
+  /** Required columns that the file lacks. Then no row is read, but a person can still assign the headings. */
+  readonly missing: readonly Name[];
+  /** What a person should know: sheets that were not read, hidden rows, a totals row that agrees. */
+  readonly notes: readonly Text[];
+}
+
+export interface FileColumn<Name extends string = string> {
+  /** As written in the file; a column with values but no heading gets its letter, such as `(F)`. */
+  readonly heading: string;
+  /** Null: the column is not read. */
+  readonly name: Name | null;
+  /** Its first few values, as written. Empty if the whole column is empty. */
+  readonly samples: readonly string[];
+}
+
+export interface TableRow<Name extends string = string> {
+  /** The name of the sheet, if several were read. */
+  readonly sheet: string | null;
+  /** The number of the row in its sheet, or of its first line in a text file. */
+  readonly rowNo: number;
+  /** Null if the cell is empty or wrong, or the file lacks the column. */
+  readonly cells: Readonly<Record<Name, string | null>>;
+  /** The cells as a person sees them, in the order of `TableLayout.columns`. */
+  readonly written: readonly (string | null)[];
+  /** All faults of the row. */
+  readonly faults: readonly RowFault<Name>[];
+}
+
+export interface RowFault<Name extends string = string> {
+  /** Null if the fault concerns the whole row, such as a cell too many. */
+  readonly column: Name | null;
+  /** A sentence that names the column and says what to change. */
+  readonly message: Text;
+}
+
+/** The rows are kept in a temporary file until the table is disposed. */
+export interface Table<Name extends string = string> extends AsyncDisposable {
+  readonly layout: TableLayout<Name>;
+  /** Without titles, headings, totals, notes and empty rows. */
+  readonly rowCount: number;
+  /** The rows in the order of the file, in groups of at most 500. It can be called more than once. */
+  rows(): AsyncIterable<readonly TableRow<Name>[]>;
+}
