@@ -17,6 +17,9 @@ const parts = {
   routes: '^src/http/.*(app|router)\\.ts$',
   ingest: '^src/ingest/',
   control: '^src/control/',
+  api: '^src/api/',
+  actions: '^src/actions/',
+  files: '^src/files/',
   coverage: '^src/coverage/',
   ledger: '^src/ledger/',
   payment: '^src/payment/',
@@ -54,6 +57,18 @@ const business = [
   'invariants',
 ];
 
+const operatorsApi = [
+  ...engine,
+  'http',
+  'files',
+  'actions',
+  'ledger',
+  'payment',
+  'mappings',
+  'bulk',
+  'coverage',
+];
+
 /** Each part may import itself and what stands here, nothing else of ours. */
 const mayImport = {
   domain: [],
@@ -68,8 +83,13 @@ const mayImport = {
   payment: [...engine, 'ledger'],
   mappings: [...engine, 'ledger'],
   bulk: [...engine, 'ledger', 'payment'],
-  actors: [...engine, 'ledger', 'payment', 'mappings', 'bulk'],
-  control: [...engine, 'http', 'ledger', 'payment', 'mappings', 'bulk', 'coverage'],
+  files: ['domain', ...open],
+  ingest: [...engine, 'http', 'files', 'actions'],
+  actions: [...engine, 'files', 'ledger', 'payment', 'mappings', 'ingest'],
+  actors: [...engine, 'ledger', 'payment', 'mappings', 'bulk', 'actions'],
+  // Declared routes use the code for lists and bodies in `control`, whose router mounts them.
+  api: [...operatorsApi, 'control'],
+  control: [...operatorsApi, 'api'],
   scheduler: [...engine, 'ledger', 'payment', 'messages'],
   invariants: engine,
   // Messages about findings name the inspection rules.
@@ -78,10 +98,21 @@ const mayImport = {
   // Reads the figures that the metrics export.
   monitoring: [...engine, 'scheduler'],
   routes: [...engine, 'http', ...business, 'console'],
-  cli: [...engine, 'http', ...business, 'messages', 'routes', 'console', 'stack', 'config', 'main'],
+  cli: [
+    ...engine,
+    'http',
+    ...business,
+    'messages',
+    'routes',
+    'console',
+    'stack',
+    'config',
+    'main',
+    'actions',
+  ],
   // The commands that only a clone of the repository has; `src/cli/main.ts` loads them.
   bench: [...engine, 'actors', 'invariants', 'config', 'main', 'cli', 'stack'],
-  demo: [...engine, 'http', ...business, 'cli', 'stack', 'config', 'main'],
+  demo: [...engine, 'http', ...business, 'actions', 'cli', 'stack', 'config', 'main'],
   metrics: ['domain', 'queues', 'errors', 'clock'],
   tracing: ['domain', 'errors'],
   errors: ['domain'],

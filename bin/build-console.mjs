@@ -16,6 +16,7 @@ const SOURCES = [
   'console/public/**/*',
   'console/src/**/*.{ts,tsx,css}',
   // Sources of the OpenAPI document.
+  'src/api/**/*.ts',
   'src/control/**/*.ts',
   'src/domain/**/*.ts',
   'src/http/**/*.ts',

@@ -13,14 +13,18 @@ export function byRoute(
   // `POST /tasks/run` also matches `POST /tasks/{code}`, so paths with fewer parameters come first.
   const sorted = [...handlers].sort(([one], [other]) => countParameters(one) - countParameters(other));
   for (const [route, handler] of sorted) {
-    const [method, path] = route.split(' ') as [string, string];
-    const expressPath = path.replaceAll(/\{(\w+)\}/g, ':$1');
-    // The router's functions for all HTTP methods have the type of `get`.
-    router[method.toLowerCase() as 'get'](expressPath, handler, leaveRouter);
+    const { method, path } = expressRouteOf(route);
+    router[method](path, handler, leaveRouter);
   }
   router.use(otherwise);
   // Wrapped in a function, this router stays out of a list of all registered routes.
   return (request, response, next) => router(request, response, next);
+}
+
+/** `GET /tasks/{code}` as Express wants it. The router's functions for all HTTP methods have the type of `get`. */
+export function expressRouteOf(route: string): { readonly method: 'get'; readonly path: string } {
+  const [method, path] = route.split(' ') as [string, string];
+  return { method: method.toLowerCase() as 'get', path: path.replaceAll(/\{(\w+)\}/g, ':$1') };
 }
 
 /** Skips all further routes and `otherwise`, so that only the first match is handled. */

@@ -80,6 +80,9 @@ const bills = {
   stationSelection,
 };
 
+/** The kinds of parameters and the shared filters, for routes that declare their own. */
+export const filter = { id, month, text, time, oneOf, flag, partnerOrgId, stationSelection, ...months };
+
 export const FILTERS = {
   partners: {
     search: text('Only partners with this text in their name or organisation code, or with this id.'),

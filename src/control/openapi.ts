@@ -5,6 +5,7 @@
  * The same table of operations tells the router which role each route needs, and whether it needs a reason.
  */
 import { z } from 'zod';
+import { ROUTES } from '../api/routes.ts';
 import type { UserRole } from '../domain/user-role.ts';
 import { type Json, jsonSchema, paging, pathParameter, query, ref } from '../http/openapi-parts.ts';
 import { problemSchema } from '../http/reply-schemas.ts';
@@ -31,11 +32,21 @@ export const OPERATIONS: Operations = {
   ...billsOperations,
   ...bulkOperations,
   ...paymentsOperations,
+  ...Object.fromEntries(ROUTES.map((route) => [route.address, route])),
 };
 
-/** The role that each operation needs, by `METHOD /path`. */
-export function rolesOfRoutes(): Map<string, UserRole> {
-  return new Map(Object.entries(OPERATIONS).map(([route, { role }]) => [route, role]));
+/** The roles of which each operation needs one, by `METHOD /path`. */
+export function rolesOfRoutes(): Map<string, readonly UserRole[]> {
+  return new Map(Object.entries(OPERATIONS).map(([route, operation]) => [route, rolesOf(operation)]));
+}
+
+function rolesOf({ role, orRole }: Operation): UserRole[] {
+  return orRole === undefined ? [role] : [role, orRole];
+}
+
+/** Operations whose handlers read the body and the query themselves, as `METHOD /path`. */
+export function routesWithFile(): string[] {
+  return Object.keys(OPERATIONS).filter((route) => OPERATIONS[route]!.takesFile === true);
 }
 
 /** Operations for which people who are signed in must give a reason, as `METHOD /path`. */
@@ -102,24 +113,17 @@ function matchesRoute(route: string, method: string, path: string): boolean {
 }
 
 function describe(path: string, operation: Operation): Json {
-  const {
-    role,
-    needsReason = false,
-    id,
-    summary,
-    status,
-    body,
-    answer,
-    exported: isExported = false,
-  } = operation;
+  const { needsReason = false, id, summary, status, body, answer, exported: isExported = false } = operation;
   const parameters = parametersOf(path, operation);
   return {
     operationId: id,
     summary,
-    description: `Needs the role \`${role}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
+    description: `Needs the role \`${rolesOf(operation).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
-    ...(takesFile(path) ? { requestBody: { required: true, content: FILE_CONTENT } } : {}),
+    ...(operation.takesFile === true || takesFile(path)
+      ? { requestBody: { required: true, content: FILE_CONTENT } }
+      : {}),
     ...(body === undefined
       ? {}
       : { requestBody: { content: { 'application/json': { schema: jsonSchema(body) } } } }),
@@ -127,8 +131,8 @@ function describe(path: string, operation: Operation): Json {
       [status]: {
         description: 'Success.',
         content: {
-          'application/json': { schema: ref(components.get(answer)!.id) },
-          ...(isExported ? FILE_CONTENT : {}),
+          ...(answer === null ? {} : { 'application/json': { schema: ref(components.get(answer)!.id) } }),
+          ...(isExported || answer === null ? FILE_CONTENT : {}),
         },
       },
       default: {

@@ -15,10 +15,10 @@ const ROLE_NAMES: Readonly<Record<UserRole, Text>> = {
   admin: { en: 'admin', zh: '管理员' },
 };
 
-/** @throws (in the middleware) Problem 403 that names the missing role */
-export function requireRole(role: UserRole): RequestHandler {
+/** One of the roles is enough. @throws (in the middleware) Problem 403 that names the first */
+export function requireRole(...roles: readonly UserRole[]): RequestHandler {
   return (request, _response, next) => {
-    checkRole(request, role);
+    checkRole(request, roles.find((role) => getOperator(request).roles.includes(role)) ?? roles[0]!);
     next();
   };
 }
@@ -38,12 +38,12 @@ export function checkRole(request: object, role: UserRole): void {
 }
 
 /**
- * @param roles the role for each `METHOD /path/{parameter}`. All other paths are answered with 404, so that a route
+ * @param roles the roles for each `METHOD /path/{parameter}`. All other paths are answered with 404, so that a route
  * whose role was forgotten cannot be used.
  */
-export function requireRoleOfRoute(roles: ReadonlyMap<string, UserRole>): RequestHandler {
+export function requireRoleOfRoute(roles: ReadonlyMap<string, readonly UserRole[]>): RequestHandler {
   return byRoute(
-    [...roles].map(([route, role]) => [route, requireRole(role)]),
+    [...roles].map(([route, anyOf]) => [route, requireRole(...anyOf)]),
     answerUnknownRoutes(),
   );
 }

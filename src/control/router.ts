@@ -4,6 +4,7 @@
  * and then its own route.
  */
 import { type RequestHandler, Router } from 'express';
+import { ROUTES } from '../api/routes.ts';
 import { serveOpenApi } from '../http/openapi.ts';
 import { takesNoParameters } from '../http/query.ts';
 import type { SecretKey } from '../http/secret-box.ts';
@@ -15,6 +16,7 @@ import { askFullRefreshRoute } from './ask-full-refresh.ts';
 import { authenticateOperator, refuseWithoutToken } from './authenticate.ts';
 import { boardRouter } from './board/router.ts';
 import { bulkActionsRouter, bulkRetriesRouter, bulkVerificationsRouter } from './bulk-actions.ts';
+import { byRoute, expressRouteOf } from './by-route.ts';
 import { changePartner } from './change-partner.ts';
 import { changePlatformBillsRoute } from './change-platform-bills.ts';
 import { changeSigning } from './change-signing.ts';
@@ -55,7 +57,7 @@ import {
 import { showMe } from './me.ts';
 import { BOARD_PATH } from './next-page.ts';
 import { createNoteRoute, listNotesRoute } from './notes.ts';
-import { adminOpenApiDocument, rolesOfRoutes, routesWithReason } from './openapi.ts';
+import { adminOpenApiDocument, rolesOfRoutes, routesWithFile, routesWithReason } from './openapi.ts';
 import { listPausesRoute, pausePartner, pauseStage } from './pauses.ts';
 import { paymentOrdersRouter } from './payment-orders.ts';
 import { paymentSessionsRouter } from './payment-sessions.ts';
@@ -114,11 +116,18 @@ export function createControlRouter(dependencies: ControlDependencies): Router {
   router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument));
   const requestChecks = [
     requireRoleOfRoute(rolesOfRoutes()),
-    parseBodies(),
+    exceptForFiles(parseBodies()),
     requireReasonOfRoute(routesWithReason()),
   ];
   router.use('/api/v1', authenticate, forbidCaching(), requestChecks, apiRouter(dependencies, token));
   return router;
+}
+
+function exceptForFiles(handler: RequestHandler): RequestHandler {
+  return byRoute(
+    routesWithFile().map((route) => [route, (_request, _response, next) => next()]),
+    handler,
+  );
 }
 
 /** Answers contain amounts and keys, so no cache may store them. */
@@ -142,7 +151,7 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
   const router = Router({ caseSensitive: true });
   // For GET routes without query parameters. The other GET routes check their parameters themselves.
   const noQuery = takesNoParameters();
-  router.use(refuseQueryOfCommands(noQuery));
+  router.use(exceptForFiles(refuseQueryOfCommands(noQuery)));
 
   // Users
   router.get('/me', noQuery, showMe());
@@ -238,5 +247,10 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
   router.post('/retention/pause', pauseRetention(store, { paused: true }));
   router.post('/retention/resume', pauseRetention(store, { paused: false }));
   router.get('/operations', listOperationsRoute(store));
+
+  for (const route of ROUTES) {
+    const { method, path } = expressRouteOf(route.address);
+    router[method](path, route.serve(engine));
+  }
   return router;
 }

@@ -4,7 +4,7 @@
  * transaction.
  */
 import type { Request, RequestHandler, Response } from 'express';
-import { LANGUAGES, type Language } from '../domain/text.ts';
+import { LANGUAGES, type Language, type Text } from '../domain/text.ts';
 import { languageOf, setLanguage } from '../http/language.ts';
 import { Problem } from '../http/problem.ts';
 import { malformed, readLimit, readText } from '../http/query.ts';
@@ -40,7 +40,7 @@ export interface ListPage {
 export interface ListDefinition<Spec extends Filters, Page extends ListPage> {
   readonly filters: Spec;
   /** Also decides the name of the exported file. */
-  readonly name: ListName;
+  readonly name: ListName | Text;
   /** The columns of the exported file: fields of the items, with a dot for nested ones (`total.amount`). */
   readonly columns: readonly ExportColumn[];
   /** A file shows words instead of codes. These are for columns whose codes differ between lists, such as `status`. */

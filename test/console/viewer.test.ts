@@ -88,7 +88,7 @@ describe('console: a viewer', () => {
           await confirmDialog(page);
         }
       }
-      expect(requests.filter((route) => rolesOfRoutes().get(route) !== 'viewer')).to.deep.equal([]);
+      expect(requests.filter((route) => !rolesOfRoutes().get(route)?.includes('viewer'))).to.deep.equal([]);
       expect(await changesBy('viewer')).to.deep.equal([]);
       await withAllRoles.context.close();
       await context.close();
@@ -97,8 +97,8 @@ describe('console: a viewer', () => {
   it('USR-4 is refused by the API, also from our own pages', async () => {
     const { page, context, open } = await world.visit({ locale: 'en-GB', roles: [] });
     await open('/today');
-    for (const [route, role] of rolesOfRoutes()) {
-      if (role === 'viewer') continue;
+    for (const [route, roles] of rolesOfRoutes()) {
+      if (roles.includes('viewer')) continue;
       const [method, template] = route.split(' ') as [string, string];
       const path = `/admin/api/v1${template.replace('{partnerOrgId}', '860101').replaceAll(/\{\w+\}/g, '1')}`;
       const answer = await page.evaluate(

@@ -27,12 +27,13 @@ describe('control: words in exports', () => {
   });
 
   for (const [path, { list }] of routes) {
-    it(`CON-3 /${list.name} has a text in each language for every code`, () => {
+    const name = typeof list.name === 'string' ? list.name : list.name.en;
+    it(`CON-3 /${name} has a text in each language for every code`, () => {
       const answer = findAnswer('GET', path)!;
       for (const column of list.columns) {
         const codes = [
           ...codesOf(answer, ['items', '0', ...column.split('.')]),
-          ...(CODES_IN_TEXTS[column] ?? CODES_IN_TEXTS[`${list.name}.${column}`] ?? []),
+          ...(CODES_IN_TEXTS[column] ?? CODES_IN_TEXTS[`${name}.${column}`] ?? []),
         ];
         const words = wordsOf(column, list.words);
         // The English text must begin like a word, not like a code in capitals.

@@ -49,20 +49,20 @@ describe('control: roles', () => {
     const table = rolesOfRoutes();
     const missing = routes.filter((route) => !table.has(route.replace('/api/v1', '')));
     expect(missing.filter((route) => !route.includes(' /board'))).to.have.members(PAGES);
-    expect(new Set(table.values())).to.deep.equal(new Set(USER_ROLES));
+    expect(new Set([...table.values()].flat())).to.deep.equal(new Set(USER_ROLES));
   });
 
   it('USR-4 each operation needs the role that is responsible for its subject', () => {
     // The first line that fits decides.
-    const subjects: readonly [RegExp, UserRole][] = [
+    const subjects: readonly [RegExp, ...UserRole[]][] = [
       [/^GET | \/(me|search|station-selections)\b/, 'viewer'],
       [/ \/(notes|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/, 'clerk'],
       [/ \/(tasks|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners)/, 'admin'],
     ];
-    for (const [route, role] of rolesOfRoutes())
-      expect(role, route).to.equal(subjects.find(([pattern]) => pattern.test(route))?.[1]);
+    for (const [route, roles] of rolesOfRoutes())
+      expect(roles, route).to.deep.equal(subjects.find(([pattern]) => pattern.test(route))?.slice(1));
   });
 
   it('USR-4 each operation is refused without its role and allowed with it', async () => {
@@ -74,13 +74,13 @@ describe('control: roles', () => {
         // No command accepts this body, so a request with the right role changes nothing either.
         const body = method === 'GET' ? {} : { body: '[]' };
         const answer = await plane.askBare(path, { method, headers, ...body });
-        const isAllowed = needed === 'viewer' || needed === role;
+        const isAllowed = needed.includes('viewer') || needed.includes(role);
         if (isAllowed) expect(answer.body?.code, `${role}: ${route}`).not.to.equal('ROLE_MISSING');
         else
           expect(answer.body, `${role}: ${route}`).to.include({
             status: 403,
             code: 'ROLE_MISSING',
-            role: needed,
+            role: needed[0],
           });
       }
     }

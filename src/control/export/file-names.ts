@@ -1,5 +1,5 @@
 /** The names of downloaded lists, in the reader's language. The English name is the name of the list. */
-import type { Language } from '../../domain/text.ts';
+import type { Language, Text } from '../../domain/text.ts';
 
 const CHINESE_NAMES = {
   accounts: '账户',
@@ -40,9 +40,15 @@ export type ListName = keyof typeof CHINESE_NAMES;
  * has the English one, for old programs (RFC 6266).
  * @param month null if the list is not filtered by a month
  */
-export function dispositionOf(list: ListName, month: string | null, format: string, language: Language) {
+export function dispositionOf(
+  list: ListName | Text,
+  month: string | null,
+  format: string,
+  language: Language,
+) {
+  const name = typeof list === 'string' ? { en: list, zh: CHINESE_NAMES[list] } : list;
   const monthSuffix = month === null ? '' : `-${month}`;
-  const plain = `attachment; filename="${list}${monthSuffix}.${format}"`;
+  const plain = `attachment; filename="${name.en}${monthSuffix}.${format}"`;
   if (language === 'en') return plain;
-  return `${plain}; filename*=UTF-8''${encodeURIComponent(`${CHINESE_NAMES[list]}${monthSuffix}.${format}`)}`;
+  return `${plain}; filename*=UTF-8''${encodeURIComponent(`${name.zh}${monthSuffix}.${format}`)}`;
 }

@@ -9,14 +9,18 @@ import type { Filters } from '../filters.ts';
 export interface Operation {
   /** The role that the operation needs. */
   readonly role: UserRole;
+  /** A second role that is enough to reach the handler, which then checks which of the two the request needs. */
+  readonly orRole?: UserRole;
   /** OpenAPI's `operationId`. The console's generated client has a function of this name. */
   readonly id: string;
   readonly summary: string;
   /** The HTTP status of a successful answer. */
   readonly status: number;
-  /** The schema of a successful answer. It must have a name in `components` (`answers/fields.ts`). */
-  readonly answer: z.ZodType;
+  /** The schema of a successful answer. It must have a name in `components` (`answers/fields.ts`). Null: a file. */
+  readonly answer: z.ZodType | null;
   readonly body?: z.ZodType;
+  /** Whether the body is a file. It is not parsed before the handler. */
+  readonly takesFile?: boolean;
   /** Whether signed-in people must give a reason for the audit. It does not apply to programs with the admin token. */
   readonly needsReason?: boolean;
   /** Query parameters, without those for paging. */

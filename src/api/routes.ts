@@ -1,0 +1,4 @@
+/** All declared routes of the operators' API, in the order of the OpenAPI document. */
+import type { Route } from './route.ts';
+
+export const ROUTES: readonly Route[] = [];
