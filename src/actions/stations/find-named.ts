@@ -1,0 +1,150 @@
+/**
+ * Finds the partner, our station and the mapping that each row of a file names (STN-4). Each function takes a group of
+ * rows, needs a fixed number of statements, and returns a result for each row in the same order.
+ */
+import { isPositiveId } from '../../domain/ids.ts';
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import { isActive } from '../../domain/mapping-period.ts';
+import * as faults from '../../domain/stations/naming-faults.ts';
+import type { TableRow } from '../../files/table.ts';
+import type { Sql } from '../../store/sql.ts';
+import {
+  listMappingsNamed,
+  listPartnersNamed,
+  listStationsNamed,
+  type NamedMapping,
+  type NamedPartner,
+  type StoredStation,
+} from '../../store/stations/named.ts';
+
+/** `found` is null if there are faults, or if the row names nothing. */
+export interface Named<Thing> {
+  readonly found: Thing | null;
+  readonly faults: readonly RowRefusal[];
+}
+
+/** The cells of `NAMING_COLUMNS`. A kind of import may lack some of them. */
+export interface NamingCells {
+  readonly partnerName?: string | null;
+  readonly platformStationNo?: string | null;
+  readonly platformStationId?: string | null;
+  readonly partnerStationNo?: string | null;
+  readonly billYearMonth?: string | null;
+}
+
+const NOTHING: Named<never> = { found: null, faults: [] };
+const one = <Thing>(found: Thing): Named<Thing> => ({ found, faults: [] });
+const refused = (...all: readonly RowRefusal[]): Named<never> => ({ found: null, faults: all });
+
+/** @param partnerOrgId the partner that was given with the upload; a row that names another one has a fault */
+export async function findPartners(
+  db: Sql,
+  partnerOrgId: string | null,
+  rows: readonly NamingCells[],
+): Promise<Named<NamedPartner>[]> {
+  const partners = await listPartnersNamed(
+    db,
+    distinct([partnerOrgId, ...rows.map((row) => row.partnerName)]),
+  );
+  const given = partners.find((partner) => partner.partnerOrgId === partnerOrgId);
+  return rows.map(({ partnerName }) => {
+    if (partnerName == null) return given === undefined ? NOTHING : one(given);
+    const named = partners.filter((partner) => Object.values(partner).includes(partnerName));
+    if (given !== undefined)
+      return named.includes(given) ? one(given) : refused(faults.otherPartner(partnerName));
+    if (named.length === 0) return refused(faults.unknownPartner(partnerName));
+    return named.length === 1 ? one(named[0]!) : refused(faults.partnerNotUnique(partnerName, named));
+  });
+}
+
+/** Finds our stations by number or id. If a row has both, they must agree. */
+export async function findStations(db: Sql, rows: readonly NamingCells[]): Promise<Named<StoredStation>[]> {
+  const stations = await listStationsNamed(
+    db,
+    distinct(rows.map((row) => row.platformStationNo)),
+    distinct(rows.map((row) => row.platformStationId)).filter(isPositiveId),
+  );
+  const byId = new Map(stations.map((station) => [station.id, station]));
+  const byNo = Map.groupBy(stations, (station) => station.stationNo);
+  return rows.map(({ platformStationNo: stationNo, platformStationId: id }) => {
+    if (id != null) {
+      const station = byId.get(id);
+      if (station === undefined) return refused(faults.unknownStationId(id));
+      const agrees = stationNo == null || stationNo === station.stationNo;
+      return agrees ? one(station) : refused(faults.idOfAnotherStation(station, stationNo));
+    }
+    if (stationNo == null) return NOTHING;
+    const named = byNo.get(stationNo) ?? [];
+    if (named.length === 0) return refused(faults.unknownStation(stationNo));
+    return named.length === 1 ? one(named[0]!) : refused(faults.stationNotUnique(stationNo, named));
+  });
+}
+
+/**
+ * Finds mappings by our station or by the partner's station number. If a row has both, they must agree.
+ *
+ * If neither the upload nor the row names a partner, the mapping that covers the row's month is taken. A named
+ * partner's mapping is returned whatever its months are. Its platform station may be null.
+ *
+ * A row without a month finds nothing and has no fault if the month would have to decide.
+ */
+export async function findMappings(
+  db: Sql,
+  partnerOrgId: string | null,
+  rows: readonly NamingCells[],
+): Promise<Named<NamedMapping>[]> {
+  const partners = await findPartners(db, partnerOrgId, rows);
+  const stations = await findStations(db, rows);
+  const mappings = await listMappingsNamed(
+    db,
+    distinct(stations.map(({ found }) => found?.id)),
+    distinct(rows.map((row) => row.partnerStationNo)),
+  );
+  const byStation = Map.groupBy(mappings, (mapping) => mapping.platformStationId);
+  const byPartnerNo = Map.groupBy(mappings, (mapping) => mapping.partnerStationNo);
+  return rows.map(({ partnerStationNo = null, billYearMonth = null }, at) => {
+    const { found: partner, faults: partnerFaults } = partners[at]!;
+    const { found: station, faults: stationFaults } = stations[at]!;
+    if (station === null && stationFaults.length === 0 && partnerStationNo === null)
+      return refused(...partnerFaults, faults.NO_STATION_NAMED);
+    if (partnerFaults.length + stationFaults.length > 0) return refused(...partnerFaults, ...stationFaults);
+
+    const all = partnerStationNo === null ? byStation.get(station!.id) : byPartnerNo.get(partnerStationNo);
+    const ofPartner = (all ?? []).filter(
+      (mapping) => partner === null || mapping.partnerOrgId === partner.partnerOrgId,
+    );
+    const stationNo = partnerStationNo ?? station!.stationNo;
+    if (ofPartner.length === 0) return refused(faults.notMapped(stationNo, partner?.name ?? null));
+    const agreeing = ofPartner.filter(
+      (mapping) => station === null || mapping.platformStationId === station.id,
+    );
+    if (agreeing.length === 0) return refused(faults.stationsDisagree(stationNo, station!.stationNo));
+    return partner === null ? chooseByMonth(agreeing, stationNo, billYearMonth) : one(agreeing[0]!);
+  });
+}
+
+function chooseByMonth(
+  mappings: readonly NamedMapping[],
+  stationNo: string,
+  month: string | null,
+): Named<NamedMapping> {
+  if (month === null) return mappings.length === 1 ? one(mappings[0]!) : NOTHING;
+  const active = mappings.filter((mapping) => isActive(mapping, month));
+  if (active.length === 0) return refused(faults.monthNotMapped(stationNo, month, mappings));
+  return active.length === 1 ? one(active[0]!) : refused(faults.severalPartners(stationNo, month, active));
+}
+
+/** The faults that the reader has found in the cells of a row. */
+export function cellFaultsOf(row: TableRow): RowRefusal[] {
+  return row.faults.map(({ message }) => ({ code: 'INVALID_FIELD', message }));
+}
+
+/** One refusal that names all faults of a row. It has the code of the first. */
+export function refusalOf(all: readonly RowRefusal[]): RowRefusal {
+  const en = all.map(({ message }) => message.en).join(' ');
+  return { code: all[0]!.code, message: { en, zh: all.map(({ message }) => message.zh).join('') } };
+}
+
+function distinct(texts: readonly (string | null | undefined)[]): string[] {
+  return [...new Set(texts.filter((text) => text != null))];
+}

@@ -1,0 +1,41 @@
+/** The columns by which a row of a file names a partner and a station. The headings are those of the exported lists. */
+import type { TableColumn, TableColumns } from '../../files/table.ts';
+
+export const NAMING_COLUMNS = {
+  /** The partner's code, name or id. */
+  partnerName: {
+    kind: 'text',
+    heading: { en: 'Partner', zh: '合作方' },
+    otherHeadings: ['合作方名称', '合作伙伴', '合作商', '合作单位', 'Partner name'],
+  },
+  platformStationNo: {
+    kind: 'code',
+    heading: { en: 'Our station number', zh: '平台站号' },
+    otherHeadings: ['我方电站编码', '我方站号', '我方电站编号', '平台电站编码', 'Platform station number'],
+  },
+  partnerStationNo: {
+    kind: 'code',
+    heading: { en: 'Partner’s station number', zh: '合作方站号' },
+    otherHeadings: ['合作方电站编码', '对方站号', '对方电站编码', 'Partner station number'],
+  },
+  householdName: {
+    kind: 'text',
+    heading: { en: 'Household', zh: '户主姓名' },
+    otherHeadings: ['户主', '农户', '农户姓名', '户名', '业主', '业主姓名', '姓名', 'Household name'],
+  },
+  /** Needed only if several of our stations have the same number. */
+  platformStationId: {
+    kind: 'code',
+    heading: { en: 'Our station id', zh: '平台电站编号' },
+    otherHeadings: ['平台电站ID', '电站ID', 'Platform station id', 'Station id'],
+  },
+} as const satisfies TableColumns;
+
+/** For files about our own side, where a station number without a further word is ours. */
+export const OWN_STATION_NO_COLUMN = {
+  ...NAMING_COLUMNS.platformStationNo,
+  otherHeadings: [
+    ...NAMING_COLUMNS.platformStationNo.otherHeadings,
+    ...['电站编号', '电站编码', '站号', '电站号', '站点编号', 'Station number', 'Station no', 'stationNo'],
+  ],
+} as const satisfies TableColumn;

@@ -1,0 +1,64 @@
+/** Finds partners, our stations and mappings by what people write into files. Pass at most a few hundred at a time. */
+import { isPositiveId } from '../../domain/ids.ts';
+import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
+import { joinByStationNo, stationNames } from '../lists/names.ts';
+import type { Sql } from '../sql.ts';
+import { alias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+
+const partner = alias(PartnerTable, 'p');
+const station = alias(PropStation, 's');
+const mapping = alias(StationMappingTable, 'm');
+
+export type NamedPartner = RowOf<typeof PARTNER>;
+const PARTNER = pick(partner, 'partnerOrgId', 'orgCode', 'name');
+
+/** The partners whose code, name or id is one of these texts. */
+export async function listPartnersNamed(db: Sql, texts: readonly string[]): Promise<NamedPartner[]> {
+  if (texts.length === 0) return [];
+  return db.many(
+    sql`SELECT ${PARTNER} FROM ${partner}
+         WHERE ${partner.orgCode} IN (${texts}) OR ${partner.name} IN (${texts})
+            OR ${partner.partnerOrgId} IN (${texts.filter(isPositiveId)})
+         ORDER BY ${partner.partnerOrgId}`,
+  );
+}
+
+export type StoredStation = RowOf<typeof STATION>;
+const STATION = pick(station, 'id', 'stationNo', 'name');
+
+/** Our stations with one of these numbers or ids. Stored stations may have equal numbers. */
+export async function listStationsNamed(
+  db: Sql,
+  stationNos: readonly string[],
+  ids: readonly string[],
+): Promise<StoredStation[]> {
+  if (stationNos.length + ids.length === 0) return [];
+  return db.many(
+    sql`SELECT ${STATION} FROM ${station} WHERE ${station.stationNo} IN (${stationNos})
+        UNION SELECT ${STATION} FROM ${station} WHERE ${station.id} IN (${ids})`,
+  );
+}
+
+/** `stationId` is the id of the mapping. */
+export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName' | 'partnerStationNo' | 'stationId'> & {
+  readonly partnerName: string;
+  readonly partnerStationNo: string;
+  readonly stationId: string;
+};
+const MAPPING = sql`${pick(mapping, 'partnerOrgId', 'platformStationId', 'activeFromMonth', 'activeToMonth')},
+  ${stationNames}`;
+
+/** The mappings of all partners that have one of our stations or one of the partners' station numbers. */
+export async function listMappingsNamed(
+  db: Sql,
+  platformStationIds: readonly string[],
+  partnerStationNos: readonly string[],
+): Promise<NamedMapping[]> {
+  if (platformStationIds.length + partnerStationNos.length === 0) return [];
+  const select = (condition: Statement) =>
+    sql`SELECT ${MAPPING} FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+         WHERE ${condition}`;
+  const { text, values } = sql`${select(sql`${mapping.platformStationId} IN (${platformStationIds})`)}
+    UNION ${select(sql`${mapping.partnerStationNo} IN (${partnerStationNos})`)}`;
+  return db.many<NamedMapping>(text, values);
+}
