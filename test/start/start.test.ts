@@ -405,6 +405,7 @@ describe('starting and stopping', () => {
         ROOFTALLY_SHUTDOWN_TIMEOUT_MS: '600000',
         // Each stage is then woken separately, and has metrics of its wakes.
         ROOFTALLY_COMBINE_STAGES: 'false',
+        ROOFTALLY_FIGURES_INTERVAL_MS: '250',
       });
       const roofs = await makeRoofs(testStore.store, { stations: 3, months: ['2026-01', '2026-02'] });
       const reply = await push(running.address, roofs.partner.key, roofs.pushOf());
@@ -415,9 +416,13 @@ describe('starting and stopping', () => {
     afterEach(() => running.stop());
 
     it('it migrates the database and processes work, and its metrics show this', async () => {
-      // The elected scheduler updates the numbers of open tasks only every few seconds.
+      // The figures are those of the scheduler's last reading. One from the middle of the work can show no waiting
+      // task, while stations wait to be put into one. A reading begins with the paused partners, so one that counts
+      // this partner has begun after the work ended.
+      await makePartner(testStore.store, { paused: 1 });
       const text = await eventually('the metrics to say that nothing waits', async () => {
         const found = await (await fetch(`${running.address}/metrics`)).text();
+        if (!/^rooftally_partners_paused [1-9]/m.test(found)) return null;
         const waiting = found.match(/^rooftally_tasks\{.*status="WAITING"\} \d+$/gm) ?? [];
         return waiting.length > 0 && waiting.every((line) => line.endsWith(' 0')) ? found : null;
       });
