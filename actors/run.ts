@@ -2,8 +2,8 @@
  * Connects BullMQ with the actors, which run the stages. Each stage has one BullMQ worker. A job (a wake) contains
  * no work. It only starts a turn, in which the engine takes one slot of a partner and runs its due tasks (ENG-6).
  *
- * `runJob` handles one job; the rest starts, watches and stops the workers. Next: `takeTurn` in
- * `src/tasks/take-turn.ts`.
+ * `runJob` handles one job; the rest starts, watches and stops the workers. If no wake comes, `own-turns.ts` starts
+ * the turns. Next: `takeTurn` in `src/tasks/take-turn.ts`.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
@@ -14,17 +14,15 @@ import { toFailure } from '../src/errors.ts';
 import type { Engine } from '../src/tasks/engine.ts';
 import type { StageHandler } from '../src/tasks/stage-handler.ts';
 import { type TurnOutcome, takeTurn, wakeQuietly } from '../src/tasks/take-turn.ts';
+import { type OwnTurnOptions, OwnTurns } from './own-turns.ts';
 
 /** How often a job may lose its worker before BullMQ gives it up. */
 const STALLED_JOB_LIMIT = 10;
 const REDIS_ANSWERS_WITHIN_MS = 1_000;
 
-export interface RunOptions {
+export interface RunOptions extends OwnTurnOptions {
   readonly connection: ConnectionOptions;
   readonly prefix: string;
-  readonly stages: readonly StageName[];
-  /** How many turns may run at once, for each stage. */
-  readonly concurrency: number;
   /** After this time without a sign of life from a worker, BullMQ gives its job to another one. */
   readonly jobLockMs: number;
   /** Whether other jobs are waiting for a worker of this stage. */
@@ -33,21 +31,34 @@ export interface RunOptions {
 
 export interface RunningActors {
   readonly workers: readonly Worker<WakeJob>[];
+  /** For readiness (RUN-7): fails or waits while the workers cannot receive wakes. */
+  ping(): Promise<void>;
   /** Begins no new turn, and waits for those that are running. */
   stop(): Promise<void>;
 }
 
 export function runActors(engine: Engine, options: RunOptions): RunningActors {
   const turns = new Set<Promise<unknown>>();
-  const workers = options.stages.map((stage) => startWorker(engine, stage, options, turns));
+  const ownTurns = new OwnTurns(engine, options);
+  const workers = options.stages.map((stage) => startWorker(engine, stage, options, { turns, ownTurns }));
   const watch = watchConnection(engine, workers, options.jobLockMs);
   return {
     workers,
+    ping: () => pingWorkers(workers),
     stop: async () => {
       clearInterval(watch);
-      await Promise.all(workers.map((worker) => stopWorker(worker, turns)));
+      await Promise.all([ownTurns.stop(), ...workers.map((worker) => stopWorker(worker, turns))]);
     },
   };
+}
+
+async function pingWorkers(workers: readonly Worker<WakeJob>[]): Promise<void> {
+  for (const worker of workers) {
+    await worker.waitUntilReady();
+    if (!worker.isRunning()) throw new Error(`The worker of ${worker.name} has ended`);
+  }
+  // All workers share the connection for commands.
+  await (await workers[0]?.backend.client)?.info();
 }
 
 /**
@@ -103,14 +114,14 @@ function startWorker(
   engine: Engine,
   stage: StageName,
   options: RunOptions,
-  turns: Set<Promise<unknown>>,
+  { turns, ownTurns }: { turns: Set<Promise<unknown>>; ownTurns: OwnTurns },
 ): Worker<WakeJob> {
   const handler = engine.handlers.get(stage);
   if (handler === undefined) throw new Error(`No actor for stage ${stage}`);
   const worker = new Worker<WakeJob>(
     stage,
     async (job: Job<WakeJob>) => {
-      const turn = runJob(engine, handler, job, options);
+      const turn = ownTurns.runWoken(stage, () => runJob(engine, handler, job, options));
       turns.add(turn);
       try {
         return await turn;
@@ -124,6 +135,8 @@ function startWorker(
     {
       connection: options.connection,
       prefix: options.prefix,
+      // BullMQ asks for the version once, and a worker whose question failed would never get a job.
+      skipVersionCheck: true,
       concurrency: options.concurrency,
       lockDuration: options.jobLockMs,
       // How often BullMQ looks for jobs whose worker died. Until then, new wakes of such a slot have to wait. With the

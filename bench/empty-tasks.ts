@@ -69,6 +69,7 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
     prefix,
     stages: [stage],
     concurrency: CONCURRENCY,
+    quietMs: null,
     jobLockMs: JOB_LOCK_MS,
     isContended: (stageName) => wake.isContended(stageName),
   });

@@ -38,15 +38,20 @@ export function plainWakeId(slot: WakeJob): string {
 const JOB_NAME = 'wake';
 /** Waking a stage wakes the partner's first slot. If its worker finds many tasks, it wakes the next slot. */
 const FIRST_SLOT = 1;
+/** No worker reads this queue. Its wakes are merged, so it holds one job. */
+const PROBE_QUEUE = 'readiness';
+const PROBE: WakeJob = { stage: 'bill-station', partnerOrgId: '0', slotNo: FIRST_SLOT };
 
 /** The queues of all stages, and the functions that wake workers through them. */
 export class Waker {
   readonly #queues: ReadonlyMap<StageName, Queue<WakeJob>>;
+  readonly #probeQueue: Queue<WakeJob>;
   readonly #options: WakeOptions;
 
   constructor(options: WakeOptions) {
     this.#options = options;
     this.#queues = new Map(route.map(({ stage }) => [stage, this.#open(stage)]));
+    this.#probeQueue = this.#open(PROBE_QUEUE);
   }
 
   get queues(): readonly Queue<WakeJob>[] {
@@ -69,7 +74,7 @@ export class Waker {
   }
 
   async wakeSlot(slot: WakeJob): Promise<void> {
-    await this.#add(slot, plainWakeId(slot));
+    await addWake(this.#queue(slot.stage), slot, plainWakeId(slot));
   }
 
   /**
@@ -77,7 +82,7 @@ export class Waker {
    * (ENG-6).
    */
   async wakeSlotAtFence(slot: WakeJob, fence: string): Promise<void> {
-    await this.#add(slot, `${plainWakeId(slot)}/${fence}`);
+    await addWake(this.#queue(slot.stage), slot, `${plainWakeId(slot)}/${fence}`);
   }
 
   /** Whether other jobs wait at this stage. If so, time slices are shorter (ENG-6). */
@@ -85,21 +90,14 @@ export class Waker {
     return (await this.#queue(stage).getWaitingCount()) > 0;
   }
 
-  async close(): Promise<void> {
-    await Promise.all(this.queues.map((queue) => queue.close()));
+  /** For readiness (RUN-7): fails if wakes would fail. It sends a real wake, which starts no turn. */
+  async ping(): Promise<void> {
+    await Promise.all(this.queues.map((queue) => queue.waitUntilReady()));
+    await addWake(this.#probeQueue, PROBE, plainWakeId(PROBE));
   }
 
-  async #add(slot: WakeJob, deduplicationId: string): Promise<void> {
-    const { stage, partnerOrgId, slotNo } = slot;
-    await this.#queue(stage).add(
-      JOB_NAME,
-      { stage, partnerOrgId, slotNo },
-      {
-        deduplication: { id: deduplicationId, keepLastIfActive: true },
-        removeOnComplete: true,
-        removeOnFail: true,
-      },
-    );
+  async close(): Promise<void> {
+    await Promise.all([...this.queues, this.#probeQueue].map((queue) => queue.close()));
   }
 
   #queue(stage: StageName): Queue<WakeJob> {
@@ -108,12 +106,29 @@ export class Waker {
     return queue;
   }
 
-  #open(stage: StageName): Queue<WakeJob> {
-    const queue = new Queue<WakeJob>(stage, {
+  #open(name: string): Queue<WakeJob> {
+    const queue = new Queue<WakeJob>(name, {
       connection: this.#options.connection,
       prefix: this.#options.prefix,
+      // BullMQ prepares a queue once and keeps the result for ever, a failure too. With these two options, the
+      // preparation needs no answer from Redis.
+      skipVersionCheck: true,
+      skipWaitingForReady: true,
     });
-    queue.on('error', (error) => this.#options.onError(`queue ${stage}`, error));
+    queue.on('error', (error) => this.#options.onError(`queue ${name}`, error));
     return queue;
   }
+}
+
+async function addWake(queue: Queue<WakeJob>, slot: WakeJob, deduplicationId: string): Promise<void> {
+  const { stage, partnerOrgId, slotNo } = slot;
+  await queue.add(
+    JOB_NAME,
+    { stage, partnerOrgId, slotNo },
+    {
+      deduplication: { id: deduplicationId, keepLastIfActive: true },
+      removeOnComplete: true,
+      removeOnFail: true,
+    },
+  );
 }

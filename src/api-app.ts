@@ -9,10 +9,10 @@ import type { Config } from '../config/config.ts';
 import { CONSOLE_PATH, consoleRouter } from './console/serve-console.ts';
 import { createControlRouter } from './control/router.ts';
 import { createApp, type Mount } from './http/app.ts';
+import type { Pingable } from './http/health.ts';
 import { refuseProxied } from './http/refuse-proxied.ts';
 import { rules } from './invariants/all.ts';
 import { inspect } from './invariants/inspect.ts';
-import { pingByWriting } from './leases/redis.ts';
 import type { Monitoring } from './monitoring/monitoring.ts';
 import type { Store } from './store/transaction.ts';
 import type { Engine } from './tasks/engine.ts';
@@ -21,6 +21,8 @@ export interface ApiDependencies {
   readonly log: Logger;
   readonly store: Store;
   readonly redis: Redis;
+  /** Fails if wakes do not work. */
+  readonly wakePath: Pingable;
   readonly engine: Engine;
   readonly monitoring: Monitoring;
   /** The route `/metrics`; empty if metrics have a port of their own. */
@@ -35,7 +37,7 @@ export function createApiApp(config: Config, dependencies: ApiDependencies): Exp
   return createApp({
     log,
     store,
-    redis: pingByWriting(dependencies.redis, config.redisPrefix),
+    redis: dependencies.wakePath,
     limits: config.ingest,
     signing: config.signing,
     trustProxy: config.http.trustProxy,

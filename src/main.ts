@@ -12,7 +12,7 @@ import { diffActor } from '../actors/diff.ts';
 import { lockReleaseActor } from '../actors/lock-release.ts';
 import { mappingImportActor } from '../actors/mapping-import.ts';
 import { paymentSubmitActor } from '../actors/payment-submit.ts';
-import { runActors } from '../actors/run.ts';
+import { type RunningActors, runActors } from '../actors/run.ts';
 import { sessionCleanupActor } from '../actors/session-cleanup.ts';
 import { snapshotActor } from '../actors/snapshot.ts';
 import { stationActor } from '../actors/station.ts';
@@ -21,11 +21,12 @@ import { mikroOrmOptions, SERVER_SILENCE_TIMEOUT_MS } from '../config/mikro-orm.
 import { route } from '../queues/route.ts';
 import { Waker } from '../queues/wake.ts';
 import type { Mount } from './http/app.ts';
+import type { Pingable } from './http/health.ts';
 import { createOpsApp } from './http/ops-app.ts';
 import { type HttpServer, listen } from './http/server.ts';
 import { rules } from './invariants/all.ts';
 import { chooseScheduledScope, inspect } from './invariants/inspect.ts';
-import { checkRedis, openRedis, pingByWriting } from './leases/redis.ts';
+import { checkRedis, openRedis } from './leases/redis.ts';
 import { createLog } from './log/log.ts';
 import { announceFindings, announcePush } from './messages/announce.ts';
 import { metricsHandler } from './metrics/scrape.ts';
@@ -104,10 +105,11 @@ async function start(
   // Workers and scheduler have their own list, because a normal stop ends them before the HTTP server.
   const work: Cleanup[] = [];
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
-  if (roles.includes('worker')) startWorkers(config, parts, work);
+  const actors = roles.includes('worker') ? startWorkers(config, parts, work) : null;
   if (roles.includes('scheduler')) startSchedulerRole({ config, skippedJobs }, parts, log, work);
-  const metricsServer = await startMetricsHttp(config, parts, log, cleanups);
-  const server = await startHttp(config, roles, parts, log);
+  const served = { ...parts, wakePath: wakePathOf(parts, actors) };
+  const metricsServer = await startMetricsHttp(config, served, log, cleanups);
+  const server = await startHttp(config, roles, served, log);
   const metricsAddress = metricsServer?.url ?? server.url;
   log.info({ roles, metricsAddress, address: server.url }, 'started');
   const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: cleanups }));
@@ -156,6 +158,20 @@ interface Parts {
   readonly waker: Waker;
   readonly monitoring: Monitoring;
   readonly engine: Engine;
+}
+
+interface ServedParts extends Parts {
+  readonly wakePath: Pingable;
+}
+
+/** Readiness checks the way of a wake (RUN-7): this process can send one, and its workers can receive one. */
+function wakePathOf({ waker, engine }: Parts, actors: RunningActors | null): Pingable {
+  return {
+    ping: async () => {
+      await waker.ping();
+      if (!engine.stopping.aborted) await actors?.ping();
+    },
+  };
 }
 
 /** Runs migrations on connections of their own, whose statements may take as long as a large table needs. */
@@ -283,7 +299,10 @@ export function buildActors(config: Config, store: Store, redis: Redis): Handler
   return handlers;
 }
 
-function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanup[]): void {
+/** A worker that has had no wake at a stage for this time looks for due work itself (ENG-7). */
+const QUIET_MS = 5_000;
+
+function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanup[]): RunningActors {
   const connection = openRedis(
     config,
     (error) => engine.observer.warn('redis of the workers', error),
@@ -295,10 +314,12 @@ function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanu
     prefix: config.redisPrefix,
     stages: route.map((entry) => entry.stage),
     concurrency: config.tasks.actorConcurrency,
+    quietMs: QUIET_MS,
     jobLockMs: config.tasks.jobLockMs,
     isContended: (stage) => waker.isContended(stage).catch(() => false),
   });
   cleanups.push({ what: 'workers', step: () => actors.stop() });
+  return actors;
 }
 
 function startSchedulerRole(
@@ -370,13 +391,13 @@ const metricsMount = ({ monitoring }: Parts): Mount => ({
  */
 async function startMetricsHttp(
   config: Config,
-  parts: Parts,
+  parts: ServedParts,
   log: Logger,
   cleanups: Cleanup[],
 ): Promise<HttpServer | null> {
   const { host, metricsPort: port } = config.http;
   if (port === undefined) return null;
-  const app = createOpsAppOf(config, parts, log, [metricsMount(parts)]);
+  const app = createOpsAppOf(parts, log, [metricsMount(parts)]);
   const server = await listen(app, { host, port, requestTimeoutMs: REQUEST_GRACE_MS });
   cleanups.push({ what: 'metrics over HTTP', step: () => server.close(0) });
   return server;
@@ -385,13 +406,13 @@ async function startMetricsHttp(
 async function startHttp(
   config: Config,
   roles: readonly Role[],
-  parts: Parts,
+  parts: ServedParts,
   log: Logger,
 ): Promise<HttpServer> {
   const metricsMounts = config.http.metricsPort === undefined ? [metricsMount(parts)] : [];
   const app = roles.includes('api')
     ? (await import('./api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
-    : createOpsAppOf(config, parts, log, metricsMounts);
+    : createOpsAppOf(parts, log, metricsMounts);
   return listen(app, {
     host: config.http.host,
     port: config.http.port,
@@ -400,10 +421,8 @@ async function startHttp(
 }
 
 /** An application with only the health checks and the given routes. */
-function createOpsAppOf(config: Config, parts: Parts, log: Logger, mounts: readonly Mount[]) {
-  const { store, engine } = parts;
-  const redis = pingByWriting(parts.redis, config.redisPrefix);
-  return createOpsApp({ log, store, redis, stopping: engine.stopping, mounts });
+function createOpsAppOf({ store, engine, wakePath }: ServedParts, log: Logger, mounts: readonly Mount[]) {
+  return createOpsApp({ log, store, redis: wakePath, stopping: engine.stopping, mounts });
 }
 
 /** How long a request may take in addition to the time for its body. */

@@ -6,6 +6,8 @@ import { Failure } from '../errors.ts';
 import { tlsFaultOf } from '../tls-fault.ts';
 
 const COMMAND_TIMEOUT_MS = 5_000;
+/** Longer than the five seconds for which a BullMQ worker waits for a job with one command. */
+const BLOCKING_SILENCE_MS = 15_000;
 const RECONNECT_MAX_MS = 2_000;
 /** The shortest time between two reconnections that a replica causes. */
 const REPLICA_PAUSE_MS = 100;
@@ -38,10 +40,11 @@ export function openRedis(
   const options: ConnectionOptions = {
     maxRetriesPerRequest: kind === 'blocking' ? null : 1,
     enableOfflineQueue: kind === 'blocking',
-    // A half-open connection never answers. So its socket is closed when a command times out, and a new one is opened.
+    // A half-open connection never answers. So its socket is closed after a time of silence, and a new one is opened.
+    // This also covers the greeting of a new connection, which nothing else watches.
     ...(kind === 'fail-fast'
       ? { commandTimeout: COMMAND_TIMEOUT_MS, socketTimeout: COMMAND_TIMEOUT_MS }
-      : {}),
+      : { socketTimeout: BLOCKING_SILENCE_MS }),
     retryStrategy: reconnectDelayMs,
     reconnectOnError: reconnectIfReplica(),
     ...(address.redisCa === undefined ? {} : { tls: { ca: address.redisCa } }),
@@ -86,6 +89,8 @@ function sentinelOptions({ redisUrl, redisSentinelPassword }: RedisAddress): Con
     ...(password ? { password: decodeURIComponent(password) } : {}),
     ...(redisSentinelPassword === undefined ? {} : { sentinelPassword: redisSentinelPassword }),
     sentinelRetryStrategy: reconnectDelayMs,
+    // Without a limit, a sentinel that does not answer would keep the others from being asked.
+    sentinelCommandTimeout: COMMAND_TIMEOUT_MS,
   };
 }
 
@@ -105,10 +110,7 @@ export async function checkRedis(redis: Redis): Promise<string> {
   return `${fieldOf('valkey_version') ?? fieldOf('redis_version') ?? 'unknown version'}, ${policy}`;
 }
 
-/**
- * For readiness checks: fails if wakes would not arrive. A Redis that is full or has become a replica answers a normal
- * ping, but accepts no writes.
- */
+/** For the metrics. A Redis that is full or has become a replica answers a normal ping, but accepts no writes. */
 export function pingByWriting(redis: Redis, prefix: string): { ping(): Promise<unknown> } {
   return { ping: () => redis.set(`${prefix}:ping`, '', 'PX', 1_000) };
 }

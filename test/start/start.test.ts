@@ -278,6 +278,20 @@ describe('starting and stopping', () => {
     }
   });
 
+  it('RUN-7 if Redis accepts writes but refuses wakes, a worker is not ready until it accepts them again', async () => {
+    const worker = await start(['worker']);
+    const statusOf = async () => (await fetch(`${worker.address}/readyz`)).status;
+    try {
+      await redis.acl('SETUSER', 'default', '-@scripting');
+      expect(await statusOf()).to.equal(503);
+      await redis.acl('SETUSER', 'default', '+@all');
+      await eventually('it to be ready', async () => (await statusOf()) === 200);
+    } finally {
+      await redis.acl('SETUSER', 'default', '+@all');
+      await worker.stop();
+    }
+  });
+
   describe('settings reach their parts', () => {
     let running: Running;
     let workers: Worker[];
@@ -318,6 +332,7 @@ describe('starting and stopping', () => {
         expect(opts).to.nested.include({
           concurrency: 3,
           lockDuration: 7_000,
+          skipVersionCheck: true,
           'connection.options.enableOfflineQueue': true,
         });
     });
@@ -388,6 +403,18 @@ describe('starting and stopping', () => {
       expect(await system.store.many(`SELECT 1 FROM ${Leaders}`)).to.deep.equal([]);
     } finally {
       mock.reset();
+      await system.stop();
+    }
+  });
+
+  it('ENG-7 without wakes and without a scheduler, a worker finds the work itself', async () => {
+    const environment = { ROOFTALLY_WAKE_ENABLED: 'false' };
+    const system = await startTestSystem({ roles: ['api', 'worker'], environment });
+    try {
+      const roofs = await makeRoofs(system.store, { stations: 1, months: ['2026-01'] });
+      const { pushId } = (await push(system.url, roofs.partner.key, roofs.pushOf())).body;
+      expect((await untilDone(system.url, roofs.partner.key, pushId)).state).to.equal('COMPLETE');
+    } finally {
       await system.stop();
     }
   });

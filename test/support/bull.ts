@@ -1,4 +1,5 @@
 /** Real BullMQ queues and workers for tests of the engine, with a separate prefix in the test run's Redis. */
+import { once } from 'node:events';
 import { type Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { type RunningActors, runActors } from '../../actors/run.ts';
@@ -12,10 +13,10 @@ export interface Bull {
   readonly prefix: string;
   /** Stage and outcome of each call of `wakeStage`, for example `bill-station sent`. */
   readonly woken: string[];
-  /** Starts the workers of an engine, as one process does. */
+  /** Starts the workers of an engine, as one process does. Without `quietMs`, only a wake starts a turn. */
   run(
     engine: TestEngine,
-    options?: { concurrency?: number; jobLockMs?: number; stage?: StageName },
+    options?: { concurrency?: number; jobLockMs?: number; stage?: StageName; quietMs?: number },
   ): RunningActors;
   /** Returns how many jobs are waiting and how many are running. */
   counts(): Promise<{ waiting: number; active: number }>;
@@ -40,15 +41,16 @@ export async function openBull(
     connections.push(redis);
     return redis;
   };
+  const wakerConnection = open('fail-fast');
+  await once(wakerConnection, 'ready');
   const waker = new Waker({
-    connection: open('fail-fast'),
+    connection: wakerConnection,
     prefix,
     wakeEnabled: true,
     wakeShare: 1,
     onWake: (stageOfWake, outcome) => woken.push(`${stageOfWake} ${outcome}`),
     onError: () => {},
   });
-  await Promise.all(waker.queues.map((queue) => queue.waitUntilReady()));
   const running: RunningActors[] = [];
   const queue = waker.queues.find(({ name }) => name === stage) as Queue<WakeJob>;
   const deleteKeys = async () => {
@@ -71,6 +73,7 @@ export async function openBull(
         prefix,
         stages: [options.stage ?? stage],
         concurrency: options.concurrency ?? 1,
+        quietMs: options.quietMs ?? null,
         jobLockMs: options.jobLockMs ?? 30_000,
         isContended: (stageOfTurn) => waker.isContended(stageOfTurn).catch(() => false),
       });
