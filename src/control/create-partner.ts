@@ -2,15 +2,11 @@
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import { createPartner } from '../actions/partners/create-partner.ts';
 import { PARTNER_NAME_LENGTH_MAX } from '../domain/text-lengths.ts';
-import { Problem } from '../http/problem.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
-import { hitsUniqueKey } from '../store/duplicate-key.ts';
-import { Partner } from '../store/entities/partner.ts';
 import { findPartner } from '../store/partners/partners.ts';
-import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Engine } from '../tasks/engine.ts';
-import { ensureSlots } from '../tasks/ensure-slots.ts';
 import { operatorName } from './authenticate.ts';
 import * as fields from './partner-fields.ts';
 import { partnerView } from './partner-view.ts';
@@ -35,35 +31,13 @@ export const newPartnerBody = z.strictObject({
   caps: fields.caps.default({}),
 });
 
-export function createPartner(engine: Engine): RequestHandler {
+export function createPartnerRoute(engine: Engine): RequestHandler {
   return async (request, response) => {
     const { caps, ...given } = readBody(request, newPartnerBody);
     const partner = { ...given, caps: fields.mergeCaps({}, caps) };
-    await engine.store.transaction('create partner', async (tx) => {
-      const isTaken = await hitsUniqueKey(async () => {
-        const created = await tx.add(Partner, { ...given, versioned: given.versioned ? 1 : 0 });
-        created.changeCaps(partner.caps);
-      });
-      if (isTaken) throw partnerExists(partner);
-      await ensureSlots(tx, partner.partnerOrgId, partner.caps);
-      const operation = { action: 'PARTNER_CREATE' as const, target: partner.partnerOrgId, reason: null };
-      await recordOperation(tx, {
-        ...operation,
-        actor: operatorName(request),
-        before: null,
-        after: partner,
-      });
-    });
+    await createPartner(engine.store, partner, operatorName(request));
     const created = await findPartner(engine.store, partner.partnerOrgId);
     if (created === null) throw noSuchPartner(partner.partnerOrgId);
     response.status(201).json(partnerView(created));
   };
-}
-
-function partnerExists({ partnerOrgId, orgCode }: Pick<Partner, 'partnerOrgId' | 'orgCode'>): Problem {
-  const detail = {
-    en: `A partner with the id ${partnerOrgId} or the organisation code ${orgCode} already exists.`,
-    zh: `编号为 ${partnerOrgId} 或机构代码为 ${orgCode} 的合作方已存在。`,
-  };
-  return new Problem(409, 'PARTNER_EXISTS', detail);
 }

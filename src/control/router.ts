@@ -21,7 +21,7 @@ import { changePartner } from './change-partner.ts';
 import { changePlatformBillsRoute } from './change-platform-bills.ts';
 import { changeSigning } from './change-signing.ts';
 import { createCredential } from './create-credential.ts';
-import { createPartner } from './create-partner.ts';
+import { createPartnerRoute } from './create-partner.ts';
 import { createSnapshotsRoute } from './create-snapshots.ts';
 import { doublePaymentApprovalsRouter, listHeldBackBillsRoute } from './double-payment-approvals.ts';
 import { type Inspector, listFindingsRoute, showInspection, startInspection } from './inspections.ts';
@@ -175,7 +175,7 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
 
   // Partners and their API keys
   router.get('/partners', listPartnersRoute(store));
-  router.post('/partners', createPartner(engine));
+  router.post('/partners', createPartnerRoute(engine));
   router.get('/partners/:partnerOrgId', noQuery, showPartner(store));
   router.put('/partners/:partnerOrgId', changePartner(engine));
   router.post('/partners/:partnerOrgId/pause', pausePartner(engine, { paused: true }));
