@@ -1,7 +1,8 @@
 # The whole system in containers:      docker compose up --build
 # Only the two servers, for the tests: docker compose up -d mysql redis
 #   DATABASE_URL=mysql://root:rooftally@127.0.0.1:3306/rooftally REDIS_URL=redis://127.0.0.1:6379/0 npm test
-# Set ROOFTALLY_ADMIN_TOKEN (16 characters or more) for the admin API. The passwords here are for one's own machine; every port is bound to loopback.
+# "docker compose logs api" shows the link that creates the first account.
+# Set ROOFTALLY_ADMIN_TOKEN (16 characters or more) for programs that use the operators' API. The passwords here are for one's own machine; every port is bound to loopback.
 # Grafana is at http://127.0.0.1:3000, Prometheus at http://127.0.0.1:9090.
 
 x-rooftally: &rooftally

@@ -7,6 +7,8 @@ import type { Redis } from 'ioredis';
 import type { Logger } from 'pino';
 import type { Config } from '../config/config.ts';
 import { CONSOLE_PATH, consoleRouter } from './console/serve-console.ts';
+import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from './control/console-secret.ts';
+import { findFirstAccountPath } from './control/first-account.ts';
 import { createControlRouter } from './control/router.ts';
 import { createApp, type Mount } from './http/app.ts';
 import type { Pingable } from './http/health.ts';
@@ -32,9 +34,17 @@ export interface ApiDependencies {
 /** The page that opens after a sign-in, and at `/`. */
 const HOME_PATH = `${CONSOLE_PATH}/`;
 
-export function createApiApp(config: Config, dependencies: ApiDependencies): Express {
+export interface ApiApp {
+  readonly app: Express;
+  /** The first-account link without the server's address; null if there is a user. */
+  readonly firstAccountPath: string | null;
+}
+
+export async function createApiApp(config: Config, dependencies: ApiDependencies): Promise<ApiApp> {
   const { log, store, monitoring, engine } = dependencies;
-  return createApp({
+  const consoleSecret = await loadConsoleSecret(store);
+  const sessionKeys = sessionKeysOf(config.http.adminToken, consoleSecret);
+  const app = createApp({
     log,
     store,
     redis: dependencies.wakePath,
@@ -48,17 +58,23 @@ export function createApiApp(config: Config, dependencies: ApiDependencies): Exp
       // Metrics contain figures of all partners, so requests that came through a proxy are refused.
       { path: '/metrics', handler: refuseProxied() },
       ...dependencies.metricsMounts,
-      mountOperatorsApi(config, dependencies),
-      { path: CONSOLE_PATH, handler: consoleRouter(config.http) },
+      mountOperatorsApi(config, dependencies, consoleSecret),
+      { path: CONSOLE_PATH, handler: consoleRouter({ sessionKeys }) },
     ],
     homePath: HOME_PATH,
   });
+  return { app, firstAccountPath: await findFirstAccountPath(store, consoleSecret) };
 }
 
-function mountOperatorsApi(config: Config, { engine, redis }: ApiDependencies): Mount {
+function mountOperatorsApi(
+  config: Config,
+  { engine, redis }: ApiDependencies,
+  consoleSecret: ConsoleSecret,
+): Mount {
   const handler = createControlRouter({
     engine,
     adminToken: config.http.adminToken,
+    consoleSecret,
     secretKeys: config.signing.secretKeys,
     homePath: HOME_PATH,
     leases: { redis, prefix: config.redisPrefix },

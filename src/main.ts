@@ -5,7 +5,7 @@
  * Each started part adds its clean-up step to a list. So a start that fails halfway closes exactly what it has opened.
  */
 import type { Redis } from 'ioredis';
-import type { Logger } from 'pino';
+import type { DestinationStream, Logger } from 'pino';
 import { accountActor, fullRefreshActor } from '../actors/account-shard.ts';
 import { bulkActionActor } from '../actors/bulk-action.ts';
 import { diffActor } from '../actors/diff.ts';
@@ -59,6 +59,8 @@ export interface StartOptions {
   readonly roles: readonly Role[];
   /** Names of scheduler jobs that do not run. The benchmark keeps rare jobs out of its measurements in this way. */
   readonly skippedJobs?: readonly string[];
+  /** Where the log is written. Default: standard output. */
+  readonly logTo?: DestinationStream;
 }
 
 export interface Running {
@@ -68,6 +70,8 @@ export interface Running {
   readonly address: string;
   /** The address of the metrics. It is the same, unless metrics have a port of their own. */
   readonly metricsAddress: string;
+  /** The first-account link without the address. Null if there was a user at the start, or without the role `api`. */
+  readonly firstAccountPath: string | null;
   /**
    * Stops the process, as SIGTERM does. At once it is not ready any more and takes no new tasks; running transactions
    * end, and the remaining tasks are returned. An API process keeps serving for the drain time and then finishes the
@@ -94,10 +98,10 @@ interface Cleanup {
 }
 
 async function start(
-  { config, roles, skippedJobs = [] }: StartOptions,
+  { config, roles, skippedJobs = [], logTo }: StartOptions,
   cleanups: Cleanup[],
 ): Promise<Running> {
-  const { logger: log, close } = createLog({ level: config.logLevel, worker: config.workerName });
+  const { logger: log, close } = createLog({ level: config.logLevel, worker: config.workerName, to: logTo });
   cleanups.push({ what: 'log', step: async () => close() });
   await startTracesIfWanted(config, log, cleanups);
   const stopping = new AbortController();
@@ -109,11 +113,11 @@ async function start(
   if (roles.includes('scheduler')) startSchedulerRole({ config, skippedJobs }, parts, log, work);
   const served = { ...parts, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
-  const server = await startHttp(config, roles, served, log);
+  const { server, firstAccountPath } = await startHttp(config, roles, served, log);
   const metricsAddress = metricsServer?.url ?? server.url;
   log.info({ roles, metricsAddress, address: server.url }, 'started');
   const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: cleanups }));
-  return { address: server.url, metricsAddress, stop };
+  return { address: server.url, metricsAddress, firstAccountPath, stop };
 }
 
 interface Started {
@@ -323,7 +327,7 @@ function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanu
 }
 
 function startSchedulerRole(
-  { config, skippedJobs }: Required<Omit<StartOptions, 'roles'>>,
+  { config, skippedJobs }: Required<Pick<StartOptions, 'config' | 'skippedJobs'>>,
   parts: Parts,
   log: Logger,
   cleanups: Cleanup[],
@@ -408,16 +412,17 @@ async function startHttp(
   roles: readonly Role[],
   parts: ServedParts,
   log: Logger,
-): Promise<HttpServer> {
+): Promise<{ server: HttpServer; firstAccountPath: string | null }> {
   const metricsMounts = config.http.metricsPort === undefined ? [metricsMount(parts)] : [];
-  const app = roles.includes('api')
-    ? (await import('./api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
-    : createOpsAppOf(parts, log, metricsMounts);
-  return listen(app, {
+  const { app, firstAccountPath } = roles.includes('api')
+    ? await (await import('./api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
+    : { app: createOpsAppOf(parts, log, metricsMounts), firstAccountPath: null };
+  const server = await listen(app, {
     host: config.http.host,
     port: config.http.port,
     requestTimeoutMs: config.ingest.receiveTimeoutMs + REQUEST_GRACE_MS,
   });
+  return { server, firstAccountPath };
 }
 
 /** An application with only the health checks and the given routes. */

@@ -2,6 +2,7 @@
 import { Command, Option } from 'commander';
 import { readConfig } from '../../config/config.ts';
 import { type Role, startRooftally } from '../main.ts';
+import { firstAccountLines } from './first-account-link.ts';
 import { untilInterrupted } from './interruption.ts';
 import { say } from './say.ts';
 
@@ -32,7 +33,10 @@ async function serve(options: ServeOptions): Promise<void> {
   const roles = options.role.includes('all') ? ROLES : ROLES.filter((role) => options.role.includes(role));
   // Listen first, so that a signal during the start also leads to an orderly stop.
   const interrupted = untilInterrupted();
-  const running = await startRooftally({ config: readConfig(), roles });
+  const config = readConfig();
+  const running = await startRooftally({ config, roles });
+  // The link is needed at every log level. Standard output stays JSON.
+  for (const line of firstAccountLines(config, running)) console.error(line);
   await interrupted;
   await running.stop();
   // Work that did not end within ROOFTALLY_SHUTDOWN_TIMEOUT_MS must not keep the process alive.

@@ -6,8 +6,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import express, { type RequestHandler, type Response, Router } from 'express';
-import { AdminToken } from '../control/admin-token.ts';
 import { loginAddress } from '../control/next-page.ts';
+import type { SessionKeys } from '../control/session.ts';
 import { hasSession } from '../control/signed-in.ts';
 import { Problem } from '../http/problem.ts';
 
@@ -29,13 +29,12 @@ const CONTENT_SECURITY = [
 ].join('; ');
 
 export interface ConsoleOptions {
-  /** The configured secret from which the keys for session cookies are derived. If undefined, nobody can sign in. */
-  readonly adminToken: string | undefined;
+  readonly sessionKeys: SessionKeys;
   /** The folder of the built files, with their index.html. */
   readonly folder?: string;
 }
 
-export function consoleRouter({ adminToken, folder = CONSOLE_FOLDER }: ConsoleOptions): Router {
+export function consoleRouter({ sessionKeys, folder = CONSOLE_FOLDER }: ConsoleOptions): Router {
   const router = Router({ caseSensitive: true });
   router.use((_request, response, next) => {
     response.set('Content-Security-Policy', CONTENT_SECURITY);
@@ -56,15 +55,13 @@ export function consoleRouter({ adminToken, folder = CONSOLE_FOLDER }: ConsoleOp
   });
   router.use(express.static(folder, { index: false, maxAge: '1h' }));
   // Every other address is a page of the console. All pages use the same index.html; its script shows the right one.
-  router.get('/{*page}', sendToLogin(adminToken), (_request, response) => sendIndex(response, folder));
+  router.get('/{*page}', sendToLogin(sessionKeys), (_request, response) => sendIndex(response, folder));
   return router;
 }
 
-/** Without an admin token, every browser is sent to the sign-in page, which says which setting is missing. */
-function sendToLogin(adminToken: string | undefined): RequestHandler {
-  const token = adminToken === undefined ? null : new AdminToken(adminToken);
+function sendToLogin(keys: SessionKeys): RequestHandler {
   return (request, response, next) => {
-    if (token !== null && hasSession(token, request)) next();
+    if (hasSession(keys, request)) next();
     else response.redirect(303, loginAddress(request.originalUrl));
   };
 }

@@ -3,26 +3,22 @@
  * here. A separate key for each purpose is derived from it with HKDF.
  */
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto';
+import type { SessionKeys } from './session.ts';
 
 const KEY_BYTES = 32;
 const NO_SALT = '';
 
-export class AdminToken {
+export class AdminToken implements SessionKeys {
   readonly #digestKey: Buffer;
   readonly #digest: Buffer;
-  /**
-   * Signs the cookies of people who signed in with the admin token. A changed token gives another key, so it ends their
-   * sessions.
-   */
   readonly sessionKey: Buffer;
-  /** Signs the cookies of users. Access also needs the session's row, which is found by the secret in the cookie. */
   readonly userSessionKey: Buffer;
 
   constructor(token: string) {
-    this.#digestKey = derive(token, 'rooftally admin token comparison');
+    this.#digestKey = deriveKey(token, 'rooftally admin token comparison');
     this.#digest = this.#digestOf(token);
-    this.sessionKey = derive(token, 'rooftally console session');
-    this.userSessionKey = derive(token, 'rooftally session of a user');
+    this.sessionKey = deriveKey(token, 'rooftally console session');
+    this.userSessionKey = deriveKey(token, 'rooftally session of a user');
   }
 
   /**
@@ -38,6 +34,6 @@ export class AdminToken {
   }
 }
 
-function derive(token: string, purpose: string): Buffer {
-  return Buffer.from(hkdfSync('sha256', token, NO_SALT, purpose, KEY_BYTES));
+export function deriveKey(secret: string, purpose: string): Buffer {
+  return Buffer.from(hkdfSync('sha256', secret, NO_SALT, purpose, KEY_BYTES));
 }

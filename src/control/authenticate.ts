@@ -1,7 +1,7 @@
 /**
  * Finds out who sends a request to the operators' API. Programs send the admin token as a bearer token and may do
  * everything. People sign in to the console and may do what their roles allow. If no admin token is configured,
- * everybody is refused: a forgotten setting must not leave the API open.
+ * every bearer token is refused: a forgotten setting must not leave the API open.
  *
  * "Operator" means any authenticated sender here, not only a user with the role `operator`.
  */
@@ -13,6 +13,7 @@ import type { WrongTokens } from '../http/wrong-tokens.ts';
 import type { Sql } from '../store/sql.ts';
 import type { AdminToken } from './admin-token.ts';
 import { provenanceOf } from './same-origin.ts';
+import type { SessionKeys } from './session.ts';
 import { findSignedIn, type Operator } from './signed-in.ts';
 
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
@@ -21,28 +22,23 @@ const BEARER_TOKEN = /^Bearer +([\x21-\x7e]{1,512})$/i;
 const PROGRAM: Operator = { name: 'admin-token', roles: USER_ROLES, userId: null, isProgram: true };
 const operatorsByRequest = new WeakMap<object, Operator>();
 
-/** @throws (in the middleware) Problem 403 if no admin token is configured */
-export function refuseWithoutToken(token: AdminToken | null): RequestHandler {
-  return (_request, _response, next) => {
-    if (token !== null) return next();
-    const detail = {
-      en: 'No admin token is configured. Set ROOFTALLY_ADMIN_TOKEN (at least 16 characters) and restart.',
-      zh: '未配置管理员令牌。请设置 ROOFTALLY_ADMIN_TOKEN（至少 16 个字符）后重启。',
-    };
-    throw new Problem(403, 'CONTROL_PLANE_CLOSED', detail, {
-      members: { variable: 'ROOFTALLY_ADMIN_TOKEN' },
-    });
-  };
+export interface Authentication {
+  readonly db: Sql;
+  /** Null if no admin token is configured. */
+  readonly token: AdminToken | null;
+  readonly keys: SessionKeys;
+  /** Counts wrong admin tokens by client address. */
+  readonly wrongTokens: WrongTokens;
 }
 
 /**
  * @throws (in the middleware) Problem 401; 429 for a wrong token after many others from the same address; 403 for a
- * change that another site's page may have caused
+ * change that another site's page may have caused, and for a token if none is configured
  */
-export function authenticateOperator(db: Sql, token: AdminToken, wrongTokens: WrongTokens): RequestHandler {
+export function authenticateOperator({ db, token, keys, wrongTokens }: Authentication): RequestHandler {
   return async (request, _response, next) => {
     const operator =
-      authenticateByToken(token, wrongTokens, request) ?? (await authenticateBySession(db, token, request));
+      authenticateByToken(token, wrongTokens, request) ?? (await authenticateBySession(db, keys, request));
     operatorsByRequest.set(request, operator);
     next();
   };
@@ -61,9 +57,14 @@ export function getOperator(request: object): Operator {
 }
 
 /** @returns null if the request has no `Authorization` header. A wrong token is counted and refused. */
-function authenticateByToken(token: AdminToken, wrongTokens: WrongTokens, request: Request): Operator | null {
+function authenticateByToken(
+  token: AdminToken | null,
+  wrongTokens: WrongTokens,
+  request: Request,
+): Operator | null {
   const { authorization } = request.headers;
   if (authorization === undefined) return null;
+  if (token === null) throw noTokenConfigured();
   const given = BEARER_TOKEN.exec(authorization)?.[1];
   if (given !== undefined && token.matches(given)) return PROGRAM;
   throw wrongTokens.refuse(
@@ -72,8 +73,16 @@ function authenticateByToken(token: AdminToken, wrongTokens: WrongTokens, reques
   );
 }
 
-async function authenticateBySession(db: Sql, token: AdminToken, request: Request): Promise<Operator> {
-  const operator = await findSignedIn(db, token, request);
+function noTokenConfigured(): Problem {
+  const detail = {
+    en: 'No admin token is configured. Set ROOFTALLY_ADMIN_TOKEN (at least 16 characters) and restart.',
+    zh: '未配置管理员令牌。请设置 ROOFTALLY_ADMIN_TOKEN（至少 16 个字符）后重启。',
+  };
+  return new Problem(403, 'CONTROL_PLANE_CLOSED', detail, { members: { variable: 'ROOFTALLY_ADMIN_TOKEN' } });
+}
+
+async function authenticateBySession(db: Sql, keys: SessionKeys, request: Request): Promise<Operator> {
+  const operator = await findSignedIn(db, keys, request);
   if (operator === null) {
     throw unauthorized({
       en: 'Sign in at /admin/login, or send Authorization: Bearer <admin token>.',

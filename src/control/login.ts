@@ -1,32 +1,29 @@
 /**
  * GET and POST /admin/login: signs a user in with name and password, and sets a session cookie. As long as there are no
- * users, the admin token signs in here. Creating the first user ends that, so that everybody acts under their own name.
+ * users, the page says where the first-account link is, and the admin token signs in here. Creating the first user ends
+ * that, so that everybody acts under their own name.
  */
 import express, { type Request, type RequestHandler, type Response, Router } from 'express';
 import { z } from 'zod';
 import { PASSWORD_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { USER_NAME_LENGTH_MAX, userNameKey } from '../domain/user-name.ts';
-import type { WrongTokens } from '../http/wrong-tokens.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
-import { findUserByName, hasUsers, recordSignInTime } from '../store/people/users.ts';
+import { findUserByName, hasUsers, recordSignInTime, type UserRights } from '../store/people/users.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
-import type { AdminToken } from './admin-token.ts';
+import type { Authentication } from './authenticate.ts';
 import { checkPassword } from './check-password.ts';
 import { LOGIN_PATH, nextPage } from './next-page.ts';
 import { escapeHtml, sendPage } from './page.ts';
 import { provenanceOf } from './same-origin.ts';
-import { SESSION_MS, setSessionCookie } from './session.ts';
+import { SESSION_MS, type SessionKeys, setSessionCookie } from './session.ts';
 import { type SignInFault, type SignInTexts, signInTexts } from './sign-in-texts.ts';
 import { beginUserSession, findSignedIn, sealTokenSession, tokenOperator } from './signed-in.ts';
 
 const FORM_BYTES_MAX = 4 * 1024;
 const SESSION_HOURS = SESSION_MS / 3_600_000;
 
-export interface LoginDependencies {
-  readonly token: AdminToken;
-  /** Counts wrong admin tokens by client address. */
-  readonly wrongTokens: WrongTokens;
+export interface LoginDependencies extends Authentication {
   readonly db: Store;
   /** The page that opens after a sign-in, unless another page asked for the sign-in. */
   readonly home: string;
@@ -49,12 +46,12 @@ const formSchema = z.object({
 type Form = z.infer<typeof formSchema>;
 
 export function loginRouter(dependencies: LoginDependencies): Router {
-  const { db, token, home } = dependencies;
+  const { db, keys, home } = dependencies;
   const router = Router({ caseSensitive: true });
   router.get('/', async (request, response) => {
     const next = nextPage(request.query.next, home);
-    if ((await findSignedIn(db, token, request)) !== null) response.redirect(303, next);
-    else sendLoginPage(response, { status: 200, next, asksForToken: !(await hasUsers(db)) });
+    if ((await findSignedIn(db, keys, request)) !== null) response.redirect(303, next);
+    else sendLoginPage(response, { status: 200, next, asksFor: await chooseForm(dependencies) });
   });
   router.post(
     '/',
@@ -64,19 +61,25 @@ export function loginRouter(dependencies: LoginDependencies): Router {
   return router;
 }
 
+/** What signs a person in. Without users and without an admin token, only the first-account link does. */
+type AsksFor = 'password' | 'token' | 'nothing';
+
+async function chooseForm({ db, token }: LoginDependencies): Promise<AsksFor> {
+  if (await hasUsers(db)) return 'password';
+  return token === null ? 'nothing' : 'token';
+}
+
 function signIn(dependencies: LoginDependencies): RequestHandler {
   return async (request, response) => {
     const form = formSchema.safeParse(request.body ?? {});
-    const asksForToken = !(await hasUsers(dependencies.db));
-    const page = { next: nextPage(form.data?.next, dependencies.home), asksForToken };
+    const asksFor = await chooseForm(dependencies);
+    const page = { next: nextPage(form.data?.next, dependencies.home), asksFor };
     // Refuse a form that a page of another site has sent (CSRF).
     if (provenanceOf(request) === 'foreign') {
       sendLoginPage(response, { ...page, status: 403, fault: 'foreign' });
       return;
     }
-    const outcome = form.success
-      ? await openSession(dependencies, request, form.data, asksForToken)
-      : REFUSED;
+    const outcome = form.success ? await openSession(dependencies, request, form.data, asksFor) : REFUSED;
     if (outcome.kind === 'refused') {
       refuse(response, page, outcome.retryAfterS);
       return;
@@ -97,10 +100,11 @@ async function openSession(
   dependencies: LoginDependencies,
   request: Request,
   form: Form,
-  asksForToken: boolean,
+  asksFor: AsksFor,
 ): Promise<Outcome> {
-  const { db, token, wrongTokens } = dependencies;
-  if (!asksForToken) return openUserSession(db, token, request, form);
+  const { db, token, keys, wrongTokens } = dependencies;
+  if (asksFor === 'password') return openUserSession(db, keys, request, form);
+  if (token === null) return REFUSED;
   // `count` returns the seconds to wait, once this address has sent too many wrong tokens.
   if (!token.matches(form.token)) return { kind: 'refused', retryAfterS: wrongTokens.count(request) };
   await recordSignIn(db, tokenOperator(form.name).name);
@@ -110,7 +114,7 @@ async function openSession(
 /** A disabled user is refused like an unknown one. */
 async function openUserSession(
   db: Store,
-  token: AdminToken,
+  keys: SessionKeys,
   request: Request,
   { name, password }: Form,
 ): Promise<Outcome> {
@@ -121,9 +125,14 @@ async function openUserSession(
   const check = await checkPassword(db, request, { name, password, passwordHash });
   if (check.kind === 'too many') return { kind: 'refused', retryAfterS: check.retryAfterS };
   if (check.kind === 'wrong' || user === null) return REFUSED;
+  return { kind: 'signed in', cookie: await signUserIn(db, keys, user) };
+}
+
+/** Begins a session and records it in the audit. @returns the content of the cookie */
+export async function signUserIn(db: Sql, keys: SessionKeys, user: UserRights): Promise<string> {
   await recordSignInTime(db, user.id);
   await recordSignIn(db, user.name);
-  return { kind: 'signed in', cookie: await beginUserSession(db, token, user) };
+  return beginUserSession(db, keys, user);
 }
 
 async function recordSignIn(db: Sql, actor: string): Promise<void> {
@@ -136,34 +145,39 @@ const SIGN_IN = { action: 'SIGN_IN' as const, target: 'console', before: null, r
 interface LoginPage {
   readonly status: number;
   readonly next: string;
-  /** Whether the admin token signs in, because there are no users yet. */
-  readonly asksForToken: boolean;
+  readonly asksFor: AsksFor;
   readonly fault?: SignInFault;
 }
 
 function refuse(
   response: Response,
-  page: Pick<LoginPage, 'next' | 'asksForToken'>,
+  page: Pick<LoginPage, 'next' | 'asksFor'>,
   retryAfterS: number | null,
 ): void {
   if (retryAfterS === null) {
     sendLoginPage(response, {
       ...page,
       status: 401,
-      fault: page.asksForToken ? 'wrongToken' : 'wrongPassword',
+      fault: page.asksFor === 'token' ? 'wrongToken' : 'wrongPassword',
     });
   } else {
     response.set('Retry-After', String(retryAfterS));
     sendLoginPage(response, {
       ...page,
       status: 429,
-      fault: page.asksForToken ? 'tooManyTokens' : 'tooManyPasswords',
+      fault: page.asksFor === 'token' ? 'tooManyTokens' : 'tooManyPasswords',
     });
   }
 }
 
-function sendLoginPage(response: Response, { status, next, asksForToken, fault }: LoginPage): void {
+function sendLoginPage(response: Response, { status, next, asksFor, fault }: LoginPage): void {
   const { language, texts } = signInTexts(response);
+  if (asksFor === 'nothing') {
+    const body = `<h1>${texts.noUsers}</h1>\n<p>${texts.whereIsTheLink}</p>`;
+    sendPage(response, status, { language, title: texts.noUsers, body });
+    return;
+  }
+  const asksForToken = asksFor === 'token';
   const faultAttributes = fault === undefined ? '' : ' aria-invalid="true" aria-describedby="fault"';
   const body = `<h1>${texts.signIn}</h1>
 <p>${texts.about}</p>
@@ -173,7 +187,7 @@ ${asksForToken ? tokenFields(texts, faultAttributes) : passwordFields(texts, fau
 ${fault === undefined ? '' : `<div class="bad" id="fault" role="alert">${texts.faults[fault]}</div>`}
 <button>${texts.signIn}</button>
 </form>
-<footer>${asksForToken ? texts.tokenFooter(SESSION_HOURS) : texts.footer(SESSION_HOURS)}</footer>`;
+<footer>${asksForToken ? `${texts.tokenFooter(SESSION_HOURS)}<br><br>${texts.whereIsTheLink}` : texts.footer(SESSION_HOURS)}</footer>`;
   sendPage(response, status, { language, title: texts.signIn, body });
 }
 

@@ -5,18 +5,17 @@
 import { type Request, type Response, Router } from 'express';
 import { Problem } from '../http/problem.ts';
 import type { Sql } from '../store/sql.ts';
-import type { AdminToken } from './admin-token.ts';
 import { LOGIN_PATH } from './next-page.ts';
 import { escapeHtml, sendPage } from './page.ts';
 import { provenanceOf } from './same-origin.ts';
-import { cookieFor } from './session.ts';
+import { cookieFor, type SessionKeys } from './session.ts';
 import { signInTexts } from './sign-in-texts.ts';
 import { endSignIn, findSignedIn } from './signed-in.ts';
 
-export function logoutRouter(db: Sql, token: AdminToken): Router {
+export function logoutRouter(db: Sql, keys: SessionKeys): Router {
   const router = Router({ caseSensitive: true });
   router.get('/', async (request, response) => {
-    const operator = await findSignedIn(db, token, request);
+    const operator = await findSignedIn(db, keys, request);
     if (operator === null) response.redirect(303, LOGIN_PATH);
     else sendLogoutPage(response, operator.name);
   });
@@ -28,7 +27,7 @@ export function logoutRouter(db: Sql, token: AdminToken): Router {
         zh: '请从本系统页面退出登录。',
       });
     }
-    await endSignIn(db, token, request);
+    await endSignIn(db, keys, request);
     clearSessionCookie(request, response);
     response.redirect(303, LOGIN_PATH);
   });

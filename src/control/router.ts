@@ -13,17 +13,19 @@ import type { LeaseOptions } from '../leases/lease.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { AdminToken } from './admin-token.ts';
 import { askFullRefreshRoute } from './ask-full-refresh.ts';
-import { authenticateOperator, refuseWithoutToken } from './authenticate.ts';
+import { authenticateOperator } from './authenticate.ts';
 import { boardRouter } from './board/router.ts';
 import { bulkActionsRouter, bulkRetriesRouter, bulkVerificationsRouter } from './bulk-actions.ts';
 import { byRoute, expressRouteOf } from './by-route.ts';
 import { changePartner } from './change-partner.ts';
 import { changePlatformBillsRoute } from './change-platform-bills.ts';
 import { changeSigning } from './change-signing.ts';
+import { type ConsoleSecret, sessionKeysOf } from './console-secret.ts';
 import { createCredential } from './create-credential.ts';
 import { createPartnerRoute } from './create-partner.ts';
 import { createSnapshotsRoute } from './create-snapshots.ts';
 import { doublePaymentApprovalsRouter, listHeldBackBillsRoute } from './double-payment-approvals.ts';
+import { firstAccountRouter } from './first-account.ts';
 import { type Inspector, listFindingsRoute, showInspection, startInspection } from './inspections.ts';
 import { listAnyPushesRoute } from './list-any-pushes.ts';
 import { listCredentials } from './list-credentials.ts';
@@ -71,6 +73,7 @@ import { pauseRetention, showRetention } from './retention.ts';
 import { revokeCredential } from './revoke-credential.ts';
 import { runTasksRoute } from './run-tasks.ts';
 import { searchRoute } from './search.ts';
+import type { SessionKeys } from './session.ts';
 import { listPushRowsRoute, showPush } from './show-push.ts';
 import { showTask } from './show-task.ts';
 import { showStationMonths } from './station-months.ts';
@@ -84,8 +87,10 @@ import { showWorkload } from './workload.ts';
 
 export interface ControlDependencies {
   readonly engine: Engine;
-  /** If undefined, all requests to `/admin` are refused. */
+  /** If undefined, only people who are signed in can use the API. */
   readonly adminToken: string | undefined;
+  /** If undefined, there is no first-account link, and `adminToken` is required. */
+  readonly consoleSecret?: ConsoleSecret;
   /** The keys that encrypt signing secrets. Without them, no API key can have a signing secret (ING-10). */
   readonly secretKeys?: readonly SecretKey[];
   /** If undefined, the API has no list of leases. */
@@ -101,25 +106,26 @@ export interface ControlDependencies {
 export function createControlRouter(dependencies: ControlDependencies): Router {
   const router = Router({ caseSensitive: true });
   const token = dependencies.adminToken === undefined ? null : new AdminToken(dependencies.adminToken);
-  // Answers 403 if no admin token is configured. It does not check the request's own token.
-  router.use(refuseWithoutToken(token));
-  if (token === null) return router;
+  const secret = dependencies.consoleSecret;
+  const keys = sessionKeysOf(dependencies.adminToken, secret);
   const home = dependencies.homePath ?? BOARD_PATH;
   // Counts wrong tokens by address to limit guessing. The API and the sign-in share the counts.
   const wrongTokens = new WrongTokens();
   const { store } = dependencies.engine;
-  const authenticate = authenticateOperator(store, token, wrongTokens);
+  const authenticate = authenticateOperator({ db: store, token, keys, wrongTokens });
   router.get('/', (_request, response) => response.redirect(303, home));
-  router.use('/login', loginRouter({ token, wrongTokens, db: store, home }));
-  router.use('/logout', logoutRouter(store, token));
-  router.use('/board', boardRouter({ engine: dependencies.engine, token, authenticate }));
+  router.use('/login', loginRouter({ db: store, token, keys, wrongTokens, home }));
+  if (secret !== undefined)
+    router.use('/first-account', firstAccountRouter({ db: store, secret, keys, home }));
+  router.use('/logout', logoutRouter(store, keys));
+  router.use('/board', boardRouter({ engine: dependencies.engine, keys, authenticate }));
   router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument));
   const requestChecks = [
     requireRoleOfRoute(rolesOfRoutes()),
     exceptForFiles(parseBodies()),
     requireReasonOfRoute(routesWithReason()),
   ];
-  router.use('/api/v1', authenticate, forbidCaching(), requestChecks, apiRouter(dependencies, token));
+  router.use('/api/v1', authenticate, forbidCaching(), requestChecks, apiRouter(dependencies, keys));
   return router;
 }
 
@@ -145,7 +151,7 @@ function refuseQueryOfCommands(noQuery: RequestHandler): RequestHandler {
 }
 
 /** The routes below `/admin/api/v1`. Each also needs an entry in `operations/`, which names its role. */
-function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router {
+function apiRouter(dependencies: ControlDependencies, keys: SessionKeys): Router {
   const { engine } = dependencies;
   const { store } = engine;
   const router = Router({ caseSensitive: true });
@@ -155,7 +161,7 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
 
   // Users
   router.get('/me', noQuery, showMe());
-  router.post('/me/password', changeOwnPassword(store, token));
+  router.post('/me/password', changeOwnPassword(store, keys));
   router.use('/users', usersRouter(store));
 
   // Tasks, lock releases and stages

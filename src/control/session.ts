@@ -1,6 +1,6 @@
 /**
  * The cookie of a signed-in console session. It contains a payload and the time when it expires, and is "sealed":
- * signed with an HMAC, but not encrypted. Every process that has the admin token can check it. `signed-in.ts` decides
+ * signed with an HMAC, but not encrypted. Every process that has the key can check it. `signed-in.ts` decides
  * what the payload is.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
@@ -10,6 +10,13 @@ import { isHttps } from '../http/https.ts';
 export const COOKIE_NAME = 'rooftally_session';
 export const SESSION_MS = 12 * 60 * 60 * 1000;
 const COOKIE_LENGTH_MAX = 512;
+
+export interface SessionKeys {
+  /** Signs the cookies of users. Access also needs the session's row, which is found by the secret in the cookie. */
+  readonly userSessionKey: Buffer;
+  /** Signs the cookies of people who signed in with the admin token. Null if no admin token is configured. */
+  readonly sessionKey: Buffer | null;
+}
 
 /** `<expires, ms since 1970>.<payload, base64url>.<HMAC, base64url>` */
 export function sealSession(key: Buffer, payload: string, expiresMs: number): string {

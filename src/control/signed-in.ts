@@ -14,7 +14,7 @@ import { endSession, findSessionUser, insertSession } from '../store/people/cons
 import { hasUsers, type UserRights } from '../store/people/users.ts';
 import type { Sql } from '../store/sql.ts';
 import type { AdminToken } from './admin-token.ts';
-import { readSessionCookie, SESSION_MS, sealSession, sessionCookie } from './session.ts';
+import { readSessionCookie, SESSION_MS, type SessionKeys, sealSession, sessionCookie } from './session.ts';
 
 const SECRET_BYTES = 32;
 
@@ -29,8 +29,8 @@ export interface Operator {
   readonly isProgram: boolean;
 }
 
-export async function findSignedIn(db: Sql, token: AdminToken, request: Request): Promise<Operator | null> {
-  const session = readSession(token, request);
+export async function findSignedIn(db: Sql, keys: SessionKeys, request: Request): Promise<Operator | null> {
+  const session = readSession(keys, request);
   if (session === null) return null;
   if (session.kind === 'token') return (await hasUsers(db)) ? null : tokenOperator(session.name);
   const user = await findSessionUser(db, session.secret);
@@ -42,8 +42,8 @@ export async function findSignedIn(db: Sql, token: AdminToken, request: Request)
  * Whether the browser has a signed cookie that has not expired. This is enough for pages without data. The API also
  * checks the session in the database.
  */
-export function hasSession(token: AdminToken, request: Request): boolean {
-  return readSession(token, request) !== null;
+export function hasSession(keys: SessionKeys, request: Request): boolean {
+  return readSession(keys, request) !== null;
 }
 
 /** @param typed the name that was typed beside the admin token; may be empty */
@@ -63,12 +63,12 @@ export function sealTokenSession(token: AdminToken, typedName: string): string {
 /** @returns the content of the cookie */
 export async function beginUserSession(
   db: Sql,
-  token: AdminToken,
+  keys: SessionKeys,
   { id, signInNumber }: Pick<UserRights, 'id' | 'signInNumber'>,
 ): Promise<string> {
   const secret = randomBytes(SECRET_BYTES).toString('base64url');
   await insertSession(db, { secret, userId: id, lastsMs: SESSION_MS });
-  return sealUserSession(token, { secret, signInNumber });
+  return sealUserSession(keys, { secret, signInNumber });
 }
 
 /**
@@ -76,18 +76,18 @@ export async function beginUserSession(
  * session's row must exist too.
  */
 export function sealUserSession(
-  token: AdminToken,
+  keys: SessionKeys,
   { secret, signInNumber }: { readonly secret: string; readonly signInNumber: number },
 ): string {
-  return sealSession(token.userSessionKey, `${secret}/${signInNumber}`, Date.now() + SESSION_MS);
+  return sealSession(keys.userSessionKey, `${secret}/${signInNumber}`, Date.now() + SESSION_MS);
 }
 
 /**
  * Ends a user's session in the database, so that copies of the cookie are useless too. A session of the admin token has
  * no row. It ends when it expires, or when the first user is created.
  */
-export async function endSignIn(db: Sql, token: AdminToken, request: Request): Promise<void> {
-  const session = readSession(token, request);
+export async function endSignIn(db: Sql, keys: SessionKeys, request: Request): Promise<void> {
+  const session = readSession(keys, request);
   if (session?.kind === 'user') await endSession(db, session.secret);
 }
 
@@ -96,14 +96,15 @@ type Session =
   | { readonly kind: 'user'; readonly secret: string; readonly signInNumber: number };
 
 /** The two kinds of cookies are signed with different keys, so the key that fits tells the kind. */
-function readSession(token: AdminToken, request: Request): Session | null {
+function readSession(keys: SessionKeys, request: Request): Session | null {
   const sealed = sessionCookie(request);
   if (sealed === null) return null;
-  const userCookie = readSessionCookie(token.userSessionKey, sealed, Date.now());
+  const userCookie = readSessionCookie(keys.userSessionKey, sealed, Date.now());
   if (userCookie !== null) {
     const [secret, signInNumber] = userCookie.payload.split('/');
     return { kind: 'user', secret: secret!, signInNumber: Number(signInNumber) };
   }
-  const tokenCookie = readSessionCookie(token.sessionKey, sealed, Date.now());
+  if (keys.sessionKey === null) return null;
+  const tokenCookie = readSessionCookie(keys.sessionKey, sealed, Date.now());
   return tokenCookie === null ? null : { kind: 'token', name: tokenCookie.payload };
 }

@@ -5,14 +5,22 @@
 
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from '../domain/text-lengths.ts';
 import { readUserName, userNameKey } from '../domain/user-name.ts';
-import { completeRoles, type UserRole } from '../domain/user-role.ts';
+import { completeRoles, USER_ROLES, type UserRole } from '../domain/user-role.ts';
 import { Failure } from '../errors.ts';
 import { hitsUniqueKey } from '../store/duplicate-key.ts';
 import { ConsoleUser } from '../store/entities/user.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
-import { findUserByName, hasActiveAdmin, insertUser, lockUsers } from '../store/people/users.ts';
+import {
+  findUserByName,
+  hasActiveAdmin,
+  hasUsers,
+  insertUser,
+  lockUsers,
+  type NewUser,
+} from '../store/people/users.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
+import { lockConsoleSecret } from '../store/users/console-secret.ts';
 import { hashPassword } from './password.ts';
 
 /** Who makes a change and why, for the audit. */
@@ -32,26 +40,43 @@ interface NewAccount {
  * @throws Failure if the name or the password is not allowed, or if the first user is not an admin
  */
 export async function createUser(store: Store, account: NewAccount, audit: AuditInfo): Promise<string> {
+  const user = await prepareUser(account);
+  return store.transaction('create user', (tx) => addUser(tx, user, audit));
+}
+
+/**
+ * Creates a user with all roles, unless there is a user. The audit names the new user as the one who did it.
+ * @returns the user's id; null if there is a user already
+ * @throws Failure if the name or the password is not allowed
+ */
+export async function createFirstUser(
+  store: Store,
+  { name, password }: Omit<NewAccount, 'roles'>,
+): Promise<string | null> {
+  const user = await prepareUser({ name, password, roles: USER_ROLES });
+  return store.transaction('create first user', async (tx) => {
+    await lockConsoleSecret(tx);
+    return (await hasUsers(tx)) ? null : addUser(tx, user, { actor: user.name, reason: null });
+  });
+}
+
+async function prepareUser(account: NewAccount): Promise<NewUser> {
   const name = requireName(account.name);
   const passwordHash = await hashPassword(requirePassword(account.password));
   // Adds the role `viewer`, which every user has.
-  const roles = completeRoles(account.roles);
-  return store.transaction('create user', async (tx) => {
-    let id = '';
-    const isTaken = await hitsUniqueKey(async () => {
-      id = await insertUser(tx, { name, nameKey: userNameKey(name), passwordHash, roles });
-    });
-    if (isTaken) throw nameTaken(name);
-    await requireAdmin(tx, FIRST_IS_ADMIN);
-    await recordOperation(tx, {
-      ...audit,
-      action: 'USER_CREATE',
-      target: name,
-      before: null,
-      after: { roles },
-    });
-    return id;
+  return { name, nameKey: userNameKey(name), passwordHash, roles: completeRoles(account.roles) };
+}
+
+async function addUser(tx: Sql, user: NewUser, audit: AuditInfo): Promise<string> {
+  let id = '';
+  const isTaken = await hitsUniqueKey(async () => {
+    id = await insertUser(tx, user);
   });
+  if (isTaken) throw nameTaken(user.name);
+  await requireAdmin(tx, FIRST_IS_ADMIN);
+  const states = { before: null, after: { roles: user.roles } };
+  await recordOperation(tx, { ...audit, ...states, action: 'USER_CREATE', target: user.name });
+  return id;
 }
 
 export interface UserChange {

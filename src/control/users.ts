@@ -9,7 +9,6 @@ import { instantOrNull, isoInstant } from '../store/instant.ts';
 import { findUser, findUserPassword, type ListedUser, listUsers } from '../store/people/users.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
-import type { AdminToken } from './admin-token.ts';
 import { getOperator, operatorName } from './authenticate.ts';
 import * as fields from './body-fields.ts';
 import { checkPassword, type PasswordCheck } from './check-password.ts';
@@ -17,7 +16,7 @@ import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { message } from './schema-texts.ts';
 import { serveList } from './serve-list.ts';
-import { setSessionCookie } from './session.ts';
+import { type SessionKeys, setSessionCookie } from './session.ts';
 import { beginUserSession } from './signed-in.ts';
 import { changePassword, changeUser, createUser } from './user-accounts.ts';
 
@@ -99,7 +98,7 @@ function resetPasswordRoute(store: Store): UserRoute {
 }
 
 /** POST /me/password. The other browsers of this user are signed out; this one gets a new session. */
-export function changeOwnPassword(store: Store, token: AdminToken): RequestHandler {
+export function changeOwnPassword(store: Store, keys: SessionKeys): RequestHandler {
   return async (request, response) => {
     const { currentPassword, password } = readBody(request, ownPasswordBody);
     const { userId, name } = getOperator(request);
@@ -117,7 +116,7 @@ export function changeOwnPassword(store: Store, token: AdminToken): RequestHandl
       // The change is refused if the number has changed since the check, for example by a reset of the password.
       stored!.signInNumber,
     );
-    const session = await beginUserSession(store, token, { id: userId, signInNumber });
+    const session = await beginUserSession(store, keys, { id: userId, signInNumber });
     setSessionCookie(request, response, session);
     response.json(await showUser(store, userId));
   };

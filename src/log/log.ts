@@ -11,7 +11,7 @@ export interface LogOptions {
   readonly level: string;
   readonly worker: string;
   /** Default: standard output. */
-  readonly to?: DestinationStream;
+  readonly to?: DestinationStream | undefined;
 }
 
 export interface Log {

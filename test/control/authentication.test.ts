@@ -7,6 +7,7 @@
  */
 import { expect } from 'chai';
 import { AdminToken } from '../../src/control/admin-token.ts';
+import { ConsoleSecret } from '../../src/control/console-secret.ts';
 import { loginAddress } from '../../src/control/next-page.ts';
 import { provenanceOf } from '../../src/control/same-origin.ts';
 import { sealSession } from '../../src/control/session.ts';
@@ -106,13 +107,19 @@ describe('control: authentication', () => {
     });
   });
 
-  it('without a configured token, every request is refused, and the response names the variable to set', async () => {
+  it('USR-12 without a configured token, every bearer token is refused, and the response names the variable to set', async () => {
     const closed = await startControlPlane({
       engine: makeEngine(testStore.store).engine,
       adminToken: undefined,
+      consoleSecret: new ConsoleSecret('a secret'),
     });
-    for (const path of ['/admin/api/v1/tasks', '/admin/login', '/admin/board', '/admin', PAUSE]) {
-      for (const headers of [{}, { authorization: 'Bearer ' }, { authorization: 'Bearer undefined' }]) {
+    for (const path of ['/admin/api/v1/tasks', '/admin/openapi.json', '/admin/board', PAUSE]) {
+      expectProblem(
+        await closed.askBare(path, { method: path === PAUSE ? 'POST' : 'GET' }),
+        401,
+        'UNAUTHENTICATED',
+      );
+      for (const headers of [{ authorization: 'Bearer ' }, { authorization: 'Bearer undefined' }]) {
         const answer = await closed.askBare(path, { method: path === PAUSE ? 'POST' : 'GET', headers });
         expectProblem(answer, 403, 'CONTROL_PLANE_CLOSED');
         expect(answer.body.detail).to.contain('ROOFTALLY_ADMIN_TOKEN');

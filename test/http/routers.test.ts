@@ -110,7 +110,7 @@ describe('probes, headers and files', () => {
     try {
       mkdirSync(join(folder, 'assets'));
       for (const file of ['assets/a.js', 'icon.svg', 'index.html']) writeFileSync(join(folder, file), '');
-      const router = consoleRouter({ adminToken: undefined, folder });
+      const router = consoleRouter({ sessionKeys: new AdminToken('ours'), folder });
       expect((await get(router, '/assets/a.js')).headers['cache-control']).to.equal(
         'public, max-age=31536000, immutable',
       );
@@ -135,7 +135,7 @@ describe('probes, headers and files', () => {
 
   it('CON-10 a page of the console leads to the sign-in with its whole address, unless the session is valid', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'rooftally-'));
-    const app = express().use('/console', consoleRouter({ adminToken: 'ours', folder }));
+    const app = express().use('/console', consoleRouter({ sessionKeys: new AdminToken('ours'), folder }));
     const page = '/console/bills?part=PAID&billYearMonth=2026-10';
     const open = (token: string) =>
       get(app, page, { cookie: `rooftally_session=${sealTokenSession(new AdminToken(token), 'Li')}` });

@@ -38,3 +38,20 @@ export function signedInAs(adminToken: string, userId: string, signInNumber = 1)
   const session = sealUserSession(new AdminToken(adminToken), { secret: secretOf(userId), signInNumber });
   return { cookie: `${COOKIE_NAME}=${session}`, 'sec-fetch-site': 'same-origin' };
 }
+
+/** Sends the form behind a first-account link, as a browser does. A success is a redirect that sets the cookie. */
+export function sendFirstAccountForm(
+  link: string,
+  fields: { readonly name: string; readonly password: string; readonly passwordAgain?: string },
+  headers: Readonly<Record<string, string>> = {},
+): Promise<Response> {
+  const { origin, pathname, searchParams } = new URL(link);
+  const code = searchParams.get('code') ?? '';
+  const body = new URLSearchParams({ code, passwordAgain: fields.password, ...fields });
+  return fetch(origin + pathname, {
+    method: 'POST',
+    redirect: 'manual',
+    headers: { origin, ...headers },
+    body,
+  });
+}

@@ -11,10 +11,10 @@ import { type RequestHandler, Router } from 'express';
 import { textOf } from '../../error-text.ts';
 import type { Sql } from '../../store/sql.ts';
 import type { Engine } from '../../tasks/engine.ts';
-import type { AdminToken } from '../admin-token.ts';
 import { getOperator } from '../authenticate.ts';
 import { BOARD_PATH, loginAddress } from '../next-page.ts';
 import { ROUTED_STAGES } from '../refusals.ts';
+import type { SessionKeys } from '../session.ts';
 import { findSignedIn } from '../signed-in.ts';
 import { runAsBoardUser } from './board-user.ts';
 import { sendStyles } from './styles.ts';
@@ -39,18 +39,18 @@ const ALLOWED_CHANGES: ReadonlySet<string> = new Set([
 
 export interface BoardDependencies {
   readonly engine: Engine;
-  readonly token: AdminToken;
+  readonly keys: SessionKeys;
   readonly authenticate: RequestHandler;
 }
 
-export function boardRouter({ engine, token, authenticate }: BoardDependencies): Router {
+export function boardRouter({ engine, keys, authenticate }: BoardDependencies): Router {
   const router = Router({ caseSensitive: true });
   const readOnlyBoard = bullBoard(queuesOf(engine, { readOnly: true }));
   const queues = queuesOf(engine, { readOnly: false });
   const operatorBoard = Router({ caseSensitive: true });
   operatorBoard.put('/api/queues/:name/retry/failed', retryFailed(queues));
   operatorBoard.use(bullBoard(queues));
-  router.use(sendToLogin(engine.store, token), authenticate);
+  router.use(sendToLogin(engine.store, keys), authenticate);
   router.get('/static/css/:file', sendStyles());
   router.use((request, response, next) => {
     response.set('Content-Security-Policy', CONTENT_SECURITY);
@@ -126,11 +126,11 @@ function refuseOtherChanges({ method, route }: HookContext, readOnly: boolean) {
  * Redirects a browser without a session to the sign-in page. Requests for JSON and requests with a token go on to
  * `authenticate`, which accepts or refuses them.
  */
-function sendToLogin(db: Sql, token: AdminToken): RequestHandler {
+function sendToLogin(db: Sql, keys: SessionKeys): RequestHandler {
   return async (request, response, next) => {
     const wantsPage = request.method === 'GET' && request.accepts(['json', 'html']) === 'html';
     if (!wantsPage || request.headers.authorization !== undefined) next();
-    else if ((await findSignedIn(db, token, request)) !== null) next();
+    else if ((await findSignedIn(db, keys, request)) !== null) next();
     else response.redirect(303, loginAddress(request.originalUrl));
   };
 }

@@ -61,6 +61,17 @@ export const ConsoleSession = defineEntity({
   },
 });
 
+/** One row, with the id 1. The first-account link and a key for cookies are derived from its secret. */
+export const ConsoleSecretRow = defineEntity({
+  name: 'ConsoleSecretRow',
+  tableName: 'console_secret',
+  properties: {
+    id: p.tinyint().unsigned().primary().autoincrement(false),
+    secret: text(64),
+    createTime: createdAt(),
+  },
+});
+
 /** Counts the wrong passwords for each user name and IP address. */
 export const WrongPassword = defineEntity({
   name: 'WrongPassword',

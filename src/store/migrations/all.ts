@@ -31,6 +31,7 @@ import { Migration20261217Traceparent } from './20261217-traceparent.ts';
 import { Migration20261217Users } from './20261217-users.ts';
 import { Migration20261217WrongPasswords } from './20261217-wrong-passwords.ts';
 import { Migration20261225ChainKeys } from './20261225-chain-keys.ts';
+import { Migration20261226ConsoleSecret } from './20261226-console-secret.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -64,4 +65,5 @@ export const migrations = [
   Migration20261217ConsoleSessions,
   Migration20261217RefusedMessages,
   Migration20261225ChainKeys,
+  Migration20261226ConsoleSecret,
 ];

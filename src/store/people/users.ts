@@ -15,7 +15,7 @@ export type ListedUser = RowOf<typeof LISTED>;
 
 const RIGHTS = pick(u, 'id', 'name', 'signInNumber', 'roles');
 
-/** If there are no users, the admin token is used to sign in to the console. */
+/** While there are no users, the first-account link works, and the admin token signs in to the console. */
 export async function hasUsers(db: Sql): Promise<boolean> {
   return (await db.maybeOne(`SELECT ${u.id} FROM ${u} LIMIT 1`)) !== null;
 }
