@@ -191,7 +191,7 @@ module.exports = {
   options: {
     tsPreCompilationDeps: true,
     doNotFollow: { path: '^node_modules/' },
-    exclude: { path: '^(\\.stack|\\.git|coverage|console/dist|console/src/api/generated)/' },
+    exclude: { path: '^(\\.stack|\\.git|data|coverage|console/dist|console/src/api/generated)/' },
     enhancedResolveOptions: {
       extensions: ['.ts', '.js', '.mjs', '.cjs', '.json'],
       exportsFields: ['exports'],

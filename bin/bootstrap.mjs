@@ -1,4 +1,4 @@
-// The first step of `npm run demo`, `npm test` and similar commands. It also works right after `git clone`: it
+// The first step of `npm start`, `npm test` and similar commands. It also works right after `git clone`: it
 // installs missing packages, then starts the next step with a Node that runs TypeScript. It has no dependencies and
 // needs Node 20 or later.
 
@@ -15,6 +15,7 @@ import { ensurePackages, InstallError } from './packages.mjs';
 
 /** For each command: the script that it runs, and the first arguments of this script. */
 const COMMANDS = {
+  start: ['src/cli/main.ts', 'start'],
   demo: ['src/cli/main.ts', 'demo'],
   bench: ['src/cli/main.ts', 'bench'],
   cli: ['src/cli/main.ts'],
@@ -25,7 +26,7 @@ const COMMANDS = {
   'test-quick': ['bin/run-tests.mjs', '--quick'],
 };
 
-/** Before these commands the web console is built, if it has changed. */
+/** Before these commands the web console is built, if it has changed. `start` builds it itself. */
 const WITH_CONSOLE = ['demo', 'screenshots'];
 
 // Only under npm does this process end with its parent. Another parent, such as a login shell, may well end first.

@@ -39,6 +39,7 @@ const SLOW_FILES = [
   'test/faults/operator-kill-points.test.ts',
   'test/bulk/large.test.ts',
   'test/start/start.test.ts',
+  'test/start/start-command.test.ts',
   'test/faults/payment-kill-points.test.ts',
   'test/faults/scheduler-kill-points.test.ts',
   'test/cli/commands.test.ts',

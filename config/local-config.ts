@@ -17,6 +17,10 @@ export function givenServers(): GivenServers {
   };
 }
 
+export function givenSecretKeys(): string | undefined {
+  return process.env.ROOFTALLY_SECRET_KEYS || undefined;
+}
+
 /** Settings by their names in the environment. `overrides` replace the environment, which replaces `defaults`. */
 export interface LocalSettings {
   readonly defaults: Readonly<Record<string, string>>;

@@ -1,11 +1,13 @@
 /**
  * Creates the API client of a command. Address and key come from the command's options. Missing ones are taken from the
- * demo that is running on this machine.
+ * demo that is running on this machine or, for the operators' API, from a running `rooftally start`.
  */
 import { basename } from 'node:path';
 import type { Command } from 'commander';
 import { Failure } from '../errors.ts';
 import { ApiClient, ApiError } from './api-client.ts';
+import { type DataOptions, dataOption } from './data-folder.ts';
+import { findRunning } from './find-running.ts';
 import { readCredentialFile } from './request-signer.ts';
 import { type DemoState, findDemoState } from './running-demo.ts';
 import { say } from './say.ts';
@@ -36,14 +38,16 @@ export function withPartnerOptions(command: Command): Command {
     );
 }
 
-export interface AdminOptions {
+export interface AdminOptions extends DataOptions {
   readonly url?: string;
   readonly token?: string;
 }
 
 /** Adds the options of `AdminOptions` to a command. */
 export function withAdminOptions(command: Command): Command {
-  return withUrlOption(command).option('--token <token>', say({ en: 'admin token', zh: '管理令牌' }));
+  return withUrlOption(command)
+    .option('--token <token>', say({ en: 'admin token', zh: '管理令牌' }))
+    .addOption(dataOption());
 }
 
 function withUrlOption(command: Command): Command {
@@ -59,7 +63,7 @@ export function partnerClient(options: PartnerOptions, file?: string): ApiClient
   const key = options.key ?? credential?.key;
   const signer = credential?.signer ?? null;
   if (options.url !== undefined && key !== undefined) return new ApiClient(options.url, key, signer);
-  const demo = requireDemo('--url, --key');
+  const demo = requireDemo();
   const url = options.url ?? demo.url;
   if (key !== undefined) return new ApiClient(url, key, signer);
   const orgCode = options.partner ?? (file === undefined ? undefined : demo.files[basename(file)]);
@@ -112,23 +116,34 @@ function isPartnerNamed({ key, partner, sign }: PartnerOptions): boolean {
 }
 
 function clientsOfDemo({ url }: PartnerOptions): ApiClient[] {
-  const demo = requireDemo('--url, --key');
+  const demo = requireDemo();
   return demo.partners.map(({ key }) => new ApiClient(url ?? demo.url, key));
 }
 
 export function adminClient(options: AdminOptions): ApiClient {
   if (options.url !== undefined && options.token !== undefined)
     return new ApiClient(options.url, options.token);
-  const demo = requireDemo('--url, --token');
-  return new ApiClient(options.url ?? demo.url, options.token ?? demo.adminToken);
+  const running = findRunning(options);
+  if (running === null)
+    throw new Failure('WHERE', {
+      en: 'No running Rooftally was found. Start it with npm start or npm run demo, name its folder with --data, or use --url, --token',
+      zh: '没有找到正在运行的 Rooftally。请用 npm start 或 npm run demo 启动，用 --data 指定其数据目录，或使用 --url, --token',
+    });
+  const token = options.token ?? running.adminToken;
+  if (token === null)
+    throw new Failure('NO_ADMIN_TOKEN', {
+      en: 'This command needs an admin token, and Rooftally runs without one. Set ROOFTALLY_ADMIN_TOKEN to a secret of at least 16 characters, and start Rooftally again.',
+      zh: '此命令需要管理令牌，而 Rooftally 启动时没有设置。请将 ROOFTALLY_ADMIN_TOKEN 设为至少 16 个字符的密钥，然后重新启动 Rooftally。',
+    });
+  return new ApiClient(options.url ?? running.url, token);
 }
 
-function requireDemo(alternativeOptions: string): DemoState {
+function requireDemo(): DemoState {
   const demo = findDemoState();
   if (demo !== null) return demo;
   throw new Failure('WHERE', {
-    en: `No demo is running. Start it with npm run demo, or use ${alternativeOptions}`,
-    zh: `演示环境没有运行。请用 npm run demo 启动，或使用 ${alternativeOptions}`,
+    en: 'No demo is running. Start it with npm run demo, or use --url, --key',
+    zh: '演示环境没有运行。请用 npm run demo 启动，或使用 --url, --key',
   });
 }
 

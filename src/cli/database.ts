@@ -5,7 +5,8 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Failure } from '../errors.ts';
 import { closeStore, openStore } from '../store/open-store.ts';
 import type { Store } from '../store/transaction.ts';
-import { findDemoState } from './running-demo.ts';
+import type { DataOptions } from './data-folder.ts';
+import { findRunning } from './find-running.ts';
 
 const POOL_MAX = 4;
 
@@ -24,16 +25,15 @@ export async function withStore<T>(
 }
 
 /**
- * Uses DATABASE_URL, or the database of the demo that is running on this machine.
- * @throws Failure if there is neither
+ * Uses the database of `--data`, else DATABASE_URL, else that of the Rooftally or the demo that is running here.
+ * @throws Failure if there is none
  */
-export function chooseDatabase(): DatabaseAddress {
-  if (givenServers().databaseUrl !== undefined) return readDatabaseConfig();
-  const databaseUrl = findDemoState()?.databaseUrl;
-  if (databaseUrl === undefined)
-    throw new Failure('WHERE', {
-      en: 'Set DATABASE_URL, or start the demo (npm run demo)',
-      zh: '请设置 DATABASE_URL，或启动演示环境（npm run demo）',
-    });
-  return { databaseUrl, databaseTls: null };
+export function chooseDatabase(options: DataOptions): DatabaseAddress {
+  if (options.data === undefined && givenServers().databaseUrl !== undefined) return readDatabaseConfig();
+  const running = findRunning(options);
+  if (running !== null) return running;
+  throw new Failure('WHERE', {
+    en: 'No running Rooftally was found. Set DATABASE_URL, start it with npm start or npm run demo, or name its folder with --data',
+    zh: '没有找到正在运行的 Rooftally。请设置 DATABASE_URL，用 npm start 或 npm run demo 启动，或用 --data 指定其数据目录',
+  });
 }

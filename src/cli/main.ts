@@ -13,6 +13,7 @@ interface CommandLoader {
 
 /** In the order in which the help shows them. */
 const COMMANDS: Readonly<Record<string, CommandLoader>> = {
+  start: { load: async () => (await import('./start.ts')).startCommand() },
   demo: {
     load: async () => (await import('../../examples/demo/demo-command.ts')).demoCommand(),
     requiredFolder: 'examples',

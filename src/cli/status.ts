@@ -20,8 +20,8 @@ export function statusCommand(): Command {
   return withAdminOptions(new Command('status'))
     .description(
       say({
-        en: 'Show the server state and the latest pushes. Uses the running demo unless --url is given',
-        zh: '显示服务器状态和最近的推送。未指定 --url 时使用正在运行的演示环境',
+        en: 'Show the server state and the latest pushes. Uses the running Rooftally or demo unless --url is given',
+        zh: '显示服务器状态和最近的推送。未指定 --url 时使用正在运行的 Rooftally 或演示环境',
       }),
     )
     .action(showStatus);

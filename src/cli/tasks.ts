@@ -23,8 +23,8 @@ const ERROR_LENGTH_MAX = 70;
 export function tasksCommand(): Command {
   const command = new Command('tasks').description(
     say({
-      en: 'List and control tasks. Uses the running demo unless --url is given',
-      zh: '查看和控制任务。未指定 --url 时使用正在运行的演示环境',
+      en: 'List and control tasks. Uses the running Rooftally or demo unless --url is given',
+      zh: '查看和控制任务。未指定 --url 时使用正在运行的 Rooftally 或演示环境',
     }),
   );
   addSubcommand(command, 'list', say({ en: 'list tasks, newest first', zh: '列出任务，最新的在前' }))

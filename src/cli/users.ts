@@ -1,9 +1,10 @@
-/** `rooftally users`: manages the users of the console. The first admin is created here. */
+/** `rooftally users`: manages the users of the console. It needs the database, but no admin token. */
 import { Command, InvalidArgumentError } from 'commander';
 import { changePassword, changeUser, createUser, getUserId } from '../control/user-accounts.ts';
 import { USER_ROLES, type UserRole } from '../domain/user-role.ts';
 import { listUsers } from '../store/people/users.ts';
 import type { Store } from '../store/transaction.ts';
+import { type DataOptions, dataOption } from './data-folder.ts';
 import { chooseDatabase, withStore } from './database.ts';
 import { readPassword } from './read-password.ts';
 import { say } from './say.ts';
@@ -18,10 +19,11 @@ export function usersCommand(): Command {
   return new Command('users')
     .description(
       say({
-        en: 'Manage the users of the console (DATABASE_URL, or the running demo)',
-        zh: '管理控制台用户（DATABASE_URL 或正在运行的演示环境）',
+        en: 'Manage the users of the console (DATABASE_URL, or the running Rooftally or demo)',
+        zh: '管理控制台用户（DATABASE_URL 或正在运行的 Rooftally、演示环境）',
       }),
     )
+    .addOption(dataOption())
     .addCommand(addCommand())
     .addCommand(listCommand())
     .addCommand(rolesCommand())
@@ -46,9 +48,9 @@ function addCommand(): Command {
       ['admin'],
     )
     .addHelpText('after', passwordHelp('add li --roles admin,operator'))
-    .action(async (name: string, { roles }: { roles: readonly UserRole[] }) => {
+    .action(async (name: string, { roles }: { roles: readonly UserRole[] }, command: Command) => {
       const password = await readPassword();
-      await withDatabase((store) => createUser(store, { name, password, roles }, AUDITED_AS));
+      await withDatabase(command, (store) => createUser(store, { name, password, roles }, AUDITED_AS));
       console.log(
         say({
           en: `${name} can sign in now, as ${roles.join(', ')}`,
@@ -67,20 +69,22 @@ function passwordHelp(exampleArguments: string): string {
 }
 
 function listCommand(): Command {
-  return new Command('list').description(say({ en: 'List the users', zh: '列出用户' })).action(async () => {
-    const users = await withDatabase((store) => listUsers(store, FIRST_PAGE));
-    const rows = users.map(({ name, roles, disabledTime, lastSignInTime }) => [
-      name,
-      roles.join(', '),
-      disabledTime === null ? say({ en: 'active', zh: '可以登录' }) : say({ en: 'disabled', zh: '已停用' }),
-      lastSignInTime === null
-        ? say({ en: 'never', zh: '从未登录' })
-        : `${lastSignInTime.slice(0, 'YYYY-MM-DD hh:mm'.length)} UTC`,
-    ]);
-    // The third column has no title.
-    const head = say({ en: 'name,roles,,last sign-in', zh: '用户名,角色,,最近登录' }).split(',');
-    for (const line of table(head, rows)) console.log(line);
-  });
+  return new Command('list')
+    .description(say({ en: 'List the users', zh: '列出用户' }))
+    .action(async (_options, command: Command) => {
+      const users = await withDatabase(command, (store) => listUsers(store, FIRST_PAGE));
+      const rows = users.map(({ name, roles, disabledTime, lastSignInTime }) => [
+        name,
+        roles.join(', '),
+        disabledTime === null ? say({ en: 'active', zh: '可以登录' }) : say({ en: 'disabled', zh: '已停用' }),
+        lastSignInTime === null
+          ? say({ en: 'never', zh: '从未登录' })
+          : `${lastSignInTime.slice(0, 'YYYY-MM-DD hh:mm'.length)} UTC`,
+      ]);
+      // The third column has no title.
+      const head = say({ en: 'name,roles,,last sign-in', zh: '用户名,角色,,最近登录' }).split(',');
+      for (const line of table(head, rows)) console.log(line);
+    });
 }
 
 function rolesCommand(): Command {
@@ -100,8 +104,8 @@ function rolesCommand(): Command {
       }),
       parseRoles,
     )
-    .action(async (name: string, roles: readonly UserRole[]) => {
-      await withDatabase(async (store) =>
+    .action(async (name: string, roles: readonly UserRole[], _options, command: Command) => {
+      await withDatabase(command, async (store) =>
         changeUser(store, await getUserId(store, name), { roles }, AUDITED_AS),
       );
       console.log(
@@ -120,26 +124,26 @@ function passwordCommand(): Command {
     )
     .argument('<name>')
     .addHelpText('after', passwordHelp('password li'))
-    .action(async (name: string) => {
+    .action(async (name: string, _options, command: Command) => {
       const password = await readPassword();
-      await withDatabase(async (store) =>
+      await withDatabase(command, async (store) =>
         changePassword(store, await getUserId(store, name), password, AUDITED_AS),
       );
       console.log(say({ en: `${name} has a new password`, zh: `${name} 的密码已更新` }));
     });
 }
 
-function accessCommand(command: 'disable' | 'enable'): Command {
-  const disabled = command === 'disable';
-  return new Command(command)
+function accessCommand(verb: 'disable' | 'enable'): Command {
+  const disabled = verb === 'disable';
+  return new Command(verb)
     .description(
       disabled
         ? say({ en: 'Sign a user out and refuse further sign-ins', zh: '使用户退出，并拒绝再次登录' })
         : say({ en: 'Let a disabled user sign in again', zh: '允许已停用的用户重新登录' }),
     )
     .argument('<name>')
-    .action(async (name: string) => {
-      await withDatabase(async (store) =>
+    .action(async (name: string, _options, command: Command) => {
+      await withDatabase(command, async (store) =>
         changeUser(store, await getUserId(store, name), { disabled }, AUDITED_AS),
       );
       console.log(
@@ -151,8 +155,9 @@ function accessCommand(command: 'disable' | 'enable'): Command {
     });
 }
 
-function withDatabase<T>(work: (store: Store) => Promise<T>): Promise<T> {
-  return withStore(chooseDatabase(), work);
+/** `--data` is an option of `users` itself, so that it applies to all its commands. */
+function withDatabase<T>(command: Command, work: (store: Store) => Promise<T>): Promise<T> {
+  return withStore(chooseDatabase(command.optsWithGlobals<DataOptions>()), work);
 }
 
 function parseRoles(text: string): UserRole[] {

@@ -8,6 +8,7 @@ import { isClean, type RuleResult, type RuleText } from '../domain/inspection.ts
 import type { Text } from '../domain/text.ts';
 import { rules } from '../invariants/all.ts';
 import { runRules } from '../invariants/run-rules.ts';
+import { type DataOptions, dataOption } from './data-folder.ts';
 import { chooseDatabase, withStore } from './database.ts';
 import { grouped } from './figures.ts';
 import { say } from './say.ts';
@@ -16,7 +17,7 @@ import { table } from './table.ts';
 /** Findings that are printed for each rule. `--json` prints more. */
 const FINDINGS_PRINTED_MAX = 5;
 
-interface VerifyOptions {
+interface VerifyOptions extends DataOptions {
   readonly json?: boolean;
 }
 
@@ -24,21 +25,22 @@ export function verifyCommand(): Command {
   return new Command('verify')
     .description(
       say({
-        en: 'Check the consistency of the database (DATABASE_URL, or the running demo). Exit code 1: problems were found, or a check failed',
-        zh: '检查数据库的一致性（DATABASE_URL 或正在运行的演示环境）。退出码 1：发现问题，或有检查无法完成',
+        en: 'Check the consistency of the database (DATABASE_URL, or the running Rooftally or demo). Exit code 1: problems were found, or a check failed',
+        zh: '检查数据库的一致性（DATABASE_URL 或正在运行的 Rooftally、演示环境）。退出码 1：发现问题，或有检查无法完成',
       }),
     )
     .option('--json', say({ en: 'print the results as JSON', zh: '以 JSON 输出结果' }))
-    .action(async ({ json }: VerifyOptions) => {
-      const results = await inspectDatabase();
+    .addOption(dataOption())
+    .action(async ({ json, ...options }: VerifyOptions) => {
+      const results = await inspectDatabase(options);
       const lines = json === true ? [JSON.stringify(jsonOf(results), null, 2)] : verifyText(rules, results);
       for (const line of lines) console.log(line);
       if (!isClean(results)) process.exitCode = 1;
     });
 }
 
-function inspectDatabase(): Promise<readonly RuleResult[]> {
-  return withStore(chooseDatabase(), (store) => runRules(store, rules));
+function inspectDatabase(options: DataOptions): Promise<readonly RuleResult[]> {
+  return withStore(chooseDatabase(options), (store) => runRules(store, rules));
 }
 
 /** Returns a line for each rule, then the findings of each rule, and the verdict at the end. */

@@ -1,15 +1,17 @@
-// Starts a "stack": a private MySQL and Redis for a demo, the tests or a benchmark. Their programs are found on the
-// machine or downloaded. The servers listen on loopback only, and end when the process that started them ends.
+// Starts a "stack": a private MySQL and Redis for a company, a demo, the tests or a benchmark. Their programs are found
+// on the machine or downloaded. The servers listen on loopback only, and end when the process that started them ends.
 //
 // Everything is stored below one folder, `.stack` by default: `packages/` (unpacked programs), `templates/` (empty data
-// folders), and one folder with data for each purpose, so that a demo and the tests can run at the same time.
+// folders), and one folder with data for each purpose, so that a demo and the tests can run at the same time. A
+// company's data is in a folder of its own.
 
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { PACKAGE_SOURCES } from './debian-packages.ts';
 import { type FolderLock, lockOwner, tryLock } from './folder-lock.ts';
 import { connectGivenDatabase, connectGivenRedis } from './given-servers.ts';
 import { locatePrograms, type Programs } from './locate.ts';
-import { type MysqlOptions, startMysql } from './mysql.ts';
+import { DATABASE, type MysqlOptions, startMysql } from './mysql.ts';
 import { pollUntil } from './poll.ts';
 import { type DatabaseFlavour, nameWithVersion } from './programs.ts';
 import { startRedis } from './redis.ts';
@@ -23,7 +25,7 @@ const POLL_MS = 50;
 /** Folders in which programs are searched if the caller names none. */
 const USUAL_FOLDERS = '/usr/local/bin:/usr/bin:/bin:/opt/homebrew/bin';
 
-export type Purpose = 'demo' | 'test' | 'bench';
+export type Purpose = 'start' | 'demo' | 'test' | 'bench';
 
 export interface StackOptions {
   purpose: Purpose;
@@ -31,6 +33,8 @@ export interface StackOptions {
   fresh: boolean;
   /** Folder of the whole stack. Default: `.stack` in the current folder. */
   root?: string;
+  /** Folder of the data. Default: a folder below `root` that is named after the purpose. */
+  folder?: string;
   /** Distinguishes stacks of the same purpose. Each has its own data. */
   instance?: string;
   /** Addresses of servers that exist already; they are used as they are. */
@@ -109,7 +113,7 @@ interface Workspace {
 function workspaceOf(options: StackOptions): Workspace {
   const root = resolve(options.root ?? DEFAULT_FOLDER);
   const name = options.instance === undefined ? options.purpose : `${options.purpose}-${options.instance}`;
-  return { root, folder: join(root, name), log: options.log ?? (() => {}) };
+  return { root, folder: options.folder ?? join(root, name), log: options.log ?? (() => {}) };
 }
 
 async function lockFolder(folder: string): Promise<FolderLock> {
@@ -127,10 +131,16 @@ function findPrograms(options: StackOptions, workspace: Workspace): Promise<Part
     searchPath: options.searchPath ?? USUAL_FOLDERS,
     packagesFolder: join(workspace.root, 'packages'),
     sources: options.mayDownload === false ? [] : PACKAGE_SOURCES,
-    flavour: options.flavour ?? null,
+    flavour: options.flavour ?? (options.fresh ? null : findFlavourWithData(workspace.folder)),
     needs: { database: options.databaseUrl === undefined, redis: options.redisUrl === undefined },
     log: workspace.log,
   });
+}
+
+/** Each kind of database has its own data. If another kind were installed later, it would start without this data. */
+function findFlavourWithData(folder: string): DatabaseFlavour | null {
+  const flavours = ['mysql', 'mariadb'] as const;
+  return flavours.find((flavour) => existsSync(join(folder, flavour, 'data', DATABASE))) ?? null;
 }
 
 async function startDatabase(

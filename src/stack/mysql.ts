@@ -13,7 +13,7 @@ import { LOOPBACK } from './ports.ts';
 import type { DatabaseProgram } from './programs.ts';
 import { type Server, startOnFreePort } from './server.ts';
 
-const DATABASE = 'rooftally';
+export const DATABASE = 'rooftally';
 const USER = 'rooftally';
 const READY_TIMEOUT_MS = 120_000;
 const GREETING_TIMEOUT_MS = 10_000;

@@ -9,6 +9,7 @@ import { mock } from 'node:test';
 import { expect } from 'chai';
 import { ApiClient } from '../../src/cli/api-client.ts';
 import { adminClient, clientForPush, findLatestPush, partnerClient } from '../../src/cli/choose-client.ts';
+import { DEFAULT_DATA_FOLDER } from '../../src/cli/data-folder.ts';
 import { withDemoState } from '../support/commands.ts';
 
 const DEMO = {
@@ -69,10 +70,26 @@ describe('the server and the key of a command', () => {
       expect(() => partnerClient({}, 'other.json')).to.throw(/partners: A, B, C$/);
     }));
 
+  it('RUN-11 a running `npm start` supplies its address and admin token, and the token goes to no other address', async () => {
+    const started = { url: 'http://company', adminToken: 'company-token' };
+    const alone = async () => {
+      expect(await identify(adminClient({}))).to.equal('company company-token');
+      expect(() => adminClient({ url })).to.throw(/--url, --token$/);
+    };
+    await withDemoState(null, alone, started);
+    const besideTheDemo = async () => {
+      expect(() => adminClient({})).to.throw(/^Both Rooftally .* and the demo .* are running/);
+      expect(await identify(adminClient({ data: DEFAULT_DATA_FOLDER }))).to.equal('company company-token');
+      expect(await identify(adminClient({ url: 'http://company/' }))).to.equal('company company-token');
+      expect(await identify(adminClient({ url: DEMO.url }))).to.equal('demo demo-token');
+    };
+    await withDemoState(DEMO, besideTheDemo, started);
+  });
+
   it('an unreadable state file and that of a demo that has ended are ignored', async () => {
     for (const state of [null, { ...DEMO, pid: UNUSED_PID }])
       await withDemoState(state, () => {
-        expect(() => adminClient({ url })).to.throw(/^No demo is running.*--url, --token$/);
+        expect(() => adminClient({ url })).to.throw(/^No running Rooftally.*--url, --token$/);
         expect(() => partnerClient({ key: 'k' })).to.throw(/^No demo is running.*--url, --key$/);
       });
   });

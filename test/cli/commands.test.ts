@@ -61,6 +61,7 @@ describe('the rooftally command', () => {
     const { code, out } = await rooftally(['--help']);
     expect(code).to.equal(0);
     for (const name of [
+      'start',
       'demo',
       'serve',
       'migrate',

@@ -4,6 +4,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import type { Command } from 'commander';
+import { DEFAULT_DATA_FOLDER, START_STATE, type StartState } from '../../src/cli/data-folder.ts';
 import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../src/cli/running-demo.ts';
 
 /**
@@ -28,12 +29,26 @@ export async function runCommand(command: Command, args = '', environment: NodeJ
   }
 }
 
-/** Lets the work see this state file of the demo (null: an empty file). The real file is not touched. */
-export async function withDemoState(state: Partial<DemoState> | null, work: () => unknown): Promise<void> {
+/**
+ * Lets the work see these state files of the demo and of `npm start` (null: an empty file). The real files are not
+ * touched, so the work never finds a Rooftally that runs in this project.
+ */
+export async function withDemoState(
+  state: Partial<DemoState> | null,
+  work: () => unknown,
+  started: Partial<StartState> | null = null,
+): Promise<void> {
   const { readFileSync } = fs;
-  const text = state === null ? '' : JSON.stringify({ pid: process.pid, ...state });
-  const read = mock.method(fs, 'readFileSync', (file: string, encoding: 'utf8') =>
-    file === join(DEMO_FOLDER, DEMO_STATE) ? text : readFileSync(file, encoding),
+  const textOf = (fields: object | null) =>
+    fields === null ? '' : JSON.stringify({ pid: process.pid, ...fields });
+  const texts = new Map([
+    [join(DEMO_FOLDER, DEMO_STATE), textOf(state)],
+    [join(DEFAULT_DATA_FOLDER, START_STATE), textOf(started)],
+  ]);
+  const read = mock.method(
+    fs,
+    'readFileSync',
+    (file: string, encoding: 'utf8') => texts.get(file) ?? readFileSync(file, encoding),
   );
   // Lets modules that import `readFileSync` by name see the mock, too.
   syncBuiltinESMExports();

@@ -21,16 +21,24 @@ export interface Served {
   readonly exited: Promise<number | null>;
 }
 
-/** The process gets only these environment variables and `BARE_ENVIRONMENT`. */
 export function serve(environment: Readonly<Record<string, string>>, role = 'all'): Served {
-  const child = spawn(process.execPath, [MAIN, 'serve', '--role', role], {
+  return spawnRooftally(['serve', '--role', role], environment);
+}
+
+/** Runs any command. The process gets only these environment variables and `BARE_ENVIRONMENT`. */
+export function spawnRooftally(
+  args: readonly string[],
+  environment: Readonly<Record<string, string>>,
+  input = '',
+): Served {
+  const child = spawn(process.execPath, [MAIN, ...args], {
     env: { ...BARE_ENVIRONMENT, ...environment },
-    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  child.stdin.end(input);
   let output = '';
   for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (chunk: Buffer) => {
-      output += chunk.toString();
+    stream.setEncoding('utf8').on('data', (chunk: string) => {
+      output += chunk;
     });
   return {
     child,

@@ -1,0 +1,132 @@
+/** `rooftally start` as a company uses it: a first start without any setting, then a second one on the same data. */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { partnerClient } from '../../src/cli/choose-client.ts';
+import { statusCommand } from '../../src/cli/status.ts';
+import { verifyCommand } from '../../src/cli/verify.ts';
+import { isAlive } from '../../src/stack/process-table.ts';
+import { runCommand } from '../support/commands.ts';
+import { openTestStore } from '../support/database.ts';
+import { ADMIN_TOKEN } from '../support/rooftally.ts';
+import { spawnRooftally } from '../support/served.ts';
+import { START_DEADLINE_MS, type StartedRooftally, startAsCompany } from '../support/started-rooftally.ts';
+import { PASSWORD, sendFirstAccountForm } from '../support/users.ts';
+
+describe('rooftally start', function () {
+  this.timeout(START_DEADLINE_MS);
+  let parent: string;
+  let started: StartedRooftally | undefined;
+  before(() => {
+    parent = mkdtempSync(join(tmpdir(), 'rooftally-start-'));
+  });
+  afterEach(() => started?.stop());
+  after(() => rmSync(parent, { recursive: true, force: true }));
+
+  /** Runs a command to its end. */
+  async function run(
+    args: readonly string[],
+    environment: Readonly<Record<string, string>> = {},
+    input = '',
+  ) {
+    const served = spawnRooftally(args, environment, input);
+    return { code: await served.exited, text: served.output() };
+  }
+
+  function serverPids(folder: string): number[] {
+    const files = globSync('*/{mysql,redis}.pid', { cwd: folder }).toSorted();
+    return files.map((file) => Number(readFileSync(join(folder, file), 'utf8')));
+  }
+
+  it('RUN-11 runs without any setting, stops cleanly, and has its data at the next start', async () => {
+    const dataFolder = join(parent, '公司 data');
+    started = await startAsCompany({ dataFolder });
+    const { url } = started;
+    expect(started.output()).to.contain(`running at ${url}`).and.contain(`data: ${dataFolder}`);
+    expect(statSync(dataFolder).mode & 0o077, 'rights of others').to.equal(0);
+
+    const created = await sendFirstAccountForm(started.firstAccountLink!, { name: 'Li', password: PASSWORD });
+    const cookie = created.headers.getSetCookie()[0]!.split(';')[0]!;
+    const headers = { cookie, origin: url, 'content-type': 'application/json' };
+    expect(await (await fetch(`${url}/console/`, { headers })).text()).to.contain('/console/assets/');
+    const post = (path: string, body: object) =>
+      fetch(`${url}/admin/api/v1${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
+    await post('/partners', { partnerOrgId: '7', orgCode: 'SUN', name: 'Sun' });
+    const credential = await post('/partners/7/credentials', { signing: 'REQUIRED' });
+    expect(credential.status, 'a key with a signing secret').to.equal(201);
+    const credentialFile = join(parent, 'credential.json');
+    writeFileSync(credentialFile, await credential.text());
+
+    const second = await run(['start', '--data', dataFolder]);
+    expect(second.code).to.equal(1);
+    expect(second.text).to.match(
+      /^rooftally: Rooftally is already running at http\S+ with the data in .*\.\n$/,
+    );
+    const reset = await run(['users', 'password', 'Li', '--data', dataFolder], {}, 'a new password\n');
+    expect(reset).to.deep.equal({ code: 0, text: 'Li has a new password\n' });
+    expect((await run(['status', '--data', dataFolder])).text).to.contain('Set ROOFTALLY_ADMIN_TOKEN');
+
+    const pids = serverPids(dataFolder);
+    expect(pids).to.have.length(2);
+    expect(await started.stop()).to.equal(0);
+    expect(pids.filter(isAlive)).to.deep.equal([]);
+    expect(started.output()).to.contain('has stopped').and.not.to.contain('{"');
+
+    const environment = {
+      LANG: 'zh_CN.UTF-8',
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+      ROOFTALLY_SECRET_KEYS: `own:${randomBytes(32).toString('base64')}`,
+    };
+    started = await startAsCompany({ dataFolder, environment });
+    expect(started.firstAccountLink).to.equal(null);
+    expect(started.output()).to.contain('请在浏览器中打开该地址并登录');
+    const body = new URLSearchParams({ name: 'Li', password: 'a new password' });
+    const signedIn = await fetch(`${started.url}/admin/login`, { method: 'POST', redirect: 'manual', body });
+    expect(signedIn.status).to.equal(303);
+    // The signing secret was encrypted with the folder's key, before ROOFTALLY_SECRET_KEYS was set.
+    const partner = partnerClient({ url: started.url, sign: credentialFile });
+    expect(await partner.get('/api/v1/pushes')).to.deep.include({ items: [] });
+
+    process.kill(serverPids(dataFolder).at(-1)!, 'SIGKILL');
+    expect(await started.exited).to.equal(1);
+    expect(started.output()).to.contain('Redis 意外退出');
+  });
+
+  it('RUN-11 uses DATABASE_URL and REDIS_URL, and other commands find it', async () => {
+    const testStore = await openTestStore();
+    try {
+      started = await startAsCompany({
+        environment: {
+          DATABASE_URL: testStore.databaseUrl,
+          REDIS_URL: process.env.REDIS_URL!,
+          ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
+          ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+        },
+      });
+      expect(started.databaseUrl).to.equal(testStore.databaseUrl);
+      expect(serverPids(started.dataFolder)).to.deep.equal([]);
+      const data = `--data ${started.dataFolder}`;
+      expect((await runCommand(statusCommand(), data)).lines[0]).to.equal(`${started.url} is ready`);
+      expect((await runCommand(verifyCommand(), data)).lines.at(-1)).to.match(/^VERIFIED/);
+    } finally {
+      await started?.stop();
+      await testStore.drop();
+    }
+  });
+
+  it('RUN-11 a port in use is refused in one sentence, before a server is started', async () => {
+    const other = createServer().listen(0, '127.0.0.1');
+    await once(other, 'listening');
+    const { port } = other.address() as AddressInfo;
+    const refused = await run(['start', '--data', join(parent, 'unused')], { ROOFTALLY_PORT: String(port) });
+    other.close();
+    expect(refused).to.deep.equal({
+      code: 1,
+      text: `rooftally: Port ${port} is in use; stop the program that uses it, or choose another port with ROOFTALLY_PORT.\n`,
+    });
+  });
+});
