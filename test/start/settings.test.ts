@@ -224,9 +224,9 @@ describe('settings', () => {
   it('ING-2 ING-7 ING-10 ACC-3 the limits of pushes have the documented defaults, and each follows its setting', () => {
     const defaults = {
       'ingest.identityDays': 90,
-      'ingest.rowsMax': 100_000,
-      'ingest.stationsMax': 20_000,
-      'ingest.bytesMax': 64 * 2 ** 20,
+      'ingest.rowsMax': 200_000,
+      'ingest.stationsMax': 200_000,
+      'ingest.bytesMax': 256 * 2 ** 20,
       'ingest.receiveTimeoutMs': 120_000,
       'ingest.ratePerMinute': 600,
       'accounts.timeLimitMs': 300_000,
