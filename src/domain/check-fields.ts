@@ -6,7 +6,14 @@
  * request has the same content, so the text includes invalid values, too.
  */
 import type { FieldSpec, FieldValue } from './pushed-fields.ts';
-import { hashableValue, type RawFields, type RawValue, RepeatedValue, showRaw } from './raw-value.ts';
+import {
+  hashableValue,
+  type RawFields,
+  type RawValue,
+  RepeatedValue,
+  showRaw,
+  UnreadableCell,
+} from './raw-value.ts';
 import { pointerTo, type Refusal, refusal } from './refusal.ts';
 import { andOthers, type Text } from './text.ts';
 
@@ -15,12 +22,16 @@ export interface CheckedFields<Name extends string> {
   readonly values: Record<Name, FieldValue>;
   /** The values as a JSON array, in the order of the fields. */
   readonly valuesJson: string;
-  readonly refusal: Refusal | null;
+  /** One for each invalid field, in the order of the fields, and then one for all unknown fields. */
+  readonly faults: readonly Refusal[];
   /** The number of unknown fields that were ignored, because the push is not strict (DEC-1). */
   readonly ignoredCount: number;
   /** Text for the content hash: equal content gives equal text, however it was written. */
   readonly content: string;
 }
+
+/** Jackson and fastjson name a field after its getter, without the `is` of `isSupplement()`. */
+const OTHER_NAMES: ReadonlyMap<string, string> = new Map([['supplement', 'isSupplement']]);
 
 /** The fields that a station or a bill may have: by name (`specs`), and in the order of checking (`entries`). */
 export class FieldRules<Name extends string> {
@@ -33,6 +44,18 @@ export class FieldRules<Name extends string> {
     this.noun = noun;
     this.entries = Object.entries(fields) as [Name, FieldSpec][];
     this.specs = new Map(this.entries);
+  }
+
+  /** The same fields, with each value in its field's own spelling (ING-11). */
+  respell(given: RawFields): RawFields {
+    const fields = new Map<string, RawValue>();
+    for (const [sentName, value] of given) {
+      const other = OTHER_NAMES.get(sentName);
+      const name = other !== undefined && this.specs.has(other) && !given.has(other) ? other : sentName;
+      const spec = this.specs.get(name);
+      fields.set(name, spec === undefined ? value : spec.respell(value));
+    }
+    return fields;
   }
 }
 
@@ -49,7 +72,7 @@ export function checkFields<Name extends string>(
   const values = {} as Record<Name, FieldValue>;
   const valuesInOrder: FieldValue[] = [];
   const invalidFields: [string, unknown][] = [];
-  let firstRefusal: Refusal | null = null;
+  const faults: Refusal[] = [];
   let knownCount = 0;
   for (const [name, spec] of rules.entries) {
     const given = raw.get(name);
@@ -58,19 +81,13 @@ export function checkFields<Name extends string>(
     values[name] = value === INVALID ? null : value;
     valuesInOrder.push(values[name]);
     if (value !== INVALID) continue;
-    firstRefusal ??= refusal(
-      'INVALID_FIELD',
-      pointerTo(pointer, name),
-      invalidFieldMessage(name, spec, given),
-    );
+    faults.push(refusal('INVALID_FIELD', pointerTo(pointer, name), invalidFieldMessage(name, spec, given)));
     if (given !== undefined) invalidFields.push([name, valueForHash(spec, given)]);
   }
   const unknown = knownCount === raw.size ? NO_NAMES : unknownNames(raw, rules.specs);
   if (strict && unknown.length > 0) {
-    firstRefusal ??= refusal(
-      'INVALID_FIELD',
-      pointerTo(pointer, unknown[0]!),
-      unknownFieldsMessage(unknown, rules),
+    faults.push(
+      refusal('INVALID_FIELD', pointerTo(pointer, unknown[0]!), unknownFieldsMessage(unknown, rules)),
     );
     for (const name of unknown) invalidFields.push([name, hashableValue(raw.get(name)!)]);
   }
@@ -78,7 +95,7 @@ export function checkFields<Name extends string>(
   return {
     values,
     valuesJson,
-    refusal: firstRefusal,
+    faults,
     ignoredCount: strict ? 0 : unknown.length,
     content: invalidFields.length === 0 ? valuesJson : `${valuesJson}${JSON.stringify(invalidFields)}`,
   };
@@ -112,6 +129,7 @@ function invalidFieldMessage(name: string, spec: FieldSpec, given: RawValue | un
       en: `Send ${name} only once; the same object contains it twice.`,
       zh: `同一对象中 ${name} 重复出现，请只保留一个。`,
     };
+  if (given instanceof UnreadableCell) return given.message;
   const shown = showRaw(given);
   return {
     en: `Send ${name} as ${hint.en}. Received: ${shown.en}.`,

@@ -5,6 +5,13 @@
 import { z } from 'zod';
 import { AMOUNT_PATTERN, PRICE_PATTERN, RATIO_PATTERN, toDecimals } from './decimal-text.ts';
 import { MONTH_PATTERN } from './month.ts';
+import {
+  respellDecimal,
+  respellFlag,
+  respellInteger,
+  respellMonth,
+  respellText,
+} from './pushed-spellings.ts';
 import { JsonNumber, type RawValue } from './raw-value.ts';
 import { lengthOf } from './refusal.ts';
 import type { Text } from './text.ts';
@@ -14,7 +21,7 @@ const INT_MAX = 2_147_483_647;
 /** A normalised value as it is stored; null if the field is absent. */
 export type FieldValue = string | number | null;
 
-/** A received value passes through `cell` (only in CSV), `read`, `schema` and `normalise`, in this order. */
+/** A received value passes through `respell`, `read`, `schema` and `normalise`, in this order. */
 export interface FieldSpec {
   /** Checks the value that `read` returned. */
   readonly schema: z.ZodType;
@@ -25,8 +32,8 @@ export interface FieldSpec {
   readonly hint: Text;
   /** Converts a JSON value to the type that the schema checks. Numbers arrive as text, see `JsonNumber`. */
   readonly read: (raw: RawValue) => unknown;
-  /** Converts the text of a CSV cell to the same value in JSON. Text that cannot be converted stays as it is. */
-  readonly cell: (text: string) => RawValue;
+  /** Converts other spellings of a value to the field's own (ING-11). Anything else stays as it is. */
+  readonly respell: (raw: RawValue) => RawValue;
   /** Converts a valid value to the one form that is hashed and stored. */
   readonly normalise: (valid: unknown) => FieldValue;
 }
@@ -35,10 +42,6 @@ const unchanged = (raw: RawValue): unknown => raw;
 const decimalText = (raw: RawValue): unknown => (raw instanceof JsonNumber ? raw.text : raw);
 const wholeNumber = (raw: RawValue): unknown =>
   raw instanceof JsonNumber && /^[0-9]{1,16}$/.test(raw.text) ? Number(raw.text) : raw;
-const asText = (cell: string): RawValue => cell;
-const asNumber = (cell: string): RawValue =>
-  /^-?[0-9]+(\.[0-9]+)?([eE][-+]?[0-9]+)?$/.test(cell) ? new JsonNumber(cell) : cell;
-const asFlag = (cell: string): RawValue => (cell === 'true' ? true : cell === 'false' ? false : cell);
 const asFieldValue = (valid: unknown): FieldValue => valid as FieldValue;
 
 function text(lengthMax: number): FieldSpec {
@@ -51,7 +54,7 @@ function text(lengthMax: number): FieldSpec {
     absent: null,
     hint: { en: `a string of at most ${lengthMax} characters`, zh: `最多 ${lengthMax} 个字符的字符串` },
     read: unchanged,
-    cell: asText,
+    respell: respellText,
     normalise: asFieldValue,
   };
 }
@@ -66,15 +69,15 @@ function decimal(pattern: RegExp, decimals: number, hint: Text): FieldSpec {
     absent: null,
     hint,
     read: decimalText,
-    cell: asText,
+    respell: (raw) => (typeof raw === 'string' && pattern.test(raw) ? raw : respellDecimal(raw, decimals)),
     normalise: (valid) => toDecimals(valid as string, decimals),
   };
 }
 
 const amount = () =>
   decimal(AMOUNT_PATTERN, 2, {
-    en: 'an amount of 0 or more with at most 16 digits and two decimals, without sign, exponent or spaces, such as "120.00"',
-    zh: '大于等于 0 的金额，最多 16 位数字和两位小数，不带符号、指数或空格，例如 "120.00"',
+    en: 'an amount of 0 or more with at most 16 digits and two decimals, without sign or spaces, such as "120.00"',
+    zh: '大于等于 0 的金额，最多 16 位数字和两位小数，不带符号或空格，例如 "120.00"',
   });
 
 function integer(min: number, max: number): FieldSpec {
@@ -84,7 +87,7 @@ function integer(min: number, max: number): FieldSpec {
     absent: null,
     hint: { en: `a whole number from ${min} to ${max}`, zh: `${min} 至 ${max} 的整数` },
     read: wholeNumber,
-    cell: asNumber,
+    respell: respellInteger,
     normalise: asFieldValue,
   };
 }
@@ -104,7 +107,7 @@ const stationNo: FieldSpec = {
     zh: '1 至 64 个字符的字符串，首尾不含空格',
   },
   read: unchanged,
-  cell: asText,
+  respell: respellText,
   normalise: asFieldValue,
 };
 
@@ -117,7 +120,7 @@ const month: FieldSpec = {
     zh: '账期月份，例如 "2026-05"（年份、连字符、两位月份）',
   },
   read: unchanged,
-  cell: asText,
+  respell: respellMonth,
   normalise: asFieldValue,
 };
 
@@ -128,7 +131,7 @@ const flag: FieldSpec = {
   absent: 0,
   hint: { en: 'true or false', zh: 'true 或 false' },
   read: unchanged,
-  cell: asFlag,
+  respell: respellFlag,
   normalise: (valid) => (valid === true ? 1 : 0),
 };
 

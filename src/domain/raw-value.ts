@@ -23,7 +23,18 @@ export class NestedValue {
 /** A field that occurs twice in the same object. Neither value is used. */
 export class RepeatedValue {}
 
-export type RawValue = string | boolean | null | JsonNumber | NestedValue | RepeatedValue;
+/** A cell of a table that the reader could not read, or found ambiguous. */
+export class UnreadableCell {
+  readonly text: string;
+  /** Names the column and says what to change. */
+  readonly message: Text;
+  constructor(text: string, message: Text) {
+    this.text = text;
+    this.message = message;
+  }
+}
+
+export type RawValue = string | boolean | null | JsonNumber | NestedValue | RepeatedValue | UnreadableCell;
 
 /** The fields of one object by name. A Map, because a field name from outside must not reach an object's prototype. */
 export type RawFields = ReadonlyMap<string, RawValue>;
@@ -33,7 +44,7 @@ const SHOWN_LENGTH_MAX = 40;
 /** A short form of a received value for messages. */
 export function showRaw(raw: RawValue | undefined): Text {
   if (raw === undefined) return { en: 'nothing', zh: '空' };
-  if (raw instanceof JsonNumber) return sameText(shorten(raw.text));
+  if (raw instanceof JsonNumber || raw instanceof UnreadableCell) return sameText(shorten(raw.text));
   if (raw instanceof NestedValue)
     return raw.kind === 'object' ? { en: 'an object', zh: '对象' } : { en: 'an array', zh: '数组' };
   if (raw instanceof RepeatedValue) return { en: 'sent twice', zh: '重复的字段' };
@@ -46,6 +57,7 @@ export function hashableValue(raw: RawValue): unknown {
   if (raw instanceof JsonNumber) return { number: raw.text };
   if (raw instanceof NestedValue) return { nested: raw.kind };
   if (raw instanceof RepeatedValue) return { repeated: true };
+  if (raw instanceof UnreadableCell) return raw.text;
   return raw;
 }
 

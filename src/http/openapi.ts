@@ -173,7 +173,13 @@ function pushBody(): Json {
   return {
     required: true,
     content: {
-      'application/json': { schema: ref('Push') },
+      'application/json': {
+        schema: {
+          ...ref('Push'),
+          description:
+            'The schema shows the plain spelling of each field. Also accepted: ids as whole numbers, numbers as strings, further zeros (131.8800, 0E-8), months as 202610, and isSupplement as 0 or 1.',
+        },
+      },
       'application/x-ndjson': {
         schema: { ...ref('StationLines'), description: 'One station per line. Blank lines are ignored.' },
         example:

@@ -40,6 +40,7 @@ import { type RowOrder, type StationRange, stationRanges } from './row-order.ts'
 
 const ROWS_READ_AT_ONCE_MAX = 5_000;
 const ROWS_WRITTEN_AT_ONCE_MAX = 500;
+const TASKS_AT_ONCE_MAX = 5_000;
 
 export interface Acceptance {
   readonly partnerOrgId: string;
@@ -54,6 +55,8 @@ export interface Acceptance {
   readonly order: RowOrder;
   /** Whether each row is accepted or refused. */
   readonly rowResults: AcceptanceResults;
+  /** Writes what must be committed together with the push, such as its audit entry. */
+  readonly writeAlso?: (tx: Transaction, pushId: string) => Promise<void>;
 }
 
 export type AcceptOutcome =
@@ -99,10 +102,13 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
   await openPushes(tx, [pushId]);
   await storeIdentity(tx, acceptance, pushId, replacesExpired);
   await writeRows(tx, acceptance, pushId);
-  await acceptTasks(
-    tx,
-    ranges.map((station) => stationTask(station, pushId, acceptance)),
-  );
+  for (let from = 0; from < ranges.length; from += TASKS_AT_ONCE_MAX) {
+    await acceptTasks(
+      tx,
+      ranges.slice(from, from + TASKS_AT_ONCE_MAX).map((station) => stationTask(station, pushId, acceptance)),
+    );
+  }
+  await acceptance.writeAlso?.(tx, pushId);
   // Must be last: it locks the partner's row until the commit, so that the numbers are in the order of the commits.
   await takeAcceptNo(tx, partnerOrgId, pushId);
   return pushId;

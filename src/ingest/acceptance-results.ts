@@ -4,7 +4,9 @@
  * Refusals are not stored, only the few numbers from which `refusal` computes them again. So a push with only refused
  * rows takes no more memory than another.
  */
+import { centsText } from '../domain/decimal-text.ts';
 import { judgeRow, LOCK_ANSWERS, type LockAnswer, type MappedStation } from '../domain/judge-row.ts';
+import { type PushAmounts, type PushCode, type PushCounts, pushCode } from '../domain/push-outcome.ts';
 import type { Refusal } from '../domain/refusal.ts';
 import { billPointer, hasInvalidFields, type ReadPush } from './check-rows.ts';
 
@@ -45,6 +47,16 @@ export class AcceptanceResults {
     return this.#accepted[index] === 1;
   }
 
+  mappingOf(index: number): MappedStation | null {
+    return this.#mappingOf(this.#push.rows.stationIndex(index));
+  }
+
+  /** The index of the accepted row that this one duplicates; null if there is none. */
+  acceptedBefore(index: number): number | null {
+    const before = this.#acceptedBefore[index]!;
+    return before === NO_DUPLICATE ? null : before - 1;
+  }
+
   /** Without an answer a lock is `UNKNOWN`, and a row that depends on it is refused (ING-4). */
   setLock(index: number, answer: LockAnswer): void {
     this.#locks[index] = LOCK_ANSWERS.indexOf(answer);
@@ -67,7 +79,7 @@ export class AcceptanceResults {
     if (hasInvalidFields(this.#push, index)) return null;
     const { rows, stations } = this.#push;
     const stationIndex = rows.stationIndex(index);
-    const before = this.#acceptedBefore[index]!;
+    const before = this.acceptedBefore(index);
     return judgeRow(
       {
         stationNo: stations.shownStationNo(stationIndex)!,
@@ -77,9 +89,9 @@ export class AcceptanceResults {
         billPointer: billPointer(this.#push, index),
       },
       {
-        mapping: this.#mappingOf(stationIndex),
+        mapping: this.mappingOf(index),
         lock: LOCK_ANSWERS[this.#locks[index]!]!,
-        acceptedBefore: before === NO_DUPLICATE ? null : billPointer(this.#push, before - 1),
+        acceptedBefore: before === null ? null : billPointer(this.#push, before),
       },
     );
   }
@@ -91,4 +103,25 @@ export class AcceptanceResults {
       stations.shownStationNo(rows.stationIndex(a)) === stations.shownStationNo(rows.stationIndex(b))
     );
   }
+}
+
+export interface PushSummary {
+  readonly code: PushCode;
+  readonly counts: PushCounts;
+  readonly amounts: PushAmounts;
+}
+
+export function summaryOf(push: ReadPush, rowResults: AcceptanceResults): PushSummary {
+  const requested = push.rows.length;
+  const accepted = rowResults.acceptedCount;
+  const counts = { requested, accepted, refused: requested - accepted };
+  return {
+    code: pushCode(counts),
+    counts,
+    amounts: {
+      requested: centsText(push.cents),
+      accepted: centsText(rowResults.acceptedCents),
+      refused: centsText(push.cents - rowResults.acceptedCents),
+    },
+  };
 }

@@ -5,7 +5,7 @@
  * The spool file is a temporary file. In every format, a station's own fields are reported after its bills. So a row's
  * hash first covers only the bill, and is completed when the station ends. `index` is a row's position in the request.
  *
- * `source` parses the format (JSON, NDJSON or CSV) into events: a bill, a station, or a top field such as a control
+ * Every format (JSON, NDJSON or a table) arrives as events: a bill, a station, or a top field such as a control
  * total. A *step* is the position by which an error points to a bill or station, such as its array index.
  */
 import { hash } from 'node:crypto';
@@ -15,12 +15,12 @@ import type { ControlTotals } from '../domain/push-outcome.ts';
 import type { StationValues } from '../domain/pushed-fields.ts';
 import { writeRowLine } from '../domain/row-line.ts';
 import { ContentDigest } from './content-digest.ts';
-import type { IngestLimits } from './limits.ts';
+import type { RowLimits } from './limits.ts';
 import { LineSpool } from './line-spool.ts';
 import { PushLimits } from './push-limits.ts';
 import { ReadRows } from './read-rows.ts';
 import { ReadStations } from './read-stations.ts';
-import type { BillEvent, PointerScheme, SourceEvent, StationEvent, StationSource } from './station-source.ts';
+import type { BillEvent, PointerScheme, PushEvents, SourceEvent, StationEvent } from './station-source.ts';
 import { TopFields } from './top-fields.ts';
 
 /** A push that was read and checked. Disposing of it closes its spool file. */
@@ -42,18 +42,18 @@ const POINTERS_LISTED_MAX = 100;
 
 /** @throws Problem 400 if the body is not a push, 413 if it exceeds a limit */
 export async function checkRows(
-  pieces: AsyncIterable<Uint8Array>,
-  { source, totals }: { readonly source: StationSource; readonly totals: ControlTotals },
+  events: PushEvents,
+  totals: ControlTotals,
   rules: RowRules,
-  limits: IngestLimits,
+  limits: RowLimits,
 ): Promise<ReadPush> {
   const lines = await LineSpool.open(limits.spoolDir);
   try {
-    const reader = new PushReader(lines, source.pointers, new TopFields(rules.strict, totals), {
+    const reader = new PushReader(lines, events.pointers, new TopFields(rules.strict, totals), {
       rules,
       limits,
     });
-    for await (const batch of source.read(pieces, rules.strict)) {
+    for await (const batch of events.batches) {
       for (const event of batch) reader.take(event);
       await lines.flushIfFull();
     }
@@ -100,7 +100,7 @@ class PushReader {
     lines: LineSpool,
     pointers: PointerScheme,
     topFields: TopFields,
-    { rules, limits }: { rules: RowRules; limits: IngestLimits },
+    { rules, limits }: { rules: RowRules; limits: RowLimits },
   ) {
     this.#lines = lines;
     this.#pointers = pointers;

@@ -5,13 +5,13 @@
 import { centsText } from '../domain/decimal-text.ts';
 import { exceedsMoney, totalsMismatches } from '../domain/push-outcome.ts';
 import { joinTexts } from '../domain/text.ts';
-import { Problem } from '../http/problem.ts';
+import { RefusedError } from '../errors.ts';
 import type { ReadPush } from './check-rows.ts';
 
-/** @throws Problem 422 if the totals do not match, or if the rents add up to more than the database can store */
+/** @throws RefusedError if the totals do not match, or if the rents add up to more than the database can store */
 export function checkTotals(push: ReadPush): void {
   if (exceedsMoney(push.cents)) {
-    throw new Problem(422, 'AMOUNT_TOO_LARGE', {
+    throw new RefusedError('invalid', 'AMOUNT_TOO_LARGE', {
       en: `The rents add up to ${centsText(push.cents)}, which is more than a push may have. Correct them, or split the push.`,
       zh: `租金合计 ${centsText(push.cents)}，超过单次推送的上限。请更正金额，或拆分推送。`,
     });
@@ -32,12 +32,10 @@ export function checkTotals(push: ReadPush): void {
           en: ` Bills whose rent is not a valid amount count as 0: ${unreadable}.`,
           zh: `另有 ${unreadable} 笔账单的租金不是有效金额，按 0 计算。`,
         };
-  throw new Problem(
-    422,
+  throw new RefusedError(
+    'invalid',
     'TOTALS_MISMATCH',
     { en: `Correct the totals or the bills: ${en}.${hint.en}`, zh: `请更正合计或账单：${zh}。${hint.zh}` },
-    {
-      members: { mismatches, unreadableRents: push.unreadableRents },
-    },
+    { mismatches, unreadableRents: push.unreadableRents },
   );
 }

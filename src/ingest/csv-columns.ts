@@ -59,8 +59,7 @@ export class CsvColumns {
       if (cell === '') continue;
       const name = this.#names[at]!;
       const fields = Object.hasOwn(STATION_FIELDS, name) ? station : bill;
-      // `cell()` converts the text to the value that the field would have in a JSON push.
-      fields.set(name, FIELDS.get(name)?.cell(cell) ?? cell);
+      fields.set(name, cell);
     }
     return { station, bill };
   }

@@ -15,7 +15,8 @@ export interface RequestedIdentity {
   readonly partnerOrgId: string;
   readonly orgCode: string;
   readonly key: string;
-  readonly contentDigest: string;
+  /** Whether the request has the content of the push with this digest. */
+  hasContent(contentDigest: string): Promise<boolean>;
 }
 
 /**
@@ -36,7 +37,7 @@ export async function earlierPush(
   requested: RequestedIdentity,
   identity: PushIdentityRow,
 ): Promise<PushRow> {
-  if (identity.contentDigest !== requested.contentDigest) {
+  if (!(await requested.hasContent(identity.contentDigest))) {
     throw new Problem(
       422,
       'IDENTITY_REUSED',

@@ -47,7 +47,8 @@ async function loadMappings(
 ): Promise<ReadonlyMap<string, MappedStation>> {
   const stationNos = new Set<string>();
   for (let index = 0; index < push.stations.length; index++) {
-    if (!push.stations.isRefused(index)) stationNos.add(push.stations.shownStationNo(index)!);
+    const stationNo = push.stations.shownStationNo(index);
+    if (stationNo !== null) stationNos.add(stationNo);
   }
   const sorted = [...stationNos].sort();
   const mappings = new Map<string, MappedStation>();

@@ -12,3 +12,6 @@ export interface IngestLimits {
   /** For how many days a repeated idempotency key gets the first answer again. */
   readonly identityDays: number;
 }
+
+/** The part that applies while the rows are checked. */
+export type RowLimits = Pick<IngestLimits, 'rowsMax' | 'stationsMax' | 'spoolDir'>;

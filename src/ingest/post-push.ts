@@ -13,33 +13,36 @@ import type { Request, RequestHandler, Response } from 'express';
 import { monthTimeMs } from '../domain/clocks.ts';
 import { shanghaiMonth } from '../domain/month.ts';
 import { shownIdentity } from '../domain/request-identity.ts';
-import { partnerOf, reauthenticatePartner } from '../http/authenticate.ts';
+import { reauthenticatePartner } from '../http/authenticate.ts';
 import { languageOf } from '../http/language.ts';
 import { toProblem } from '../http/problem.ts';
 import { traceIdOf } from '../http/trace.ts';
 import type { CountedPush } from '../metrics/pushes.ts';
+import type { CredentialOwner } from '../store/partners/credentials.ts';
 import { readPausedSince } from '../store/pushes/push-pauses.ts';
 import { findPush, type PushRow } from '../store/pushes/pushes.ts';
 import type { Store } from '../store/transaction.ts';
 import { AcceptGate } from './accept-gate.ts';
 import { acceptPush } from './accept-push.ts';
-import type { AcceptanceResults } from './acceptance-results.ts';
+import { type AcceptanceResults, summaryOf } from './acceptance-results.ts';
 import { checkRows, type ReadPush } from './check-rows.ts';
 import { checkTotals } from './check-totals.ts';
+import { csvStations } from './csv-station-source.ts';
+import { earlierDigest } from './earlier-digest.ts';
 import { earlierPush, findEarlierPush, type RequestedIdentity, refuseWhileRunning } from './earlier-push.ts';
 import { checkAcceptance } from './judge-rows.ts';
 import type { IngestLimits } from './limits.ts';
 import { databaseLockCheck, type PaymentLockCheck, withErrorReporting } from './payment-lock-check.ts';
 import { type PushOptions, readPushOptions } from './push-options.ts';
-import { replyAccepted, replyDryRun, replyRejected, summaryOf } from './push-reply.ts';
+import { replyAccepted, replyDryRun, replyRejected } from './push-reply.ts';
 import { judgedReceipts, storedReceipts } from './receipts.ts';
 import { receiveBody } from './receive-body.ts';
 import { orderRows, type RowOrder } from './row-order.ts';
+import type { SpoolFile } from './spool-file.ts';
+import { eventsOf } from './station-source.ts';
 
 /** How many pushes of one partner this process accepts at the same time: a fraction of its database connections. */
 const ACCEPTED_AT_ONCE_MAX = 4;
-/** How much of the body's temporary file is read at a time. */
-const PIECE_BYTES = 64 * 1024;
 
 export interface IngestDependencies {
   readonly store: Store;
@@ -92,14 +95,27 @@ export function postPush(dependencies: IngestDependencies): RequestHandler {
 }
 
 async function answerPush(request: Request, response: Response, ingest: Ingest): Promise<void> {
-  // 1. Receive the body, and check the fields of each bill. The checked bills are kept in a temporary file.
+  // 1. Receive the whole body, and check the fields of each bill. The checked bills are kept in a temporary file.
   const options = readPushOptions(request);
-  await using push = await readPush(request, options, ingest);
-  const requestIdentity = {
-    ...partnerOf(request),
+  await using body = await receiveBody(request, options.encoding, ingest.limits);
+  // Receiving may take long, and the API key may have been revoked meanwhile.
+  const partner = await reauthenticatePartner(ingest.store, request);
+  const identityWith = (contentDigest: string | null): RequestedIdentity => ({
+    ...partner,
     key: options.identityKey,
-    contentDigest: push.contentDigest,
-  };
+    hasContent: async (stored) =>
+      stored === contentDigest || stored === (await earlierDigest(body, options, ingest.limits)),
+  });
+  let read: ReadPush;
+  try {
+    read = await readPush(body, options, partner, ingest);
+  } catch (error) {
+    const earlier = await findPushOfRefusedTable(error, options, identityWith(null), ingest);
+    if (earlier === null) throw error;
+    return await replay(response, ingest, identityWith(null), earlier);
+  }
+  await using push = read;
+  const requestIdentity = identityWith(push.contentDigest);
 
   // Special case: a repeated request gets its first answer again.
   const earlier = options.dryRun ? null : await findEarlierPush(ingest.store, requestIdentity);
@@ -135,22 +151,34 @@ function countedPush(push: ReadPush, rowResults: AcceptanceResults): CountedPush
   return { result: code, judged };
 }
 
-/** Receives the whole body before it reads it, and checks all bills before anything is looked up for them. */
-async function readPush(
-  request: Request,
-  options: PushOptions,
-  { store, limits }: Ingest,
+/** Checks all bills before any of them is judged. */
+function readPush(
+  body: SpoolFile,
+  { format, strict, totals }: PushOptions,
+  partner: CredentialOwner,
+  { limits }: Ingest,
 ): Promise<ReadPush> {
-  await using spool = await receiveBody(request, options.encoding, limits);
-  // Receiving may take long, and the API key may have been revoked meanwhile.
-  const partner = await reauthenticatePartner(store, request);
   const rules = {
-    strict: options.strict,
+    strict,
     versioned: partner.versioned,
     // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
     currentMonth: shanghaiMonth(monthTimeMs(partner.nowMs)),
   };
-  return await checkRows(spool.chunks(PIECE_BYTES), options, rules, limits);
+  const events = eventsOf(format.kind === 'table' ? csvStations : format.source, body, strict);
+  return checkRows(events, totals, rules, limits);
+}
+
+/** A table that is refused as a whole may have been accepted by an earlier release, which read less of it (ING-2). */
+async function findPushOfRefusedTable(
+  error: unknown,
+  options: PushOptions,
+  requestIdentity: RequestedIdentity,
+  { store }: Ingest,
+): Promise<PushRow | null> {
+  if (options.format.kind !== 'table' || options.dryRun || toProblem(error).status >= 500) return null;
+  return findEarlierPush(store, requestIdentity).catch((other: unknown) => {
+    throw toProblem(other).code === 'IDENTITY_REUSED' ? error : other;
+  });
 }
 
 async function judge(

@@ -2,15 +2,18 @@
 import type { Request } from 'express';
 import { Problem } from '../http/problem.ts';
 import type { BodyEncoding } from './body-sink.ts';
-import { csvStations } from './csv-station-source.ts';
 import { jsonStations } from './json-station-source.ts';
 import { ndjsonStations } from './ndjson-station-source.ts';
 import type { StationSource } from './station-source.ts';
 
-const SOURCES: Readonly<Record<string, StationSource>> = {
+export type PushFormat =
+  | { readonly kind: 'json'; readonly source: StationSource }
+  | { readonly kind: 'table' };
+
+const SOURCES: Readonly<Record<string, StationSource | 'table'>> = {
   'application/json': jsonStations,
   'application/x-ndjson': ndjsonStations,
-  'text/csv': csvStations,
+  'text/csv': 'table',
 };
 
 /** Other media types that are in use for the same formats. */
@@ -34,7 +37,7 @@ const PARAMETER = /;[ \t]*(?:([^\s;="]+)[ \t]*(?:=[ \t]*(?:"((?:[^"\\]|\\.)*)"|(
 const UTF_8 = /^utf-?8$/i;
 
 /** @throws Problem 415 that lists the supported media types */
-export function readFormat(request: Request): StationSource {
+export function readFormat(request: Request): PushFormat {
   const given = request.get('Content-Type') ?? '';
   const type = given.split(';', 1)[0]!.trim().toLowerCase();
   const source = lookUp(SOURCES, lookUp(ALIASES, type) ?? type);
@@ -51,7 +54,7 @@ export function readFormat(request: Request): StationSource {
     );
   }
   refuseOtherCharsets(given);
-  return source;
+  return source === 'table' ? { kind: 'table' } : { kind: 'json', source };
 }
 
 /** @throws Problem 415 that lists the supported encodings */

@@ -3,15 +3,15 @@
  */
 import type { Text } from '../domain/text.ts';
 import { Problem } from '../http/problem.ts';
-import type { IngestLimits } from './limits.ts';
+import type { RowLimits } from './limits.ts';
 
 export class PushLimits {
-  readonly #limits: IngestLimits;
+  readonly #limits: RowLimits;
   readonly #stationNos = new Set<string>();
   #rowCount = 0;
   #entryCount = 0;
 
-  constructor(limits: IngestLimits) {
+  constructor(limits: RowLimits) {
     this.#limits = limits;
   }
 
@@ -23,7 +23,7 @@ export class PushLimits {
   }
 
   /**
-   * Counts one entry of a station. A station may have many entries (in CSV, one for each bill), but counts once for
+   * Counts one entry of a station. A station may have many entries (in a table, one for each bill), but counts once for
    * `stationsMax`. The entries are limited, too, because even one without bills needs memory.
    * @param stationNo null if the entry has no readable station number
    * @throws Problem 413

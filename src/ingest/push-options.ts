@@ -8,9 +8,8 @@ import { readIdentity } from '../domain/request-identity.ts';
 import { Problem } from '../http/problem.ts';
 import { readFlag, refuseOtherParameters } from '../http/query.ts';
 import type { BodyEncoding } from './body-sink.ts';
-import { readEncoding, readFormat } from './push-format.ts';
+import { type PushFormat, readEncoding, readFormat } from './push-format.ts';
 import { readQueryTotals } from './query-totals.ts';
-import type { StationSource } from './station-source.ts';
 
 const PARAMETERS = ['dryRun', 'strict', 'totalCount', 'totalAmount'];
 
@@ -18,8 +17,7 @@ export interface PushOptions {
   /** The idempotency key. */
   readonly identityKey: string;
   readonly encoding: BodyEncoding;
-  /** The reader for the body's format: JSON, NDJSON or CSV. */
-  readonly source: StationSource;
+  readonly format: PushFormat;
   /** If true, everything is checked and answered, but nothing is stored (ING-9). */
   readonly dryRun: boolean;
   /** If true, a bill with an unknown field is refused (DEC-1). `?strict=false` ignores and counts unknown fields. */
@@ -36,7 +34,7 @@ export function readPushOptions(request: Request): PushOptions {
   return {
     identityKey: identity.key,
     encoding: readEncoding(request),
-    source: readFormat(request),
+    format: readFormat(request),
     dryRun: readFlag(request, 'dryRun', false),
     strict: readFlag(request, 'strict', true),
     totals: readQueryTotals(request),

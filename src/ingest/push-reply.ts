@@ -1,39 +1,17 @@
 /** Writes the answers to a push (ING-5): accepted, accepted before, rejected, or only checked (dry run). */
 import type { Request, Response } from 'express';
-import { centsText } from '../domain/decimal-text.ts';
-import { type PushAmounts, type PushCode, type PushCounts, pushCode } from '../domain/push-outcome.ts';
+import type { PushCode } from '../domain/push-outcome.ts';
 import type { Receipt } from '../domain/receipt.ts';
 import { languageOf } from '../http/language.ts';
 import { PROBLEM_TYPE, Problem, problemHead } from '../http/problem.ts';
 import { traceIdOf } from '../http/trace.ts';
 import type { PushRow } from '../store/pushes/pushes.ts';
-import type { AcceptanceResults } from './acceptance-results.ts';
+import { type AcceptanceResults, summaryOf } from './acceptance-results.ts';
 import type { ReadPush } from './check-rows.ts';
 import { judgedReceipts } from './receipts.ts';
 import { sendWithReceipts } from './send-receipts.ts';
 
 const JSON_TYPE = 'application/json; charset=utf-8';
-
-export interface PushSummary {
-  readonly code: PushCode;
-  readonly counts: PushCounts;
-  readonly amounts: PushAmounts;
-}
-
-export function summaryOf(push: ReadPush, rowResults: AcceptanceResults): PushSummary {
-  const requested = push.rows.length;
-  const accepted = rowResults.acceptedCount;
-  const counts = { requested, accepted, refused: requested - accepted };
-  return {
-    code: pushCode(counts),
-    counts,
-    amounts: {
-      requested: centsText(push.cents),
-      accepted: centsText(rowResults.acceptedCents),
-      refused: centsText(push.cents - rowResults.acceptedCents),
-    },
-  };
-}
 
 export function pushLinks(pushId: string): { readonly self: string; readonly bills: string } {
   return { self: `/api/v1/pushes/${pushId}`, bills: `/api/v1/pushes/${pushId}/bills` };

@@ -1,6 +1,6 @@
 /**
  * Reads the control totals from the query: the number of bills and the sum of their rent, as the partner states them.
- * NDJSON and CSV can have them only there, JSON also in its body (ING-9).
+ * NDJSON and tables can have them only there, JSON also in its body (ING-9).
  */
 import type { Request } from 'express';
 import type { ControlTotals } from '../domain/push-outcome.ts';
@@ -20,8 +20,7 @@ function readTotal(request: Request, name: keyof typeof TOTAL_FIELDS): string | 
   if (given === undefined) return null;
   if (typeof given !== 'string') throw malformed(name, ONCE);
   const spec = TOTAL_FIELDS[name];
-  // A query parameter is text, so it is converted like a CSV cell.
-  const parsed = spec.schema.safeParse(spec.read(spec.cell(given)));
+  const parsed = spec.schema.safeParse(spec.read(spec.respell(given)));
   if (!parsed.success) throw malformed(name, { en: `as ${spec.hint.en}`, zh: spec.hint.zh });
   return spec.normalise(parsed.data);
 }

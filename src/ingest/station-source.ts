@@ -6,6 +6,10 @@
  * A `step` is one number of a JSON pointer: an array index or a line number, such as 3 and 0 in `/stations/3/bills/0`.
  */
 import type { RawFields, RawValue } from '../domain/raw-value.ts';
+import type { SpoolFile } from './spool-file.ts';
+
+/** How much of the body's temporary file is read at a time. */
+const PIECE_BYTES = 64 * 1024;
 
 export interface BillEvent {
   readonly kind: 'bill';
@@ -38,6 +42,17 @@ export interface PointerScheme {
   bill(stationStep: number, billStep: number): string;
 }
 
+/** The events of one push. `batches` can be read once. */
+export interface PushEvents {
+  readonly pointers: PointerScheme;
+  readonly batches: AsyncIterable<readonly SourceEvent[]>;
+}
+
+export function eventsOf(source: StationSource, body: SpoolFile, strict: boolean): PushEvents {
+  return { pointers: source.pointers, batches: source.read(body.chunks(PIECE_BYTES), strict) };
+}
+
+/** A format that is read from start to end. */
 export interface StationSource {
   readonly pointers: PointerScheme;
   /**

@@ -71,7 +71,7 @@ function mergeTotal<Value extends string | number>(
 function readTotal(name: keyof typeof TOTAL_FIELDS, value: RawValue): string | number | null {
   if (value === null) return null;
   const spec = TOTAL_FIELDS[name];
-  const parsed = spec.schema.safeParse(spec.read(value));
+  const parsed = spec.schema.safeParse(spec.read(spec.respell(value)));
   if (!parsed.success) {
     const shown = showRaw(value);
     throw malformed(name, {

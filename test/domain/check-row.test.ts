@@ -72,6 +72,8 @@ describe('checking a pushed bill', () => {
     ['a negative number', 'rent', number('-1')],
     ['three decimals', 'rent', number('1.005')],
     ['an exponent', 'rent', number('1e2')],
+    ['a part of a fen behind zeros', 'rent', number('131.8801')],
+    ['too large by its exponent', 'rent', number('1E+16')],
     ['a word', 'rent', 'hundred'],
     ['empty', 'rent', ''],
     ['true', 'rent', true],
@@ -85,9 +87,9 @@ describe('checking a pushed bill', () => {
     ['seven decimals', 'shareRatio', '0.1234567'],
     ['above one', 'shareRatio', '1.1'],
     ['seven decimals', 'unitPrice', '0.1234567'],
-    ['a fraction', 'period', number('1.0')],
+    ['a fraction', 'period', number('1.5')],
     ['negative', 'period', number('-1')],
-    ['a text', 'period', '3'],
+    ['a text', 'period', 'three'],
     ['negative', 'sharingBlockCount', number('-1')],
     ['negative', 'unitPrice', '-0.1'],
     ['three decimals', 'settlementAmount', '1.005'],
@@ -98,8 +100,9 @@ describe('checking a pushed bill', () => {
     ['zero', 'dataVersion', number('0')],
     ['2^53', 'dataVersion', number('9007199254740992')],
     ['sixteen digits beyond 2^53', 'dataVersion', number('9999999999999999')],
-    ['a word for a flag', 'isSupplement', 'true'],
-    ['a number for a text', 'remark', number('1')],
+    ['a word for a flag', 'isSupplement', 'perhaps'],
+    ['a number other than 0 and 1', 'isSupplement', number('2')],
+    ['a number that may have lost digits', 'rowId', number('9.007199254740992E15')],
     ['256 characters', 'remark', 'x'.repeat(256)],
     ['256 characters', 'reason', 'x'.repeat(256)],
     ['65 characters', 'settlementBatchNo', 'x'.repeat(65)],
@@ -107,8 +110,8 @@ describe('checking a pushed bill', () => {
     ['invalid Unicode', 'remark', 'a\ud800'],
     ['no month', 'billYearMonth', '2026-13'],
     ['no month', 'billYearMonth', '2026-5'],
-    ['no month', 'billYearMonth', '202605'],
-    ['a day', 'billYearMonth', '2026-05-01'],
+    ['no month', 'billYearMonth', '202613'],
+    ['a day', 'billYearMonth', '2026-05-02'],
     ['blanks', 'billYearMonth', '2026-05 '],
     ['another script', 'billYearMonth', '２０２６-05'],
     ['before 2010', 'billYearMonth', '2009-12'],
@@ -161,7 +164,7 @@ describe('checking a pushed bill', () => {
 
   it('DEC-16 if several fields are wrong, the first one is reported', () => {
     // The order is that of `BILL_FIELDS`, not that of the request.
-    expect(bill({ rent: 'x', settlementAmount: 'x', rowId: number('1') }).refusal?.pointer).to.equal(
+    expect(bill({ rent: 'x', settlementAmount: 'x', rowId: true }).refusal?.pointer).to.equal(
       `${BILL}/settlementAmount`,
     );
   });
@@ -208,7 +211,7 @@ describe('checking a pushed bill', () => {
   });
 
   it('ING-3 a receipt repeats the identifying values of the bill, also numbers, but no value that is too long', () => {
-    expect(bill({ billYearMonth: number('202605') }).shownMonth).to.equal('202605');
+    expect(bill({ billYearMonth: number('202613') }).shownMonth).to.equal('202613');
     expect(bill({ billYearMonth: 'x'.repeat(17) }).shownMonth).to.equal(null);
     expect(bill({ rowId: 'a\udc00' }).shownRowId).to.equal(null);
     expect(bill({ rowId: new NestedValue('array') }).shownRowId).to.equal(null);
@@ -242,6 +245,34 @@ describe('the content of a pushed bill', () => {
       expect(bill(left).content).to.equal(bill(right).content);
     });
   }
+
+  const spellings: [field: string, plain: RawValue, others: RawValue[]][] = [
+    ['rent', '131.88', [number('131.8800'), '131.880000', number('1.3188E2'), number('131.88000000000002')]],
+    ['rent', '131.88', [number('131.8799999999999954525264911353588104248046875')]],
+    ['rent', '9999999999999999.99', [number('9999999999999999.9900')]],
+    ['rent', '10000000', [number('1.0E7'), '1E+7']],
+    ['preRent', '0', [number('0E-8'), '0E-8', number('-0.0'), number('0.0000')]],
+    ['preRent', null, ['']],
+    ['shareRatio', '0.85', [number('0.85000000')]],
+    ['unitPrice', '0.0005', [number('5.0E-4')]],
+    ['period', number('3'), ['3', number('3.0')]],
+    ['dataVersion', number('9007199254740991'), ['9007199254740991']],
+    ['billYearMonth', '2026-05', [number('202605'), '202605', '2026-05-01', '2026-05-01 00:00:00']],
+    ['isSupplement', true, [number('1'), '1', 'true', 'Y']],
+    ['isSupplement', false, [number('0'), '0', 'FALSE', 'N', '']],
+    ['rowId', '9007199254740993', [number('9007199254740993')]],
+  ];
+  it('ING-11 ING-2 a value in the spelling of an ordinary program is valid, and the same content', () => {
+    for (const [field, plain, others] of spellings) {
+      for (const other of others) {
+        const { refusal, content } = bill({ [field]: other });
+        expect([refusal, content], JSON.stringify(other)).to.deep.equal([
+          null,
+          bill({ [field]: plain }).content,
+        ]);
+      }
+    }
+  });
 
   const different: [string, Fields, Fields][] = [
     ['another rent', { rent: '100' }, { rent: '100.01' }],
@@ -278,7 +309,7 @@ describe('checking a pushed station', () => {
     ['null', null],
     ['empty', ''],
     ['65 characters', 'x'.repeat(65)],
-    ['a number', number('12')],
+    ['a fraction', number('12.5')],
     ['a blank behind it, which the database would not see', 'S-1 '],
     ['a blank before it', ' S-1'],
     ['a tabulator behind it', 'S-1\t'],

@@ -116,8 +116,8 @@ async function readAs(source: StationSource, body: string, { zipped, pieceBytes 
   for await (const piece of piecesOf(zipped ? gzipSync(body) : body, pieceBytes)) await sink.write(piece);
   await sink.end();
   const received = await spool.read(0, spool.sizeBytes);
-  const options = { source, totals: NO_TOTALS };
-  await using push = await checkRows(piecesOf(received, pieceBytes), options, RULES, LIMITS);
+  const events = { pointers: source.pointers, batches: source.read(piecesOf(received, pieceBytes), true) };
+  await using push = await checkRows(events, NO_TOTALS, RULES, LIMITS);
   const rowResults = new AcceptanceResults(push, () => MAPPING);
   for (const index of orderRows(push)) rowResults.judge(index);
   const receipts: unknown[] = [];

@@ -512,7 +512,7 @@ describe('POST /api/v1/pushes', () => {
 
     for (const [field, value] of [
       ['totalCount', -1],
-      ['totalCount', '2'],
+      ['totalCount', 'two'],
       ['totalAmount', '1e2'],
       ['totalAmount', '200.005'],
       ['totalAmount', {}],
