@@ -14,6 +14,7 @@ const WORDS = {
   FULL_REFRESH: { en: 'Refresh all accounts of a partner', zh: '全量刷新合作方账户' },
   INSPECT: { en: 'Run an inspection', zh: '执行巡检' },
   LOCK_RELEASE: { en: 'Release bill locks', zh: '释放账单占用' },
+  PARTNER_BILLS_IMPORT: { en: 'Import a partner’s bills', zh: '导入合作方账单' },
   PARTNER_CHANGE: { en: 'Change a partner', zh: '更改合作方' },
   PARTNER_CREATE: { en: 'Create a partner', zh: '新建合作方' },
   PARTNER_PAUSE: { en: 'Pause a partner', zh: '暂停合作方' },

@@ -1,0 +1,157 @@
+/**
+ * Tells a clerk what a push does with each row of the file (ING-13). Whether a row is accepted was decided before, by
+ * the rules of every push. A receipt has only the first reason to refuse a row; here all its faults are named.
+ */
+import { checkBill, checkStation, type RowRules } from '../../domain/check-row.ts';
+import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { judgeRow } from '../../domain/judge-row.ts';
+import { BILL_AMOUNTS } from '../../domain/money.ts';
+import type { BillValues, StationValues } from '../../domain/pushed-fields.ts';
+import type { Refusal } from '../../domain/refusal.ts';
+import type { Text } from '../../domain/text.ts';
+import { withFieldWords } from '../../domain/words/pushed-fields.ts';
+import type { AcceptanceResults } from '../../ingest/acceptance-results.ts';
+import { type CurrentBill, listCurrentBills } from '../../store/pushes/current-bills.ts';
+import type { Sql } from '../../store/sql.ts';
+import type { CheckedRow, RowVerdict } from '../imports/import-kind.ts';
+import type { PushColumn } from './push-columns.ts';
+import { type BillRow, billRows, type PushTable, type TableEvents } from './table-events.ts';
+
+export interface JudgedTable {
+  readonly partnerOrgId: string;
+  readonly table: PushTable;
+  readonly rules: RowRules;
+  readonly events: TableEvents;
+  readonly rowResults: AcceptanceResults;
+}
+
+interface ReadRow extends BillRow {
+  /** The row's position in the push. */
+  readonly index: number;
+  readonly values: StationValues & BillValues;
+  /** The faults of its own fields. Their pointers are only the names of the fields, such as `/rent`. */
+  readonly faults: readonly Refusal[];
+}
+
+export async function* billVerdicts(
+  sql: Sql,
+  judged: JudgedTable,
+): AsyncGenerator<CheckedRow<PushColumn, null>[]> {
+  let index = 0;
+  for await (const batch of billRows(sql, judged.partnerOrgId, judged.table)) {
+    const rows = batch.map((row) => readRow(row, index++, judged.rules));
+    const accepted = rows.filter((row) => judged.rowResults.isAccepted(row.index));
+    const bills = await loadCurrentBills(sql, judged.partnerOrgId, accepted);
+    yield rows.map((read) => {
+      const verdict = judged.rowResults.isAccepted(read.index)
+        ? acceptedVerdict(read.values, bills.get(keyOf(read.values)), judged.rules)
+        : ({ outcome: 'REFUSED', refusal: refusalOf(read, judged) } as const);
+      return { row: read.row, verdict: { ...verdict, amount: read.values.rent as string | null } };
+    });
+  }
+}
+
+function readRow(row: BillRow, index: number, rules: RowRules): ReadRow {
+  const station = checkStation(row.station, '', rules);
+  const bill = checkBill(row.bill, '', rules);
+  return {
+    ...row,
+    index,
+    values: { ...station.values, ...bill.values },
+    faults: [...station.faults, ...bill.faults],
+  };
+}
+
+async function loadCurrentBills(
+  sql: Sql,
+  partnerOrgId: string,
+  rows: readonly ReadRow[],
+): Promise<Map<string, CurrentBill>> {
+  const distinct = (name: PushColumn) => [...new Set(rows.map(({ values }) => values[name] as string))];
+  const bills = await listCurrentBills(
+    sql,
+    partnerOrgId,
+    distinct('partnerStationNo'),
+    distinct('billYearMonth'),
+  );
+  return new Map(bills.map((bill) => [keyOf(bill), bill]));
+}
+
+function keyOf(bill: Pick<ReadRow['values'], 'partnerStationNo' | 'billYearMonth'>): string {
+  return `${bill.billYearMonth} ${bill.partnerStationNo}`;
+}
+
+/** A push replaces a bill and ends its verification even if the amounts are equal, unless its version is lower. */
+function acceptedVerdict(
+  values: BillValues,
+  current: CurrentBill | undefined,
+  rules: RowRules,
+): RowVerdict<null> {
+  if (current === undefined) return { outcome: 'CREATED', request: null };
+  if (rules.versioned && Number(values.dataVersion) < Number(current.dataVersion))
+    return { outcome: 'UNCHANGED' };
+  const changes: Record<string, ShownChanges[string]> = {};
+  for (const name of BILL_AMOUNTS) {
+    if (current[name] !== values[name]) changes[name] = [current[name], values[name] as string | null];
+  }
+  if (current.partnerQueryStatus !== 'NOT_VERIFIED')
+    changes.partnerQueryStatus = [current.partnerQueryStatus, 'NOT_VERIFIED'];
+  return { outcome: 'CHANGED', request: null, changes };
+}
+
+function refusalOf(read: ReadRow, judged: JudgedTable): RowRefusal {
+  const { row, faults, index } = read;
+  const named = new Set(row.faults.map(({ column }) => `/${column ?? 'rent'}`));
+  const ofStation = faults.length === 0 ? judged.rowResults.refusal(index) : mappingFault(read, judged);
+  const others = [
+    ...faults.filter(({ pointer }) => !named.has(pointer)),
+    ...(ofStation === null ? [] : [ofStation]),
+  ];
+  const sentences = [
+    ...row.faults.map(({ message }) => message),
+    ...others.map((fault) => forClerks(fault, read, judged)),
+  ];
+  return {
+    code: (faults[0] ?? ofStation!).reason,
+    message: { en: sentences.map(({ en }) => en).join(' '), zh: sentences.map(({ zh }) => zh).join('') },
+  };
+}
+
+/** A push does not look further at a row with an invalid field. The clerk also learns whether its station is known. */
+function mappingFault({ values, index }: ReadRow, { rowResults }: JudgedTable): Refusal | null {
+  if (values.partnerStationNo === null) return null;
+  const mapping = rowResults.mappingOf(index);
+  const row = {
+    stationNo: values.partnerStationNo as string,
+    partnerStationId: values.partnerStationId as string | null,
+    month: (values.billYearMonth as string | null) ?? mapping?.activeFromMonth ?? '',
+    stationPointer: '',
+    billPointer: '',
+  };
+  return judgeRow(row, { mapping, acceptedBefore: null, lock: 'FREE' });
+}
+
+/** The messages of a push address the partner's engineers. Those that a clerk could not act on are replaced. */
+function forClerks(fault: Refusal, { values, bill, index }: ReadRow, judged: JudgedTable): Text {
+  if (fault.reason === 'UNKNOWN_STATION') {
+    const month = fault.pointer.endsWith('/billYearMonth') ? values.billYearMonth : null;
+    return {
+      en: `The partner’s station "${values.partnerStationNo}" has no station mapping${month === null ? '' : ` for ${month}`}. Correct the row, or ask an operator to import the mapping.`,
+      zh: `合作方电站 "${values.partnerStationNo}" 没有${month === null ? '' : ` ${month} 账期的`}电站映射。请更正该行，或请运维导入电站映射。`,
+    };
+  }
+  if (fault.reason === 'DUPLICATE_IN_PUSH') {
+    const { sheet, rowNo } = judged.events.placeOf(judged.rowResults.acceptedBefore(index)!);
+    return {
+      en: `Row ${rowNo}${sheet === null ? '' : ` of the sheet "${sheet}"`} has the same station and month. Keep only one row for each bill.`,
+      zh: `${sheet === null ? '' : `工作表“${sheet}”`}第 ${rowNo} 行的电站和账期与本行相同。每笔账单请只保留一行。`,
+    };
+  }
+  if (fault.pointer === '/dataVersion' && !bill.has('dataVersion')) return VERSION_MISSING;
+  return { en: withFieldWords(fault.message.en, 'en'), zh: withFieldWords(fault.message.zh, 'zh') };
+}
+
+const VERSION_MISSING: Text = {
+  en: 'This partner’s bills need a version. Fill in the column “Version” with the partner’s version number: 1 for a new bill, a higher number for a correction.',
+  zh: '该合作方的账单必须带有数据版本。请在“数据版本”列填写合作方的版本号：新账单填 1，更正时填更大的数字。',
+};

@@ -1,0 +1,144 @@
+/**
+ * The import of a partner's bills: a file that a clerk uploads becomes an ordinary push (ING-13).
+ *
+ * - Reads: the partner, station mappings, bill locks, and the bills that the push would replace.
+ * - Writes, in one transaction: the push as the partners' API does, and an audit entry that names the clerk.
+ * - Next: `work` in `actors/station.ts`.
+ * - Protected by: the push's identity, which is made from the id of the import.
+ */
+import { randomBytes } from 'node:crypto';
+import { shanghaiMonth } from '../../domain/month.ts';
+import { assert } from '../../errors.ts';
+import { acceptPush } from '../../ingest/accept-push.ts';
+import { summaryOf } from '../../ingest/acceptance-results.ts';
+import { checkRows, type ReadPush } from '../../ingest/check-rows.ts';
+import { checkTotals } from '../../ingest/check-totals.ts';
+import { checkAcceptance } from '../../ingest/judge-rows.ts';
+import { databaseLockCheck } from '../../ingest/payment-lock-check.ts';
+import { orderRows, type RowOrder } from '../../ingest/row-order.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import { findPartner } from '../../store/partners/partners.ts';
+import { recordOperation } from '../../store/people/operation-audit.ts';
+import { lockIdentity } from '../../store/pushes/push-identities.ts';
+import type { Store } from '../../store/transaction.ts';
+import type { ImportContext, PushKind } from '../imports/import-kind.ts';
+import { billVerdicts, type JudgedTable } from './bill-verdicts.ts';
+import { PUSH_COLUMNS, type PushColumn } from './push-columns.ts';
+import { billRows, type PushTable, TableEvents } from './table-events.ts';
+
+/** The identity must last longer than an import can be interrupted. */
+const IDENTITY_DAYS = 90;
+const NO_TOTALS = { count: null, amount: null };
+
+export const billsImport: PushKind<PushColumn> = {
+  name: 'bills',
+  role: 'clerk',
+  needs: 'partner',
+  columns: PUSH_COLUMNS,
+  hints: {
+    partnerStationNo: {
+      en: 'The number by which the partner calls the station. It needs a station mapping.',
+      zh: '合作方对该电站的编号，须已有电站映射。',
+    },
+    billYearMonth: {
+      en: 'One row for each station and month. A row replaces the month’s bill and ends its verification.',
+      zh: '每个电站每个账期一行。该账期已有的账单会被替换，并失去校核。',
+    },
+    rent: {
+      en: 'What the household is owed for the month, before deductions.',
+      zh: '该账期应付给农户的金额，未扣除抵扣。',
+    },
+    dataVersion: {
+      en: 'Only for partners that send versions. A bill is not replaced by one with a lower version.',
+      zh: '仅带数据版本的合作方需要填写。版本较低的账单不会替换已有账单。',
+    },
+  },
+
+  async *check(store, context, table) {
+    await using judged = await judgeTable(store, context, table);
+    yield* billVerdicts(store, judged);
+  },
+
+  async push(store, context, table, record) {
+    // A partner's own keys have no spaces, so none of them can be equal to this one.
+    const idempotencyKey = `import ${context.importId}`;
+    const earlier = await lockIdentity(store, context.partnerOrgId!, idempotencyKey);
+    if (earlier !== null) return { pushId: earlier.pushId };
+    await using judged = await judgeTable(store, context, table);
+    // The verdicts are stored first: after the push, its own bills would look like bills that it replaces.
+    for await (const rows of billVerdicts(store, judged)) await record(rows);
+    if (judged.rowResults.acceptedCount === 0) return { pushId: null };
+    return { pushId: await accept(store, context, judged, idempotencyKey) };
+  },
+};
+
+interface JudgedPush extends JudgedTable, AsyncDisposable {
+  readonly push: ReadPush;
+  readonly order: RowOrder;
+}
+
+/** The same steps as in `answerPush` of the partners' API. */
+async function judgeTable(store: Store, context: ImportContext, table: PushTable): Promise<JudgedPush> {
+  const partner = await findPartner(store, context.partnerOrgId!);
+  assert(partner !== null, 'an import of bills has a partner');
+  const { partnerOrgId, versioned } = partner;
+  // Not strict: the clerk has seen which columns are not read.
+  const rules = { strict: false, versioned, currentMonth: shanghaiMonth(await readMonthTimeMs(store)) };
+  const events = new TableEvents();
+  async function* batches() {
+    for await (const rows of billRows(store, partnerOrgId, table)) yield events.eventsOf(rows);
+  }
+  // The reader has already applied the limits of an import.
+  const limits = { rowsMax: table.rowCount, stationsMax: table.rowCount, spoolDir: undefined };
+  await using resources = new AsyncDisposableStack();
+  const push = resources.use(
+    await checkRows({ pointers: events, batches: batches() }, NO_TOTALS, rules, limits),
+  );
+  checkTotals(push);
+  const order = orderRows(push);
+  const rowResults = await checkAcceptance(push, order, {
+    sql: store,
+    partnerOrgId,
+    lockCheck: databaseLockCheck(store),
+  });
+  const kept = resources.move();
+  return {
+    partnerOrgId,
+    table,
+    rules,
+    events,
+    push,
+    order,
+    rowResults,
+    [Symbol.asyncDispose]: () => kept.disposeAsync(),
+  };
+}
+
+async function accept(
+  store: Store,
+  { importId, importer, reason }: ImportContext,
+  { partnerOrgId, push, order, rowResults }: JudgedPush,
+  idempotencyKey: string,
+): Promise<string> {
+  const summary = summaryOf(push, rowResults);
+  const outcome = await acceptPush(store, {
+    partnerOrgId,
+    idempotencyKey,
+    identityDays: IDENTITY_DAYS,
+    traceId: randomBytes(16).toString('hex'),
+    push,
+    order,
+    rowResults,
+    ...summary,
+    writeAlso: (tx, pushId) =>
+      recordOperation(tx, {
+        actor: importer.name,
+        action: 'PARTNER_BILLS_IMPORT',
+        target: partnerOrgId,
+        before: null,
+        after: { importId, pushId, billCount: summary.counts.accepted, rent: summary.amounts.accepted },
+        reason,
+      }),
+  });
+  return outcome.kind === 'accepted' ? outcome.pushId : outcome.identity.pushId;
+}

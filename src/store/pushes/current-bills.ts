@@ -1,0 +1,29 @@
+/** Reads the partner's bills that a new push would replace (STA-10). */
+import { BILL_AMOUNTS } from '../../domain/money.ts';
+import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import type { Sql } from '../sql.ts';
+import { alias, type Picked, pick, sql } from '../statement.ts';
+
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+
+export type CurrentBill = Picked<typeof account, 'partnerStationNo'> &
+  Picked<typeof bill, 'billYearMonth' | 'dataVersion' | 'partnerQueryStatus' | (typeof BILL_AMOUNTS)[number]>;
+
+/** The bills of these stations in any of these months. Pass at most a few hundred stations at a time. */
+export async function listCurrentBills(
+  db: Sql,
+  partnerOrgId: string,
+  stationNos: readonly string[],
+  months: readonly string[],
+): Promise<CurrentBill[]> {
+  if (stationNos.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(account, 'partnerStationNo')}, ${pick(bill, 'billYearMonth', 'dataVersion', 'partnerQueryStatus')},
+               ${pick(bill, ...BILL_AMOUNTS)}
+          FROM ${account} FORCE INDEX (uk_partner_account)
+          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+         WHERE ${account.partnerOrgId} = ${partnerOrgId} AND ${account.partnerStationNo} IN (${stationNos})
+           AND ${bill.billYearMonth} IN (${months}) AND ${bill.delFlag} = 0`,
+  );
+}
