@@ -75,12 +75,12 @@ const ZH: SignInTexts = {
     '要创建第一个账户，请打开 Rooftally 启动时显示的链接：它在运行 <code>npm start</code> 的终端里，或在 API 进程的输出中。每次启动都会再次显示。',
   firstAccount: {
     title: '创建第一个账户',
-    about: '该账户拥有全部角色，之后可以用它添加同事。',
+    about: '该账户拥有全部角色，可以添加同事。',
     nameHint: '会写在您的操作旁边',
     passwordHint: (lengthMin) => `至少 ${lengthMin} 个字符`,
     passwordAgain: '再次输入密码',
     create: '创建账户',
-    footer: '此链接只能使用一次。之后所有人都用用户名和密码登录。',
+    footer: '此链接只能使用一次。之后请凭用户名和密码登录。',
     passwordsDiffer: '两次输入的密码不一致。',
     used: {
       title: '第一个账户已创建',
