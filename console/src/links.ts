@@ -1,4 +1,5 @@
 /** Addresses of the console's pages, including the page for each list that the API links to. */
+import type { ImportKindName } from '../../src/domain/imports/import.ts';
 import type { ListLink, Operation } from './api/client.ts';
 
 /** @param month `YYYY-MM`; the page opens this month */
@@ -10,6 +11,25 @@ export const partnerPath = (partnerOrgId: string) => `/partners/${partnerOrgId}`
 export const mappingImportPath = (importId: string) => `/station-mappings/imports/${importId}`;
 export const orderPath = (paymentOrderId: string) => `/payment-orders/${paymentOrderId}`;
 export const sessionPath = (sessionId: string) => `/payment-sessions/${sessionId}`;
+export const importPath = (importId: string) => `/imports/${importId}`;
+
+/** Adds the values that are set to a path, as its query. */
+export function withQuery(path: string, values: Readonly<Record<string, string | null | undefined>>): string {
+  const query = new URLSearchParams(
+    Object.entries(values).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+  );
+  return query.size === 0 ? path : `${path}?${query}`;
+}
+
+/** The partner or the payment order that a file is for, as far as it is known. */
+export interface ImportTarget {
+  readonly partnerOrgId?: string | null | undefined;
+  readonly paymentOrderId?: string | null | undefined;
+}
+
+/** The page on which a file is uploaded. */
+export const newImportPath = (kind: ImportKindName | undefined, target: ImportTarget = {}) =>
+  withQuery('/imports/new', { kind, partner: target.partnerOrgId, order: target.paymentOrderId });
 
 /** Most pages have the same name as the API's list that they show. These differ. */
 const PAGES: Partial<Record<ListLink['list'], string>> = {

@@ -1,4 +1,5 @@
 /** All declared routes of the operators' API, in the order of the OpenAPI document. */
+import { showFirstSteps } from './overview/first-steps.ts';
 import type { Route } from './route.ts';
 
-export const ROUTES: readonly Route[] = [];
+export const ROUTES: readonly Route[] = [showFirstSteps];

@@ -94,6 +94,21 @@ describe('console: a viewer', () => {
       await context.close();
     });
 
+  it('USR-13 is told which role a hidden action needs, unlike a user who has it', async () => {
+    const viewer = await world.visit({ locale: 'en-GB', roles: [] });
+    await viewer.open('/pay');
+    expect(await viewer.page.getByRole('note').textContent()).to.contain(
+      'you need the role “Clerk”. An admin can give it to you.',
+    );
+    const clerk = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
+    await clerk.open('/partners');
+    expect(await clerk.page.getByRole('note').textContent()).to.contain('“新建合作方”需要“管理员”角色');
+    await clerk.moveTo('/pay');
+    expect(await clerk.page.getByRole('note').count()).to.equal(0);
+    await viewer.context.close();
+    await clerk.context.close();
+  });
+
   it('USR-4 is refused by the API, also from our own pages', async () => {
     const { page, context, open } = await world.visit({ locale: 'en-GB', roles: [] });
     await open('/today');

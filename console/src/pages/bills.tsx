@@ -10,6 +10,7 @@ import { VerifyAllButton } from '../parts/bulk-buttons.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { WithRole } from '../parts/missing-roles.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
 import { BILL_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
@@ -18,7 +19,6 @@ import { StationCell } from '../parts/station-cell.tsx';
 import { HolderText } from '../payment/holder-text.tsx';
 import type { BillPart, LostVerification, PaymentStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
 
 export function BillsPage() {
   const { bills: words, bulk, parts, payments, filters: labels, verifications, paymentStatuses } = useTexts();
@@ -49,7 +49,9 @@ export function BillsPage() {
       actions={
         <>
           <VerifyAllButton choice={listFilters} />
-          {useHasRole('clerk') ? <PayThese filters={filters} /> : null}
+          <WithRole role="clerk" label={payments.start.payThese}>
+            <PayThese filters={filters} />
+          </WithRole>
           <ExportButtons list="partner-bills" filters={filters} />
         </>
       }

@@ -10,13 +10,13 @@ import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { WithRole } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { PAYMENT_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import type { OrderState, OrderStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
 
 const TONES: Readonly<Record<OrderState, Tone>> = {
   OPEN: 'good',
@@ -45,14 +45,14 @@ export function OrdersPage() {
       about={words.about}
       actions={
         <>
-          {useHasRole('clerk') ? (
+          <WithRole role="clerk" label={payments.start.pay}>
             <LinkButton
               type="primary"
               to={filters.partnerOrgId === undefined ? '/pay' : `/pay?partnerOrgId=${filters.partnerOrgId}`}
             >
               {payments.start.pay}
             </LinkButton>
-          ) : null}
+          </WithRole>
           <LinkButton to="/double-payment-approvals">{approvals.title}</LinkButton>
           <ExportButtons list="payment-orders" filters={filters} />
         </>

@@ -14,13 +14,13 @@ import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { sessionPath } from '../links.ts';
 import { PartnerField, StationsField } from '../parts/filter-fields.tsx';
+import { WithRole } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { PauseNotice, SELECTION_STAGES } from '../parts/pause-notice.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { MonthsField } from '../payment/months-field.tsx';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
 
 export function PayPage() {
   const { payments } = useTexts();
@@ -28,7 +28,9 @@ export function PayPage() {
   return (
     <Page title={payments.start.title} about={payments.start.about}>
       <PauseNotice partnerOrgId={partnerOrgId} stages={SELECTION_STAGES} />
-      {useHasRole('clerk') ? <NewSelection /> : null}
+      <WithRole role="clerk" label={payments.start.pay}>
+        <NewSelection />
+      </WithRole>
       <OpenSelections />
     </Page>
   );

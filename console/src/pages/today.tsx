@@ -8,6 +8,7 @@ import { showTodayOptions, type Today } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { listPath } from '../links.ts';
+import { FirstStepsGuide, useFirstSteps } from '../overview/first-steps.tsx';
 import { Amount, AmountWithCount } from '../parts/amount.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -25,12 +26,14 @@ export function TodayPage() {
   const [filters, change] = useFilters(['month']);
   const query = useQuery({ ...showTodayOptions({ query: filters }), refetchInterval: REFRESH_MS });
   const { data } = query;
+  const firstSteps = useFirstSteps();
   return (
     <Page
       title={data === undefined ? shell.today : today.title(formats.month(data.month))}
       about={data === undefined ? undefined : states.asOf(formats.time(data.asOf))}
       actions={<MonthField value={filters.month ?? data?.month} onChange={(month) => change({ month })} />}
     >
+      {firstSteps.data === undefined ? null : <FirstStepsGuide known={firstSteps.data} />}
       <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>
     </Page>
   );

@@ -9,7 +9,7 @@ import { type ReactNode, type Ref, useEffect, useId, useRef, useState } from 're
 import { REASON_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import type { UserRole } from '../api/client.ts';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
+import { useMayDo } from './missing-roles.tsx';
 import { Refusal } from './refusal.tsx';
 
 export interface ActionButtonProps {
@@ -41,7 +41,7 @@ export function ActionButton(props: ActionButtonProps) {
   const { role, label, danger = false, button, onOpen } = props;
   const [open, setOpen] = useState(false);
   const noteChange = useFocusAfterRemoval();
-  if (!useHasRole(role)) return null;
+  if (!useMayDo(role, label)) return null;
   const show = () => {
     onOpen?.();
     setOpen(true);

@@ -14,7 +14,7 @@ import {
 } from '../api/client.ts';
 import { bulkActionPath } from '../links.ts';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
+import { useMayDo } from './missing-roles.tsx';
 import { Refusal } from './refusal.tsx';
 
 type BillChoice = NonNullable<PreviewBulkVerificationData['body']>;
@@ -25,7 +25,7 @@ export function VerifyAllButton({ choice }: { choice: BillChoice }) {
   const { bulk } = useTexts();
   const open = useOpenAction();
   const preview = useMutation({ ...previewBulkVerificationMutation(), onSuccess: open });
-  if (!useHasRole('clerk')) return null;
+  if (!useMayDo('clerk', bulk.verifyAll)) return null;
   const hasFilter = Object.values(choice).some((value) => value !== undefined);
   return (
     <>
@@ -53,7 +53,7 @@ export function RetryAllButton({ choice, label, ...button }: RetryProps) {
   const { bulk } = useTexts();
   const open = useOpenAction();
   const preview = useMutation({ ...previewBulkRetryMutation(), onSuccess: open });
-  if (!useHasRole('operator')) return null;
+  if (!useMayDo('operator', label ?? bulk.retryAll)) return null;
   return (
     <>
       <Button

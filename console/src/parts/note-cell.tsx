@@ -7,7 +7,7 @@ import { NOTE_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { createNoteMutation, type Note } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
+import { useMayDo } from './missing-roles.tsx';
 import { Refusal } from './refusal.tsx';
 
 interface NoteCellProps {
@@ -38,7 +38,8 @@ export function NoteCell({ stationId, month, lastNote, noteCount }: NoteCellProp
 
 /** Only clerks see it. */
 export function AddNote({ stationId, month }: { stationId: string; month: string }) {
-  return useHasRole('clerk') ? <NoteForm stationId={stationId} month={month} /> : null;
+  const { notes } = useTexts();
+  return useMayDo('clerk', notes.add) ? <NoteForm stationId={stationId} month={month} /> : null;
 }
 
 function NoteForm({ stationId, month }: { stationId: string; month: string }) {

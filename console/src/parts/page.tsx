@@ -1,6 +1,7 @@
-/** The frame of a page: its title (also in the browser's tab), a text below it, and buttons beside it. */
+/** The frame of a page: its title (also in the browser's tab), a text below it, buttons, and missing roles. */
 import { Flex, Typography } from 'antd';
 import { type ReactNode, useEffect } from 'react';
+import { MissingRoles } from './missing-roles.tsx';
 
 interface PageProps {
   readonly title: string;
@@ -16,21 +17,26 @@ export function Page({ title, about, actions, children }: PageProps) {
     document.title = `${title} · Rooftally`;
   }, [title]);
   return (
-    <Flex vertical gap={14} style={{ maxWidth: 1320, margin: '0 auto' }}>
-      <Flex justify="space-between" align="flex-start" gap={16} wrap>
-        <div>
-          <Typography.Title level={1} style={{ fontSize: 22, fontWeight: 500, margin: 0 }}>
-            {title}
-          </Typography.Title>
-          {about === undefined ? null : <Typography.Text type="secondary">{about}</Typography.Text>}
-        </div>
-        {actions === undefined ? null : (
-          <Flex gap={8} wrap>
-            {actions}
+    <MissingRoles>
+      {(notice) => (
+        <Flex vertical gap={14} style={{ maxWidth: 1320, margin: '0 auto' }}>
+          <Flex justify="space-between" align="flex-start" gap={16} wrap>
+            <div>
+              <Typography.Title level={1} style={{ fontSize: 22, fontWeight: 500, margin: 0 }}>
+                {title}
+              </Typography.Title>
+              {about === undefined ? null : <Typography.Text type="secondary">{about}</Typography.Text>}
+            </div>
+            {actions === undefined ? null : (
+              <Flex gap={8} wrap>
+                {actions}
+              </Flex>
+            )}
           </Flex>
-        )}
-      </Flex>
-      {children}
-    </Flex>
+          {notice}
+          {children}
+        </Flex>
+      )}
+    </MissingRoles>
   );
 }

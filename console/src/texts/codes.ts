@@ -11,6 +11,7 @@ import type {
   Verification as ApiVerification,
   BulkAction,
   BulkActionItems,
+  FirstSteps,
   ListedTask,
   MonthOutcome,
   PartnerBill,
@@ -44,6 +45,7 @@ export type Place = PushRow['place'];
 export type BillPart = Exclude<ReceivedPart, 'PROCESSING'>;
 /** A part of a month's received amount, such as PAYABLE or PAID. */
 export type ReceivedPart = Today['parts'][number]['code'];
+export type FirstStepCode = FirstSteps['steps'][number]['code'];
 export type BulkActionKind = BulkAction['kind'];
 export type BulkActionState = BulkAction['state'];
 export type BulkItemState = BulkActionItems['items'][number]['state'];

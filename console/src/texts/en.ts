@@ -5,6 +5,7 @@ import { approvals } from './en/approvals.ts';
 import { audit } from './en/audit.ts';
 import { bulk } from './en/bulk.ts';
 import { counted } from './en/counted.ts';
+import { firstSteps } from './en/first-steps.ts';
 import { imports } from './en/imports.ts';
 import { mappingForms } from './en/mappings.ts';
 import { inspection, operations, pauses, refreshPartner, taskActions } from './en/operations.ts';
@@ -306,6 +307,7 @@ export const en: Texts = {
   refreshPartner,
   bulk,
   approvals,
+  firstSteps,
   imports,
   mappingForms,
   partners,

@@ -5,6 +5,7 @@ import { actions } from './zh/actions.ts';
 import { approvals } from './zh/approvals.ts';
 import { audit } from './zh/audit.ts';
 import { bulk } from './zh/bulk.ts';
+import { firstSteps } from './zh/first-steps.ts';
 import { imports } from './zh/imports.ts';
 import { mappingForms } from './zh/mappings.ts';
 import { inspection, operations, pauses, refreshPartner, taskActions } from './zh/operations.ts';
@@ -349,6 +350,7 @@ export const zh = {
   refreshPartner,
   bulk,
   approvals,
+  firstSteps,
   imports,
   mappingForms,
   partners,

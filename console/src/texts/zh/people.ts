@@ -5,8 +5,8 @@ import type { UserRole } from '../../api/client.ts';
 
 const ROLE_HINTS: Readonly<Record<UserRole, string>> = {
   viewer: '查看所有页面',
-  clerk: '校核账单，提交付款',
-  operator: '重试任务，暂停和恢复处理',
+  clerk: '导入和校核账单，提交和审核付款',
+  operator: '维护电站，重试任务，暂停和恢复处理',
   admin: '管理合作方、密钥和用户',
 };
 
@@ -18,6 +18,8 @@ export const people = {
   roles: '角色',
   roleNames: wordsIn('zh', USER_ROLE_WORDS),
   roleHints: ROLE_HINTS,
+  needsRole: (actions: string, role: string) => `${actions}需要“${role}”角色，请联系管理员开通。`,
+  actionList: (labels: readonly string[]) => labels.map((label) => `“${label.replace(/…$/, '')}”`).join(''),
   lastSignIn: '最近登录',
   never: '从未登录',
   created: '创建时间',
