@@ -22,7 +22,7 @@ import {
 } from '../src/domain/difference-message.ts';
 import { eventMonth } from '../src/domain/month.ts';
 import { WAITING_FOR_DIFF } from '../src/domain/place.ts';
-import { project } from '../src/domain/projection.ts';
+import { projectMonth } from '../src/domain/projection.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, Failure } from '../src/errors.ts';
 import { moveSummariesAtEnd } from '../src/ledger/move-summaries.ts';
@@ -30,12 +30,8 @@ import { acceptRefreshes } from '../src/ledger/refresh-accounts.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../src/ledger/request-snapshots.ts';
 import { listRangesOfMessage } from '../src/store/bills/diff-handovers.ts';
 import { clearPaymentConclusions } from '../src/store/bills/differences.ts';
-import {
-  KEEP_CURRENT_MONTH,
-  recalculateAccounts,
-  sumPaidByBill,
-  writeProjections,
-} from '../src/store/bills/projections.ts';
+import { KEEP_CURRENT_MONTH, recalculateAccounts, writeProjections } from '../src/store/bills/projections.ts';
+import { listPaidAmounts, monthOfDifference } from '../src/store/payments/paid-amounts.ts';
 import {
   markSuperseded,
   moveIntoDifference,
@@ -219,13 +215,13 @@ class DiffActor implements StageHandler {
         parentTraceId: message.parentTraceId,
       })),
     );
-    const paid = await sumPaidByBill(
+    const paid = await listPaidAmounts(
       tx,
-      comparisons.flatMap((comparison) => comparison.difference.partnerBillId ?? []),
+      comparisons.map((comparison) => monthOfDifference(comparison.difference)),
     );
     await writeProjections(
       tx,
-      comparisons.map((comparison) => notApplicable(comparison, paid)),
+      comparisons.map((comparison, at) => notApplicable(comparison, paid[at]!)),
     );
     // Removes the results of payment checks, such as the pre-rent check, from the differences.
     await clearPaymentConclusions(
@@ -323,12 +319,11 @@ function scopesOf(sides: readonly StationSides[], comparisons: readonly Comparis
 }
 
 /** Nothing is payable any more; what was paid before stays paid (DEC-13). */
-function notApplicable({ difference, bill }: Comparison, paid: ReadonlyMap<string, string>) {
+function notApplicable({ difference, bill }: Comparison, paid: string) {
   const { id: diffId, partnerBillId, platformBillId } = difference;
-  const basis =
-    bill === null ? null : { ...bill, preRentCheckResult: null, paid: paid.get(bill.billId) ?? '0.00' };
+  const basis = bill === null ? null : { ...bill, preRentCheckResult: null };
   const paymentEnabled = false;
-  return { diffId, partnerBillId, platformBillId, ...project(basis, paymentEnabled) };
+  return { diffId, partnerBillId, platformBillId, ...projectMonth(basis, paid, paymentEnabled) };
 }
 
 /** The pushed bills to which these differences belong. A message about our own bills has none. */

@@ -4,10 +4,11 @@
  *
  * The formula is `project` in `src/domain/projection.ts`. This file collects its inputs and stores its results.
  */
-import { project } from '../../src/domain/projection.ts';
+import { projectMonth } from '../../src/domain/projection.ts';
 import type { DifferenceWithBill } from '../../src/store/bills/account-scopes.ts';
 import type { PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
-import { recalculateAccounts, sumPaidByBill, writeProjections } from '../../src/store/bills/projections.ts';
+import { recalculateAccounts, writeProjections } from '../../src/store/bills/projections.ts';
+import { listPaidAmounts, monthOfDifference } from '../../src/store/payments/paid-amounts.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { makePreRentChecks, type PreRentChecks } from './pre-rent-checks.ts';
 import type { AccountToRefresh } from './strategy.ts';
@@ -24,17 +25,14 @@ export async function writePayable(
   const paymentEnabled = terms.paymentFlow === 'ENABLED';
   const checks: PreRentChecks = paymentEnabled ? await makePreRentChecks(tx, accounts) : new Map();
   const allDifferences = accounts.flatMap(({ differences }) => differences);
-  const paidByBill = await sumPaidByBill(
-    tx,
-    allDifferences.flatMap((difference) => difference.partnerBillId ?? []),
-  );
+  const paid = await listPaidAmounts(tx, allDifferences.map(monthOfDifference));
   await writeProjections(
     tx,
-    allDifferences.map((difference) => {
+    allDifferences.map((difference, at) => {
       const preRentCheck = checks.get(difference.diffId);
       const preRentCheckResult = preRentCheck?.result ?? difference.preRentCheckResult;
       return {
-        ...projectionOf({ ...difference, preRentCheckResult }, paidByBill, paymentEnabled),
+        ...projectionOf({ ...difference, preRentCheckResult }, paid[at]!, paymentEnabled),
         preRentCheck,
       };
     }),
@@ -42,11 +40,7 @@ export async function writePayable(
 }
 
 /** A projection is the payment status, the paid and the payable amount. It is based on the partner's bill. */
-function projectionOf(
-  difference: DifferenceWithBill,
-  paidByBill: ReadonlyMap<string, string>,
-  paymentEnabled: boolean,
-) {
+function projectionOf(difference: DifferenceWithBill, paid: string, paymentEnabled: boolean) {
   // `rent` is null if the partner has no bill for the month.
   const basis =
     difference.rent === null
@@ -55,12 +49,11 @@ function projectionOf(
           rent: difference.rent,
           deduction: difference.deduction,
           freeze: difference.freeze,
-          paid: paidByBill.get(difference.partnerBillId ?? '') ?? '0.00',
           partnerQueryStatus: difference.partnerQueryStatus,
           preRentCheckResult: difference.preRentCheckResult,
         };
   const { diffId, partnerBillId, platformBillId } = difference;
-  return { diffId, partnerBillId, platformBillId, ...project(basis, paymentEnabled) };
+  return { diffId, partnerBillId, platformBillId, ...projectMonth(basis, paid, paymentEnabled) };
 }
 
 /** Recalculates the payable and paid totals of both sides' accounts (ACC-3, DEC-5). */

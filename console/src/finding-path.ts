@@ -21,6 +21,8 @@ export function findingPath({ targetType, targetId, detail }: Finding): string |
   // The id of a pushed row is `pushId/rowNo`.
   if (targetType === 'PUSHED_ROW') return pushPath(targetId.split('/', 1)[0]!);
   if (paymentOrderId !== null) return orderPath(paymentOrderId);
+  if (targetType === 'EARLIER_PAYMENT')
+    return `/earlier-payments?partnerOrgId=${partnerOrgId}&billYearMonth=${month}`;
   if (taskCode !== null) return `/tasks?code=${encodeURIComponent(taskCode)}`;
   if (pushId !== null) return pushPath(pushId);
   if (month === null) return partnerOrgId === null ? null : `/bills?partnerOrgId=${partnerOrgId}`;

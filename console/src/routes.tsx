@@ -71,6 +71,12 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./pages/mapping-import.tsx')).MappingImportPage }),
         },
         {
+          path: 'earlier-payments',
+          lazy: async () => ({
+            Component: (await import('./payments/earlier-payments.tsx')).EarlierPaymentsPage,
+          }),
+        },
+        {
           path: 'double-payment-approvals',
           lazy: async () => ({ Component: (await import('./pages/approvals.tsx')).ApprovalsPage }),
         },

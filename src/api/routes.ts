@@ -1,5 +1,6 @@
 /** All declared routes of the operators' API, in the order of the OpenAPI document. */
 import { showFirstSteps } from './overview/first-steps.ts';
+import { EARLIER_PAYMENT_ROUTES } from './payments/earlier-payments.ts';
 import type { Route } from './route.ts';
 
-export const ROUTES: readonly Route[] = [showFirstSteps];
+export const ROUTES: readonly Route[] = [showFirstSteps, ...EARLIER_PAYMENT_ROUTES];

@@ -115,6 +115,7 @@ function monthView(context: StationContext, month: string) {
         ...payment,
         paidTime: isoInstant(payment.paidTime),
       })),
+    earlierPayments: records.earlierPayments.filter(ofMonth),
     failedPayments: records.failedPayments
       .filter((failure) => failure.partnerBillId === bill?.id)
       .map(({ partnerBillId: _bill, isLast, ...failure }) => ({
@@ -159,6 +160,7 @@ function factsOf(
   { station, records, currentMonth, pausedStages }: StationContext,
   month: string,
   ofMonth: Pick<MonthFacts, 'expected' | 'pushes' | 'payments'> & {
+    readonly earlierPayments: StationRecords['earlierPayments'];
     readonly failedPayments: readonly (NonNullable<MonthFacts['failedPayment']> & {
       readonly isLast: boolean;
     })[];
@@ -173,6 +175,7 @@ function factsOf(
     month,
     currentMonth,
     pausedStages,
+    payments: [...ofMonth.payments, ...ofMonth.earlierPayments.filter(({ status }) => status === 'VALID')],
     lastMonth: records.lastMonth,
     partnerName: station.partnerName,
     mapped: station.platformStationId !== null,

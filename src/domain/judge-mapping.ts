@@ -45,6 +45,8 @@ export interface MappingFacts {
   readonly bills: readonly StationBill[];
   /** Whether we have bills of our own under the platform station that the mapping had before. */
   readonly hasPlatformBills: boolean;
+  /** Months with a valid earlier payment under that platform station, ascending (PAY-13). */
+  readonly monthsPaidEarlier: readonly string[];
   /** Months of accepted bills that are still being processed (DEC-24). */
   readonly monthsInProgress: readonly string[];
 }
@@ -183,7 +185,10 @@ function refuseLeavingBills(
   facts: MappingFacts,
 ): MappingRefusal | null {
   const { bills } = facts;
-  const refusal = refuseMove(before, after, facts) ?? refuseOpenBills(before, after, facts);
+  const refusal =
+    refuseMove(before, after, facts) ??
+    refuseLeavingPayments(before, after, facts) ??
+    refuseOpenBills(before, after, facts);
   if (refusal !== null) return refusal;
   const affected = changesIdOrCompany(before, after) ? bills : bills.filter(isCutOff(before, after));
   if (affected.length === 0 || reason !== null) return null;
@@ -222,6 +227,32 @@ function refuseMove(
       en: 'End this mapping (activeToMonth), and map the correct platform station to a new station number of the partner.',
       zh: '请结束此映射（activeToMonth），并将正确的平台电站映射到合作方的新站号。',
     },
+  };
+}
+
+/**
+ * An earlier payment names the platform station. After a move, the bills of the partner's station would not find it, and
+ * would be paid again. A mapping may lose months, because the payment still counts if it gets them back.
+ */
+function refuseLeavingPayments(
+  before: MappingFields,
+  after: MappingFields,
+  { monthsPaidEarlier: months }: MappingFacts,
+): MappingRefusal | null {
+  if (!isMoving(before, after) || months.length === 0) return null;
+  const { partnerStationNo } = before;
+  return {
+    kind: 'conflict',
+    code: 'MAPPING_HAS_EARLIER_PAYMENTS',
+    fault: {
+      en: `Station ${partnerStationNo} has earlier payments (${months.join(', ')}), so it cannot be mapped to another platform station.`,
+      zh: `电站 ${partnerStationNo} 已有历史付款（${months.join('、')}），不能改为映射到其他电站。`,
+    },
+    remedy: {
+      en: 'Reverse them, change the mapping, and import them again.',
+      zh: '请先冲销这些历史付款，更改映射后再重新导入。',
+    },
+    members: { months },
   };
 }
 

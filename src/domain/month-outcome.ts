@@ -66,8 +66,8 @@ export interface MonthFacts {
     readonly orderCreatorUserId: string | null;
     readonly since: string;
   } | null;
-  /** Newest first. A negative amount is a reversal. */
-  readonly payments: readonly { readonly amount: string; readonly paidTime: string }[];
+  /** Newest first, so an earlier payment is last; it may have no time. A negative amount is a reversal. */
+  readonly payments: readonly { readonly amount: string; readonly paidTime: string | null }[];
   /** The last payment result, if it says that the payment failed. */
   readonly failedPayment: {
     readonly orderBillId: string;
@@ -127,7 +127,7 @@ function outcomeIfPaid({ bill, payments }: MonthFacts): MonthOutcome | null {
 }
 
 function lastPaidTime(payments: MonthFacts['payments']): string | undefined {
-  return payments.find((payment) => !payment.amount.startsWith('-'))?.paidTime;
+  return payments.find((payment) => !payment.amount.startsWith('-'))?.paidTime ?? undefined;
 }
 
 function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): MonthOutcome | null {

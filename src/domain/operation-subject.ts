@@ -22,6 +22,7 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['SNAPSHOT_CREATE', 'PARTNER'],
   ['FULL_REFRESH', 'PARTNER'],
   ['STATION_MAPPING_', 'STATION'],
+  ['EARLIER_PAYMENT_', 'STATION'],
   ['BILL_VERIFICATION', 'BILL'],
   ['DOUBLE_PAYMENT_', 'BILL'],
   ['PAYMENT_SESSION_', 'SESSION'],

@@ -52,6 +52,16 @@ export function project(basis: ProjectionBasis | null, paymentEnabled: boolean):
   };
 }
 
+/** The projection of a month with this paid amount. An earlier payment counts also before the bill exists (PAY-13). */
+export function projectMonth(
+  bill: Omit<ProjectionBasis, 'paid'> | null,
+  paid: string,
+  paymentEnabled: boolean,
+): Projection {
+  if (bill !== null) return project({ ...bill, paid }, paymentEnabled);
+  return { ...project(null, paymentEnabled), paidAmount: moneyText(amount(paid)) };
+}
+
 /**
  * The amount of the bill that is not paid yet, whether it can be paid now or not. `payableValueOf` is the same rule for
  * statements, before any payment. `test/actors/account.test.ts` compares both.

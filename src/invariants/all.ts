@@ -2,6 +2,7 @@
 import { billWithoutDifference } from './bill-without-difference.ts';
 import { coverageConserved } from './coverage-conserved.ts';
 import { differenceWithoutTask } from './difference-without-task.ts';
+import { earlierPaymentIgnored } from './earlier-payment-ignored.ts';
 import { failedVersionWithoutRelease } from './failed-version-without-release.ts';
 import { guardWithoutStation } from './guard-without-station.ts';
 import { ledgerSides } from './ledger-sides.ts';
@@ -34,6 +35,7 @@ export const rules: readonly InvariantRule[] = [
   twoLocksForOneMonth,
   publishedLockReleased,
   monthPaidTwice,
+  earlierPaymentIgnored,
   mappingsOverlap,
   billWithoutDifference,
   differenceWithoutTask,

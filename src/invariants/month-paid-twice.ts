@@ -1,18 +1,21 @@
 /** Inspection rule. Two partners can have bills for the same roof and month, but only one of them should be paid. */
-import { DoublePaymentApproval, OrderBill, PaymentFact } from '../store/entities/payment.ts';
+import { DoublePaymentApproval, EarlierPayment, OrderBill, PaymentFact } from '../store/entities/payment.ts';
 import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { ORDER_BILLS_BY_STATION } from '../store/invariants/scan-keys.ts';
-import { AS, alias, pick, picked, typed } from '../store/statement.ts';
+import { isValidFor } from '../store/payments/paid-amounts.ts';
+import { AS, alias, type Columns, pick, picked, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const approval = alias(DoublePaymentApproval, 'a');
 const sharedBill = alias(OrderBill, 'b');
 const payment = alias(PaymentFact, 'f');
-const orderBills = alias(OrderBill);
-// Typed names for the columns of the two subqueries in `listMonthsPaidTwice`.
+const earlier = alias(EarlierPayment, 'e');
+const orderBills = alias(OrderBill, 'o');
+// Typed names for the columns of the subqueries in `listMonthsPaidTwice`.
 const paid = picked(OrderBill, 'paid');
+const part = picked(OrderBill, 'part');
 const shared = picked(OrderBill, 'shared');
 
 export const monthPaidTwice: InvariantRule = {
@@ -45,9 +48,11 @@ export const monthPaidTwice: InvariantRule = {
 /**
  * Months of a platform station for which more than one partner was paid (PAY-8). From the inside out:
  *
- * 1. `shared`: the months for which payment orders contain bills of several partners.
- * 2. `paid`: the bills of these months that were paid. A reversal is a negative payment, so the sum decides.
- * 3. The months with paid bills of several partners. A month is `approved` if all its bills but one have an approval.
+ * 1. `shared`: the months whose order bills and earlier payment belong to several partners. A month has at most one
+ *    earlier payment, so each such month has an order bill.
+ * 2. `part`: the payments of these months, by orders or earlier. An earlier payment has no bill id.
+ * 3. `paid`: their sum for each partner. A reversal is a negative payment, so the sum decides.
+ * 4. The months with paid bills of several partners. A month is `approved` if all its bills but one have an approval.
  *
  * STRAIGHT_JOIN keeps this order, so that payments are read only for the few shared months. An approval names its bill
  * in `liveBillId`, unless it was withdrawn.
@@ -55,32 +60,47 @@ export const monthPaidTwice: InvariantRule = {
 async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([orderBills.platformStationId], range);
   const rows = await reader.many(
-    typed`SELECT ${paid.platformStationId.as('targetId')}, ${TOTAL_COUNT}, ${paid.platformStationId},
+    typed`WITH shared AS (
+       SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
+         FROM ${orderBills} FORCE INDEX (idx_order_bill_station)
+         LEFT JOIN ${earlier} FORCE INDEX (uk_earlier_payment) ON ${isValidFor(earlier, monthOf(orderBills))}
+        WHERE ${where.sql} GROUP BY ${orderBills.platformStationId}, ${orderBills.billYearMonth}
+       HAVING MIN(${orderBills.partnerOrgId}) <> MAX(${orderBills.partnerOrgId})
+           OR MIN(${orderBills.partnerOrgId}) <> MAX(${earlier.partnerOrgId}))
+     SELECT ${paid.platformStationId.as('targetId')}, ${TOTAL_COUNT}, ${paid.platformStationId},
             ${paid.billYearMonth}, SUM(paid.approved) >= COUNT(*) - 1 ${AS.numeric('approved')},
             JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(${paid.partnerOrgId} AS CHAR), 'partnerBillId',
               CAST(${paid.partnerBillId} AS CHAR), 'amount', CAST(paid.amount AS CHAR), 'approvalId',
               CAST(paid.approvalId AS CHAR))) payments
-       FROM (SELECT ${pick(sharedBill, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
-                    SUM(${payment.amount}) amount, MAX(${approval.id}) approvalId,
-                    MAX(${approval.id}) IS NOT NULL approved
-               FROM (SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
-                       FROM ${orderBills} FORCE INDEX (idx_order_bill_station)
-                      WHERE ${where.sql} GROUP BY ${orderBills.platformStationId}, ${orderBills.billYearMonth}
-                     HAVING MIN(${orderBills.partnerOrgId}) <> MAX(${orderBills.partnerOrgId})) shared
-               STRAIGHT_JOIN ${sharedBill} FORCE INDEX (idx_order_bill_station)
-                 ON ${sharedBill.platformStationId} = ${shared.platformStationId}
-                AND ${sharedBill.billYearMonth} = ${shared.billYearMonth}
-               STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
-                 ON ${payment.partnerBillId} = ${sharedBill.partnerBillId} AND ${payment.orderBillId} = ${sharedBill.id}
-               LEFT JOIN ${approval} ON ${approval.liveBillId} = ${sharedBill.partnerBillId}
-                AND ${approval.status} = 'USED'
-              GROUP BY ${sharedBill.platformStationId}, ${sharedBill.billYearMonth}, ${sharedBill.partnerOrgId},
-                       ${sharedBill.partnerBillId}
-             HAVING SUM(${payment.amount}) > 0) paid
+       FROM (SELECT ${part.platformStationId}, ${part.billYearMonth}, ${part.partnerOrgId},
+                    MAX(${part.partnerBillId}) partnerBillId, SUM(${part.amount}) amount,
+                    MAX(${approval.id}) approvalId, MAX(${approval.id}) IS NOT NULL approved
+               FROM (SELECT ${pick(sharedBill, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
+                            ${pick(payment, 'amount')}
+                       FROM shared
+                       STRAIGHT_JOIN ${sharedBill} FORCE INDEX (idx_order_bill_station)
+                         ON ${sharedBill.platformStationId} = ${shared.platformStationId}
+                        AND ${sharedBill.billYearMonth} = ${shared.billYearMonth}
+                       STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+                         ON ${payment.partnerBillId} = ${sharedBill.partnerBillId}
+                        AND ${payment.orderBillId} = ${sharedBill.id}
+                      UNION ALL
+                     SELECT ${earlier.platformStationId}, ${earlier.billYearMonth}, ${earlier.partnerOrgId}, NULL,
+                            ${earlier.amount}
+                       FROM shared
+                       STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+                         ON ${isValidFor(earlier, monthOf(shared))}) part
+               LEFT JOIN ${approval} ON ${approval.liveBillId} = ${part.partnerBillId} AND ${approval.status} = 'USED'
+              GROUP BY ${part.platformStationId}, ${part.billYearMonth}, ${part.partnerOrgId}
+             HAVING SUM(${part.amount}) > 0) paid
       GROUP BY ${paid.platformStationId}, ${paid.billYearMonth}
      HAVING COUNT(DISTINCT ${paid.partnerOrgId}) > 1
       ORDER BY ${paid.platformStationId}, ${paid.billYearMonth} ${FINDINGS_LIMIT}`,
     where.values,
   );
   return rows.map((row) => ({ ...row, approved: Number(row.approved) === 1 }));
+}
+
+function monthOf(row: Columns<'platformStationId' | 'billYearMonth'>) {
+  return { station: row.platformStationId.text, month: row.billYearMonth.text };
 }

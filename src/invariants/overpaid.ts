@@ -1,17 +1,28 @@
 /** Inspection rule. It compares the sum of a bill's payments with its rent minus deduction and frozen amount. */
 import { payableValueOf } from '../store/bills/partner-bills.ts';
-import { PartnerBill } from '../store/entities/income.ts';
-import { PaymentFact } from '../store/entities/payment.ts';
+import { PartnerAccount, PartnerBill } from '../store/entities/income.ts';
+import { StationMappingTable } from '../store/entities/partner.ts';
+import { EarlierPayment, PaymentFact } from '../store/entities/payment.ts';
 import { findInRanges } from '../store/invariants/find-in-ranges.ts';
-import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
-import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
-import { PAID_BILLS } from '../store/invariants/scan-keys.ts';
+import {
+  bothFound,
+  FINDINGS_LIMIT,
+  type FoundRow,
+  type Reader,
+  TOTAL_COUNT,
+} from '../store/invariants/found.ts';
+import { inRange, type KeyRange, type RangeCondition } from '../store/invariants/key-ranges.ts';
+import { EARLIER_PAYMENTS_BY_STATION, PAID_BILLS } from '../store/invariants/scan-keys.ts';
+import { paidForMonth } from '../store/payments/paid-amounts.ts';
 import { alias, pick, picked, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
+const account = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
+const earlier = alias(EarlierPayment, 'e');
+const mapping = alias(StationMappingTable, 'm');
 const payments = alias(PaymentFact);
-/** The columns of the subquery `f` below, which has the sum of each bill's payments. */
+/** The columns of the subquery `f` below, which has the ids of bills with payments. */
 const f = picked(PaymentFact, 'f');
 
 export const overpaid: InvariantRule = {
@@ -38,23 +49,65 @@ export const overpaid: InvariantRule = {
       zh: '与合作方商定追回，或撤销付款。系统不会自动扣回。',
     },
   },
-  // The query runs once for each range of bill ids, so that no statement takes long.
-  find: (reader) => findInRanges(reader, PAID_BILLS, listOverpaidBills),
+  // Each query runs once for each range, so that no statement takes long.
+  find: async (reader) =>
+    bothFound(
+      await findInRanges(reader, PAID_BILLS, listOverpaidByOrders),
+      await findInRanges(reader, EARLIER_PAYMENTS_BY_STATION, listOverpaidEarlier),
+    ),
 };
 
-/** Bills for which more was paid than they are worth now (DEC-4). Only bills with payments are read. */
-function listOverpaidBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+/** Searches the bills that orders have paid. They may have an earlier payment too. */
+function listOverpaidByOrders(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([payments.partnerBillId], range);
+  return listOverpaidBills(reader, {
+    sql: `(SELECT DISTINCT ${pick(payments, 'partnerBillId')} FROM ${payments} WHERE ${where.sql}) f
+       JOIN ${b} ON ${b.id} = ${f.partnerBillId}
+       LEFT JOIN ${account} ON ${account.id} = ${b.customerAccountId}
+       LEFT JOIN ${mapping} ON ${IS_MAPPING_OF_ACCOUNT}`,
+    values: where.values,
+  });
+}
+
+/** Searches the bills that have only an earlier payment (PAY-13). */
+function listOverpaidEarlier(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  const where = inRange([earlier.platformStationId], range);
+  return listOverpaidBills(reader, {
+    sql: `${earlier} FORCE INDEX (uk_earlier_payment)
+       STRAIGHT_JOIN ${mapping}
+         ON ${mapping.partnerOrgId} = ${earlier.partnerOrgId}
+        AND ${mapping.platformStationId} = ${earlier.platformStationId}
+       STRAIGHT_JOIN ${account} ON ${IS_MAPPING_OF_ACCOUNT}
+       STRAIGHT_JOIN ${b}
+         ON ${b.customerAccountId} = ${account.id} AND ${b.billYearMonth} = ${earlier.billYearMonth}
+      WHERE ${where.sql} AND ${earlier.live} = 1
+        AND NOT EXISTS (SELECT 1 FROM ${payments} WHERE ${payments.partnerBillId} = ${b.id})`,
+    values: where.values,
+  });
+}
+
+const IS_MAPPING_OF_ACCOUNT = `${mapping.partnerOrgId} = ${account.partnerOrgId}
+  AND ${mapping.partnerStationNo} = ${account.partnerStationNo}`;
+const PAID = paidForMonth({
+  partner: b.partnerOrgId.text,
+  station: mapping.platformStationId.text,
+  month: b.billYearMonth.text,
+  bill: b.id.text,
+});
+
+/**
+ * Bills for which more was paid than they are worth now (DEC-4).
+ * @param source the text after FROM, which gives the bills `b` with their `mapping`
+ */
+function listOverpaidBills(reader: Reader, source: RangeCondition): Promise<FoundRow[]> {
   const worth = payableValueOf(b);
   return reader.many<FoundRow>(
     typed`SELECT ${b.id.as('targetId')}, ${TOTAL_COUNT},
             ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
-            ${pick(b, 'pushId')}, f.paid, ${worth} payableInAll, f.paid - ${worth} overpaid
-       FROM (SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) paid FROM ${payments}
-              WHERE ${where.sql} GROUP BY ${payments.partnerBillId}) f
-       JOIN ${b} ON ${b.id} = ${f.partnerBillId}
-      WHERE f.paid > ${worth}
+            ${pick(b, 'pushId')}, ${PAID} paid, ${worth} payableInAll, ${PAID} - ${worth} overpaid
+       FROM ${source.sql}
+     HAVING paid > payableInAll
       ORDER BY ${b.id} ${FINDINGS_LIMIT}`,
-    where.values,
+    source.values,
   );
 }

@@ -6,19 +6,18 @@ import { PAYABLE_STATUSES } from '../domain/payment-status.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
-import { PaymentFact } from '../store/entities/payment.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
 import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
+import { paidForMonth } from '../store/payments/paid-amounts.ts';
 import { alias, typed } from '../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from './rule.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
-const payment = alias(PaymentFact, 'f');
 // `q` and `j` are subqueries. They keep the column names of a difference, so these columns are typed: `${q.id}`. The
 // columns that they add are plain text: `q.paid`.
 /** The subquery `withFacts`: a difference with the facts of its bill. */
@@ -79,17 +78,21 @@ const EXPECTED_STATUS = `CASE
  */
 function listWrongPaymentStates(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([difference.id], range);
-  const paid = `SELECT COALESCE(SUM(${payment.amount}), 0) FROM ${payment}
-                 WHERE ${payment.partnerBillId} = ${partnerBill.id}`;
+  const paid = paidForMonth({
+    partner: difference.partnerOrgId.text,
+    station: difference.stationId.text,
+    month: difference.shareMonth.text,
+    bill: partnerBill.id.text,
+  });
   const withFacts = `
      SELECT ${difference.id}, ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth},
             ${difference.paymentStatus}, ${difference.paidAmount},
             ${difference.currentPayable}, ${difference.preRentCheckResult}, ${partner.paymentFlow} paymentFlow,
             ${partnerBill.id} billId,
             ${partnerBill.rent} rent, ${partnerBill.deductionAmount} deduction,
-            ${partnerBill.partnerQueryStatus} verification, (${paid}) paid,
+            ${partnerBill.partnerQueryStatus} verification, ${paid} paid,
             GREATEST(0, ${partnerBill.rent} - COALESCE(${partnerBill.deductionAmount}, 0)
-                        - COALESCE(${partnerBill.freezeAmount}, 0) - (${paid})) remainder
+                        - COALESCE(${partnerBill.freezeAmount}, 0) - ${paid}) remainder
        FROM ${difference}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${difference.partnerOrgId}
        LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}

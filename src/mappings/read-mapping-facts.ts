@@ -12,6 +12,7 @@ import {
   listPlatformStationIds,
   type MappingRow,
 } from '../store/partners/station-mapping-changes.ts';
+import { listMonthsPaidEarlier } from '../store/payments/earlier-payments.ts';
 import { listRowsInProgress, listUnfinishedPushes } from '../store/pushes/work-under-way.ts';
 import type { Sql } from '../store/sql.ts';
 
@@ -57,6 +58,9 @@ export async function readMappingFacts(
         others: others.get(platformStationId) ?? [],
         bills: dependent.bills.get(partnerStationNo) ?? [],
         hasPlatformBills: before !== null && dependent.withPlatformBills.has(partnerStationNo),
+        monthsPaidEarlier: (dependent.paidEarlier.get(before?.platformStationId) ?? []).map(
+          (one) => one.billYearMonth,
+        ),
         monthsInProgress: dependent.monthsInProgress.get(partnerStationNo) ?? [],
       };
     },
@@ -67,7 +71,7 @@ export async function readMappingFacts(
   };
 }
 
-/** Reads what may no longer fit when a mapping changes: bills, our own bills, and months that are being processed. */
+/** Reads what may no longer fit when a mapping changes: bills of both sides, earlier payments, and work in progress. */
 async function readDependentData(sql: Sql, partnerOrgId: string, plans: readonly PlannedMapping[]) {
   const changes = plans.flatMap(({ before, after }) => (before === null ? [] : [{ before, after }]));
   const bills = await listBillsOfStations(
@@ -81,11 +85,17 @@ async function readDependentData(sql: Sql, partnerOrgId: string, plans: readonly
     if (isMoving(before, after) && (await hasPlatformBills(sql, partnerOrgId, before.platformStationId!)))
       withPlatformBills.add(after.partnerStationNo);
   }
+  const paidEarlier = await listMonthsPaidEarlier(
+    sql,
+    partnerOrgId,
+    changes.flatMap(({ before, after }) => (isMoving(before, after) ? before.platformStationId! : [])),
+  );
   // The mappings that lose a month: the old period has a month that the new one does not have.
   const shortened = changes.filter(({ before, after }) => reachesBeyond(before, after));
   return {
     bills: Map.groupBy(bills, (bill) => bill.partnerStationNo),
     withPlatformBills,
+    paidEarlier: Map.groupBy(paidEarlier, (one): string | null | undefined => one.platformStationId),
     monthsInProgress: await readMonthsInProgress(
       sql,
       partnerOrgId,

@@ -11,8 +11,8 @@
 
 import { isTemporaryReason, judgeReservation, lockedBy, type Reservation } from '../domain/reservation.ts';
 import { BusyError, Failure } from '../errors.ts';
-import { sumPaidByBill } from '../store/bills/projections.ts';
 import { markApprovalsUsed } from '../store/payments/double-payments.ts';
+import { listPaidAmounts } from '../store/payments/paid-amounts.ts';
 import {
   countHeldBills,
   insertKeptBills,
@@ -113,15 +113,15 @@ async function checkBills(
   bills: readonly ReservableBill[],
 ): Promise<CheckedBill[]> {
   const underWay = await findWorkUnderWay(tx, submit.partnerOrgId, bills);
-  const paid = await sumPaidByBill(
+  const paid = await listPaidAmounts(
     tx,
-    bills.map((bill) => bill.partnerBillId),
+    bills.map((bill) => ({ ...bill, partnerOrgId: submit.partnerOrgId })),
   );
   const { id: paymentOrderId, currentPublishVersion: publishedVersion } = submit.order;
-  return bills.map((bill) => {
+  return bills.map((bill, at) => {
     const decision = judgeReservation(
       {
-        basis: basisOf(bill, paid.get(bill.partnerBillId) ?? '0.00'),
+        basis: basisOf(bill, paid[at]!),
         paymentEnabled: bill.paymentFlow === 'ENABLED',
         paidToOther: Number(bill.paidToOther) === 1,
         underWay: underWay.has(bill.partnerBillId),

@@ -1,8 +1,10 @@
 /** A finance clerk pays bills in the console: selects and submits them, sees the result, and enters payment results. */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { recordEarlierPayments } from '../../src/actions/payments/earlier-payments.ts';
 import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../support/console-world.ts';
+import { makeMapping, makePartner } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
 import { makeOpenWork } from '../support/open-work.ts';
 import { makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
@@ -330,6 +332,30 @@ describe('console: payments', () => {
     await page.route(`**/${id}/bills`, (route) => route.fulfill({ status: 422, json: { detail } }));
     await page.locator('tbody').getByRole('checkbox').first().click();
     await page.getByText(detail).waitFor();
+    await context.close();
+  });
+
+  it('PAY-13 a clerk sees an earlier payment in a month without a bill, and reverses it', async () => {
+    const { store } = world.system;
+    const { partnerOrgId } = await makePartner(store);
+    const { partnerStationNo, platformStationId } = await makeMapping(store, partnerOrgId);
+    const station = { partnerOrgId, partnerStationNo, platformStationId: platformStationId! };
+    const payment = { ...station, billYearMonth: '2026-03', amount: '86.50', paidTime: null, remark: '现金' };
+    await store.transaction('test', (tx) =>
+      recordEarlierPayments(tx, [payment], { importId: '1', actor: 'Lin' }),
+    );
+    const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+    await open(`/earlier-payments?partnerOrgId=${partnerOrgId}`);
+    await page.getByRole('link', { name: partnerStationNo }).click();
+    await page.getByText('此前已付款 ¥86.50').waitFor();
+    await page.goBack();
+    await page.getByRole('link', { name: '导入历史付款' }).waitFor();
+    await page.getByRole('button', { name: /冲\s?销/ }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('原因').fill('电站填错');
+    await dialog.getByRole('button', { name: /冲\s?销/ }).click();
+    await page.getByRole('row', { name: '电站填错' }).getByText('已冲销').waitFor();
+    expect(browserErrors).to.deep.equal([]);
     await context.close();
   });
 

@@ -27,6 +27,7 @@ const ROUTES_WITH_ACTIONS = [
   'payment-sessions/:sessionId',
   'payment-orders/:orderId',
   'double-payment-approvals',
+  'earlier-payments',
   'bulk-actions/:actionId',
   'station-mappings/imports/:importId',
 ];

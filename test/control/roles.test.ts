@@ -56,7 +56,10 @@ describe('control: roles', () => {
     // The first line that fits decides.
     const subjects: readonly [RegExp, ...UserRole[]][] = [
       [/^GET | \/(me|search|station-selections)\b/, 'viewer'],
-      [/ \/(notes|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/, 'clerk'],
+      [
+        / \/(notes|earlier-payments|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,
+        'clerk',
+      ],
       [/ \/(tasks|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners)/, 'admin'],

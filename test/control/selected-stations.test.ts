@@ -82,6 +82,7 @@ describe('control: lists by pasted station numbers', () => {
     ['/payment-sessions', 'id', (made: RelatedRows) => [made.sessionId]],
     ['/notes', 'text', (made: RelatedRows) => [`note of ${made.partnerOrgId}`]],
     ['/double-payment-approvals', 'partnerBillId', (made: RelatedRows) => [made.billId]],
+    ['/earlier-payments', 'recordedBy', (made: RelatedRows) => [`clerk of ${made.partnerOrgId}`]],
     ['/operations', 'target', (made: RelatedRows) => [...made.targets]],
     [
       '/guards',

@@ -27,6 +27,7 @@ const NO_OBSTACLES: MappingFacts = {
   others: [],
   bills: [],
   hasPlatformBills: false,
+  monthsPaidEarlier: [],
   monthsInProgress: [],
 };
 type Change = Partial<MappingRequest>;

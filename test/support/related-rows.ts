@@ -22,6 +22,7 @@ import {
   Audits,
   Differences,
   DoublePaymentApprovals,
+  EarlierPayments,
   Handovers,
   Mappings,
   OrderBills,
@@ -153,6 +154,13 @@ export async function makeRelatedRows(store: Store) {
     paid_to_others: '1.00',
     reason: 'agreed',
     created_by: 'Lin',
+  });
+  await insertForPartner(EarlierPayments, {
+    platform_station_id: platformStationId,
+    bill_year_month: MONTH,
+    amount: '1.00',
+    import_id: 1,
+    recorded_by: `clerk of ${partnerOrgId}`,
   });
   const where = { partnerOrgId, platformStationId, month: MONTH };
   const platformAccountId = await makePlatformAccount(store, where);

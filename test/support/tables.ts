@@ -44,6 +44,7 @@ import {
   AuditPlanTable,
   BillLock,
   DoublePaymentApproval,
+  EarlierPayment,
   OrderBill,
   PaymentEvent,
   PaymentFact,
@@ -79,6 +80,7 @@ export const ConsoleSessions = alias(ConsoleSession);
 export const Credentials = alias(PartnerCredentialTable);
 export const Differences = alias(IncomeDifference);
 export const DoublePaymentApprovals = alias(DoublePaymentApproval);
+export const EarlierPayments = alias(EarlierPayment);
 export const Guards = alias(StationGuard);
 export const Handovers = alias(DiffHandover);
 export const InspectionFindings = alias(InspectionFinding);

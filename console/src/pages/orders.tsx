@@ -32,7 +32,15 @@ function OrderStateTag({ state }: { state: OrderState }) {
 }
 
 export function OrdersPage() {
-  const { approvals, orders: words, payments, filters: labels, orderStatuses, auditStatus } = useTexts();
+  const {
+    approvals,
+    earlierPayments,
+    orders: words,
+    payments,
+    filters: labels,
+    orderStatuses,
+    auditStatus,
+  } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'status', 'stationSelection']);
   // The filter uses the stored status, OPEN or VOID. The table shows `orderState`, which also tells how the submit of
@@ -53,6 +61,7 @@ export function OrdersPage() {
               {payments.start.pay}
             </LinkButton>
           </WithRole>
+          <LinkButton to="/earlier-payments">{earlierPayments.title}</LinkButton>
           <LinkButton to="/double-payment-approvals">{approvals.title}</LinkButton>
           <ExportButtons list="payment-orders" filters={filters} />
         </>

@@ -30,6 +30,7 @@ import { AddNote } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
 import { BILL_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
+import { EarlierPaymentLine } from '../payments/earlier-payment.tsx';
 import type { Actor, OutcomeCode, OutcomeParameters } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { CompleteMapping } from './mapping/change-mapping.tsx';
@@ -230,8 +231,12 @@ function Note({ note }: { note: StationMonth['notes'][number] }) {
   );
 }
 
-function hasHistory({ pushes, partnerBill, platformBill, payments }: StationMonth): boolean {
-  return pushes.length > 0 || partnerBill !== null || platformBill !== null || payments.length > 0;
+function hasHistory({ pushes, partnerBill, platformBill, payments, earlierPayments }: StationMonth): boolean {
+  return (
+    pushes.length + payments.length + earlierPayments.length > 0 ||
+    partnerBill !== null ||
+    platformBill !== null
+  );
 }
 
 interface MonthHistoryProps {
@@ -245,11 +250,13 @@ function MonthHistory({ month, platformStationId }: MonthHistoryProps) {
   const { partnerBill, platformBill, difference, verification, lock, payments, failedPayments } = month;
   return (
     <Flex vertical gap={14}>
-      <Section title={words.pushes}>
-        {month.pushes.map((push) => (
-          <PushLine key={`${push.pushId}-${push.rowNo}`} push={push} />
-        ))}
-      </Section>
+      {month.pushes.length === 0 ? null : (
+        <Section title={words.pushes}>
+          {month.pushes.map((push) => (
+            <PushLine key={`${push.pushId}-${push.rowNo}`} push={push} />
+          ))}
+        </Section>
+      )}
       <Section title={words.amounts}>
         <Flex gap={24} wrap>
           <span>
@@ -275,12 +282,17 @@ function MonthHistory({ month, platformStationId }: MonthHistoryProps) {
         </Section>
       )}
       <Section title={words.payments}>
-        {payments.length + failedPayments.length === 0 ? words.noPayments : null}
+        {payments.length + failedPayments.length + month.earlierPayments.length === 0
+          ? words.noPayments
+          : null}
         {failedPayments.map((failure) => (
           <FailedPaymentLine key={failure.eventId} failure={failure} />
         ))}
         {payments.map((payment) => (
           <PaymentLine key={payment.eventId} payment={payment} />
+        ))}
+        {month.earlierPayments.map((payment) => (
+          <EarlierPaymentLine key={payment.id} payment={payment} />
         ))}
       </Section>
     </Flex>

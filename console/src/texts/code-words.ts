@@ -10,6 +10,7 @@ import {
 } from '../../../src/domain/words/bills.ts';
 import {
   AUDIT_STATUS_WORDS,
+  EARLIER_PAYMENT_STATUS_WORDS,
   ORDER_STATE_WORDS,
   ORDER_STATUS_WORDS,
   SESSION_STATUS_WORDS,
@@ -45,6 +46,7 @@ export function codeWords(language: Language) {
     stage: wordOf(STAGE_WORDS),
     orderStates: wordsIn(language, ORDER_STATE_WORDS),
     orderStatuses: wordsIn(language, ORDER_STATUS_WORDS),
+    earlierPaymentStatuses: wordsIn(language, EARLIER_PAYMENT_STATUS_WORDS),
     versionStatuses: wordsIn(language, VERSION_STATUS_WORDS),
     lockStatuses: wordsIn(language, LOCK_STATUS_WORDS),
     sessionStatuses: wordsIn(language, SESSION_STATUS_WORDS),

@@ -5,6 +5,7 @@ import { approvals } from './en/approvals.ts';
 import { audit } from './en/audit.ts';
 import { bulk } from './en/bulk.ts';
 import { counted } from './en/counted.ts';
+import { earlierPayments } from './en/earlier-payments.ts';
 import { firstSteps } from './en/first-steps.ts';
 import { imports } from './en/imports.ts';
 import { mappingForms } from './en/mappings.ts';
@@ -24,6 +25,9 @@ const COMPARED: Readonly<Record<string, (difference: string | undefined) => stri
   MISMATCHED: (difference) => `, ${difference} different from our bill`,
   PARTNER_ONLY: () => ', for which we have no bill',
 };
+
+/** An earlier payment may have no date. */
+const paidWhen = (day: string | undefined) => (day === undefined ? 'earlier' : `on ${day}`);
 
 export const en: Texts = {
   shell: {
@@ -308,13 +312,14 @@ export const en: Texts = {
   bulk,
   approvals,
   firstSteps,
+  earlierPayments,
   imports,
   mappingForms,
   partners,
   // The sentence for one month of a station. The values in `p` are already formatted.
   outcomes: {
-    PAID: (p) => `paid ${p.amount} on ${p.at}`,
-    PARTIALLY_PAID: (p) => `paid ${p.amount} on ${p.at}; ${p.remaining} will be in the next payment`,
+    PAID: (p) => `paid ${p.amount} ${paidWhen(p.at)}`,
+    PARTIALLY_PAID: (p) => `paid ${p.amount} ${paidWhen(p.at)}; ${p.remaining} will be in the next payment`,
     IN_PAYMENT: (p) => `${p.amount} is being paid with order ${p.orderNo} (${p.orderCreatorUserId})`,
     PUSH_BLOCKED_BY_PAYMENT: (p) =>
       `cannot be pushed again now: payment order ${p.orderNo} (${p.orderCreatorUserId}) has held this bill since ${p.at}`,

@@ -5,6 +5,7 @@ import { actions } from './zh/actions.ts';
 import { approvals } from './zh/approvals.ts';
 import { audit } from './zh/audit.ts';
 import { bulk } from './zh/bulk.ts';
+import { earlierPayments } from './zh/earlier-payments.ts';
 import { firstSteps } from './zh/first-steps.ts';
 import { imports } from './zh/imports.ts';
 import { mappingForms } from './zh/mappings.ts';
@@ -27,8 +28,8 @@ const COMPARED: Readonly<Record<string, (difference: string | undefined) => stri
 
 /** The sentence for one month of a station. The values in `p` are already formatted. */
 const OUTCOMES: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => string>> = {
-  PAID: (p) => `${p.at}已付款 ${p.amount}`,
-  PARTIALLY_PAID: (p) => `${p.at}已付款 ${p.amount}，其余 ${p.remaining} 将在下次付款中支付`,
+  PAID: (p) => `${p.at ?? '此前'}已付款 ${p.amount}`,
+  PARTIALLY_PAID: (p) => `${p.at ?? '此前'}已付款 ${p.amount}，其余 ${p.remaining} 将在下次付款中支付`,
   IN_PAYMENT: (p) => `正在付款 ${p.amount}，付款单 ${p.orderNo}（${p.orderCreatorUserId}）`,
   PUSH_BLOCKED_BY_PAYMENT: (p) =>
     `现在不能重推：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起占用这张账单，付款结束后可以重推`,
@@ -351,6 +352,7 @@ export const zh = {
   bulk,
   approvals,
   firstSteps,
+  earlierPayments,
   imports,
   mappingForms,
   partners,

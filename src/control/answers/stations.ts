@@ -3,6 +3,7 @@
  * stations, notes, selections of stations, and the search.
  */
 import { z } from 'zod';
+import { earlierPayment } from '../../api/payments/earlier-payment-schema.ts';
 import { OUTCOME_CODES } from '../../domain/month-outcome-codes.ts';
 import { Place, type PlaceName } from '../../domain/place.ts';
 import { RECEIPT_KINDS } from '../../domain/receipt.ts';
@@ -118,6 +119,7 @@ const stationMonth = namedSchema(
         orderNo: text.nullable(),
       }),
     ),
+    earlierPayments: z.array(earlierPayment).meta({ description: 'Newest first, including reversed ones.' }),
     failedPayments: z
       .array(
         z.strictObject({

@@ -11,6 +11,7 @@ const WORDS = {
   CREDENTIAL_SIGNING: { en: 'Change how a key’s requests are signed', zh: '更改密钥的签名要求' },
   DOUBLE_PAYMENT_APPROVE: { en: 'Approve a second payment for a month', zh: '批准同一账期再次付款' },
   DOUBLE_PAYMENT_WITHDRAW: { en: 'Withdraw the approval of a second payment', zh: '撤回再次付款的批准' },
+  EARLIER_PAYMENT_REVERSE: { en: 'Reverse an earlier payment', zh: '冲销历史付款' },
   FULL_REFRESH: { en: 'Refresh all accounts of a partner', zh: '全量刷新合作方账户' },
   INSPECT: { en: 'Run an inspection', zh: '执行巡检' },
   LOCK_RELEASE: { en: 'Release bill locks', zh: '释放账单占用' },

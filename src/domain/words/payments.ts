@@ -9,6 +9,7 @@ import type {
   SessionStatus,
   VersionStatus,
 } from '../payment-submit.ts';
+import type { EarlierPaymentStatus } from '../payments/earlier-payment.ts';
 import type { ApprovalStatus, ReasonAgainst } from '../reservation.ts';
 import type { Words } from './words.ts';
 
@@ -85,4 +86,9 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
     zh: '该账期已付给另一合作方',
   },
   LOCKED_BY_ORDER: { en: 'In another payment order', zh: '已在其他付款单中' },
+};
+
+export const EARLIER_PAYMENT_STATUS_WORDS: Words<EarlierPaymentStatus> = {
+  VALID: { en: 'counts as paid', zh: '计入已付' },
+  REVERSED: { en: 'reversed', zh: '已冲销' },
 };

@@ -13,14 +13,12 @@
 import { compareIds } from '../../domain/ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
-import { PaymentFact } from '../entities/payment.ts';
 import type { DeferredKind, Sql } from '../sql.ts';
-import { AS, alias, type Column, pick, type Statement, typed } from '../statement.ts';
+import { AS, alias, type Column, type Statement, typed } from '../statement.ts';
 import { CHANGED_DIFFERENCES } from './differences.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill);
-const payments = alias(PaymentFact);
 const platformAccount = alias(PlatformAccount, 'a');
 const platformBill = alias(PlatformBill);
 const difference = alias(IncomeDifference, 't');
@@ -119,23 +117,6 @@ function valuesOf(id: string | null, projection: ProjectionToWrite): (string | n
 
 function sortById<Row extends readonly unknown[]>(rows: readonly Row[]): Row[] {
   return rows.toSorted((left, right) => compareIds(left[0] as string, right[0] as string));
-}
-
-const SUM_PAID = typed`SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) ${AS.text('paid')}
-    FROM ${payments}
-  WHERE ${payments.partnerBillId} IN (?) GROUP BY ${payments.partnerBillId}`;
-
-/**
- * The paid amount of each partner bill: the sum of its payments, in which reversals are negative (DEC-13). A bill
- * without payments has no entry.
- */
-export async function sumPaidByBill(
-  sql: Sql,
-  partnerBillIds: readonly string[],
-): Promise<Map<string, string>> {
-  if (partnerBillIds.length === 0) return new Map();
-  const rows = await sql.many(SUM_PAID, [partnerBillIds]);
-  return new Map(rows.map((row) => [row.partnerBillId, row.paid]));
 }
 
 /** Sums of an account's bills, in the order in which they are written. */

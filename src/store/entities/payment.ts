@@ -498,7 +498,7 @@ export const BillLock = defineEntity({
   },
 });
 
-/** A payment or its reversal. The paid amount of a partner's bill is the sum of these rows (DEC-13). */
+/** A payment or its reversal. `paid-amounts.ts` adds up what was paid for a month (DEC-13). */
 export const PaymentFact = defineEntity({
   name: 'PaymentFact',
   tableName: 'fi_resident_income_payment_fact',
@@ -520,6 +520,33 @@ export const PaymentFact = defineEntity({
     paidTime: instant(),
     detail: json().nullable(),
     createTime: createdAt(),
+  },
+});
+
+/** A payment that was made before Rooftally. It names a month and no bill, because the bill may come later (PAY-13). */
+export const EarlierPayment = defineEntity({
+  name: 'EarlierPayment',
+  tableName: 'earlier_payment',
+  uniques: [{ name: 'uk_earlier_payment', properties: ['platformStationId', 'billYearMonth', 'live'] }],
+  indexes: [
+    { name: 'idx_earlier_payment_list', properties: ['id', 'partnerOrgId', 'billYearMonth', 'live'] },
+  ],
+  properties: {
+    id: id().primary(),
+    partnerOrgId: id(),
+    platformStationId: id(),
+    billYearMonth: month(),
+    amount: money(),
+    paidTime: instant().nullable(),
+    remark: text(255).nullable(),
+    /** 1, or null after the reversal. So a month of a platform station has at most one valid earlier payment. */
+    live: p.tinyint().nullable(),
+    importId: id(),
+    recordedBy: text(80),
+    createTime: createdAt(),
+    reversedBy: text(80).nullable(),
+    reversedTime: instant().nullable(),
+    reversalReason: text(500).nullable(),
   },
 });
 

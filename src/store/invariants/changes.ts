@@ -33,6 +33,7 @@ import { type KeyRange, type KeySpan, rangesOf, type ScanKey } from './key-range
 import {
   BILL_LOCKS,
   DIFFERENCES,
+  EARLIER_PAYMENTS_BY_STATION,
   ORDER_BILLS_BY_STATION,
   PAID_BILLS,
   PARTNER_ACCOUNTS,
@@ -141,6 +142,7 @@ const JOIN_PLATFORM_ACCOUNT = `JOIN ${ownAccount}
  AND ${ownAccount.smallStationId} = ${mapping.platformStationId}`;
 const PARTNER_BILL_IDS = typed`SELECT ${partnerBill.id.as('keyValue')} FROM ${mapping} ${JOIN_PARTNER_ACCOUNT}
   JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`;
+const PLATFORM_STATION_IDS = typed`SELECT ${mapping.platformStationId.as('keyValue')} FROM ${mapping}`;
 
 /** For each table with data of stations, the statement that finds its rows from `mapping`. */
 const KEYS_BY_STATION = new Map<ScanKey, SqlText<{ keyValue: SqlValue }>>([
@@ -174,7 +176,8 @@ const KEYS_BY_STATION = new Map<ScanKey, SqlText<{ keyValue: SqlValue }>>([
     typed`SELECT ${lock.id.as('keyValue')} FROM ${mapping}
        JOIN ${lock} ON ${lock.platformStationId} = ${mapping.platformStationId}`,
   ],
-  [ORDER_BILLS_BY_STATION, typed`SELECT ${mapping.platformStationId.as('keyValue')} FROM ${mapping}`],
+  [ORDER_BILLS_BY_STATION, PLATFORM_STATION_IDS],
+  [EARLIER_PAYMENTS_BY_STATION, PLATFORM_STATION_IDS],
 ]);
 const KEYED_BY_PUSH: readonly ScanKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, TASKS_BY_PUSH];
 

@@ -50,6 +50,11 @@ export interface Found {
   readonly rows: readonly FoundRow[];
 }
 
+/** The result of a rule whose two searches find different rows. */
+export function bothFound(one: Found, other: Found): Found {
+  return { count: one.count + other.count, rows: [...one.rows, ...other.rows].slice(0, FINDINGS_SHOWN_MAX) };
+}
+
 /** The result of a rule that needs only one statement. */
 export function foundOf(rows: readonly FoundRow[]): Found {
   return { count: Number(rows[0]?.total ?? 0), rows: rows.slice(0, FINDINGS_SHOWN_MAX) };

@@ -10,12 +10,19 @@ import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { BillLock, OrderBill, PaymentFact, PaymentOrderVersionTable } from '../entities/payment.ts';
+import {
+  BillLock,
+  EarlierPayment,
+  OrderBill,
+  PaymentFact,
+  PaymentOrderVersionTable,
+} from '../entities/payment.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { alias, type Column, type Statement } from '../statement.ts';
 import type { ScanKey } from './key-ranges.ts';
 
 const differences = alias(IncomeDifference);
+const earlierPayments = alias(EarlierPayment);
 const orderBills = alias(OrderBill);
 const payments = alias(PaymentFact);
 const places = alias(PushedRowPlace);
@@ -47,7 +54,15 @@ export const ORDER_BILLS_BY_STATION: ScanKey = {
   step: 50_000,
 };
 
-/** Bills with payments, found through the payments. */
+/** A range contains whole platform stations, with about `step` earlier payments in all. */
+export const EARLIER_PAYMENTS_BY_STATION: ScanKey = {
+  table: earlierPayments,
+  columns: [earlierPayments.platformStationId],
+  index: 'uk_earlier_payment',
+  step: 5_000,
+};
+
+/** Bills with payments of orders, found through the payments. */
 export const PAID_BILLS: ScanKey = {
   table: payments,
   columns: [payments.partnerBillId],

@@ -15,6 +15,7 @@ import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentFact, PaymentFailure, PaymentOrderTable } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
+import { listEarlierPaymentsOfStation } from '../payments/earlier-payments.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, outerAlias, pick, sql, verbatim } from '../statement.ts';
 import { joinByStationNo, stationNames } from './names.ts';
@@ -94,9 +95,9 @@ export async function readStationMonths(db: Sql, station: ShownStation, months: 
 }
 
 type OurSide = Awaited<ReturnType<typeof readOurSide>>;
-const EMPTY_SIDE: OurSide = { platformBills: [], differences: [], locks: [] };
+const EMPTY_SIDE: OurSide = { platformBills: [], differences: [], locks: [], earlierPayments: [] };
 
-/** Reads what is stored under the platform station: our own bills, the differences, and unreleased bill locks. */
+/** Reads what is stored under the platform station: our own bills, differences, live bill locks, earlier payments. */
 async function readOurSide(
   db: Sql,
   where: { readonly partnerOrgId: string; readonly platformStationId: string },
@@ -126,7 +127,8 @@ async function readOurSide(
          WHERE ${lock.platformStationId} = ${platformStationId} AND ${lock.billYearMonth} IN (${months})
            AND ${isLive(lock)}`,
   );
-  return { platformBills, differences, locks };
+  const earlierPayments = await listEarlierPaymentsOfStation(db, where, months);
+  return { platformBills, differences, locks, earlierPayments };
 }
 
 async function listPayments(db: Sql, partnerBillIds: readonly string[]) {

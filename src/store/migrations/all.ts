@@ -32,6 +32,7 @@ import { Migration20261217Users } from './20261217-users.ts';
 import { Migration20261217WrongPasswords } from './20261217-wrong-passwords.ts';
 import { Migration20261225ChainKeys } from './20261225-chain-keys.ts';
 import { Migration20261226ConsoleSecret } from './20261226-console-secret.ts';
+import { Migration20261226EarlierPayments } from './20261226-earlier-payments.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -66,4 +67,5 @@ export const migrations = [
   Migration20261217RefusedMessages,
   Migration20261225ChainKeys,
   Migration20261226ConsoleSecret,
+  Migration20261226EarlierPayments,
 ];

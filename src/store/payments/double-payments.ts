@@ -1,6 +1,5 @@
 /**
  * Finds months of a station that were paid to more than one partner, and stores approvals of a second payment (PAY-8).
- * Payments are found by the order bills that were paid, so later changes of the station mapping do not matter.
  *
  * The column `liveBillId` of an approval is its bill's id until it is withdrawn, then null. It is unique, so a bill has
  * at most one valid approval.
@@ -10,7 +9,7 @@ import type { ApprovalStatus } from '../../domain/reservation.ts';
 import { payableValueOf } from '../bills/partner-bills.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { BillLock, DoublePaymentApproval, OrderBill, PaymentFact } from '../entities/payment.ts';
+import { BillLock, DoublePaymentApproval, PaymentFact } from '../entities/payment.ts';
 import { wanted } from '../lists/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
@@ -30,37 +29,17 @@ import {
   verbatim,
 } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
+import { type BillColumns, paidToOthers } from './paid-amounts.ts';
 
 const account = alias(PartnerAccount, 'a');
-/**
- * `approval`, `approvedBill`, `paidBill` and `payment` have long SQL names, because they occur inside other statements.
- */
+/** `approval` and `approvedBill` have long SQL names, because they occur inside other statements. */
 const approval = alias(DoublePaymentApproval, 'approval');
 const approvedBill = alias(PartnerBill, 'approved_bill');
 const partnerBill = alias(PartnerBill, 'b');
 const lock = alias(BillLock);
 const mapping = alias(StationMappingTable, 'm');
-const paidBill = alias(OrderBill, 'paid_bill');
 const payment = alias(PaymentFact, 'payment');
 const storedApproval = alias(DoublePaymentApproval, 'v');
-
-/** Columns of the surrounding statement, as SQL text: the ids of partner, platform station and bill, and the month. */
-export interface BillColumns {
-  readonly partner: string;
-  readonly station: string;
-  readonly month: string;
-  readonly bill: string;
-}
-
-/** The amount that other partners were paid for the month, CNY, minus reversals; null if nothing was paid. */
-export function paidToOthers(columns: Omit<BillColumns, 'bill'>): string {
-  return `(SELECT SUM(${payment.amount})
-     FROM ${paidBill} FORCE INDEX (idx_order_bill_station)
-     JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
-       ON ${payment.partnerBillId} = ${paidBill.partnerBillId} AND ${payment.orderBillId} = ${paidBill.id}
-    WHERE ${paidBill.platformStationId} = ${columns.station} AND ${paidBill.billYearMonth} = ${columns.month}
-      AND ${paidBill.partnerOrgId} <> ${columns.partner})`;
-}
 
 /**
  * True if a bill must not be paid: another partner was paid for its month, and no approval covers the bill. An approval
@@ -68,14 +47,14 @@ export function paidToOthers(columns: Omit<BillColumns, 'bill'>): string {
  * comparison is the approved amount of other payments, or 0 without such an approval.
  */
 export function isPaidToOther(columns: BillColumns): string {
-  return `COALESCE(${paidToOthers(columns)}, 0) > COALESCE((
+  return `${paidToOthers(columns)} > COALESCE((
     SELECT ${approval.paidToOthers} FROM ${approval}
       JOIN ${approvedBill} ON ${approvedBill.id} = ${approval.liveBillId}
      WHERE ${approval.liveBillId} = ${columns.bill} AND ${approval.amount} >= ${payableValueOf(approvedBill)}),
            0)`;
 }
 
-/** `platformStationId` is null if the partner's station is not mapped to a platform station. */
+/** `platformStationId` is null if the partner's station has none, and `paidToOthers` if they were paid nothing. */
 export type BillToApprove = RowOf<typeof BILL_TO_APPROVE>;
 
 const PAID_TO_OTHERS = paidToOthers({
@@ -86,7 +65,7 @@ const PAID_TO_OTHERS = paidToOthers({
 const BILL_TO_APPROVE = typed`${partnerBill.id.as('partnerBillId')}, ${pick(partnerBill, 'partnerOrgId')},
   ${pick(mapping, 'platformStationId')},
   ${pick(partnerBill, 'billYearMonth')}, ${payableValueOf(partnerBill)} ${AS.text('amount')},
-  ${PAID_TO_OTHERS} ${AS.textOrNull('paidToOthers')}`;
+  NULLIF(${PAID_TO_OTHERS}, 0) ${AS.textOrNull('paidToOthers')}`;
 
 export function findBillToApprove(db: Sql, partnerBillId: string): Promise<BillToApprove | null> {
   return db.maybeOne(
@@ -221,7 +200,7 @@ export async function markApprovalsUsed(
   );
 }
 
-/** Whether an order holds a lock on the bill, or a part of the bill is paid. */
+/** Whether an order holds a lock on the bill, or has paid a part of it. */
 export async function isHeldOrPaid(
   db: Sql,
   bill: Pick<ApprovalRow, 'partnerBillId' | 'platformStationId' | 'billYearMonth'>,

@@ -1,0 +1,61 @@
+/** Lists and reverses payments that were made before Rooftally (PAY-13). They are recorded by an import. */
+import { z } from 'zod';
+import { noSuchEarlierPayment, reverseEarlierPayment } from '../../actions/payments/earlier-payments.ts';
+import { STATION } from '../../control/export/headings.ts';
+import { filter } from '../../control/filters.ts';
+import { readIdCursor } from '../../control/list-parameters.ts';
+import { readPathId } from '../../control/refusals.ts';
+import { IS_BLANK } from '../../control/schema-texts.ts';
+import { EARLIER_PAYMENT_STATUSES } from '../../domain/payments/earlier-payment.ts';
+import { REASON_LENGTH_MAX } from '../../domain/text-lengths.ts';
+import { EARLIER_PAYMENT_STATUS_WORDS } from '../../domain/words/payments.ts';
+import { listEarlierPayments } from '../../store/payments/earlier-payments.ts';
+import { command, list, type Route } from '../route.ts';
+import { earlierPayment } from './earlier-payment-schema.ts';
+
+export const EARLIER_PAYMENT_ROUTES: readonly Route[] = [
+  list('GET /earlier-payments', {
+    id: 'listEarlierPayments',
+    summary: 'List payments that were made before Rooftally',
+    filters: {
+      partnerOrgId: filter.partnerOrgId,
+      billYearMonth: filter.billYearMonth,
+      status: filter.oneOf(EARLIER_PAYMENT_STATUSES, 'Only payments in this status.'),
+      stationSelection: filter.stationSelection,
+    },
+    item: earlierPayment,
+    pageName: 'EarlierPayments',
+    file: {
+      name: { en: 'earlier-payments', zh: '历史付款' },
+      columns: [
+        ...STATION,
+        'billYearMonth',
+        'amount',
+        'paidTime',
+        'remark',
+        'status',
+        'recordedBy',
+        'createTime',
+        'reversedBy',
+        'reversedTime',
+        'reversalReason',
+      ],
+      words: { status: EARLIER_PAYMENT_STATUS_WORDS },
+    },
+    read: ({ store }, given, { cursor, limit }) =>
+      listEarlierPayments(store, given, { beforeId: readIdCursor(cursor), limit }),
+  }),
+
+  command('POST /earlier-payments/{id}/reverse', {
+    id: 'reverseEarlierPayment',
+    summary: 'Reverse an earlier payment, so that its month is payable again',
+    role: 'clerk',
+    body: z.strictObject({ reason: z.string().trim().min(1, IS_BLANK).max(REASON_LENGTH_MAX) }),
+    answer: earlierPayment,
+    run: ({ store }, { reason }, { path, operator }) =>
+      reverseEarlierPayment(store, readPathId(path.id, noSuchEarlierPayment), {
+        actor: operator.name,
+        reason,
+      }),
+  }),
+];

@@ -1,0 +1,189 @@
+/** Statements on payments that were made before Rooftally (PAY-13). `paid-amounts.ts` makes them count as paid. */
+import type {
+  EarlierPaymentStatus,
+  MonthState,
+  NewEarlierPayment,
+} from '../../domain/payments/earlier-payment.ts';
+import { payableValueOf } from '../bills/partner-bills.ts';
+import { IncomeDifference } from '../entities/difference.ts';
+import { PartnerBill } from '../entities/income.ts';
+import { StationMappingTable } from '../entities/partner.ts';
+import { BillLock, EarlierPayment, PaymentOrderTable } from '../entities/payment.ts';
+import { instantOrNull, isoInstant } from '../instant.ts';
+import { wanted } from '../lists/bill-page.ts';
+import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
+import { joinByPlatformStation, stationNames } from '../lists/names.ts';
+import { stationsOfSelection } from '../lists/of-stations.ts';
+import type { Sql } from '../sql.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  joined,
+  outerAlias,
+  pick,
+  type Statement,
+  sql,
+  tableName,
+  verbatim,
+} from '../statement.ts';
+import { isLive } from './bill-locks.ts';
+import {
+  ASKED,
+  askedMonths,
+  isValidFor,
+  type PartnerMonth,
+  paidForMonth,
+  paidToOthers,
+} from './paid-amounts.ts';
+
+const bill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const earlier = alias(EarlierPayment, 'e');
+const lock = alias(BillLock, 'l');
+const mapping = outerAlias(StationMappingTable, 'm');
+const order = alias(PaymentOrderTable, 'o');
+
+/** The state of each month, in the same order. It stays true only while the guards of the stations are locked. */
+export async function listMonthStates(db: Sql, months: readonly PartnerMonth[]): Promise<MonthState[]> {
+  if (months.length === 0) return [];
+  const partner = verbatim(ASKED.partner);
+  const station = verbatim(ASKED.station);
+  const month = verbatim(ASKED.month);
+  const rows = await db.many(
+    sql`SELECT ${pick(mapping, 'partnerStationNo')},
+               (SELECT ${earlier.amount} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+                 WHERE ${isValidFor(earlier, ASKED)} AND ${earlier.partnerOrgId} = ${partner})
+                 ${AS.textOrNull('earlierAmount')},
+               (SELECT COUNT(*) FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+                 WHERE ${earlier.platformStationId} = ${station} AND ${earlier.billYearMonth} = ${month}
+                   AND ${earlier.live} IS NULL AND ${earlier.partnerOrgId} = ${partner}) ${AS.text('reversals')},
+               ${verbatim(paidForMonth({ ...ASKED, bill: bill.id.text }))} ${AS.text('paid')},
+               ${verbatim(paidToOthers(ASKED))} ${AS.text('paidToOthers')},
+               ${verbatim(payableValueOf(bill))} ${AS.textOrNull('billAmount')},
+               (SELECT MIN(COALESCE(${order.orderNo}, ${lock.paymentOrderId}))
+                  FROM ${lock} FORCE INDEX (idx_bill_lock_station)
+                  LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}
+                 WHERE ${lock.platformStationId} = ${station} AND ${lock.billYearMonth} = ${month} AND ${isLive(lock)})
+                 ${AS.textOrNull('lockedBy')}
+          FROM ${askedMonths(months)}
+          LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+            ON ${mapping.partnerOrgId} = ${partner} AND ${mapping.platformStationId} = ${station}
+          LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
+            ON ${difference.partnerOrgId} = ${partner} AND ${difference.stationId} = ${station}
+           AND ${difference.shareMonth} = ${month}
+          LEFT JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+         ORDER BY asked.position`,
+  );
+  return rows.map(({ reversals, ...state }) => ({ ...state, hasReversal: Number(reversals) > 0 }));
+}
+
+/** The caller must hold the guards of the platform stations. */
+export async function insertEarlierPayments(
+  db: Sql,
+  payments: readonly NewEarlierPayment[],
+  { importId, actor }: { readonly importId: string; readonly actor: string },
+): Promise<void> {
+  if (payments.length === 0) return;
+  const rows = payments.map(
+    (one) => sql`(${one.partnerOrgId}, ${one.platformStationId}, ${one.billYearMonth}, ${one.amount},
+      ${one.paidTime?.replace('T', ' ').replace('Z', '') ?? null}, ${one.remark}, 1, ${importId}, ${actor})`,
+  );
+  const { text, values } = sql`INSERT INTO ${tableName(EarlierPayment)}
+      (${columnNames(EarlierPayment, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount')},
+       ${columnNames(EarlierPayment, 'paidTime', 'remark', 'live', 'importId', 'recordedBy')})
+    VALUES ${joined(rows, ', ')}`;
+  await db.changeExactly(payments.length, 'writing earlier payments', text, values);
+}
+
+/** The caller must hold the guard of the platform station. */
+export async function markReversed(
+  db: Sql,
+  id: string,
+  { actor, reason }: { readonly actor: string; readonly reason: string },
+): Promise<void> {
+  const { text, values } = sql`UPDATE ${earlier}
+      SET ${earlier.live} = NULL, ${earlier.reversedBy} = ${actor}, ${earlier.reversedTime} = NOW(3),
+          ${earlier.reversalReason} = ${reason}
+    WHERE ${earlier.id} = ${id} AND ${earlier.live} = 1`;
+  await db.changeExactly(1, 'reversing an earlier payment', text, values);
+}
+
+export type StoredEarlierPayment = Awaited<ReturnType<typeof listWhere>>[number];
+
+/** Newest first. */
+async function listWhere(db: Sql, condition: Statement) {
+  const rows = await db.many(
+    sql`SELECT ${pick(earlier, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount', 'paidTime')},
+               ${pick(earlier, 'remark', 'live', 'importId', 'recordedBy', 'createTime')},
+               ${pick(earlier, 'reversedBy', 'reversedTime', 'reversalReason')}, ${stationNames}
+          FROM ${earlier} ${joinByPlatformStation(earlier.partnerOrgId, earlier.platformStationId)}
+         WHERE ${condition} ORDER BY ${earlier.id} DESC`,
+  );
+  return rows.map(({ live, ...row }) => ({
+    ...row,
+    status: (live === null ? 'REVERSED' : 'VALID') as EarlierPaymentStatus,
+    paidTime: instantOrNull(row.paidTime),
+    createTime: isoInstant(row.createTime),
+    reversedTime: instantOrNull(row.reversedTime),
+  }));
+}
+
+export async function findEarlierPayment(db: Sql, id: string): Promise<StoredEarlierPayment | null> {
+  return (await listWhere(db, sql`${earlier.id} = ${id}`))[0] ?? null;
+}
+
+/** Includes reversed payments. */
+export function listEarlierPaymentsOfStation(
+  db: Sql,
+  { partnerOrgId, platformStationId }: Pick<PartnerMonth, 'partnerOrgId' | 'platformStationId'>,
+  months: readonly string[],
+): Promise<StoredEarlierPayment[]> {
+  return listWhere(
+    db,
+    sql`${earlier.platformStationId} = ${platformStationId} AND ${earlier.billYearMonth} IN (${months})
+        AND ${earlier.partnerOrgId} = ${partnerOrgId}`,
+  );
+}
+
+/** The months for which the partner has a valid earlier payment at these platform stations, ascending. */
+export async function listMonthsPaidEarlier(
+  db: Sql,
+  partnerOrgId: string,
+  platformStationIds: readonly string[],
+): Promise<Pick<PartnerMonth, 'platformStationId' | 'billYearMonth'>[]> {
+  if (platformStationIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(earlier, 'platformStationId', 'billYearMonth')} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+         WHERE ${earlier.platformStationId} IN (${platformStationIds}) AND ${earlier.live} = 1
+           AND ${earlier.partnerOrgId} = ${partnerOrgId}
+         ORDER BY ${earlier.platformStationId}, ${earlier.billYearMonth}`,
+  );
+}
+
+/** Null: any. */
+export interface EarlierPaymentFilter {
+  readonly partnerOrgId: string | null;
+  readonly billYearMonth: string | null;
+  readonly status: EarlierPaymentStatus | null;
+  /** The id of a list of stations that the user has pasted. */
+  readonly stationSelection: string | null;
+}
+
+export async function listEarlierPayments(db: Sql, filter: EarlierPaymentFilter, page: IdPageRequest) {
+  const { partnerOrgId, billYearMonth, status, stationSelection } = filter;
+  const from =
+    stationSelection === null
+      ? sql`${earlier} FORCE INDEX (idx_earlier_payment_list)`
+      : sql`${stationsOfSelection(stationSelection)}
+            STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+               ON ${earlier.platformStationId} = ${wanted.platformStationId}
+              AND ${earlier.partnerOrgId} = ${wanted.partnerOrgId}`;
+  const filters = [
+    partnerOrgId === null ? null : sql`${earlier.partnerOrgId} = ${partnerOrgId}`,
+    billYearMonth === null ? null : sql`${earlier.billYearMonth} = ${billYearMonth}`,
+    status === null ? null : sql`${earlier.live} <=> ${status === 'VALID' ? 1 : null}`,
+  ];
+  const { ids, nextCursor } = await findIdPage(db, { from, id: earlier.id }, filters, page);
+  return { items: ids.length === 0 ? [] : await listWhere(db, sql`${earlier.id} IN (${ids})`), nextCursor };
+}
