@@ -27,7 +27,7 @@ export function EarlierPaymentsPage() {
       about={words.about}
       actions={
         <>
-          <WithRole role="clerk" label={payments.start.pay}>
+          <WithRole role="clerk" label={words.import}>
             <LinkButton type="primary" to="/imports/new?kind=earlier-payments">
               {words.import}
             </LinkButton>
