@@ -32,6 +32,7 @@ export type TableColumns<Name extends string = string> = Readonly<Record<Name, T
 
 export interface TableLimits {
   readonly rowsMax: number;
+  readonly bytesMax: number;
   readonly unzippedBytesMax: number;
   readonly cellLengthMax: number;
 }
@@ -41,6 +42,8 @@ export interface ReadOptions {
   readonly assignments?: Readonly<Record<string, string | null>>;
   /** The encoding of a text file, if the sender has named it. */
   readonly charset?: string;
+  /** For files that programs write: a line of a CSV file with fewer cells than headings is a fault of its row. */
+  readonly refuseShortRows?: boolean;
   readonly limits?: Partial<TableLimits>;
   /** Ends the reading early. */
   readonly signal?: AbortSignal;
@@ -55,14 +58,19 @@ export interface TableLayout<Name extends string = string> {
   readonly encoding: string | null;
   /** The headings of all sheets that were read, from left to right. */
   readonly columns: readonly FileColumn<Name>[];
-  /** Required columns that the file lacks. Then no row is read, but a person can still assign the headings. */
+  /**
+   * Required columns that the file lacks, and columns that it has twice. Then no row is read, but a person can still
+   * assign the headings.
+   */
   readonly missing: readonly Name[];
+  /** Those of `missing` that several headings mean. Assigning one of the headings settles it. */
+  readonly ambiguous?: readonly { readonly name: Name; readonly headings: readonly string[] }[];
   /** What a person should know: sheets that were not read, hidden rows, a totals row that agrees. */
   readonly notes: readonly Text[];
 }
 
 export interface FileColumn<Name extends string = string> {
-  /** As written in the file; a column with values but no heading gets its letter, such as `(F)`. */
+  /** As written in the file; a column with values but no heading gets its letter, `(F)`, and so does a repeated heading. */
   readonly heading: string;
   /** Null: the column is not read. */
   readonly name: Name | null;

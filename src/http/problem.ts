@@ -100,6 +100,8 @@ const STATUS_OF_REFUSAL: Readonly<Record<RefusalKind, number>> = {
   'not-found': 404,
   conflict: 409,
   invalid: 422,
+  'too-large': 413,
+  unsupported: 415,
 };
 
 export function toProblem(thrown: unknown): Problem {

@@ -1,0 +1,129 @@
+/** Compares the totals rows of a file with the sums of its rows (FIL-7). */
+import { centsText, toCents } from '../domain/decimal-text.ts';
+import type { Text } from '../domain/text.ts';
+import { RefusedError } from '../errors.ts';
+
+/** The sum of a column up to some row, and the number of its cells that could not be read. */
+interface Sum {
+  readonly cents: bigint;
+  readonly unreadCount: number;
+}
+
+interface Total {
+  readonly rowNo: number;
+  readonly heading: Text;
+  readonly cents: bigint;
+  readonly isOfPart: boolean;
+  /** The sum of the rows above it. */
+  readonly above: Sum;
+  /** The same for the totals row before it, and for the next one. */
+  readonly since: Sum;
+  next?: Sum;
+}
+
+const ZERO: Sum = { cents: 0n, unreadCount: 0 };
+
+/** One amount column of one sheet. */
+export class ControlTotals {
+  #sum = ZERO;
+  /** Where the rows of a total may begin: at the top, at the last headings, or after an earlier total. */
+  #starts = { table: ZERO, lastTotal: ZERO, lastOuterTotal: ZERO };
+  /** Totals that are not the sum of rows above them. */
+  readonly #open: Total[] = [];
+  #lastAgreeing: Total | null = null;
+
+  get cents(): bigint {
+    return this.#sum.cents;
+  }
+
+  beginTable(): void {
+    this.#starts.table = this.#sum;
+  }
+
+  /** @param amount null if the cell could not be read */
+  addRow(amount: string | null): void {
+    const { cents, unreadCount } = this.#sum;
+    this.#sum =
+      amount === null
+        ? { cents, unreadCount: unreadCount + 1 }
+        : { cents: cents + toCents(amount), unreadCount };
+  }
+
+  isSumAbove(amount: string): boolean {
+    return [ZERO, ...Object.values(this.#starts)].some(
+      (start) => this.cents - start.cents === toCents(amount),
+    );
+  }
+
+  addTotal(amount: string, place: Pick<Total, 'rowNo' | 'heading' | 'isOfPart'>): void {
+    const total = { ...place, cents: toCents(amount), above: this.#sum, since: this.#starts.lastTotal };
+    const last = this.#open.at(-1);
+    if (last !== undefined) last.next ??= this.#sum;
+    if (this.isSumAbove(amount)) this.#lastAgreeing = total;
+    else this.#open.push(total);
+    if (this.cents - this.#starts.lastTotal.cents !== total.cents) this.#starts.lastOuterTotal = this.#sum;
+    this.#starts.lastTotal = this.#sum;
+  }
+
+  /**
+   * A total may also stand above its rows, or be that of all sheets.
+   * @returns notes for the person
+   * @throws RefusedError if a total differs
+   */
+  check(placeOf: (rowNo: number) => Text, allSheetsCents: bigint): Text[] {
+    const notes: Text[] = [];
+    let agreeing = this.#lastAgreeing;
+    for (const total of this.#open) {
+      const { rowNo, heading, cents, above, next = this.#sum } = total;
+      if ([next.cents - above.cents, this.cents, allSheetsCents].includes(cents)) {
+        agreeing ??= total;
+        continue;
+      }
+      const place = placeOf(rowNo);
+      const [stated, summed] = [money(cents), money(this.#likelySum(total))];
+      const difference = {
+        en: `The total of “${heading.en}” in ${place.en} is ${stated}, but the rows add up to ${summed}.`,
+        zh: `${place.zh}“${heading.zh}”的合计为 ${stated}，但各行相加为 ${summed}。`,
+      };
+      if (this.#sum.unreadCount > 0)
+        notes.push({
+          en: `${difference.en} Some amounts could not be read.`,
+          zh: `${difference.zh}部分金额无法读取。`,
+        });
+      else if (total.isOfPart && total !== this.#onlyTotalAtEnd()) notes.push(difference);
+      else
+        throw new RefusedError('invalid', 'TOTAL_MISMATCH', {
+          en: `${difference.en} Add the missing rows, or correct the total.`,
+          zh: `${difference.zh}请补上缺少的行，或更正合计。`,
+        });
+    }
+    if (agreeing === null || notes.length > 0) return notes.slice(0, 3);
+    const { heading, rowNo, cents } = agreeing;
+    const place = placeOf(rowNo);
+    return [
+      {
+        en: `The total of “${heading.en}” in ${place.en} agrees with the rows: ${money(cents)}.`,
+        zh: `${place.zh}“${heading.zh}”的合计与各行相符：${money(cents)}。`,
+      },
+    ];
+  }
+
+  /** Whatever its label says, a single total below all rows is that of the table. */
+  #onlyTotalAtEnd(): Total | undefined {
+    const [first] = this.#open;
+    return this.#open.length === 1 && this.#lastAgreeing === null && first!.above === this.#sum
+      ? first
+      : undefined;
+  }
+
+  #likelySum({ cents, above, since }: Total): bigint {
+    if (above === ZERO) return this.cents;
+    const distance = (sum: bigint) => (sum > cents ? sum - cents : cents - sum);
+    const part = above.cents - since.cents;
+    return part !== 0n && distance(part) < distance(above.cents) ? part : above.cents;
+  }
+}
+
+function money(cents: bigint): string {
+  return cents < 0n ? `-${centsText(-cents)}` : centsText(cents);
+}

@@ -1,0 +1,252 @@
+/**
+ * Streams the sheets of an XLSX workbook (ECMA-376). Libraries either keep a whole sheet in memory, or do not report
+ * the formats and merged ranges on which the meaning of a cell depends.
+ */
+import { posix } from 'node:path';
+import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import { tooMany, unreadable } from '../table-refusals.ts';
+import { type Attributes, attribute, CellText, isTrue, type MarkupHandler, parseMarkup } from './markup.ts';
+import { MergedCells, type MergedRange } from './merged-cells.ts';
+import {
+  builtInPattern,
+  generalFormat,
+  isoDateCell,
+  type NumberFormat,
+  numberCell,
+  numberFormats,
+  UNCALCULATED,
+} from './number-formats.ts';
+import { SharedStrings } from './shared-strings.ts';
+import type { ZipParts } from './zip-parts.ts';
+
+const SHEET_ROWS_MAX = 1_048_576;
+const MERGED_RANGES_MAX = 1_000_000;
+
+interface Workbook {
+  readonly strings: SharedStrings;
+  /** By the number of a cell's style. */
+  readonly formats: readonly NumberFormat[];
+  /** Programs that write formulas without calculating them store 0, and ask for a calculation on opening. */
+  readonly isUncalculated: boolean;
+  readonly cellLengthMax: number;
+}
+
+/** @param scratchFd an empty temporary file */
+export async function readXlsx(
+  zip: ZipParts,
+  sink: SheetSink,
+  cellLengthMax: number,
+  scratchFd: number,
+): Promise<void> {
+  const path = (await readRelations(zip, '')).find(({ type }) => type === 'officeDocument')?.path;
+  if (path === undefined) throw unreadable();
+  const relations = await readRelations(zip, path);
+  const partOf = (type: string) => relations.find((one) => one.type === type && zip.has(one.path))?.path;
+  const { sheets, is1904, isUncalculated } = await readSheetList(zip, path);
+  const workbook = {
+    strings: await readStrings(zip, partOf('sharedStrings'), cellLengthMax, scratchFd),
+    formats: await readFormats(zip, partOf('styles'), is1904),
+    isUncalculated,
+    cellLengthMax,
+  };
+  const unread = new Map(relations.map((relation) => [relation.id, relation]));
+  const readPaths = new Set<string>();
+  for (const { id, name, isHidden } of sheets) {
+    const relation = unread.get(id);
+    sink.beginSheet({ name, isHidden });
+    if (!sink.wantsRows) continue;
+    if (relation === undefined || readPaths.has(relation.path.toLowerCase())) throw unreadable();
+    readPaths.add(relation.path.toLowerCase());
+    if (relation.type !== 'worksheet') continue;
+    const merged = new MergedCells(await findMergedRanges(zip.read(relation.path)));
+    await parseMarkup('xml', zip.read(relation.path), sheetHandler(workbook, merged, sink));
+  }
+}
+
+/** The parts to which a part refers. The empty path stands for the whole file. */
+async function readRelations(zip: ZipParts, path: string) {
+  const folder = posix.dirname(path);
+  const relations: { id: string; type: string; path: string }[] = [];
+  await parseMarkup('xml', zip.read(posix.join(folder, '_rels', `${posix.basename(path)}.rels`)), {
+    open(name, { Id = '', Type = '', Target = '' }) {
+      if (name !== 'Relationship') return;
+      const target = posix.resolve('/', folder, Target.replaceAll('\\', '/')).slice(1);
+      relations.push({ id: Id, type: posix.basename(Type), path: target });
+    },
+  });
+  return relations;
+}
+
+async function readSheetList(zip: ZipParts, path: string) {
+  const sheets: { id: string; name: string; isHidden: boolean }[] = [];
+  let is1904 = false;
+  let isUncalculated = false;
+  await parseMarkup('xml', zip.read(path), {
+    open(name, attributes) {
+      if (name === 'workbookPr') is1904 ||= isTrue(attributes.date1904);
+      if (name === 'calcPr') isUncalculated = isTrue(attributes.fullCalcOnLoad);
+      if (name !== 'sheet') return;
+      const isHidden = (attributes.state ?? 'visible') !== 'visible';
+      sheets.push({ id: attribute(attributes, 'id') ?? '', name: attributes.name ?? '', isHidden });
+    },
+  });
+  if (sheets.length === 0) throw unreadable();
+  return { sheets, is1904, isUncalculated };
+}
+
+async function readFormats(
+  zip: ZipParts,
+  path: string | undefined,
+  is1904: boolean,
+): Promise<NumberFormat[]> {
+  if (path === undefined) return [];
+  const patterns = new Map<number, string | undefined>();
+  const ids: number[] = [];
+  let list = '';
+  await parseMarkup('xml', zip.read(path), {
+    open(name, { numFmtId, formatCode }) {
+      if (['numFmts', 'cellXfs', 'cellStyleXfs', 'dxfs'].includes(name)) list = name;
+      if (name === 'numFmt' && list === 'numFmts') patterns.set(Number(numFmtId), formatCode);
+      if (name === 'xf' && list === 'cellXfs') ids.push(Number(numFmtId));
+    },
+  });
+  const formatOf = numberFormats(is1904);
+  return ids.map((id) => formatOf(patterns.get(id) ?? builtInPattern(id)));
+}
+
+async function readStrings(zip: ZipParts, path: string | undefined, lengthMax: number, fd: number) {
+  const strings = new SharedStrings(fd);
+  if (path === undefined) return strings;
+  const value = new CellValue(lengthMax);
+  await parseMarkup('xml', zip.read(path), {
+    open: (name) => value.open(name),
+    text: (text) => value.text(text),
+    close: (name) => (name === 'si' ? strings.add(textCell(value.take()) ?? '') : value.close(name)),
+  });
+  return strings;
+}
+
+/** Collects a value `v`, or the pieces `t` of a text without its phonetic guide `rPh`. */
+class CellValue {
+  readonly #text: CellText;
+  #isInValue = false;
+  #isInGuide = false;
+
+  constructor(lengthMax: number) {
+    this.#text = new CellText(lengthMax);
+  }
+
+  open(name: string): void {
+    if (name === 'rPh') this.#isInGuide = true;
+    this.#isInValue = !this.#isInGuide && (name === 't' || name === 'v');
+  }
+
+  text(text: string): void {
+    if (this.#isInValue) this.#text.add(text);
+  }
+
+  close(name: string): void {
+    if (name === 'rPh') this.#isInGuide = false;
+    this.#isInValue = false;
+  }
+
+  /** Characters that XML cannot hold are written as `_x000D_`. */
+  take(): string {
+    const text = this.#text.take();
+    if (!text.includes('_x')) return text;
+    return text.replace(/_x([0-9A-F]{4})_/gi, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+  }
+}
+
+/** The ranges stand after the rows, but are needed before them. Searching is many times faster than parsing. */
+async function findMergedRanges(chunks: AsyncIterable<string>): Promise<MergedRange[]> {
+  const mergeCell = /[<:]mergeCell\s[^<>]{0,200}?ref=["']([A-Z]{1,3})([0-9]+):([A-Z]{1,3})([0-9]+)["']/g;
+  const ranges: MergedRange[] = [];
+  let rest = '';
+  for await (const chunk of chunks) {
+    const text = rest + chunk;
+    let end = 0;
+    for (const found of text.includes('mergeCell') ? text.matchAll(mergeCell) : []) {
+      const [whole, left, top, right, bottom] = found;
+      ranges.push({
+        top: Number(top),
+        bottom: Number(bottom),
+        left: positionOf(left!),
+        right: positionOf(right!),
+      });
+      end = found.index + whole.length;
+    }
+    if (ranges.length > MERGED_RANGES_MAX)
+      throw tooMany({ en: 'merged cells', zh: '个合并单元格' }, MERGED_RANGES_MAX);
+    rest = text.slice(Math.max(end, text.length - 300));
+  }
+  return ranges;
+}
+
+/** The column of an address such as `B7`, counted from 0. */
+function positionOf(address: string): number {
+  let number = 0;
+  for (let at = 0; address.charCodeAt(at) >= 65; at++) number = number * 26 + (address.charCodeAt(at) & 31);
+  if (number === 0) throw unreadable();
+  return number - 1;
+}
+
+/** A row or cell without an address `r` follows the one before it. */
+function sheetHandler(workbook: Workbook, merged: MergedCells, sink: SheetSink): MarkupHandler {
+  const value = new CellValue(workbook.cellLengthMax);
+  let rowNo = 0;
+  let isHidden = false;
+  let cells: SheetCell[] = [];
+  let position = -1;
+  let cell: Attributes = {};
+  let hasFormula = false;
+  let hasValue = false;
+  let isInData = false;
+  return {
+    open(name, attributes) {
+      if (name === 'sheetData') isInData = true;
+      if (!isInData) return;
+      value.open(name);
+      if (name === 'c') {
+        position = attributes.r ? positionOf(attributes.r) : position + 1;
+        cell = attributes;
+        hasFormula = hasValue = false;
+      } else if (name === 'v' || name === 'is') {
+        // Some programs write an inline text and a value beside it.
+        value.take();
+        hasValue = true;
+      } else if (name === 'f') hasFormula = true;
+      else if (name === 'row') {
+        rowNo = attributes.r ? Number(attributes.r) : rowNo + 1;
+        if (!Number.isInteger(rowNo)) throw unreadable();
+        if (rowNo > SHEET_ROWS_MAX)
+          throw tooMany({ en: 'rows in a sheet', zh: '行（单个工作表）' }, SHEET_ROWS_MAX);
+        isHidden = isTrue(attributes.hidden);
+        cells = [];
+        position = -1;
+      }
+    },
+    text: (text) => value.text(text),
+    close(name) {
+      if (!isInData) return;
+      value.close(name);
+      if (name === 'c') {
+        const text = value.take();
+        const isResult =
+          cell.t === 'str' ? hasValue : text !== '' && !(workbook.isUncalculated && text === '0');
+        putCell(cells, position, hasFormula && !isResult ? UNCALCULATED : cellOf(text, cell, workbook));
+      } else if (name === 'row') sink.addRow({ rowNo, cells: merged.fill(rowNo, cells), isHidden });
+      else if (name === 'sheetData') isInData = false;
+    },
+    isDone: () => !sink.wantsRows,
+  };
+}
+
+/** The type `t` is a number by default, `s` a shared text, `b` a truth value and `d` a date; `s` is the style. */
+function cellOf(text: string, { t: type = 'n', s: style = '0' }: Attributes, workbook: Workbook): SheetCell {
+  if (text === '') return null;
+  if (type === 'n') return numberCell(text.trim(), workbook.formats[Number(style)] ?? generalFormat);
+  if (type === 's') return workbook.strings.get(Number(text)) || null;
+  if (type === 'b') return isTrue(text) ? 'TRUE' : 'FALSE';
+  return type === 'd' ? isoDateCell(text) : textCell(text);
+}

@@ -1,0 +1,203 @@
+/**
+ * Reads the table in a file that a person or a partner sends: CSV, XLSX, XLS, or HTML or XML named XLS (docs/files.md).
+ *
+ * The formats (`formats/`) deliver rows of cells. `sheet-reader.ts` finds the headings and reads the rows below them,
+ * and `table-builder.ts` joins the sheets. The whole file is checked before the caller gets a row.
+ *
+ * A small CSV file is read on the spot. Every other file is read in a worker thread with limits on time and memory, so
+ * that no file can block or crash the server; its rows wait in a temporary file (FIL-9).
+ */
+import { type FileHandle, open } from 'node:fs/promises';
+import { Worker } from 'node:worker_threads';
+import { RefusedError } from '../errors.ts';
+import { bytesInMemory, openTemporaryFile } from './file-bytes.ts';
+import { findFormat, type ParseRequest, parseTable } from './parse-table.ts';
+import type { StoredRow } from './sheet-reader.ts';
+import type { ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
+import type { TableIndex } from './table-builder.ts';
+import {
+  headingsMissing,
+  headingTwice,
+  noFile,
+  TABLE_LIMITS,
+  tooMany,
+  tooManyBytes,
+} from './table-refusals.ts';
+import type { ThreadInput, ThreadMessage } from './table-thread.ts';
+import { Turns } from './turns.ts';
+
+export { normaliseHeading } from './headings.ts';
+export { TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
+
+export type TableSource = { readonly path: string } | { readonly bytes: Uint8Array };
+
+const ON_THE_SPOT_BYTES_MAX = 128 * 1024;
+const SMALL_BYTES_MAX = 2 ** 20;
+const HEAP_MAX_MB = 192;
+const YOUNG_HEAP_MAX_MB = 12;
+const SILENCE_MAX_S = 30;
+
+/** Each thread needs memory, so few run at once. Small files have their own turns, and never wait for large ones. */
+const TURNS = { small: new Turns(2), large: new Turns(2) };
+
+/** Where the groups of rows are kept. */
+interface StoredRows {
+  readonly index: TableIndex;
+  readGroup(no: number): Promise<string>;
+  close(): Promise<void>;
+}
+
+/**
+ * The caller must dispose of the table. The file at `path` is not needed once the table is returned.
+ * @throws RefusedError that says what to change about the file; the reason of `options.signal`
+ */
+export async function readTable<Name extends string>(
+  source: TableSource,
+  columns: TableColumns<Name>,
+  options: ReadOptions = {},
+): Promise<Table<Name>> {
+  options.signal?.throwIfAborted();
+  const { assignments, charset, refuseShortRows = false } = options;
+  const request = {
+    columns,
+    assignments,
+    charset,
+    refuseShortRows,
+    limits: { ...TABLE_LIMITS, ...options.limits },
+  };
+  return tableOf(await readSource(source, request, options), Object.keys(columns) as Name[]);
+}
+
+/**
+ * For callers that cannot let a person assign the headings.
+ * @throws RefusedError if a column is missing or there twice, or if none was recognised
+ */
+export function requireColumns<Name extends string>(
+  { layout }: Pick<Table<Name>, 'layout'>,
+  columns: TableColumns<Name>,
+): void {
+  const [twice] = layout.ambiguous ?? [];
+  if (twice !== undefined) throw headingTwice(columns[twice.name].heading, twice.headings);
+  const unknown = layout.columns.filter(({ name }) => name === null).map(({ heading }) => heading);
+  if (layout.missing.length === 0 && unknown.length < layout.columns.length) return;
+  const names = layout.missing.length > 0 ? layout.missing : (Object.keys(columns) as Name[]);
+  throw headingsMissing(
+    names.map((name) => columns[name].heading),
+    unknown,
+  );
+}
+
+async function readSource(
+  source: TableSource,
+  request: ParseRequest,
+  options: ReadOptions,
+): Promise<StoredRows> {
+  await using given = 'path' in source ? await open(source.path) : null;
+  const size = 'path' in source ? (await given!.stat()).size : source.bytes.length;
+  if (size === 0) throw noFile();
+  if (size > request.limits.bytesMax) throw tooManyBytes(request.limits.bytesMax);
+  if (size <= ON_THE_SPOT_BYTES_MAX) {
+    const file = bytesInMemory('path' in source ? await given!.readFile() : source.bytes);
+    if (findFormat(file, request.charset).format === 'csv') {
+      const groups: string[] = [];
+      const index = await parseTable(file, request, {
+        storeGroup: (json) => groups.push(json),
+        onProgress() {},
+      });
+      options.onProgress?.(index.rowCount);
+      return { index, readGroup: async (no) => groups[no]!, close: async () => {} };
+    }
+  }
+  using _turn = await TURNS[size <= SMALL_BYTES_MAX ? 'small' : 'large'].take(options.signal);
+  await using copy = 'bytes' in source ? await openTemporaryFile() : null;
+  if ('bytes' in source) await copy!.writeFile(source.bytes);
+  return await readInThread((given ?? copy)!, size, request, options);
+}
+
+async function readInThread(
+  file: FileHandle,
+  size: number,
+  request: ParseRequest,
+  options: ReadOptions,
+): Promise<StoredRows> {
+  await using scratch = await openTemporaryFile();
+  const rows = await openTemporaryFile();
+  try {
+    const input = { request, size, fileFd: file.fd, rowsFd: rows.fd, scratchFd: scratch.fd };
+    const { index, offsets } = await runThread(input, options);
+    options.onProgress?.(index.rowCount);
+    const readGroup = async (no: number) => {
+      const bytes = Buffer.allocUnsafe(offsets[no + 1]! - offsets[no]!);
+      const { bytesRead } = await rows.read(bytes, 0, bytes.length, offsets[no]!);
+      return bytes.toString('utf8', 0, bytesRead);
+    };
+    return { index, readGroup, close: () => rows.close() };
+  } catch (error) {
+    await rows.close();
+    throw error;
+  }
+}
+
+async function runThread(input: ThreadInput, { signal, onProgress }: ReadOptions) {
+  signal?.throwIfAborted();
+  const { promise, resolve, reject } = Promise.withResolvers<Extract<ThreadMessage, { index: unknown }>>();
+  const thread = new Worker(new URL('./table-thread.ts', import.meta.url), {
+    workerData: input,
+    resourceLimits: { maxOldGenerationSizeMb: HEAP_MAX_MB, maxYoungGenerationSizeMb: YOUNG_HEAP_MAX_MB },
+  });
+  const tooSlow = () =>
+    reject(tooMany({ en: 'seconds for one step of reading', zh: '秒（单步读取时间）' }, SILENCE_MAX_S));
+  const timer = setTimeout(tooSlow, SILENCE_MAX_S * 1000);
+  const abort = () => reject(signal!.reason);
+  signal?.addEventListener('abort', abort);
+  thread.on('message', (message: ThreadMessage) => {
+    timer.refresh();
+    if ('index' in message) return resolve(message);
+    if ('refusal' in message) {
+      const { kind, code, detail, members } = message.refusal;
+      return reject(new RefusedError(kind, code, detail, members));
+    }
+    try {
+      onProgress?.(message.rowCount);
+    } catch (error) {
+      reject(error);
+    }
+  });
+  thread.on('error', (error: NodeJS.ErrnoException) => {
+    const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+    reject(
+      isOutOfMemory ? tooMany({ en: 'MiB of memory for reading', zh: 'MiB 读取内存' }, HEAP_MAX_MB) : error,
+    );
+  });
+  thread.on('exit', () => reject(new Error('The thread that reads a table ended without an answer')));
+  try {
+    return await promise;
+  } finally {
+    signal?.removeEventListener('abort', abort);
+    // The thread must have ended before its files are closed, because their numbers are then given to other files.
+    await thread.terminate();
+    clearTimeout(timer);
+  }
+}
+
+function tableOf<Name extends string>(
+  { index, readGroup, close }: StoredRows,
+  names: readonly Name[],
+): Table<Name> {
+  return {
+    layout: index.layout as TableLayout<Name>,
+    rowCount: index.rowCount,
+    async *rows() {
+      for (const { no, sheet, positions } of index.groups) {
+        const stored: StoredRow[] = JSON.parse(await readGroup(no));
+        yield stored.map(([rowNo, values, written, faults]) => {
+          const cells = {} as Record<Name, string | null>;
+          for (const [at, name] of names.entries()) cells[name] = values[at] ?? null;
+          const inLayout = positions.map((position) => written[position] ?? null);
+          return { sheet, rowNo, cells, written: inLayout, faults: faults as RowFault<Name>[] };
+        });
+      }
+    },
+    [Symbol.asyncDispose]: close,
+  };
+}

@@ -1,0 +1,108 @@
+/** Reads the values of a row under given headings, and names all its faults (FIL-5, FIL-6). */
+import { findOtherUnit, notInYuan, type Reading, readDecimal } from '../domain/spellings.ts';
+import type { Text } from '../domain/text.ts';
+import { readCell } from './cell-values.ts';
+import type { Headings } from './heading-rows.ts';
+import { normaliseHeading } from './headings.ts';
+import { type SheetCell, type SheetRow, shownText } from './sheet.ts';
+import type { ShiftFinder } from './shifted-cells.ts';
+import type { ColumnKind, RowFault, TableColumns } from './table.ts';
+
+/** A wanted column, and where the table has it. */
+export interface PlacedColumn {
+  readonly name: string;
+  readonly kind: ColumnKind;
+  readonly isRequired: boolean;
+  /** -1 if the table lacks the column. */
+  readonly position: number;
+  /** As written in the file, if it has the column. */
+  readonly heading: Text;
+  /** The unit of an amount, if it is not the yuan. */
+  readonly otherUnit: string | null;
+  readonly isPercent: boolean;
+}
+
+export interface RowValues {
+  /** In the order of the wanted columns. */
+  readonly values: (string | null)[];
+  readonly faults: RowFault[];
+}
+
+/** @param declaredUnit what a line above the table says */
+export function placeColumns(
+  columns: TableColumns,
+  headings: Headings,
+  declaredUnit: string | null,
+): PlacedColumn[] {
+  return Object.entries(columns).map(([name, { kind, required, heading }]) => {
+    const position = headings.columns.findIndex((column) => column.name === name);
+    const written = headings.columns[position]?.text;
+    const unitText = (written ?? '').normalize('NFKC');
+    const saysYuan = /[(/ :]元|人民币\)|CNY|RMB/i.test(unitText);
+    return {
+      name,
+      kind,
+      isRequired: required === true,
+      position,
+      heading: written === undefined ? heading : { en: written, zh: written },
+      otherUnit: kind === 'amount' ? (findOtherUnit(unitText) ?? (saysYuan ? null : declaredUnit)) : null,
+      isPercent: kind === 'decimal' && unitText.includes('%'),
+    };
+  });
+}
+
+const EMPTY = { value: '' };
+const REQUIRED = { en: 'must not be empty', zh: '不能为空' };
+const CURRENCY_HEADING = /^(交易|付款|结算)?(币种|币别|货币|currency)$|^金额单位$/;
+
+export class RowReader {
+  readonly #columns: readonly PlacedColumn[];
+  readonly #shifts: ShiftFinder | null;
+  readonly #currencyPosition: number;
+
+  /** @param shifts only a CSV file has cells that can shift */
+  constructor(columns: readonly PlacedColumn[], headings: Headings, shifts: ShiftFinder | null) {
+    this.#columns = columns;
+    this.#shifts = shifts;
+    this.#currencyPosition = headings.columns.findIndex(({ text }) =>
+      CURRENCY_HEADING.test(normaliseHeading(text)),
+    );
+  }
+
+  read(row: SheetRow): RowValues {
+    const shift = this.#shifts?.find(row) ?? null;
+    const faults: RowFault[] = shift === null ? [] : [{ column: null, message: shift }];
+    const currency = this.#currencyPosition === -1 ? null : shownText(row.cells[this.#currencyPosition]);
+    const rowUnit = currency === null ? null : findOtherUnit(currency);
+    const values = this.#columns.map((column) => {
+      // No number of a shifted row can be trusted. Its other values only help to find it.
+      if (shift !== null && (column.kind === 'amount' || column.kind === 'decimal')) return null;
+      const reading = readIn(
+        column,
+        column.position === -1 ? null : (row.cells[column.position] ?? null),
+        rowUnit,
+      );
+      if ('value' in reading && reading.value !== '') return reading.value;
+      const fault = 'fault' in reading ? reading.fault : column.isRequired ? REQUIRED : null;
+      if (fault !== null && shift === null) {
+        const { en, zh } = column.heading;
+        faults.push({
+          column: column.name,
+          message: { en: `“${en}” ${fault.en}.`, zh: `“${zh}”${fault.zh}。` },
+        });
+      }
+      return null;
+    });
+    return { values, faults };
+  }
+}
+
+function readIn(column: PlacedColumn, cell: SheetCell, rowUnit: string | null): Reading {
+  if (cell === null) return EMPTY;
+  const unit = column.kind === 'amount' ? (column.otherUnit ?? rowUnit) : null;
+  if (unit !== null) return notInYuan(unit);
+  const reading = readCell(cell, column.kind);
+  const needsPercent =
+    column.isPercent && 'value' in reading && reading.value !== '' && !/[%％]$/.test(shownText(cell)!);
+  return needsPercent ? readDecimal(`${reading.value}%`) : reading;
+}

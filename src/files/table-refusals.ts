@@ -1,0 +1,146 @@
+/** The limits of a table file, and the reasons for which a file is refused as a whole (FIL-8). */
+import type { Text } from '../domain/text.ts';
+import { RefusedError } from '../errors.ts';
+import type { TableLimits } from './table.ts';
+
+const MIB = 2 ** 20;
+
+export const TABLE_LIMITS: TableLimits = {
+  rowsMax: 200_000,
+  bytesMax: 100 * MIB,
+  unzippedBytesMax: 400 * MIB,
+  // As many characters as a cell of Excel holds.
+  cellLengthMax: 32_767,
+};
+/** Values may stand in the columns A to ZZ. */
+export const COLUMNS_MAX = 702;
+
+const count = (number: number) => number.toLocaleString('en');
+
+function size(bytes: number): string {
+  return bytes % MIB === 0 ? `${bytes / MIB} MiB` : `${count(bytes)} B`;
+}
+
+/** Lists texts in quotes: “a”, “b”. */
+export function quoted(texts: readonly (Text | string)[]): Text {
+  const list = (language: keyof Text) =>
+    texts.map((text) => `“${typeof text === 'string' ? shortened(text) : text[language]}”`);
+  return { en: list('en').join(', '), zh: list('zh').join('、') };
+}
+
+export function shortened(text: string, lengthMax = 60): string {
+  return text.length > lengthMax ? `${text.slice(0, lengthMax).toWellFormed()}…` : text;
+}
+
+function tooLarge(en: string, zh: string): RefusedError {
+  return new RefusedError('too-large', 'FILE_TOO_LARGE', { en, zh });
+}
+
+export function tooManyBytes(bytesMax = TABLE_LIMITS.bytesMax): RefusedError {
+  return tooLarge(
+    `The file is larger than the limit of ${size(bytesMax)}. Divide it into several files.`,
+    `文件超过 ${size(bytesMax)} 的上限。请分成多个文件。`,
+  );
+}
+
+export function xlsTooLarge(bytesMax: number): RefusedError {
+  return tooLarge(
+    `The file is larger than the limit of ${size(bytesMax)} for the old XLS format. Save it as XLSX without a password, or as CSV.`,
+    `文件超过旧版 XLS 格式 ${size(bytesMax)} 的上限。请另存为不带密码的 XLSX 或 CSV 文件。`,
+  );
+}
+
+export function tooLargeUnzipped(bytesMax: number): RefusedError {
+  return tooLarge(
+    `Unzipped, the workbook is larger than the limit of ${size(bytesMax)}. Copy the rows that you need into a new file.`,
+    `工作簿解压后超过 ${size(bytesMax)} 的上限。请将需要的行复制到新文件。`,
+  );
+}
+
+export function cellTooLong(lengthMax: number): RefusedError {
+  return tooLarge(
+    `A cell is longer than the limit of ${count(lengthMax)} characters. Shorten it.`,
+    `有单元格超过 ${count(lengthMax)} 个字符的上限。请缩短其内容。`,
+  );
+}
+
+/** For limits that no ordinary file reaches. @param what the plural of what is counted, in Chinese with its measure word */
+export function tooMany(what: Text, max: number): RefusedError {
+  return tooLarge(
+    `The file exceeds the limit of ${count(max)} ${what.en}. Copy the cells that you need into a new file.`,
+    `文件超过 ${count(max)} ${what.zh}的上限。请将需要的单元格复制到新文件。`,
+  );
+}
+
+export function tooManyColumns(): RefusedError {
+  return tooMany({ en: 'columns', zh: '列' }, COLUMNS_MAX);
+}
+
+export function tooManyRows(rowsMax: number): RefusedError {
+  return new RefusedError('too-large', 'TOO_MANY_ROWS', {
+    en: `The file has more rows than the limit of ${count(rowsMax)}. Divide it into several files.`,
+    zh: `文件超过 ${count(rowsMax)} 行的上限。请分成多个文件。`,
+  });
+}
+
+export function noFile(): RefusedError {
+  return new RefusedError('invalid', 'NO_FILE', {
+    en: 'The file is empty, or the request has no file. Send the file as the body.',
+    zh: '文件为空，或请求中没有文件。请将文件作为请求体发送。',
+  });
+}
+
+/** @param notes they may name the cause, such as a hidden sheet */
+export function noRows(notes: readonly Text[]): RefusedError {
+  return new RefusedError('invalid', 'NO_ROWS', {
+    en: ['The file has no rows below its headings.', ...notes.map((note) => note.en)].join(' '),
+    zh: ['文件的标题行下没有数据。', ...notes.map((note) => note.zh)].join(''),
+  });
+}
+
+export function unreadable(): RefusedError {
+  return new RefusedError('unsupported', 'UNREADABLE_FILE', {
+    en: 'The file cannot be read: it is damaged, has a password or is not a table. Save it as XLSX without a password, or as CSV, and upload it again.',
+    zh: '无法读取该文件：文件已损坏、带有密码或不是表格。请另存为不带密码的 XLSX 或 CSV 文件后重新上传。',
+  });
+}
+
+export function wrongEncoding(): RefusedError {
+  return new RefusedError('unsupported', 'UNREADABLE_FILE', {
+    en: 'The encoding of the file is unknown, mixed or not the declared one. Save it as CSV in UTF-8 or GBK, or as XLSX.',
+    zh: '文件的编码无法识别、混用了多种编码或与声明的不符。请另存为 UTF-8 或 GBK 编码的 CSV 文件，或 XLSX 文件。',
+  });
+}
+
+export function malformedCsv(line: number): RefusedError {
+  const detail = {
+    en: `Line ${line} of the file has a quote in the wrong place, or lacks a closing quote. Put the whole cell in quotes, and write a quote inside it twice.`,
+    zh: `文件第 ${line} 行的引号有误或缺少右引号。请将整个单元格加引号，其中的引号写两次。`,
+  };
+  return new RefusedError('invalid', 'MALFORMED_CSV', detail, { line });
+}
+
+export function monthsAsColumns(months: readonly string[]): RefusedError {
+  const list = quoted(months.slice(0, 3));
+  return new RefusedError('invalid', 'MONTHS_AS_COLUMNS', {
+    en: `The file has months as columns (${list.en}). Write one row for each station and month, with one column for the month and one for the amount.`,
+    zh: `文件把月份作为列（${list.zh}）。请改为每个电站每个月一行，月份和金额各占一列。`,
+  });
+}
+
+export function headingTwice(column: Text, headings: readonly string[]): RefusedError {
+  const list = quoted(headings);
+  return new RefusedError('invalid', 'HEADING_TWICE', {
+    en: `The file has more than one column for “${column.en}”: ${list.en}. Keep only one of them.`,
+    zh: `文件中有多列表示“${column.zh}”：${list.zh}。请只保留其中一列。`,
+  });
+}
+
+export function headingsMissing(columns: readonly Text[], unknownHeadings: readonly string[]): RefusedError {
+  const [missing, unknown] = [quoted(columns), quoted(unknownHeadings.slice(0, 30))];
+  const hasUnknown = unknownHeadings.length > 0;
+  return new RefusedError('invalid', 'HEADINGS_MISSING', {
+    en: `The file needs a row with headings. These are missing: ${missing.en}.${hasUnknown ? ` These were not understood: ${unknown.en}.` : ''}`,
+    zh: `文件必须有标题行。缺少：${missing.zh}。${hasUnknown ? `无法识别的标题：${unknown.zh}。` : ''}`,
+  });
+}
