@@ -2,5 +2,6 @@
 import { showFirstSteps } from './overview/first-steps.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/earlier-payments.ts';
 import type { Route } from './route.ts';
+import { STATION_ROUTES } from './stations/routes.ts';
 
-export const ROUTES: readonly Route[] = [showFirstSteps, ...EARLIER_PAYMENT_ROUTES];
+export const ROUTES: readonly Route[] = [showFirstSteps, ...EARLIER_PAYMENT_ROUTES, ...STATION_ROUTES];

@@ -8,16 +8,21 @@
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import { findStations } from '../actions/stations/find-named.ts';
+import { shortText } from '../api/stations/fields.ts';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
-import { isId } from '../domain/ids.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
+import { STATION_NO_LENGTH_MAX } from '../domain/stations/station.ts';
+import { andOthers } from '../domain/text.ts';
+import { RefusedError } from '../errors.ts';
 import { traceIdOf } from '../http/trace.ts';
-import type { RequestWithPointer } from '../ledger/platform-bill-state.ts';
+import { keyOf, type RequestWithPointer } from '../ledger/platform-bill-state.ts';
 import { writePlatformBills } from '../ledger/write-platform-bills.ts';
+import type { Sql } from '../store/sql.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
 import * as fields from './body-fields.ts';
-import { readBody } from './read-body.ts';
+import { malformedBody, readBody } from './read-body.ts';
 import { AMOUNT_NEEDED, message } from './schema-texts.ts';
 
 /** Bills in one request. One task of the stage `income-diff` can compare the same number. */
@@ -28,14 +33,21 @@ const BILLS_NEEDED = message({
   zh: `bills 与 deletions 合计必须为 1 至 ${BILLS_MAX} 笔账单`,
 });
 
-/** Zod's `message` is English only. `params` carries both languages to `readBody`. */
-function duplicateIssue(pointer: string) {
-  const text = { en: `has the same station and month as ${pointer}`, zh: `与 ${pointer} 的电站和账期重复` };
-  return { message: text.en, params: text };
-}
+const STATION_NEEDED = {
+  path: ['platformStationId'],
+  message: message({
+    en: 'is required, unless platformStationNo is given',
+    zh: '必填，除非已提供 platformStationNo',
+  }),
+};
+const namesStation = (entry: {
+  readonly platformStationId?: unknown;
+  readonly platformStationNo?: unknown;
+}) => (entry.platformStationId ?? entry.platformStationNo) !== undefined;
 
 const stationMonth = {
-  platformStationId: fields.id,
+  platformStationId: fields.id.optional(),
+  platformStationNo: shortText(STATION_NO_LENGTH_MAX).optional().meta({ description: 'Instead of the id.' }),
   billYearMonth: z.string().refine(
     (text) => isMonth(text) && text >= FIRST_BILL_MONTH,
     message({
@@ -68,45 +80,29 @@ const bill = z.strictObject({
 export const platformBillsBody = z
   .strictObject({
     partnerOrgId: fields.id,
-    bills: z.array(bill).default([]),
-    deletions: z.array(z.strictObject(stationMonth)).default([]),
+    bills: z.array(bill.refine(namesStation, STATION_NEEDED)).default([]),
+    deletions: z.array(z.strictObject(stationMonth).refine(namesStation, STATION_NEEDED)).default([]),
   })
-  .superRefine((body, context) => {
-    const count = body.bills.length + body.deletions.length;
-    if (count === 0 || count > BILLS_MAX) {
-      context.addIssue({ code: 'custom', message: BILLS_NEEDED });
-      return;
-    }
-    const firstPointerByKey = new Map<string, string>();
-    for (const { pointer, platformStationId, billYearMonth } of entriesWithPointers(body)) {
-      // This check also runs when a field has failed its own check, so the id may be malformed.
-      if (!isId(platformStationId)) continue;
-      const key = `${BigInt(platformStationId)}/${billYearMonth}`;
-      const path = pointer.slice(1).split('/');
-      if (firstPointerByKey.has(key))
-        context.addIssue({ code: 'custom', path, ...duplicateIssue(firstPointerByKey.get(key)!) });
-      else firstPointerByKey.set(key, pointer);
-    }
-  });
+  .refine(
+    ({ bills, deletions }) =>
+      bills.length + deletions.length > 0 && bills.length + deletions.length <= BILLS_MAX,
+    BILLS_NEEDED,
+  );
 
 export function changePlatformBillsRoute({ store }: Engine): RequestHandler {
   return async (request, response) => {
-    const body = readBody(request, platformBillsBody);
-    const { bills, deletions, partnerOrgId } = body;
-    const requests: RequestWithPointer[] = [
-      ...bills.map(({ platformStationId, billYearMonth, ...amounts }, index) => ({
+    const { bills, deletions, partnerOrgId } = readBody(request, platformBillsBody);
+    const requests = await withStationIds(store, [
+      ...bills.map(({ platformStationId, platformStationNo, billYearMonth, ...amounts }, index) => ({
         pointer: `/bills/${index}`,
-        platformStationId: withoutLeadingZeros(platformStationId),
+        platformStationId,
+        platformStationNo,
         billYearMonth,
         amounts,
       })),
-      ...deletions.map(({ platformStationId, billYearMonth }, index) => ({
-        pointer: `/deletions/${index}`,
-        platformStationId: withoutLeadingZeros(platformStationId),
-        billYearMonth,
-        amounts: null,
-      })),
-    ];
+      ...deletions.map((deletion, index) => ({ ...deletion, pointer: `/deletions/${index}`, amounts: null })),
+    ]);
+    refuseRepeated(requests);
     const command = {
       partnerOrgId: withoutLeadingZeros(partnerOrgId),
       requests,
@@ -117,18 +113,52 @@ export function changePlatformBillsRoute({ store }: Engine): RequestHandler {
   };
 }
 
-interface StationMonth {
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
+type Entry = Omit<RequestWithPointer, 'platformStationId'> & {
+  readonly platformStationId?: string | undefined;
+  readonly platformStationNo?: string | undefined;
+};
+
+/** @throws RefusedError with a fault for each number that names no station, or several */
+async function withStationIds(db: Sql, entries: readonly Entry[]): Promise<RequestWithPointer[]> {
+  const idOf = ({ platformStationId: id }: Entry) => (id === undefined ? null : withoutLeadingZeros(id));
+  const stations = await findStations(
+    db,
+    entries.map((entry) =>
+      entry.platformStationNo === undefined
+        ? {}
+        : { platformStationNo: entry.platformStationNo, platformStationId: idOf(entry) },
+    ),
+  );
+  const faults = entries.flatMap(({ pointer, platformStationNo, billYearMonth }, at) =>
+    stations[at]!.faults.map((fault) => ({ pointer, ...fault, platformStationNo, billYearMonth })),
+  );
+  const [first] = faults;
+  if (first !== undefined) {
+    const others = andOthers(faults.length, 1, '处');
+    const detail = {
+      en: `Nothing was saved (${first.pointer}${others.en}). ${first.message.en}`,
+      zh: `未保存任何数据（${first.pointer}${others.zh}）。${first.message.zh}`,
+    };
+    throw new RefusedError('invalid', first.code, detail, { faults });
+  }
+  return entries.map((entry, at) => {
+    const { pointer, billYearMonth, amounts } = entry;
+    return { pointer, billYearMonth, amounts, platformStationId: idOf(entry) ?? stations[at]!.found!.id };
+  });
 }
 
-function entriesWithPointers(body: {
-  readonly bills: readonly StationMonth[];
-  readonly deletions: readonly StationMonth[];
-}) {
-  const withPointers = (list: 'bills' | 'deletions') =>
-    body[list].map((one, index) => ({ ...one, pointer: `/${list}/${index}` }));
-  return [...withPointers('bills'), ...withPointers('deletions')];
+/** @throws Problem 400 if a station and month occur twice */
+function refuseRepeated(requests: readonly RequestWithPointer[]): void {
+  const faults = [...Map.groupBy(requests, keyOf).values()].flatMap(([first, ...repeated]) =>
+    repeated.map(({ pointer }) => ({
+      pointer,
+      message: {
+        en: `has the same station and month as ${first!.pointer}`,
+        zh: `与 ${first!.pointer} 的电站和账期重复`,
+      },
+    })),
+  );
+  if (faults.length > 0) throw malformedBody(faults);
 }
 
 /** `007` is the id 7. */

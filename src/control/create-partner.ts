@@ -14,7 +14,9 @@ import { readBody } from './read-body.ts';
 import { IS_BLANK, message } from './schema-texts.ts';
 
 export const newPartnerBody = z.strictObject({
-  partnerOrgId: fields.partnerOrgId,
+  partnerOrgId: fields.partnerOrgId
+    .optional()
+    .meta({ description: 'If it is left out, an id is generated.' }),
   orgCode: z
     .string()
     .regex(
@@ -35,9 +37,9 @@ export function createPartnerRoute(engine: Engine): RequestHandler {
   return async (request, response) => {
     const { caps, ...given } = readBody(request, newPartnerBody);
     const partner = { ...given, caps: fields.mergeCaps({}, caps) };
-    await createPartner(engine.store, partner, operatorName(request));
-    const created = await findPartner(engine.store, partner.partnerOrgId);
-    if (created === null) throw noSuchPartner(partner.partnerOrgId);
+    const partnerOrgId = await createPartner(engine.store, partner, operatorName(request));
+    const created = await findPartner(engine.store, partnerOrgId);
+    if (created === null) throw noSuchPartner(partnerOrgId);
     response.status(201).json(partnerView(created));
   };
 }

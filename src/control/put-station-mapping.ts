@@ -6,11 +6,21 @@
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import { getOrCreateCompany } from '../actions/stations/change-companies.ts';
+import { findStations } from '../actions/stations/find-named.ts';
+import { plainId, shortText } from '../api/stations/fields.ts';
 import type { MappingRefusal } from '../domain/judge-mapping.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
+import { OVERLAP_REASON_MAX } from '../domain/station-mapping.ts';
+import {
+  HOUSEHOLD_NAME_LENGTH_MAX,
+  NAME_LENGTH_MAX,
+  STATION_NO_LENGTH_MAX,
+} from '../domain/stations/station.ts';
 import { RefusedError } from '../errors.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { changeMappings, type MappingOutcome } from '../mappings/change-mappings.ts';
+import { companyOf, findCompanies } from '../mappings/find-companies.ts';
 import { findPartner } from '../store/partners/partners.ts';
 import { listMappingsOfStations, type MappingRow } from '../store/partners/station-mapping-changes.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
@@ -20,28 +30,32 @@ import { mappingView } from './list-station-mappings.ts';
 import { nameHousehold } from './name-household.ts';
 import { readBody } from './read-body.ts';
 import { reasonForAudit } from './reason-body.ts';
-import { IS_BLANK, MUST_BE_MONTH, message } from './schema-texts.ts';
+import { MUST_BE_MONTH, message } from './schema-texts.ts';
 
-export const STATION_NO_LENGTH_MAX = 64;
-
-const name = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
 const month = z.string().refine((text) => isMonth(text) && text >= FIRST_BILL_MONTH, MUST_BE_MONTH);
 
 export const stationMappingBody = z
   .strictObject({
     partnerOrgId: id,
-    partnerStationNo: name(STATION_NO_LENGTH_MAX),
+    partnerStationNo: shortText(STATION_NO_LENGTH_MAX),
     /** Null leaves the mapping incomplete: its platform station is not known yet. */
-    platformStationId: id.nullable().optional(),
-    // A new mapping needs the next four fields. An existing mapping keeps the fields that are left out.
-    partnerStationId: name(64).optional(),
-    projectCompanyId: id.optional(),
-    projectCompanyName: name(120).optional(),
+    platformStationId: plainId.nullable().optional(),
+    platformStationNo: shortText(STATION_NO_LENGTH_MAX)
+      .optional()
+      .meta({ description: 'Instead of the id.' }),
+    // An existing mapping keeps the fields that are left out.
+    partnerStationId: shortText(STATION_NO_LENGTH_MAX).optional(),
+    projectCompanyId: plainId.optional().meta({
+      description:
+        'The id or the name is enough. Without both, a new mapping gets the company of our station.',
+    }),
+    projectCompanyName: shortText(NAME_LENGTH_MAX).optional(),
+    /** A new mapping needs it. */
     activeFromMonth: month.optional(),
     /** The last month of the mapping. Null means no end. */
     activeToMonth: month.nullable().optional(),
     /** Replaces the name that the partner pushes. Null shows the pushed name again. */
-    householdName: name(64).nullable().optional(),
+    householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
     /** The months may overlap another partner's mapping of the same platform station. */
     allowOverlap: z.boolean().optional(),
     reason: reasonForAudit.optional(),
@@ -50,9 +64,6 @@ export const stationMappingBody = z
     path: ['reason'],
     message: message({ en: 'is required with allowOverlap', zh: '使用 allowOverlap 时必须填写' }),
   });
-
-/** The length of the database column that stores why an overlap was allowed. */
-export const OVERLAP_REASON_MAX = 255;
 
 type MappingRequest = z.infer<typeof stationMappingBody>;
 
@@ -76,12 +87,41 @@ async function put(
   if ((await findPartner(tx, partner)) === null) throw noSuchPartner(partner);
   const overlap =
     allowOverlap === true ? { overlapAllowedBecause: fields.reason!.slice(0, OVERLAP_REASON_MAX) } : {};
-  const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...overlap }], actor);
+  const named = { ...(await findStation(tx, requested)), ...(await findCompany(tx, requested, actor)) };
+  const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...named, ...overlap }], actor);
   throwIfRefused(outcome!);
   const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
   const withHousehold =
     householdName === undefined ? mapping! : await nameHousehold(tx, mapping!, householdName, actor);
   return { isNew: outcome!.kind === 'CREATED', mapping: withHousehold };
+}
+
+/** @throws RefusedError if the number names no station, or several */
+async function findStation(tx: Transaction, { platformStationNo, platformStationId = null }: MappingRequest) {
+  if (platformStationNo === undefined) return {};
+  const [named] = await findStations(tx, [{ platformStationNo, platformStationId }]);
+  const [fault] = named!.faults;
+  if (fault !== undefined) throw new RefusedError('invalid', fault.code, fault.message);
+  return { platformStationId: named!.found!.id };
+}
+
+/** Finds a company that is given only by its name. For a new mapping, a new name creates a company. */
+async function findCompany(tx: Transaction, requested: MappingRequest, actor: string) {
+  const {
+    partnerOrgId,
+    partnerStationNo,
+    projectCompanyId: id,
+    projectCompanyName: name,
+    reason = null,
+  } = requested;
+  if (id !== undefined || name === undefined) return {};
+  const [before] = await listMappingsOfStations(tx, partnerOrgId, [partnerStationNo]);
+  // An existing mapping keeps its company under the new name, as long as no other company has that name.
+  if (before !== undefined && (await findCompanies(tx, { names: [name] })).named(name).length === 0)
+    return {};
+  return {
+    projectCompanyId: await getOrCreateCompany(tx, { id, name }, companyOf(before), { actor, reason }),
+  };
 }
 
 /** @throws RefusedError if the mapping was refused */

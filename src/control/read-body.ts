@@ -68,7 +68,7 @@ export function readBody<Schema extends z.ZodType>(
   throw malformedBody(faults);
 }
 
-function malformedBody(faults: readonly Fault[]): Problem {
+export function malformedBody(faults: readonly Fault[]): Problem {
   const { en, zh } = joinTexts(
     faults.map(({ pointer, message }) =>
       pointer === '' ? message : { en: `${pointer}: ${message.en}`, zh: `${pointer}：${message.zh}` },

@@ -72,7 +72,7 @@ export function judgeMapping(
   if (refusal !== null) return { refusal };
   const overlap = judgeOverlap(before, after, requested, facts);
   if (!('overlapReason' in overlap)) return { refusal: overlap };
-  const taken = refuseTaken(after, facts);
+  const taken = refuseTaken(requested.platformStationNo ?? after.platformStationId, facts);
   if (taken !== null) return { refusal: taken };
   return { refusal: null, mapping: { ...after, ...overlap } };
 }
@@ -103,14 +103,14 @@ function refuseMonths({ activeFromMonth, activeToMonth }: MappingFields): Mappin
   };
 }
 
-function refuseTaken({ platformStationId }: MappingFields, { takenBy }: MappingFacts): MappingRefusal | null {
+function refuseTaken(station: string | null, { takenBy }: MappingFacts): MappingRefusal | null {
   if (takenBy === null) return null;
   return {
     kind: 'conflict',
     code: 'PLATFORM_STATION_TAKEN',
     fault: {
-      en: `Another station of this partner, ${takenBy}, is already mapped to platform station ${platformStationId}.`,
-      zh: `该合作方的另一电站 ${takenBy} 已映射到平台电站 ${platformStationId}。`,
+      en: `Another station of this partner, ${takenBy}, is already mapped to platform station ${station}.`,
+      zh: `该合作方的另一电站 ${takenBy} 已映射到平台电站 ${station}。`,
     },
     remedy: {
       en: 'Check both stations; two stations of a partner cannot have the same platform station.',
@@ -153,6 +153,7 @@ function judgeOverlap(
       };
     }),
   );
+  const station = requested.platformStationNo ?? platformStationId;
   const overlaps = newlyShared.map(({ other, period }) => ({
     partnerOrgId: other.partnerOrgId,
     partnerName: other.partnerName,
@@ -166,8 +167,8 @@ function judgeOverlap(
     kind: 'conflict',
     code: 'MAPPING_OVERLAP',
     fault: {
-      en: `Two partners could be paid for platform station ${platformStationId}: ${overlapText.en}.`,
-      zh: `平台电站 ${platformStationId} 可能向两个合作方付款：${overlapText.zh}。`,
+      en: `Two partners could be paid for platform station ${station}: ${overlapText.en}.`,
+      zh: `平台电站 ${station} 可能向两个合作方付款：${overlapText.zh}。`,
     },
     remedy: {
       en: 'End the other mapping earlier (activeToMonth), choose other months, or send allowOverlap: true with a reason.',

@@ -6,6 +6,7 @@ import { isActive, type MappingPeriod, periodText } from './mapping-period.ts';
 import { pointerTo, type Refusal, refusal } from './refusal.ts';
 
 export interface MappedStation extends MappingPeriod {
+  /** Empty if none is registered. Then the partner may send any. */
   readonly partnerStationId: string;
   /** If null, bills are accepted, but they are compared only after the mapping was completed (DEC-3). */
   readonly platformStationId: string | null;
@@ -44,6 +45,7 @@ export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
   const { mapping } = context;
   if (
     mapping !== null &&
+    mapping.partnerStationId !== '' &&
     row.partnerStationId !== null &&
     row.partnerStationId !== mapping.partnerStationId
   ) {

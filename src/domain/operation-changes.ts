@@ -122,6 +122,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   settlementAmount: money('settlement', '结算金额'),
   signing: field('requests', '请求', SIGNING),
   stage: field('stage', '处理阶段', STAGE_WORDS),
+  stationNo: field('our station number', '平台站号'),
   status: field('status', '状态', {
     ...APPROVAL_STATUS_WORDS,
     ...TASK_STATUS_WORDS,

@@ -4,6 +4,8 @@ import { OPERATION_WORDS, type OperationAction } from './words/operations.ts';
 export const SUBJECT_KINDS = [
   'PARTNER',
   'STATION',
+  'OWN_STATION',
+  'COMPANY',
   'BILL',
   'ORDER',
   'SESSION',
@@ -23,6 +25,8 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['FULL_REFRESH', 'PARTNER'],
   ['STATION_MAPPING_', 'STATION'],
   ['EARLIER_PAYMENT_', 'STATION'],
+  ['PLATFORM_STATION_', 'OWN_STATION'],
+  ['PROJECT_COMPANY_', 'COMPANY'],
   ['BILL_VERIFICATION', 'BILL'],
   ['DOUBLE_PAYMENT_', 'BILL'],
   ['PAYMENT_SESSION_', 'SESSION'],

@@ -4,7 +4,7 @@ import type { MappingPeriod } from './mapping-period.ts';
 export interface MappingFields extends MappingPeriod {
   readonly partnerOrgId: string;
   readonly partnerStationNo: string;
-  /** The partner's own id of the station. Stations are looked up by their number, not by this id. */
+  /** The partner's own id of the station; empty if none is registered. Stations are looked up by their number. */
   readonly partnerStationId: string;
   /** If null, bills are stored, but not compared until the mapping was completed (DEC-3). */
   readonly platformStationId: string | null;
@@ -22,6 +22,8 @@ export interface MappingRequest {
   readonly partnerStationNo: string;
   /** A platform station cannot be removed from a mapping, so null leaves it unchanged. */
   readonly platformStationId?: string | null | undefined;
+  /** The number of that station, by which a refusal then names it. */
+  readonly platformStationNo?: string | undefined;
   readonly partnerStationId?: string | undefined;
   readonly projectCompanyId?: string | undefined;
   readonly projectCompanyName?: string | undefined;
@@ -42,12 +44,10 @@ export interface MappingRequest {
   readonly seenTime?: string | null | undefined;
 }
 
-const REQUIRED_FIELDS = [
-  'partnerStationId',
-  'projectCompanyId',
-  'projectCompanyName',
-  'activeFromMonth',
-] as const;
+/** The length of the database column that stores why an overlap was allowed. */
+export const OVERLAP_REASON_MAX = 255;
+
+const REQUIRED_FIELDS = ['projectCompanyId', 'projectCompanyName', 'activeFromMonth'] as const;
 
 /** @returns the fields that a new mapping needs and the request does not have */
 export function missingFields(requested: MappingRequest): string[] {
@@ -63,7 +63,7 @@ export function requestedMapping(
   return {
     partnerOrgId,
     partnerStationNo: before?.partnerStationNo ?? requested.partnerStationNo,
-    partnerStationId: (requested.partnerStationId ?? before?.partnerStationId)!,
+    partnerStationId: requested.partnerStationId ?? before?.partnerStationId ?? '',
     platformStationId: requested.platformStationId ?? before?.platformStationId ?? null,
     projectCompanyId: (requested.projectCompanyId ?? before?.projectCompanyId)!,
     projectCompanyName: (requested.projectCompanyName ?? before?.projectCompanyName)!,

@@ -20,7 +20,7 @@ import {
   type StoredPlatformBill,
 } from '../store/bills/platform-bills.ts';
 import { listLocksOf } from '../store/payments/bill-locks.ts';
-import type { Transaction } from '../store/transaction.ts';
+import type { Sql } from '../store/sql.ts';
 
 /** The requested change of one bill, with its JSON pointer in the request body. */
 export type RequestWithPointer = PlatformBillRequest & { readonly pointer: string };
@@ -30,35 +30,38 @@ export interface PlatformBillCommand {
   /** Each station and month occurs only once. */
   readonly requests: readonly RequestWithPointer[];
   readonly actor: string;
+  readonly reason?: string | null;
   readonly traceId: string;
 }
+
+type StationMonth = Pick<PlatformBillRequest, 'platformStationId' | 'billYearMonth'>;
 
 export interface PlatformBillState {
   readonly stations: ReadonlyMap<string, NamedStation>;
   /** Account ids by platform station id. */
   readonly accounts: ReadonlyMap<string, string>;
   /** Everything that decides whether this change is allowed, and what it would do. */
-  factsOf(requested: PlatformBillRequest): PlatformBillFacts;
+  factsOf(requested: StationMonth): PlatformBillFacts;
   /** The stored bill of this station and month, even if it is marked as deleted. */
-  billOf(requested: PlatformBillRequest): StoredPlatformBill | null;
+  billOf(requested: StationMonth): StoredPlatformBill | null;
 }
 
 export async function readPlatformBillState(
-  tx: Transaction,
-  command: PlatformBillCommand,
+  db: Sql,
+  command: { readonly partnerOrgId: string; readonly requests: readonly StationMonth[] },
   currentMonth: string,
 ): Promise<PlatformBillState> {
   const { partnerOrgId, requests } = command;
   const stationIds = [...new Set(requests.map((requested) => requested.platformStationId))];
-  const stations = await listNamedStations(tx, partnerOrgId, stationIds);
-  const accounts = await listPlatformAccounts(tx, partnerOrgId, stationIds);
+  const stations = await listNamedStations(db, partnerOrgId, stationIds);
+  const accounts = await listPlatformAccounts(db, partnerOrgId, stationIds);
   const bills = await listStoredPlatformBills(
-    tx,
+    db,
     accounts.map((account) => account.accountId),
     [...new Set(requests.map((requested) => requested.billYearMonth))],
   );
   const locks = await listLocksOf(
-    tx,
+    db,
     requests.map((requested) => ({
       platformStationId: requested.platformStationId,
       month: requested.billYearMonth,
@@ -68,7 +71,7 @@ export async function readPlatformBillState(
   const accountsByStation = Map.groupBy(accounts, (account) => account.platformStationId);
   const billOf = new Map(bills.map((bill) => [`${bill.customerAccountId}/${bill.billYearMonth}`, bill]));
   const locked = new Map(locks.map((lock) => [`${lock.platformStationId}/${lock.month}`, lock.locked]));
-  const findBill = (requested: PlatformBillRequest) =>
+  const findBill = (requested: StationMonth) =>
     billOf.get(`${accountOf.get(requested.platformStationId)}/${requested.billYearMonth}`) ?? null;
   return {
     stations,
@@ -115,7 +118,7 @@ export function refuseFaults(requests: readonly RequestWithPointer[], state: Pla
   throw new RefusedError(first.kind, first.code, detail, { faults: faults.map(faultView) });
 }
 
-const FAULT_TEXTS: Readonly<Record<PlatformBillFaultCode, Text>> = {
+export const FAULT_TEXTS: Readonly<Record<PlatformBillFaultCode, Text>> = {
   MONTH_IN_FUTURE: {
     en: 'the month is in the future; use the current month in Shanghai or an earlier one',
     zh: '账期不能晚于当前月份（上海时间）',
@@ -146,6 +149,6 @@ export function amountsOf(bill: PlatformBillAmounts): PlatformBillAmounts {
   return { settlementAmount, rent, preRent, freezeAmount, deductionAmount };
 }
 
-export function keyOf(where: { readonly platformStationId: string; readonly billYearMonth: string }): string {
+export function keyOf(where: StationMonth): string {
   return `${where.platformStationId}/${where.billYearMonth}`;
 }

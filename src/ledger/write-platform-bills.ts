@@ -74,34 +74,46 @@ export async function writePlatformBills(
   return store.transaction('write platform bills', async (tx) => {
     if ((await findPartner(tx, command.partnerOrgId)) === null) throw noSuchPartner(command.partnerOrgId);
 
-    // 1. Lock the guards, before anything is read on which the changes are based (ENG-16).
+    // Lock the guards, before anything is read on which the changes are based (ENG-16).
     await lockGuards(
       tx,
       command.requests.map((requested) => ({ key: platformStationGuard(requested.platformStationId) })),
     );
 
-    // 2. Decide for each bill whether it is created, changed, deleted or unchanged. One fault refuses all.
+    // One fault refuses all changes.
     const nowMs = await readMonthTimeMs(tx);
     const state = await readPlatformBillState(tx, command, shanghaiMonth(nowMs));
-    // Throws a RefusedError if any bill cannot be changed.
     refuseFaults(command.requests, state);
-    const planned = command.requests.map((requested) => ({
-      requested,
-      ...effectOf(requested, state.factsOf(requested)),
-    }));
-    const effective = planned.filter(({ outcome }) => outcome !== 'UNCHANGED');
-
-    // 3. Write the accounts and bills, and reset the verifications of the partner's bills.
-    const accounts = await ensureAccounts(tx, command, state, effective);
-    const ids = await writeBills(tx, command, state, accounts, effective);
-    const resetBills = await resetVerdicts(tx, command, effective);
-
-    // 4. Create the comparison tasks, and record who has changed what.
-    const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
-    const taskCodes = await requestComparisons(tx, command, written, nowMs);
-    await audit(tx, command, state, resetBills, written);
-    return answerOf(planned, state, ids, resetBills, taskCodes);
+    return applyPlatformBills(tx, command, state, nowMs);
   });
+}
+
+/**
+ * Makes changes that have no faults.
+ * @param state was read in this transaction, after the guards of the stations were locked
+ */
+export async function applyPlatformBills(
+  tx: Transaction,
+  command: PlatformBillCommand,
+  state: PlatformBillState,
+  nowMs: number,
+): Promise<PlatformBillsWritten> {
+  const planned = command.requests.map((requested) => ({
+    requested,
+    ...effectOf(requested, state.factsOf(requested)),
+  }));
+  const effective = planned.filter(({ outcome }) => outcome !== 'UNCHANGED');
+
+  // Write the accounts and bills, and reset the verifications of the partner's bills.
+  const accounts = await ensureAccounts(tx, command, state, effective);
+  const ids = await writeBills(tx, command, state, accounts, effective);
+  const resetBills = await resetVerdicts(tx, command, effective);
+
+  // Create the comparison tasks, and record who has changed what.
+  const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
+  const taskCodes = await requestComparisons(tx, command, written, nowMs);
+  await audit(tx, command, state, resetBills, written);
+  return answerOf(planned, state, ids, resetBills, taskCodes);
 }
 
 type Planned = PlatformBillEffect & { readonly requested: RequestWithPointer };
@@ -226,7 +238,7 @@ function stationsOf(written: readonly Written[]): PlatformMessageStation[] {
 
 async function audit(
   tx: Transaction,
-  { partnerOrgId, actor }: PlatformBillCommand,
+  { partnerOrgId, actor, reason = null }: PlatformBillCommand,
   state: PlatformBillState,
   resetBills: readonly JudgedBill[],
   written: readonly Written[],
@@ -245,7 +257,7 @@ async function audit(
       target: `${partnerOrgId}:${requested.platformStationId}:${requested.billYearMonth}`,
       before: before === null || before.deleted === 1 ? null : amountsOf(before),
       after: { ...requested.amounts, verdictReset: verdicts.get(keyOf(requested)) ?? null },
-      reason: null,
+      reason,
     };
   });
   await recordOperations(tx, operations);

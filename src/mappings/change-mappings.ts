@@ -4,6 +4,7 @@
  * same decisions, but changes nothing.
  */
 
+import { isId } from '../domain/ids.ts';
 import { type Judgement, judgeMapping, type MappingRefusal } from '../domain/judge-mapping.ts';
 import {
   changedFields,
@@ -14,16 +15,19 @@ import {
 } from '../domain/station-mapping.ts';
 import { moveToCompanies } from '../ledger/move-to-companies.ts';
 import {
-  changeMapping,
   insertMappings,
   listMappingsOfStations,
   type MappingRow,
+  updateMappings,
 } from '../store/partners/station-mapping-changes.ts';
 import { recordOperations } from '../store/people/operation-audit.ts';
 import type { Sql } from '../store/sql.ts';
+import { defaultCompanyOf, listStationsNamed } from '../store/stations/named.ts';
+import { insertMissingCompanies, listCompanies } from '../store/stations/project-companies.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../store/tasks/guards.ts';
 import type { Transaction } from '../store/transaction.ts';
-import { readMappingFacts } from './read-mapping-facts.ts';
+import { companyOf, findCompanies } from './find-companies.ts';
+import { NOTHING_PENDING, readMappingFacts } from './read-mapping-facts.ts';
 
 export type MappingOutcome =
   | { readonly kind: 'CREATED'; readonly before: null; readonly after: MappingFields }
@@ -61,6 +65,8 @@ export async function changeMappings(
     tx,
     platformStationIds.map((id) => ({ key: platformStationGuard(id) })),
   );
+  // The mappings have copies of their companies' names. A company must not be renamed while these are written.
+  await listCompanies(tx, [...new Set(before.map((mapping) => mapping.projectCompanyId))]);
   const outcomes = await judgeMappings(tx, partnerOrgId, requests);
   await write(tx, outcomes);
   await audit(tx, requests, outcomes, actor);
@@ -72,6 +78,7 @@ export async function judgeMappings(
   sql: Sql,
   partnerOrgId: string,
   requests: readonly MappingRequest[],
+  pending = NOTHING_PENDING,
 ): Promise<MappingOutcome[]> {
   const rows = await listMappingsOfStations(
     sql,
@@ -79,14 +86,14 @@ export async function judgeMappings(
     requests.map((requested) => requested.partnerStationNo),
   );
   const mappings = new Map(rows.map((row) => [row.partnerStationNo, row]));
-  const plans = requests.map((requested) => {
+  const plans = (await withCompanies(sql, requests, mappings)).map((requested) => {
     const before = mappings.get(requested.partnerStationNo) ?? null;
     const missing = before === null ? missingFields(requested) : [];
     return { requested, before, missing, after: requestedMapping(partnerOrgId, before, requested) };
   });
   const needsCheck = ({ before, after, missing }: (typeof plans)[number]) =>
     missing.length === 0 && (before === null || changedFields(before, after).length > 0);
-  const facts = await readMappingFacts(sql, partnerOrgId, plans.filter(needsCheck));
+  const facts = await readMappingFacts(sql, partnerOrgId, plans.filter(needsCheck), pending);
   return plans.map((plan): MappingOutcome => {
     const { requested, before, missing, after } = plan;
     if (missing.length > 0) return { kind: 'REFUSED', before, refusal: fieldsMissing(missing) };
@@ -96,6 +103,39 @@ export async function judgeMappings(
     // Only in memory: the following requests are judged as if this change were already stored.
     if (judgement.refusal === null) facts.recordChange(before, judgement.mapping);
     return outcomeOf(before, judgement);
+  });
+}
+
+/**
+ * A new mapping without a project company gets the default of its station. A company that is given only by its id gets
+ * its name (STN-3).
+ */
+async function withCompanies(
+  sql: Sql,
+  requests: readonly MappingRequest[],
+  mappings: ReadonlyMap<string, MappingRow>,
+): Promise<MappingRequest[]> {
+  const needsDefault = ({ partnerStationNo, projectCompanyId, projectCompanyName }: MappingRequest) =>
+    !mappings.has(partnerStationNo) && (projectCompanyId ?? projectCompanyName) === undefined;
+  const stationIds = requests
+    .filter(needsDefault)
+    .flatMap(({ platformStationId }) => platformStationId ?? []);
+  const stations = await listStationsNamed(sql, [], stationIds.filter(isId));
+  const defaults = new Map<unknown, string | undefined>(
+    stations.map((station) => [station.id, defaultCompanyOf(station)?.id]),
+  );
+  const unnamedIds = requests.map((requested) => {
+    if (needsDefault(requested)) return defaults.get(requested.platformStationId);
+    const isKept = requested.projectCompanyId === mappings.get(requested.partnerStationNo)?.projectCompanyId;
+    return isKept || requested.projectCompanyName !== undefined ? undefined : requested.projectCompanyId;
+  });
+  const known = await findCompanies(sql, { ids: unnamedIds });
+  return requests.map((requested, at) => {
+    const id = unnamedIds[at];
+    const company = id === undefined ? null : known.withId(id);
+    return company === null
+      ? requested
+      : { ...requested, projectCompanyId: company.id, projectCompanyName: company.name };
   });
 }
 
@@ -136,13 +176,25 @@ function fieldsMissing(missing: readonly string[]): MappingRefusal {
 /** Changes mappings first, because new ones may need a freed platform station. */
 async function write(tx: Transaction, outcomes: readonly MappingOutcome[]): Promise<void> {
   const changed = outcomes.flatMap((outcome) => (outcome.kind === 'CHANGED' ? [outcome] : []));
-  for (const { before, after } of changed) await changeMapping(tx, before.id, after);
+  await registerCompanies(tx, outcomes);
+  await updateMappings(
+    tx,
+    changed.map(({ before, after }) => ({ ...after, id: before.id })),
+  );
   // If a station has another project company now, its data in the ledger must follow.
   await moveToCompanies(tx, changed);
   await insertMappings(
     tx,
     outcomes.flatMap((outcome) => (outcome.kind === 'CREATED' ? [outcome.after] : [])),
   );
+}
+
+/** A mapping may bring a new company, with an id and a name. The audit of the mapping shows both. */
+async function registerCompanies(tx: Transaction, outcomes: readonly MappingOutcome[]): Promise<void> {
+  const named = outcomes.flatMap((outcome) => ('after' in outcome ? companyOf(outcome.after)! : []));
+  const missing = new Map(named.map((company) => [company.id, company]));
+  for (const { id } of await listCompanies(tx, [...missing.keys()])) missing.delete(id);
+  await insertMissingCompanies(tx, [...missing.values()], { uniqueNames: false });
 }
 
 async function audit(

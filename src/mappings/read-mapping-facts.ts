@@ -2,7 +2,7 @@
  * Reads the data that `judgeMapping` needs (its *facts*), for many station mappings of one partner at once: who else is
  * mapped to the same platform stations, and which bills depend on the mappings.
  */
-import { isMoving, type MappingFacts } from '../domain/judge-mapping.ts';
+import { isMoving, type MappingFacts, type OtherMapping } from '../domain/judge-mapping.ts';
 import { reachesBeyond } from '../domain/mapping-period.ts';
 import type { MappingFields } from '../domain/station-mapping.ts';
 import {
@@ -28,14 +28,34 @@ export interface KnownFacts {
   recordChange(before: MappingFields | null, after: MappingFields): void;
 }
 
+/** What earlier rows of a file will have written, for the check before an import. */
+export interface Pending {
+  /** Stand-ins for the ids of new stations. They are no numbers. */
+  readonly stationIds: ReadonlySet<string>;
+  /** They replace the stored mappings with the same partner and station number. */
+  readonly mappings: readonly (OtherMapping & { readonly platformStationId: string })[];
+}
+
+export const NOTHING_PENDING: Pending = { stationIds: new Set(), mappings: [] };
+
 export async function readMappingFacts(
   sql: Sql,
   partnerOrgId: string,
   plans: readonly PlannedMapping[],
+  pending = NOTHING_PENDING,
 ): Promise<KnownFacts> {
-  const platformStationIds = [...new Set(plans.flatMap(({ after }) => after.platformStationId ?? []))];
-  const platformStations = new Set(await listPlatformStationIds(sql, platformStationIds));
-  const existingMappings = await listMappingsOfPlatformStations(sql, platformStationIds);
+  const platformStationIds = [...new Set(plans.flatMap(({ after }) => after.platformStationId ?? []))].filter(
+    (id) => !pending.stationIds.has(id),
+  );
+  const platformStations = new Set([
+    ...pending.stationIds,
+    ...(await listPlatformStationIds(sql, platformStationIds)),
+  ]);
+  const stored = await listMappingsOfPlatformStations(sql, platformStationIds);
+  const latest = new Map(
+    [...stored, ...pending.mappings].map((one) => [`${one.partnerOrgId}:${one.partnerStationNo}`, one]),
+  );
+  const existingMappings = [...latest.values()];
   // Both maps are by platform station: the mappings of other partners, and this partner's station number.
   const others = Map.groupBy<string | null, (typeof existingMappings)[number]>(
     existingMappings.filter((mapping) => mapping.partnerOrgId !== partnerOrgId),

@@ -153,9 +153,7 @@ describe('control: imports of station mappings', () => {
       const [missing, invalid] = (
         await plane.ask('GET', `/station-mapping-imports/${body.id}/rows?lang=${language}`)
       ).body.items;
-      expect(missing.message)
-        .to.contain(headingOf('partnerStationId', language))
-        .and.to.contain(headingOf('activeFromMonth', language));
+      expect(missing.message).to.contain(headingOf('activeFromMonth', language));
       expect(invalid.message).to.contain(headingOf('projectCompanyId', language)).and.to.contain(fault);
     }
   });

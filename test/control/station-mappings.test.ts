@@ -264,7 +264,11 @@ describe('control: station mappings', () => {
 
   for (const [what, change] of Object.entries({
     'without a station number': { partnerStationNo: undefined },
-    'without the fields that a new one needs': { projectCompanyId: undefined },
+    'without the fields that a new one needs': { activeFromMonth: undefined },
+    'without a company, if the station has none': {
+      projectCompanyId: undefined,
+      projectCompanyName: undefined,
+    },
     'with an invalid month': { activeFromMonth: '2024-13' },
     'with a month before all bills': { activeFromMonth: '2009-12' },
     'that end before they begin': { activeToMonth: '2023-12' },

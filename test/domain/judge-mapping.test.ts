@@ -168,7 +168,6 @@ describe('domain: changes of a station mapping', () => {
 
   it('DEC-3 a new mapping needs a first month, but no last month and no platform station', () => {
     expect(missingFields({ partnerStationNo: 'S1' })).to.have.members([
-      'partnerStationId',
       'projectCompanyId',
       'projectCompanyName',
       'activeFromMonth',

@@ -2,35 +2,44 @@
 import { RefusedError } from '../../errors.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { Partner } from '../../store/entities/partner.ts';
+import { generatePartnerId } from '../../store/partners/partners.ts';
 import { recordOperation } from '../../store/people/operation-audit.ts';
 import type { Store } from '../../store/transaction.ts';
 import { ensureSlots } from '../../tasks/ensure-slots.ts';
 
-export interface NewPartner
-  extends Pick<Partner, 'partnerOrgId' | 'orgCode' | 'name' | 'paymentFlow' | 'tolerance'> {
+export interface NewPartner extends Pick<Partner, 'orgCode' | 'name' | 'paymentFlow' | 'tolerance'> {
+  /** If it is left out, an id is generated (STN-2). */
+  readonly partnerOrgId?: string | undefined;
   readonly versioned: boolean;
   /** The number of slots, by stage. Stages that are left out have their default. */
   readonly caps: Parameters<typeof ensureSlots>[2];
 }
 
-/** @throws RefusedError `PARTNER_EXISTS` */
-export async function createPartner(store: Store, partner: NewPartner, actor: string): Promise<void> {
+/**
+ * @returns the partner's id
+ * @throws RefusedError `PARTNER_EXISTS`
+ */
+export async function createPartner(store: Store, partner: NewPartner, actor: string): Promise<string> {
   const { caps, ...given } = partner;
-  await store.transaction('create partner', async (tx) => {
+  return store.transaction('create partner', async (tx) => {
+    const partnerOrgId = partner.partnerOrgId ?? (await generatePartnerId(tx));
     const isTaken = await hitsUniqueKey(async () => {
-      const created = await tx.add(Partner, { ...given, versioned: given.versioned ? 1 : 0 });
+      const created = await tx.add(Partner, { ...given, partnerOrgId, versioned: given.versioned ? 1 : 0 });
       created.changeCaps(caps);
     });
     if (isTaken) throw partnerExists(partner);
-    await ensureSlots(tx, partner.partnerOrgId, caps);
-    const operation = { action: 'PARTNER_CREATE' as const, target: partner.partnerOrgId, reason: null };
-    await recordOperation(tx, { ...operation, actor, before: null, after: { ...partner } });
+    await ensureSlots(tx, partnerOrgId, caps);
+    const operation = { action: 'PARTNER_CREATE' as const, target: partnerOrgId, reason: null };
+    await recordOperation(tx, { ...operation, actor, before: null, after: { ...partner, partnerOrgId } });
+    return partnerOrgId;
   });
 }
 
 function partnerExists({ partnerOrgId, orgCode }: NewPartner): RefusedError {
+  const id =
+    partnerOrgId === undefined ? null : { en: `the id ${partnerOrgId} or `, zh: `编号为 ${partnerOrgId} 或` };
   return new RefusedError('conflict', 'PARTNER_EXISTS', {
-    en: `A partner with the id ${partnerOrgId} or the organisation code ${orgCode} already exists.`,
-    zh: `编号为 ${partnerOrgId} 或机构代码为 ${orgCode} 的合作方已存在。`,
+    en: `A partner with ${id?.en ?? ''}the organisation code ${orgCode} already exists.`,
+    zh: `${id?.zh ?? ''}机构代码为 ${orgCode} 的合作方已存在。`,
   });
 }

@@ -118,3 +118,38 @@ export function severalPartners(
     `合作方不唯一：${month} 电站 ${stationNo} 与${names.join('、')}均有映射。请填写合作方。`,
   );
 }
+
+export const unknownCompany = (name: string) =>
+  fault(
+    'UNKNOWN_COMPANY',
+    `There is no project company “${name}”. Check the name, create the company first, or give its id too.`,
+    `项目公司“${name}”不存在。请核对名称、先新建该项目公司，或同时填写项目公司编号。`,
+  );
+
+export const unknownCompanyId = (id: string) =>
+  fault(
+    'UNKNOWN_COMPANY',
+    `There is no project company with the id ${id}. Give its name too.`,
+    `编号为 ${id} 的项目公司不存在。请同时填写项目公司名称。`,
+  );
+
+export const companyNotUnique = (name: string) =>
+  fault(
+    'COMPANY_NOT_UNIQUE',
+    `Several project companies have the name “${name}”. Give the id of the company too.`,
+    `有多个项目公司名为“${name}”。请同时填写项目公司编号。`,
+  );
+
+export const companiesDisagree = (id: string, name: string) =>
+  fault(
+    'COMPANIES_DISAGREE',
+    `The id ${id} and the name “${name}” do not belong to the same project company. Correct one of them, or leave it empty.`,
+    `项目公司编号 ${id} 与名称“${name}”不属于同一个项目公司。请更正或清空其中一项。`,
+  );
+
+export const repeatedStation = (rowNo: number) =>
+  fault(
+    'REPEATED_IN_FILE',
+    `Row ${rowNo} names the same station already. Keep only one of the rows.`,
+    `第 ${rowNo} 行已包含同一电站。请只保留其中一行。`,
+  );

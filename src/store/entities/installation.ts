@@ -20,3 +20,10 @@ export const Installation = defineEntity({
     updateTime: createdAt(),
   },
 });
+
+/** Always empty. Only its counter is used, for the ids of stations, project companies and partners (STN-2). */
+export const GeneratedId = defineEntity({
+  name: 'GeneratedId',
+  tableName: 'generated_id',
+  properties: { id: id().primary() },
+});

@@ -1,5 +1,6 @@
 /**
- * Partners, their API keys, and the mappings of their stations to our platform stations (ING-1, DEC-3).
+ * Partners and their API keys, our platform stations and project companies, and the mappings of the partners' stations
+ * to ours (ING-1, DEC-3).
  *
  * A definition named `…Table` has a class for rows that are loaded with `Transaction.lock`. Its `lockedTime` is no
  * column: it is the database's time at that lock, and serves as "now".
@@ -12,6 +13,7 @@ import { assert } from '../../errors.ts';
 import { alias } from '../statement.ts';
 import {
   backwards,
+  code,
   createdAt,
   digest,
   flag,
@@ -120,15 +122,45 @@ export const RequestNonce = defineEntity({
   },
 });
 
+/**
+ * Completes a unique key on a number or name that older rows may share. It is 1 if the row got its number or name
+ * under the rule that these are unique, and otherwise null, which a unique key ignores.
+ */
+const uniqueMark = () => code().strictNullable();
+
 /** A platform station. The name is that of the company's table. */
 export const PropStation = defineEntity({
   name: 'PropStation',
   tableName: 'prop_station',
-  indexes: [{ name: 'idx_station_no', properties: ['stationNo'] }],
+  uniques: [{ name: 'uk_station_no', properties: ['stationNo', 'uniqueMark'] }],
+  indexes: [
+    { name: 'idx_station_no', properties: ['stationNo'] },
+    { name: 'idx_station_household', properties: ['householdName'] },
+    { name: 'idx_station_household_backwards', properties: ['householdNameBackwards'] },
+    { name: 'idx_station_company', properties: ['projectCompanyId'] },
+  ],
   properties: {
     id: id().primary().autoincrement(false),
     stationNo: text(64),
+    /** Empty if the station has none. */
     name: text(120),
+    /** Lists show it if neither the mapping nor a push names the household. */
+    householdName: text(64).strictNullable(),
+    /** The default for new mappings. The mapping's company decides. */
+    projectCompanyId: id().strictNullable(),
+    uniqueMark: uniqueMark(),
+    householdNameBackwards: backwards((): string => alias(PropStation).householdName.text),
+  },
+});
+
+export const ProjectCompanyTable = defineEntity({
+  name: 'ProjectCompany',
+  tableName: 'project_company',
+  uniques: [{ name: 'uk_company_name', properties: ['name', 'uniqueMark'] }],
+  properties: {
+    id: id().primary().autoincrement(false),
+    name: text(120),
+    uniqueMark: uniqueMark(),
   },
 });
 
@@ -145,11 +177,14 @@ export const StationMappingTable = defineEntity({
     { name: 'idx_mapping_household_backwards', properties: ['householdNameBackwards'] },
     { name: 'idx_mapping_station_no', properties: ['partnerStationNo'] },
     { name: 'idx_mapping_station_id', properties: ['partnerStationId'] },
+    { name: 'idx_mapping_company', properties: ['projectCompanyId'] },
+    { name: 'idx_mapping_company_name', properties: ['projectCompanyName'] },
   ],
   properties: {
     id: id().primary(),
     partnerOrgId: id(),
     partnerStationNo: text(64),
+    /** Empty if none is registered. */
     partnerStationId: text(64),
     /** Null: bills are written, but their comparison fails with `NO_PLATFORM_STATION` (DEC-3). */
     platformStationId: id().strictNullable(),

@@ -27,18 +27,27 @@ const partner = outerAlias(PartnerTable, 'its_partner');
 const mapping = outerAlias(StationMappingTable, 'its_mapping');
 const account = outerAlias(PartnerAccount, 'its_account');
 const station = outerAlias(PropStation, 'its_station');
+const ownStation = outerAlias(PropStation, 'own_station');
 const lastNote = outerAlias(StationNote, 'its_note');
 const aNote = outerAlias(StationNote, 'a_note');
 
 export const partnerName = partner.name.as('partnerName');
 
-/** Selects the household's name in the mapping, or else the one that the partner has pushed. */
+/** The household of a mapping's station. Inside COALESCE, it is read only if no other name is known. */
+export function householdOfStation(mapped: Columns<'platformStationId'>): Statement {
+  return verbatim(
+    `(SELECT ${ownStation.householdName} FROM ${ownStation} WHERE ${ownStation.id} = ${mapped.platformStationId})`,
+  );
+}
+
+/** Selects the household's name in the mapping, or else the one that the partner has pushed, or else our station's. */
 export function householdNameOf(
-  mapped: Columns<'householdName'>,
+  mapped: Columns<'householdName' | 'platformStationId'>,
   pushed: Columns<'householdName'>,
 ): Statement<{ readonly householdName: string | null }> {
   return verbatim(
-    typed`COALESCE(${mapped.householdName}, ${pushed.householdName}) ${AS.textOrNull('householdName')}`,
+    typed`COALESCE(${mapped.householdName}, ${pushed.householdName}, ${householdOfStation(mapped)})
+            ${AS.textOrNull('householdName')}`,
   );
 }
 

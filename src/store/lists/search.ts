@@ -12,6 +12,7 @@ import {
   AS,
   alias,
   type Column,
+  type Columns,
   joined,
   outerAlias,
   pick,
@@ -42,6 +43,12 @@ const byStation = sql`${platformStation} JOIN ${mapping} ON ${mapping.platformSt
 const byAccount = sql`${searchedAccount} JOIN ${mapping} ON ${mapping.partnerOrgId} = ${searchedAccount.partnerOrgId}
   AND ${mapping.partnerStationNo} = ${searchedAccount.partnerStationNo} AND ${mapping.householdName} IS NULL`;
 
+/** Our station's household is searched only if neither the mapping nor a push has named one. */
+const byOwnHousehold = sql`${byStation} AND ${mapping.householdName} IS NULL AND NOT EXISTS (
+  SELECT 1 FROM ${searchedAccount} WHERE ${searchedAccount.partnerOrgId} = ${mapping.partnerOrgId}
+     AND ${searchedAccount.partnerStationNo} = ${mapping.partnerStationNo}
+     AND ${searchedAccount.householdName} IS NOT NULL)`;
+
 /** The ways to find a station, in the order of the results. For each column, exact matches come before partial ones. */
 function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
   // An index finds only beginnings. So the end of a name is searched as the beginning of the reversed name.
@@ -50,7 +57,7 @@ function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
     { by, from, where: sql`${column} IN (${numbers})` },
     { by, from, where: beginsWith(column, numbers) },
   ];
-  const byName = (from: Statement, table: typeof mapping | typeof searchedAccount): Lookup[] => [
+  const byName = (from: Statement, table: Columns<'householdName' | 'householdNameBackwards'>): Lookup[] => [
     { by: 'HOUSEHOLD_NAME', from, where: sql`${table.householdName} IN (${names})` },
     { by: 'HOUSEHOLD_NAME', from, where: beginsWith(table.householdName, words) },
     { by: 'HOUSEHOLD_NAME', from, where: beginsWith(table.householdNameBackwards, backwards) },
@@ -58,6 +65,7 @@ function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
   const lookups = [
     ...byName(mapping, mapping),
     ...byName(byAccount, searchedAccount),
+    ...byName(byOwnHousehold, platformStation),
     ...byNumber('PARTNER_STATION_NO', mapping, mapping.partnerStationNo),
     ...byNumber('PLATFORM_STATION_NO', byStation, platformStation.stationNo),
     ...byNumber('PARTNER_STATION_ID', mapping, mapping.partnerStationId),

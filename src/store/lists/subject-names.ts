@@ -9,16 +9,19 @@ import { ID_PATTERN } from '../../domain/ids.ts';
 import { versionOfReleaseKey } from '../../domain/lock-release.ts';
 import { type SubjectKind, subjectKind } from '../../domain/operation-subject.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
-import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { PaymentOrderTable, PaymentOrderVersionTable, SelectionSessionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, type SqlText, typed } from '../statement.ts';
+import { householdOfStation } from './names.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
 const mapping = alias(StationMappingTable, 'm');
 const mappings = alias(StationMappingTable);
 const partner = alias(PartnerTable, 'p');
+const ownStation = alias(PropStation, 's');
+const company = alias(ProjectCompanyTable, 'c');
 const session = alias(SelectionSessionTable, 's');
 const paymentOrder = alias(PaymentOrderTable, 'o');
 const orderVersion = alias(PaymentOrderVersionTable, 'v');
@@ -47,6 +50,10 @@ const STATEMENTS: Partial<Record<SubjectKind, SqlText<TargetName>>> = {
   PARTNER: typed`SELECT ${partner.partnerOrgId.as('target')}, ${partner.partnerOrgId.as('id')},
     ${partner.name.as('name')} FROM ${partner}
              WHERE ${partner.partnerOrgId} IN (?)`,
+  OWN_STATION: typed`SELECT ${ownStation.id.as('target')}, ${ownStation.id.as('id')},
+    ${ownStation.stationNo.as('name')} FROM ${ownStation} WHERE ${ownStation.id} IN (?)`,
+  COMPANY: typed`SELECT ${company.id.as('target')}, ${company.id.as('id')}, ${company.name.as('name')}
+   FROM ${company} WHERE ${company.id} IN (?)`,
   ORDER: typed`SELECT ${paymentOrder.id.as('target')}, ${paymentOrder.id.as('id')}, ${paymentOrder.orderNo.as('name')}
    FROM ${paymentOrder} WHERE ${paymentOrder.id} IN (?)`,
   SESSION: typed`SELECT ${session.id.as('target')}, ${session.targetPaymentOrderId.as('id')},
@@ -55,8 +62,8 @@ const STATEMENTS: Partial<Record<SubjectKind, SqlText<TargetName>>> = {
               LEFT JOIN ${paymentOrder} ON ${paymentOrder.id} = ${session.targetPaymentOrderId}
              WHERE ${session.id} IN (?)`,
   BILL: typed`SELECT ${bill.id.as('target')}, ${mapping.id.as('id')},
-                CONCAT(COALESCE(${mapping.householdName}, ${account.householdName}, ${account.partnerStationNo}), ' ',
-                       ${bill.billYearMonth}) ${AS.text('name')}
+                CONCAT(COALESCE(${mapping.householdName}, ${account.householdName}, ${householdOfStation(mapping)},
+                                ${account.partnerStationNo}), ' ', ${bill.billYearMonth}) ${AS.text('name')}
            FROM ${bill}
            JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
            LEFT JOIN ${mapping}
@@ -105,7 +112,8 @@ function listStations(db: Sql, targets: readonly string[]): Promise<TargetName[]
   return db.many<TargetName>(
     typed`SELECT CONCAT(${mappings.partnerOrgId}, ':', ${mappings.partnerStationNo}) ${AS.text('target')},
                  ${pick(mappings, 'id')},
-            COALESCE(${mappings.householdName}, ${mappings.partnerStationNo}) ${AS.textOrNull('name')}
+            COALESCE(${mappings.householdName}, ${householdOfStation(mappings)}, ${mappings.partnerStationNo})
+              ${AS.textOrNull('name')}
        FROM ${mappings}
       WHERE ${pairs.map(() => `(${mappings.partnerOrgId} = ? AND ${mappings.partnerStationNo} = ?)`).join(' OR ')}`,
     pairs.flat(),

@@ -33,6 +33,7 @@ import { Migration20261217WrongPasswords } from './20261217-wrong-passwords.ts';
 import { Migration20261225ChainKeys } from './20261225-chain-keys.ts';
 import { Migration20261226ConsoleSecret } from './20261226-console-secret.ts';
 import { Migration20261226EarlierPayments } from './20261226-earlier-payments.ts';
+import { Migration20261226Stations } from './20261226-stations.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -68,4 +69,5 @@ export const migrations = [
   Migration20261225ChainKeys,
   Migration20261226ConsoleSecret,
   Migration20261226EarlierPayments,
+  Migration20261226Stations,
 ];

@@ -1,8 +1,10 @@
 /** Reads partners for operators. To change a partner, lock it: `tx.lock(Partner, partnerOrgId)`. */
 import { type Caps, type Partner, PartnerTable } from '../entities/partner.ts';
+import { generateIds } from '../installation/generated-ids.ts';
 import type { Sql } from '../sql.ts';
 import { alias, pick, sql } from '../statement.ts';
 import { type Pause, pauseColumns, type StoredPause, toPause } from '../tasks/pauses.ts';
+import type { Transaction } from '../transaction.ts';
 
 export interface PartnerRow
   extends Readonly<Pick<Partner, 'partnerOrgId' | 'orgCode' | 'name' | 'paymentFlow' | 'tolerance'>> {
@@ -31,6 +33,11 @@ export async function findPartner(db: Sql, partnerOrgId: string): Promise<Partne
           FROM ${p} WHERE ${p.partnerOrgId} = ${partnerOrgId}`,
   );
   return found === null ? null : toPartner(found);
+}
+
+export async function generatePartnerId(tx: Transaction): Promise<string> {
+  const [id] = await generateIds(tx, { table: p, id: p.partnerOrgId }, 1);
+  return id!;
 }
 
 export function toPartner(stored: StoredPartner): PartnerRow {

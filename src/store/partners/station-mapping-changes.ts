@@ -6,7 +6,17 @@ import { assert } from '../../errors.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMapping, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
+import {
+  alias,
+  columnNames,
+  joined,
+  type Picked,
+  pick,
+  sql,
+  tableName,
+  typed,
+  valueById,
+} from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
@@ -56,11 +66,32 @@ export async function insertMappings(sql: Sql, mappings: readonly MappingFields[
   );
 }
 
+/**
+ * The caller must hold the guards of the mappings' stations. A mapping may take the platform station that an earlier
+ * one in the list gives up, so the rows are changed in the order of the list.
+ */
+export async function updateMappings(
+  db: Sql,
+  mappings: readonly (MappingFields & { readonly id: string })[],
+): Promise<void> {
+  if (mappings.length === 0) return;
+  const { id, updateTime, stateVersion } = stationMapping;
+  const assignments = MAPPING_FIELDS.map(
+    (field) => sql`${stationMapping[field]} = ${valueById(id, mappings, (mapping) => mapping[field])}`,
+  );
+  const positions = mappings.map((mapping, position) => ({ id: mapping.id, position }));
+  const { text, values } = sql`UPDATE ${stationMapping} FORCE INDEX (PRIMARY)
+      SET ${joined(assignments, ', ')}, ${updateTime} = NOW(3), ${stateVersion} = ${stateVersion} + 1
+    WHERE ${id} IN (${mappings.map((mapping) => mapping.id)})
+    ORDER BY CAST(${valueById(id, positions, ({ position }) => position)} AS UNSIGNED)`;
+  await db.changeExactly(mappings.length, 'changing station mappings', text, values);
+}
+
 /** The caller must hold the guards of the mapping's stations. */
 export async function changeMapping(
   tx: Transaction,
   id: string,
-  change: Partial<MappingFields & Pick<MappingRow, 'householdName'>>,
+  change: Pick<MappingRow, 'householdName'>,
 ): Promise<void> {
   const mapping = await tx.lock(StationMapping, id);
   assert(mapping !== null, `station mapping ${id} is there, and mappings are never deleted`);

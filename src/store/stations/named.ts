@@ -1,12 +1,14 @@
 /** Finds partners, our stations and mappings by what people write into files. Pass at most a few hundred at a time. */
 import { isPositiveId } from '../../domain/ids.ts';
-import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
+import type { ProjectCompany } from '../../domain/stations/station.ts';
+import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { joinByStationNo, stationNames } from '../lists/names.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 
 const partner = alias(PartnerTable, 'p');
 const station = alias(PropStation, 's');
+const company = outerAlias(ProjectCompanyTable, 'c');
 const mapping = alias(StationMappingTable, 'm');
 
 export type NamedPartner = RowOf<typeof PARTNER>;
@@ -24,7 +26,14 @@ export async function listPartnersNamed(db: Sql, texts: readonly string[]): Prom
 }
 
 export type StoredStation = RowOf<typeof STATION>;
-const STATION = pick(station, 'id', 'stationNo', 'name');
+const STATION = sql`SELECT ${pick(station, 'id', 'stationNo', 'name', 'householdName', 'projectCompanyId')},
+         ${company.name.as('projectCompanyName')}
+    FROM ${station} LEFT JOIN ${company} ON ${company.id} = ${station.projectCompanyId}`;
+
+export function defaultCompanyOf(stored: StoredStation | null | undefined): ProjectCompany | null {
+  const { projectCompanyId: id = null, projectCompanyName: name = null } = stored ?? {};
+  return id === null || name === null ? null : { id, name };
+}
 
 /** Our stations with one of these numbers or ids. Stored stations may have equal numbers. */
 export async function listStationsNamed(
@@ -34,8 +43,8 @@ export async function listStationsNamed(
 ): Promise<StoredStation[]> {
   if (stationNos.length + ids.length === 0) return [];
   return db.many(
-    sql`SELECT ${STATION} FROM ${station} WHERE ${station.stationNo} IN (${stationNos})
-        UNION SELECT ${STATION} FROM ${station} WHERE ${station.id} IN (${ids})`,
+    sql`${STATION} WHERE ${station.stationNo} IN (${stationNos})
+        UNION ${STATION} WHERE ${station.id} IN (${ids})`,
   );
 }
 
@@ -46,7 +55,7 @@ export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName' | 'partnerS
   readonly stationId: string;
 };
 const MAPPING = sql`${pick(mapping, 'partnerOrgId', 'platformStationId', 'activeFromMonth', 'activeToMonth')},
-  ${stationNames}`;
+  ${pick(mapping, 'projectCompanyId', 'projectCompanyName')}, ${stationNames}`;
 
 /** The mappings of all partners that have one of our stations or one of the partners' station numbers. */
 export async function listMappingsNamed(
@@ -58,7 +67,8 @@ export async function listMappingsNamed(
   const select = (condition: Statement) =>
     sql`SELECT ${MAPPING} FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
          WHERE ${condition}`;
-  const { text, values } = sql`${select(sql`${mapping.platformStationId} IN (${platformStationIds})`)}
-    UNION ${select(sql`${mapping.partnerStationNo} IN (${partnerStationNos})`)}`;
-  return db.many<NamedMapping>(text, values);
+  return db.many(
+    narrowed<NamedMapping>(sql`${select(sql`${mapping.platformStationId} IN (${platformStationIds})`)}
+      UNION ${select(sql`${mapping.partnerStationNo} IN (${partnerStationNos})`)}`),
+  );
 }

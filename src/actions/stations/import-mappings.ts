@@ -1,0 +1,172 @@
+/**
+ * The import of one partner's station mappings, by the same rules as a single change (CON-42). Our stations and the
+ * project companies must exist, unless a company is given with its id.
+ */
+import type { MappingRequest } from '../../domain/station-mapping.ts';
+import { companyNotUnique, repeatedStation, unknownCompany } from '../../domain/stations/naming-faults.ts';
+import type { TableColumns, TableRow } from '../../files/table.ts';
+import { changeMappings, judgeMappings, type MappingOutcome } from '../../mappings/change-mappings.ts';
+import { companyOf, findCompanies, type KnownCompanies } from '../../mappings/find-companies.ts';
+import type { Sql } from '../../store/sql.ts';
+import { listMappingsNamed, type NamedMapping } from '../../store/stations/named.ts';
+import type { CheckedRow, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
+import { findPartners, findStations, refusalOf } from './find-named.ts';
+import {
+  authorOf,
+  cellsMissing,
+  changesOfMapping,
+  FirstRows,
+  faultOfMapping,
+  MAPPING_COLUMNS,
+  MAPPING_HINTS,
+  REASON_GIVEN_LATER,
+  type ReadRow,
+  readRow,
+  requestOf,
+} from './mapping-rows.ts';
+import { NAMING_COLUMNS } from './station-columns.ts';
+
+/** The columns of the exported list, so that a download can be corrected and uploaded. */
+const COLUMNS = {
+  partnerStationNo: { ...NAMING_COLUMNS.partnerStationNo, required: true },
+  platformStationNo: NAMING_COLUMNS.platformStationNo,
+  ...MAPPING_COLUMNS,
+  partnerName: NAMING_COLUMNS.partnerName,
+  platformStationId: NAMING_COLUMNS.platformStationId,
+} as const satisfies TableColumns;
+type Column = keyof typeof COLUMNS;
+
+export const mappingsKind: StepwiseKind<Column, MappingRequest> = {
+  name: 'mappings',
+  role: 'operator',
+  needs: 'partner',
+  needsReason: true,
+  columns: COLUMNS,
+  hints: {
+    ...MAPPING_HINTS,
+    partnerStationNo: {
+      en: 'The number under which the partner sends the bills. If its mapping exists, empty cells change nothing.',
+      zh: '合作方推送账单所用的站号。映射已存在时，留空的单元格不作更改。',
+    },
+    platformStationNo: {
+      en: 'Our station must exist. Without it, the partner’s bills are stored but not compared.',
+      zh: '我方电站必须已存在。不填则合作方账单只保存、不比对。',
+    },
+    projectCompanyName: {
+      en: 'If it is empty, a new mapping gets the company of our station.',
+      zh: '留空则新映射使用我方电站的项目公司。',
+    },
+    activeFromMonth: { en: 'A new mapping needs its first month.', zh: '新映射必须填写。' },
+    platformStationId: {
+      en: 'Only if several of our stations have the same number.',
+      zh: '仅当我方有多个电站使用同一站号时填写。',
+    },
+  },
+
+  async *check(store, { partnerOrgId }, table) {
+    const firstRows = new FirstRows();
+    for await (const rows of table.rows()) yield await checkRows(store, partnerOrgId!, rows, firstRows);
+  },
+
+  async write(tx, context, requests) {
+    const { actor, reason } = authorOf(context);
+    const withReason = requests.map((requested) => ({ ...requested, reason }));
+    const outcomes = await changeMappings(tx, context.partnerOrgId!, withReason, actor);
+    return outcomes.map((outcome) =>
+      outcome.kind === 'REFUSED'
+        ? { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) }
+        : { outcome: outcome.kind },
+    );
+  },
+};
+
+async function checkRows(
+  db: Sql,
+  partnerOrgId: string,
+  tableRows: readonly TableRow<Column>[],
+  firstRows: FirstRows,
+): Promise<CheckedRow<Column, MappingRequest>[]> {
+  const rows = tableRows.map((row) => readRow(COLUMNS, row));
+  const allCells = rows.map(({ cells }) => cells);
+  const partners = await findPartners(db, partnerOrgId, allCells);
+  const stations = await findStations(db, allCells);
+  const companies = await findCompanies(db, { names: allCells.map((cells) => cells.projectCompanyName) });
+  const stored = await listMappingsNamed(
+    db,
+    [],
+    allCells.flatMap((cells) => cells.partnerStationNo ?? []),
+  );
+  const mappings = new Map<string | null, NamedMapping>(
+    stored.filter((one) => one.partnerOrgId === partnerOrgId).map((one) => [one.partnerStationNo, one]),
+  );
+
+  const plans = rows.map((read, at) => {
+    const { row, cells, faults } = read;
+    const { partnerStationNo, platformStationNo } = cells;
+    const before = mappings.get(partnerStationNo) ?? null;
+    const { found: station, faults: stationFaults } = stations[at]!;
+    faults.push(...partners[at]!.faults);
+    if (partnerStationNo !== null && faults.length === 0) {
+      const keys = [`partner ${partnerStationNo}`, ...(station === null ? [] : [station.id])];
+      const earlier = firstRows.claim(row.rowNo, keys);
+      if (earlier !== null) faults.push(repeatedStation(earlier));
+    }
+    const company = chooseCompany(read, before, companies);
+    // The number that the mapping has already is clear, even if another station has it too.
+    const isKept = cells.platformStationId === null && platformStationNo === before?.platformStationNo;
+    if (!isKept) faults.push(...stationFaults);
+    if (faults.length > 0 && partnerStationNo !== null && before === null && read.isEmpty('activeFromMonth'))
+      faults.push(cellsMissing(['activeFromMonth']));
+    if (faults.length > 0) return null;
+    const requested: MappingRequest = {
+      ...requestOf(partnerStationNo!, cells),
+      ...company,
+      platformStationId: station?.id,
+      platformStationNo: station?.stationNo,
+    };
+    return { requested, formerNo: before?.platformStationNo ?? null };
+  });
+
+  const requests = plans.flatMap((plan) =>
+    plan === null ? [] : { ...plan.requested, ...REASON_GIVEN_LATER },
+  );
+  const outcomes = await judgeMappings(db, partnerOrgId, requests);
+  return rows.map(({ row, faults }, at) => {
+    const plan = plans[at]!;
+    if (plan === null) return { row, verdict: { outcome: 'REFUSED', refusal: refusalOf(faults) } };
+    return { row, verdict: verdictOf(plan.requested, plan.formerNo, outcomes.shift()!) };
+  });
+}
+
+/** People write the names of companies. With an id, both are taken as they are. Adds to the row's faults. */
+function chooseCompany(
+  { cells, faults, isEmpty }: ReadRow<Column>,
+  before: NamedMapping | null,
+  companies: KnownCompanies,
+): Pick<MappingRequest, 'projectCompanyId' | 'projectCompanyName'> {
+  const { projectCompanyId: id, projectCompanyName: name } = cells;
+  if (name === null || !isEmpty('projectCompanyId'))
+    return { projectCompanyId: id ?? undefined, projectCompanyName: name ?? undefined };
+  const [company, ...namesakes] = companies.named(name, companyOf(before));
+  if (company === undefined) faults.push(unknownCompany(name));
+  if (namesakes.length > 0)
+    faults.push({ ...companyNotUnique(name), ...(before === null ? { code: 'FIELDS_MISSING' } : {}) });
+  // Another company gets its name when the row is written, because it may be renamed until then.
+  const isKept = company?.id === before?.projectCompanyId;
+  return { projectCompanyId: company?.id, projectCompanyName: isKept ? name : undefined };
+}
+
+function verdictOf(
+  requested: MappingRequest,
+  formerNo: string | null,
+  outcome: MappingOutcome,
+): RowVerdict<MappingRequest> {
+  if (outcome.kind === 'REFUSED') return { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) };
+  if (outcome.kind === 'UNCHANGED') return { outcome: 'UNCHANGED' };
+  return {
+    outcome: outcome.kind,
+    // With `seenTime`, the row is refused if the mapping changes after this check.
+    request: { ...requested, seenTime: outcome.before?.updateTime ?? null },
+    changes: changesOfMapping(outcome, [formerNo, requested.platformStationNo ?? null]),
+  };
+}

@@ -1,0 +1,236 @@
+/**
+ * The import of our own bills, by the same rules as POST /platform-bills (STN-6). An amount whose column the file lacks
+ * stays as it is stored; an empty cell removes it.
+ */
+import { randomBytes } from 'node:crypto';
+import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { isActive } from '../../domain/mapping-period.ts';
+import { BILL_AMOUNTS } from '../../domain/money.ts';
+import { shanghaiMonth } from '../../domain/month.ts';
+import { effectOf, faultOfPlatformBill, type PlatformBillAmounts } from '../../domain/platform-bill.ts';
+import { fault, monthNotMapped } from '../../domain/stations/naming-faults.ts';
+import type { TableColumns, TableRow } from '../../files/table.ts';
+import {
+  amountsOf,
+  FAULT_TEXTS,
+  type PlatformBillState,
+  readPlatformBillState,
+} from '../../ledger/platform-bill-state.ts';
+import { applyPlatformBills } from '../../ledger/write-platform-bills.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import type { Sql } from '../../store/sql.ts';
+import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import type { CheckedRow, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
+import { BILL_COLUMNS } from '../ledger/bill-columns.ts';
+import { findMappings, refusalOf } from './find-named.ts';
+import { FirstRows, type ReadRow, readRow } from './mapping-rows.ts';
+import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
+
+const COLUMNS = {
+  platformStationNo: OWN_STATION_NO_COLUMN,
+  householdName: NAMING_COLUMNS.householdName,
+  ...BILL_COLUMNS,
+  partnerName: NAMING_COLUMNS.partnerName,
+  partnerStationNo: NAMING_COLUMNS.partnerStationNo,
+  platformStationId: NAMING_COLUMNS.platformStationId,
+} as const satisfies TableColumns;
+type Column = keyof typeof COLUMNS;
+type AmountName = (typeof BILL_AMOUNTS)[number];
+
+interface BillKey {
+  readonly partnerOrgId: string;
+  readonly platformStationId: string;
+  readonly billYearMonth: string;
+}
+
+interface OwnBillRequest extends BillKey {
+  readonly amounts: PlatformBillAmounts;
+  /** The stored amounts that the preview has shown; null if there was no bill. */
+  readonly seen: PlatformBillAmounts | null;
+}
+
+const OPTIONAL_AMOUNT = {
+  en: 'An empty cell removes the amount from a stored bill. If the file lacks the column, the bill keeps it.',
+  zh: '单元格留空将清除已有账单的该项金额；文件没有此列时则保留原值。',
+};
+
+export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
+  name: 'own-bills',
+  role: 'clerk',
+  needs: 'partner-or-column',
+  columns: COLUMNS,
+  hints: {
+    platformStationNo: {
+      en: 'Each row needs our station number or the partner’s.',
+      zh: '每行须填写平台站号或合作方站号。',
+    },
+    householdName: { en: 'For your own reading; it changes nothing.', zh: '仅供核对，不会更改任何内容。' },
+    partnerName: {
+      en: 'Its code or name. If it is empty, the partner is the one whose mapping covers the month.',
+      zh: '机构代码或名称。留空则取映射包含该账期的合作方。',
+    },
+    platformStationId: {
+      en: 'Only if several of our stations have the same number.',
+      zh: '仅当我方有多个电站使用同一站号时填写。',
+    },
+    settlementAmount: OPTIONAL_AMOUNT,
+    preRent: OPTIONAL_AMOUNT,
+    freezeAmount: OPTIONAL_AMOUNT,
+    deductionAmount: OPTIONAL_AMOUNT,
+  },
+
+  async *check(store, { partnerOrgId }, table) {
+    const inFile = BILL_AMOUNTS.filter((name) => table.layout.columns.some((column) => column.name === name));
+    const file = { partnerOrgId, inFile, firstRows: new FirstRows() };
+    for await (const rows of table.rows()) yield await checkRows(store, file, rows);
+  },
+
+  async write(tx, { importer, reason }, requests) {
+    await lockGuards(
+      tx,
+      requests.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+    );
+    const nowMs = await readMonthTimeMs(tx);
+    const ends = new Map<OwnBillRequest, RowEnd>();
+    for (const [partnerOrgId, bills] of Map.groupBy(requests, (bill) => bill.partnerOrgId)) {
+      const state = await readPlatformBillState(tx, { partnerOrgId, requests: bills }, shanghaiMonth(nowMs));
+      for (const bill of bills) ends.set(bill, judgeBill(bill, state));
+      const allowed = bills.filter((bill) => ends.get(bill)!.outcome !== 'REFUSED');
+      if (allowed.length === 0) continue;
+      const command = {
+        partnerOrgId,
+        requests: allowed.map((bill) => ({ ...bill, pointer: '' })),
+        actor: importer.name,
+        reason,
+        traceId: randomBytes(16).toString('hex'),
+      };
+      await applyPlatformBills(tx, command, state, nowMs);
+    }
+    return requests.map((bill) => ends.get(bill)!);
+  },
+};
+
+interface FileState {
+  readonly partnerOrgId: string | null;
+  /** The amounts for which the file has a column. */
+  readonly inFile: readonly AmountName[];
+  readonly firstRows: FirstRows;
+}
+
+async function checkRows(
+  db: Sql,
+  { partnerOrgId, inFile, firstRows }: FileState,
+  tableRows: readonly TableRow<Column>[],
+): Promise<CheckedRow<Column, OwnBillRequest>[]> {
+  const rows = tableRows.map((row) => readRow(COLUMNS, row));
+  const mappings = await findMappings(
+    db,
+    partnerOrgId,
+    rows.map(({ cells }) => cells),
+  );
+  const keys = rows.map(({ cells: { billYearMonth } }, at): BillKey | null => {
+    const { partnerOrgId, platformStationId } = mappings[at]!.found ?? {};
+    return partnerOrgId && platformStationId && billYearMonth
+      ? { partnerOrgId, platformStationId, billYearMonth }
+      : null;
+  });
+  const currentMonth = shanghaiMonth(await readMonthTimeMs(db));
+  const states = new Map<string, PlatformBillState>();
+  for (const [partnerOrgId, requests] of Map.groupBy(
+    keys.filter((key) => key !== null),
+    (key) => key.partnerOrgId,
+  ))
+    states.set(partnerOrgId, await readPlatformBillState(db, { partnerOrgId, requests }, currentMonth));
+
+  return rows.map((read, at) => {
+    const { row, cells, faults } = read;
+    const { found: mapping, faults: namingFaults } = mappings[at]!;
+    faults.push(...namingFaults, ...faultsOfValues(read, currentMonth));
+    if (mapping?.platformStationId === null) faults.push(mappingIncomplete(mapping.partnerStationNo));
+    const { partnerName, partnerStationNo, platformStationNo, householdName } = mapping ?? {};
+    const names = { partnerName, partnerStationNo, platformStationNo, householdName };
+    const found = Object.fromEntries(Object.entries(names).filter(([, name]) => name != null)) as Record<
+      string,
+      string
+    >;
+    const shown = { amount: cells.rent, found };
+    const refuse = (all: readonly RowRefusal[]) =>
+      ({ row, verdict: { ...shown, outcome: 'REFUSED', refusal: refusalOf(all) } }) as const;
+    const key = keys[at]!;
+    if (key === null) return refuse(faults);
+
+    const state = states.get(key.partnerOrgId)!;
+    const seen = storedAmounts(key, state);
+    // The partner cannot send a bill for such a month, so ours would never be matched.
+    if (seen === null && !isActive(mapping!, key.billYearMonth))
+      faults.push(monthNotMapped(mapping!.platformStationNo!, key.billYearMonth, [mapping!]));
+    const earlier = firstRows.claim(row.rowNo, [`${mapping!.stationId}/${key.billYearMonth}`]);
+    if (earlier !== null) faults.push(repeatedBill(earlier));
+    if (faults.length > 0) return refuse(faults);
+
+    const entries = BILL_AMOUNTS.map((name) => [
+      name,
+      inFile.includes(name) ? cells[name] : (seen?.[name] ?? null),
+    ]);
+    const request = { ...key, amounts: Object.fromEntries(entries) as PlatformBillAmounts, seen };
+    const end = judgeBill(request, state);
+    if (end.outcome === 'REFUSED') return refuse([end.refusal]);
+    if (end.outcome === 'UNCHANGED') return { row, verdict: { ...shown, outcome: end.outcome } };
+    return { row, verdict: { ...shown, outcome: end.outcome, request, changes: changesOf(request) } };
+  });
+}
+
+function faultsOfValues({ cells }: ReadRow<Column>, currentMonth: string): RowRefusal[] {
+  const negative = BILL_AMOUNTS.filter((name) => cells[name]?.startsWith('-')).map((name) => {
+    const { en, zh } = COLUMNS[name].heading;
+    return fault('INVALID_FIELD', `${en} must not be negative.`, `“${zh}”不能为负数。`);
+  });
+  const isInFuture = cells.billYearMonth !== null && cells.billYearMonth > currentMonth;
+  return isInFuture ? [...negative, faultOfBill('MONTH_IN_FUTURE')] : negative;
+}
+
+function storedAmounts(key: BillKey, state: PlatformBillState): PlatformBillAmounts | null {
+  const bill = state.billOf(key);
+  return bill === null || bill.deleted === 1 ? null : amountsOf(bill);
+}
+
+function judgeBill(requested: OwnBillRequest, state: PlatformBillState): RowEnd {
+  const facts = state.factsOf(requested);
+  const refused = faultOfPlatformBill(requested, facts);
+  if (refused !== null) return { outcome: 'REFUSED', refusal: faultOfBill(refused.code) };
+  if (effectOf(requested, facts).outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
+  const stored = storedAmounts(requested, state);
+  if (BILL_AMOUNTS.some((name) => stored?.[name] !== requested.seen?.[name]))
+    return { outcome: 'REFUSED', refusal: CHANGED_MEANWHILE };
+  return { outcome: stored === null ? 'CREATED' : 'CHANGED' };
+}
+
+function changesOf({ amounts, seen }: OwnBillRequest): ShownChanges {
+  const changed = BILL_AMOUNTS.filter((name) => amounts[name] !== (seen?.[name] ?? null));
+  return Object.fromEntries(changed.map((name) => [name, [seen?.[name] ?? null, amounts[name]]]));
+}
+
+function faultOfBill(code: keyof typeof FAULT_TEXTS): RowRefusal {
+  const { en, zh } = FAULT_TEXTS[code];
+  return fault(code, `${en[0]!.toUpperCase()}${en.slice(1)}.`, `${zh}。`);
+}
+
+const mappingIncomplete = (partnerStationNo: string) =>
+  fault(
+    'STATION_NOT_MAPPED',
+    `The partner’s station ${partnerStationNo} is not mapped to one of ours yet. Complete the mapping first.`,
+    `合作方电站 ${partnerStationNo} 尚未映射到我方电站。请先完成电站映射。`,
+  );
+
+const repeatedBill = (rowNo: number) =>
+  fault(
+    'REPEATED_IN_FILE',
+    `Row ${rowNo} has a bill for the same station and month already. Keep only one of the rows.`,
+    `第 ${rowNo} 行已包含同一电站、同一账期的账单。请只保留其中一行。`,
+  );
+
+const CHANGED_MEANWHILE = fault(
+  'CHANGED_MEANWHILE',
+  'Somebody has changed this bill since it was checked. Upload the file again.',
+  '检查之后，有人更改了此账单。请重新上传文件。',
+);

@@ -1,0 +1,169 @@
+/**
+ * The import of our stations. One file brings stations, their project companies and, optionally, their mappings to
+ * partners. A row is written whole or not at all (STN-5).
+ */
+import type { RowOutcome, RowRefusal } from '../../domain/imports/import.ts';
+import { FIRST_BILL_MONTH } from '../../domain/month.ts';
+import { companyNotUnique } from '../../domain/stations/naming-faults.ts';
+import type { StationRequest } from '../../domain/stations/station.ts';
+import { changeMappings } from '../../mappings/change-mappings.ts';
+import { hitsUniqueKey } from '../../store/duplicate-key.ts';
+import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { RowEnd, StepwiseKind } from '../imports/import-kind.ts';
+import { ensureCompanies } from './change-companies.ts';
+import { changeStations } from './change-stations.ts';
+import { checkStationRows } from './check-station-rows.ts';
+import { findStations } from './find-named.ts';
+import { authorOf, faultOfMapping, MAPPING_HINTS } from './mapping-rows.ts';
+import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
+
+type Ends = Map<StationRowRequest, RowEnd>;
+type Author = ReturnType<typeof authorOf>;
+
+export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
+  name: 'stations',
+  role: 'operator',
+  needs: 'partner-or-column',
+  needsReason: true,
+  columns: STATION_COLUMNS,
+  hints: {
+    ...MAPPING_HINTS,
+    platformStationNo: {
+      en: 'A new number creates a station. If the station exists, empty cells change nothing.',
+      zh: '新站号将新建电站。电站已存在时，留空的单元格不作更改。',
+    },
+    projectCompanyName: {
+      en: 'A new name creates a company. It becomes the station’s default, and the company of the mapping in this row.',
+      zh: '新名称将新建项目公司。它是电站的默认项目公司，也是本行映射的项目公司。',
+    },
+    partnerName: {
+      en: 'Its code or name. Without a partner, no mapping changes. A station can have one row for each partner.',
+      zh: '机构代码或名称。不填合作方则不更改任何映射。同一电站可为每个合作方各填一行。',
+    },
+    partnerStationNo: {
+      en: 'The number under which the partner sends the bills. If it is empty, a new mapping uses our number.',
+      zh: '合作方推送账单所用的站号。留空则新映射使用我方站号。',
+    },
+    activeFromMonth: {
+      en: `The first month for which the partner sends bills. If it is empty, a new mapping covers all months from ${FIRST_BILL_MONTH} on.`,
+      zh: `合作方开始推送账单的账期。留空则新映射包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
+    },
+    platformStationId: {
+      en: 'Optional: the id that your own platform has. With the id of an existing station, the row can change its number.',
+      zh: '可不填。贵司自有平台中的电站 ID。填写已有电站的编号时，可更改其站号。',
+    },
+  },
+
+  check: (store, { partnerOrgId }, table) => checkStationRows(store, partnerOrgId, table),
+
+  async write(tx, context, requests) {
+    const ends: Ends = new Map();
+    // A refused row may have created its company or station already. So all is rolled back and done without that row.
+    for (
+      let open = requests, conflicts = 0;
+      open.length > 0;
+      open = requests.filter((row) => !ends.has(row))
+    ) {
+      const isConflict = await hitsUniqueKey(() => writeOrRefuse(tx, open, authorOf(context), ends));
+      // Another transaction has just created one of the stations. The next attempt sees it.
+      if (isConflict && ++conflicts > CONFLICTS_MAX) throw new Error('stations are being created elsewhere');
+    }
+    return requests.map((row) => ends.get(row)!);
+  },
+};
+
+const CONFLICTS_MAX = 3;
+
+/** Thrown to roll a savepoint back on purpose. */
+class Rollback extends Error {}
+
+/** Either writes all rows and adds their ends, or writes nothing and adds the ends of the refused rows. */
+async function writeOrRefuse(
+  tx: Transaction,
+  rows: readonly StationRowRequest[],
+  author: Author,
+  ends: Ends,
+) {
+  const attempt: Ends = new Map();
+  const refused = () => [...attempt].filter(([, end]) => end.outcome === 'REFUSED');
+  const writing = tx.nested(async (savepoint) => {
+    await writeRows(savepoint, rows, author, attempt);
+    if (refused().length > 0) throw new Rollback();
+  });
+  await writing.catch((error) => {
+    if (!(error instanceof Rollback)) throw error;
+  });
+  for (const [row, end] of refused().length > 0 ? refused() : attempt) ends.set(row, end);
+}
+
+async function writeRows(tx: Transaction, all: readonly StationRowRequest[], author: Author, ends: Ends) {
+  const refuse = (row: StationRowRequest, { code, message }: RowRefusal) =>
+    ends.set(row, { outcome: 'REFUSED', refusal: { code, message } });
+  // A row has created something if its station or its mapping is new.
+  const end = (row: StationRowRequest, outcome: Exclude<RowOutcome, 'REFUSED'>) => {
+    if (outcome === 'CREATED' || (ends.get(row)?.outcome ?? 'UNCHANGED') === 'UNCHANGED')
+      ends.set(row, { outcome });
+  };
+  const open = () => all.filter((row) => ends.get(row)?.outcome !== 'REFUSED');
+
+  // All at once, because the order of the locks holds across partners (ENG-17).
+  await lockGuards(
+    tx,
+    all.flatMap(({ named: { platformStationId: id }, mapping }) => [
+      ...(id === null ? [] : [{ key: platformStationGuard(id) }]),
+      ...(mapping === null
+        ? []
+        : [{ key: partnerStationGuard(mapping.partnerOrgId, mapping.partnerStationNo) }]),
+    ]),
+  );
+
+  const idOf = await ensureCompanies(
+    tx,
+    all.flatMap(({ company }) => company ?? []),
+    author,
+  );
+  const companyIdOf = ({ company }: StationRowRequest) => (company === null ? undefined : idOf(company)!);
+  for (const row of all) if (companyIdOf(row) === null) refuse(row, companyNotUnique(row.company!.name));
+
+  const withStation = open().filter(({ station }) => station !== null);
+  const stationRequests = withStation.map(
+    (row) =>
+      ({
+        ...row.station!,
+        fields: { ...row.station!.fields, projectCompanyId: companyIdOf(row) },
+      }) as StationRequest,
+  );
+  for (const [at, outcome] of (await changeStations(tx, stationRequests, author)).entries()) {
+    if (outcome.outcome === 'REFUSED') refuse(withStation[at]!, outcome.refusal);
+    else end(withStation[at]!, outcome.outcome);
+  }
+
+  const withMapping = open().filter(({ mapping }) => mapping !== null);
+  const stations = await findStations(
+    tx,
+    withMapping.map(({ named }) => named),
+  );
+  const mapped = withMapping.flatMap((row, at) => {
+    const { found, faults } = stations[at]!;
+    if (found === null) refuse(row, faults[0]!);
+    return found === null ? [] : { row, station: found };
+  });
+  for (const round of inRounds(mapped, ({ station }) => station.id)) {
+    for (const [partnerOrgId, ofPartner] of Map.groupBy(round, ({ row }) => row.mapping!.partnerOrgId)) {
+      const requests = ofPartner.map(({ row, station }) => ({
+        ...row.mapping!,
+        platformStationId: station.id,
+        platformStationNo: station.stationNo,
+        projectCompanyId: companyIdOf(row),
+        reason: author.reason,
+      }));
+      for (const [at, outcome] of (
+        await changeMappings(tx, partnerOrgId, requests, author.actor)
+      ).entries()) {
+        if (outcome.kind === 'REFUSED') refuse(ofPartner[at]!.row, faultOfMapping(outcome.refusal));
+        else end(ofPartner[at]!.row, outcome.kind);
+      }
+    }
+  }
+}

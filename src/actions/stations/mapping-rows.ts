@@ -1,0 +1,199 @@
+/** What the imports of stations and of mappings share: the columns of a mapping, and how its row is checked. */
+import { isId } from '../../domain/ids.ts';
+import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import type { MappingRefusal } from '../../domain/judge-mapping.ts';
+import { FIRST_BILL_MONTH } from '../../domain/month.ts';
+import { changedFields, type MappingRequest, OVERLAP_REASON_MAX } from '../../domain/station-mapping.ts';
+import { fault } from '../../domain/stations/naming-faults.ts';
+import {
+  HOUSEHOLD_NAME_LENGTH_MAX,
+  NAME_LENGTH_MAX,
+  STATION_NO_LENGTH_MAX,
+} from '../../domain/stations/station.ts';
+import type { TableColumns, TableRow } from '../../files/table.ts';
+import type { MappingOutcome } from '../../mappings/change-mappings.ts';
+import type { ImportContext } from '../imports/import-kind.ts';
+import type { Author } from './change-companies.ts';
+import { cellFaultsOf } from './find-named.ts';
+
+export const MAPPING_COLUMNS = {
+  projectCompanyName: {
+    kind: 'text',
+    heading: { en: 'Project company', zh: '项目公司' },
+    otherHeadings: ['项目公司名称', '所属项目公司', '所属公司', 'Project company name'],
+  },
+  activeFromMonth: {
+    kind: 'month',
+    heading: { en: 'Active from', zh: '生效月份' },
+    otherHeadings: ['启用账期', '起始月份', '开始月份', '起始账期', '生效账期', 'First month', 'From month'],
+  },
+  activeToMonth: {
+    kind: 'month',
+    heading: { en: 'Active to', zh: '失效月份' },
+    otherHeadings: ['结束账期', '结束月份', '截止月份', '终止月份', 'To month'],
+  },
+  partnerStationId: { kind: 'code', heading: { en: 'Partner’s station id', zh: '合作方电站编号' } },
+  projectCompanyId: {
+    kind: 'code',
+    heading: { en: 'Project company id', zh: '项目公司编号' },
+    otherHeadings: ['项目公司ID'],
+  },
+  overlapReason: { kind: 'text', heading: { en: 'Reason for overlap', zh: '重叠原因' } },
+} as const satisfies TableColumns;
+
+type MappingCells = TableRow<keyof typeof MAPPING_COLUMNS>['cells'];
+
+export const MAPPING_HINTS = {
+  activeToMonth: {
+    en: 'The last month of the mapping. If it is empty, a new mapping has no end.',
+    zh: '映射的最后一个账期。留空则新映射长期有效。',
+  },
+  partnerStationId: {
+    en: 'Optional. If it is given, the partner’s pushes may not name another id.',
+    zh: '可不填。填写后，合作方推送的电站编号必须与其一致。',
+  },
+  projectCompanyId: {
+    en: 'Optional: the id that your own platform has for the company.',
+    zh: '可不填。贵司自有平台中该项目公司的编号。',
+  },
+  overlapReason: {
+    en: 'Only if another partner has the same station in the same months.',
+    zh: '仅当其他合作方在相同账期也对应该电站时填写。',
+  },
+} as const;
+
+const LENGTHS_MAX: Readonly<Record<string, number>> = {
+  platformStationNo: STATION_NO_LENGTH_MAX,
+  partnerStationNo: STATION_NO_LENGTH_MAX,
+  partnerStationId: STATION_NO_LENGTH_MAX,
+  householdName: HOUSEHOLD_NAME_LENGTH_MAX,
+  platformStationName: NAME_LENGTH_MAX,
+  projectCompanyName: NAME_LENGTH_MAX,
+};
+const ID_COLUMNS: readonly string[] = ['platformStationId', 'projectCompanyId'];
+
+export interface ReadRow<Name extends string> {
+  readonly row: TableRow<Name>;
+  /** Wrong cells are null, and ids have no leading zeros. */
+  readonly cells: Record<Name, string | null>;
+  /** The steps of the check add to these. */
+  readonly faults: RowRefusal[];
+  /** Whether the cell is empty, as opposed to filled or wrong. */
+  isEmpty(column: Name): boolean;
+}
+
+/** Checks what the reader does not know: lengths, ids and the range of months. */
+export function readRow<Name extends string>(
+  columns: TableColumns<Name>,
+  row: TableRow<Name>,
+): ReadRow<Name> {
+  const cells: Record<Name, string | null> = { ...row.cells };
+  const faults = cellFaultsOf(row);
+  for (const name of Object.keys(columns) as Name[]) {
+    const value = cells[name];
+    if (value === null) continue;
+    const { heading, kind } = columns[name];
+    const refuse = (en: string, zh: string) => {
+      faults.push(fault('INVALID_FIELD', `${heading.en} ${en}.`, `“${heading.zh}”${zh}。`));
+      cells[name] = null;
+    };
+    const lengthMax = LENGTHS_MAX[name] ?? Number.POSITIVE_INFINITY;
+    if (value.length > lengthMax)
+      refuse(`must have at most ${lengthMax} characters`, `不能超过 ${lengthMax} 个字符`);
+    else if (kind === 'month' && value < FIRST_BILL_MONTH)
+      refuse(`must not be before ${FIRST_BILL_MONTH}`, `不能早于 ${FIRST_BILL_MONTH}`);
+    else if (!ID_COLUMNS.includes(name)) continue;
+    else if (isId(value) && BigInt(value) > 0n) cells[name] = String(BigInt(value));
+    else refuse('must be a positive whole number, or empty', '必须是正整数，或留空');
+  }
+  const { activeFromMonth, activeToMonth } = cells as Partial<MappingCells>;
+  if (activeFromMonth != null && activeToMonth != null && activeToMonth < activeFromMonth)
+    faults.push(END_BEFORE_BEGINNING);
+  const isEmpty = (name: Name) =>
+    row.cells[name] === null && !row.faults.some(({ column }) => column === name);
+  return { row, cells, faults, isEmpty };
+}
+
+const END_BEFORE_BEGINNING = fault(
+  'END_BEFORE_BEGINNING',
+  'The mapping would end before it begins. Correct “Active from” or “Active to”.',
+  '失效月份不能早于生效月份。请更正。',
+);
+
+/** The fields of a mapping that stand in the cells as they are. Empty cells change nothing. */
+export function requestOf(partnerStationNo: string, cells: MappingCells): MappingRequest {
+  return {
+    partnerStationNo,
+    partnerStationId: cells.partnerStationId ?? undefined,
+    activeFromMonth: cells.activeFromMonth ?? undefined,
+    activeToMonth: cells.activeToMonth ?? undefined,
+    overlapAllowedBecause: cells.overlapReason?.slice(0, OVERLAP_REASON_MAX),
+  };
+}
+
+/** The reason is given when the import is started. Until then, this keeps a row from being refused for lack of one. */
+export const REASON_GIVEN_LATER = { reason: 'given later' } as const;
+
+/** A program need not give a reason, but a change that affects bills needs one (DEC-23). */
+export function authorOf({
+  importer,
+  reason,
+  importId,
+}: ImportContext): Author & { readonly reason: string } {
+  return { actor: importer.name, reason: reason ?? `Import ${importId}` };
+}
+
+/** Describes a refusal with the headings of the file instead of the fields of the API. */
+export function faultOfMapping({ code, fault: message, members }: MappingRefusal): RowRefusal {
+  if (code === END_BEFORE_BEGINNING.code) return END_BEFORE_BEGINNING;
+  if (code === 'FIELDS_MISSING') {
+    const missing = members!.missing as readonly (keyof MappingCells)[];
+    // The name of a company is enough.
+    return cellsMissing(
+      missing.filter((name) => name !== 'projectCompanyId' || !missing.includes('projectCompanyName')),
+    );
+  }
+  if (code !== 'MAPPING_OVERLAP') return { code, message };
+  return fault(
+    code,
+    `${message.en} Give other months, end the other mapping first, or fill in “Reason for overlap”.`,
+    `${message.zh}请填写其他生效月份、先结束另一映射，或填写“重叠原因”。`,
+  );
+}
+
+export function cellsMissing(names: readonly (keyof MappingCells)[]): RowRefusal {
+  const headings = names.map((name) => MAPPING_COLUMNS[name].heading);
+  return fault(
+    'FIELDS_MISSING',
+    `This mapping is new and also needs: ${headings.map(({ en }) => en).join(', ')}.`,
+    `该映射是新映射，还需填写：${headings.map(({ zh }) => zh).join('、')}。`,
+  );
+}
+
+/** @param stationNos the numbers of our station before and after; people do not know its id */
+export function changesOfMapping(
+  { before, after }: Extract<MappingOutcome, { readonly after: unknown }>,
+  stationNos: readonly [string | null, string | null],
+): ShownChanges {
+  return Object.fromEntries(
+    changedFields(before, after)
+      .filter((field) => after[field] !== '')
+      .map((field) =>
+        field === 'platformStationId'
+          ? ['platformStationNo', stationNos]
+          : [field, [before?.[field] || null, after[field]]],
+      ),
+  );
+}
+
+/** Remembers which row of a file has named a thing first. */
+export class FirstRows {
+  readonly #rowNos = new Map<string, number>();
+
+  /** @returns the number of an earlier row with one of the keys; if there is none, the keys now belong to this row */
+  claim(rowNo: number, keys: readonly string[]): number | null {
+    const earlier = keys.map((key) => this.#rowNos.get(key)).find((found) => found !== undefined);
+    if (earlier === undefined) for (const key of keys) this.#rowNos.set(key, rowNo);
+    return earlier ?? null;
+  }
+}

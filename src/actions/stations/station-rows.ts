@@ -1,0 +1,52 @@
+/** A row in the import of stations: its columns, and what the check hands on to be written (STN-5). */
+import type { MappingRequest } from '../../domain/station-mapping.ts';
+import type { StationRequest } from '../../domain/stations/station.ts';
+import type { TableColumns } from '../../files/table.ts';
+import type { WantedCompany } from './change-companies.ts';
+import { MAPPING_COLUMNS } from './mapping-rows.ts';
+import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
+
+const { projectCompanyName, activeFromMonth, activeToMonth, ...rareMappingColumns } = MAPPING_COLUMNS;
+
+export const STATION_COLUMNS = {
+  platformStationNo: { ...OWN_STATION_NO_COLUMN, required: true },
+  householdName: NAMING_COLUMNS.householdName,
+  projectCompanyName,
+  partnerName: NAMING_COLUMNS.partnerName,
+  partnerStationNo: NAMING_COLUMNS.partnerStationNo,
+  activeFromMonth,
+  activeToMonth,
+  platformStationName: {
+    kind: 'text',
+    heading: { en: 'Our station', zh: '平台电站名称' },
+    otherHeadings: ['电站名称', 'Station name'],
+  },
+  platformStationId: NAMING_COLUMNS.platformStationId,
+  ...rareMappingColumns,
+} as const satisfies TableColumns;
+export type StationColumn = keyof typeof STATION_COLUMNS;
+
+export interface StationRowRequest {
+  /** The id is null if the station did not exist at the check. */
+  readonly named: { readonly platformStationId: string | null; readonly platformStationNo: string };
+  /** Null if the row names none. It is created if it does not exist. */
+  readonly company: WantedCompany | null;
+  /** Null if the station stays as it is. It gets the row's company. */
+  readonly station: StationRequest | null;
+  /** Null if no mapping changes. It gets the row's station and company. */
+  readonly mapping: (MappingRequest & { readonly partnerOrgId: string }) | null;
+}
+
+/**
+ * A station can have a row for each of its partners, and each of these rows depends on those before it. So the first
+ * rows of all stations are handled together, then the second rows, and so on.
+ */
+export function inRounds<Row>(rows: readonly Row[], stationOf: (row: Row) => string): Row[][] {
+  const counts = new Map<string, number>();
+  const rounds = Map.groupBy(rows, (row) => {
+    const count = counts.get(stationOf(row)) ?? 0;
+    counts.set(stationOf(row), count + 1);
+    return count;
+  });
+  return [...rounds.values()];
+}

@@ -1,0 +1,13 @@
+/** Fields that the bodies for stations, project companies and mappings share. */
+import { z } from 'zod';
+import { id } from '../../control/body-fields.ts';
+import { IS_BLANK } from '../../control/schema-texts.ts';
+
+export const shortText = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
+
+/** `007` is the id 7. */
+export const plainId = id.transform((text) => String(BigInt(text)));
+
+export const givenId = plainId
+  .optional()
+  .meta({ description: 'The id that your own platform has. If it is left out, one is generated.' });

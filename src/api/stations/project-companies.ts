@@ -1,0 +1,101 @@
+/** The project companies that own our stations (STN-3). */
+import { z } from 'zod';
+import { createCompany, noSuchCompany, renameCompany } from '../../actions/stations/change-companies.ts';
+import { count, id, namedSchema, text } from '../../control/answers/fields.ts';
+import { filter } from '../../control/filters.ts';
+import { readIdCursor } from '../../control/list-parameters.ts';
+import { reasonForAudit } from '../../control/reason-body.ts';
+import { readPathId } from '../../control/refusals.ts';
+import { NAME_LENGTH_MAX } from '../../domain/stations/station.ts';
+import type { Sql } from '../../store/sql.ts';
+import { listProjectCompanies, loadProjectCompanies } from '../../store/stations/station-lists.ts';
+import { type Answer, command, list, show } from '../route.ts';
+import { givenId, shortText } from './fields.ts';
+
+const company = namedSchema(
+  'ProjectCompany',
+  z.strictObject({
+    projectCompanyId: id,
+    projectCompanyName: text,
+    stationCount: count.meta({ description: 'Our stations that have it as their default.' }),
+    mappingCount: count,
+  }),
+);
+
+const renameBody = z.strictObject({
+  projectCompanyName: shortText(NAME_LENGTH_MAX),
+  reason: reasonForAudit.optional(),
+});
+
+export const listCompanies = list('GET /project-companies', {
+  id: 'listProjectCompanies',
+  summary: 'List project companies',
+  filters: { search: filter.text('Only companies with this text in their name, or with this id.') },
+  item: company,
+  pageName: 'ProjectCompanies',
+  file: {
+    name: { en: 'project-companies', zh: '项目公司' },
+    columns: ['projectCompanyName', 'projectCompanyId', 'stationCount'],
+  },
+  read: async ({ store }, { search }, { cursor, limit }) => {
+    const { items, nextCursor } = await listProjectCompanies(store, search, {
+      beforeId: readIdCursor(cursor),
+      limit,
+    });
+    return { items: items.map(companyView), nextCursor };
+  },
+});
+
+export const addCompany = command('POST /project-companies', {
+  id: 'createProjectCompany',
+  summary: 'Create a project company',
+  role: 'operator',
+  status: 201,
+  body: renameBody.extend({ projectCompanyId: givenId }),
+  answer: company,
+  run: async (
+    { store },
+    { projectCompanyId = null, projectCompanyName: name, reason = null },
+    { operator },
+  ) => {
+    const created = await createCompany(
+      store,
+      { id: projectCompanyId, name },
+      { actor: operator.name, reason },
+    );
+    return getCompany(store, created.id);
+  },
+});
+
+export const showCompany = show('GET /project-companies/{id}', {
+  id: 'showProjectCompany',
+  summary: 'Show a project company',
+  answer: company,
+  read: ({ store }, { path }) => getCompany(store, readPathId(path.id, noSuchCompany)),
+});
+
+export const changeCompany = command('PUT /project-companies/{id}', {
+  id: 'renameProjectCompany',
+  summary: 'Rename a project company, also in all its mappings',
+  role: 'operator',
+  body: renameBody,
+  answer: company,
+  run: async ({ store }, { projectCompanyName: name, reason = null }, { path, operator }) => {
+    const { projectCompanyId } = await getCompany(store, readPathId(path.id, noSuchCompany));
+    await renameCompany(store, { id: projectCompanyId, name }, { actor: operator.name, reason });
+    return getCompany(store, projectCompanyId);
+  },
+});
+
+async function getCompany(db: Sql, companyId: string): Promise<Answer<typeof company>> {
+  const [found] = await loadProjectCompanies(db, [String(BigInt(companyId))]);
+  if (found === undefined) throw noSuchCompany(companyId);
+  return companyView(found);
+}
+
+function companyView(
+  stored: Awaited<ReturnType<typeof loadProjectCompanies>>[number],
+): Answer<typeof company> {
+  const { id: projectCompanyId, name: projectCompanyName, ...counts } = stored;
+  return { projectCompanyId, projectCompanyName, ...counts };
+}

@@ -1,0 +1,185 @@
+/** Our own stations: number, household and default project company (STN-1). */
+import { z } from 'zod';
+import { saveStation } from '../../actions/stations/change-stations.ts';
+import { id, listOf, month, namedSchema, text } from '../../control/answers/fields.ts';
+import { filter } from '../../control/filters.ts';
+import { readIdCursor } from '../../control/list-parameters.ts';
+import { reasonForAudit } from '../../control/reason-body.ts';
+import { readPathId } from '../../control/refusals.ts';
+import { IS_BLANK } from '../../control/schema-texts.ts';
+import {
+  HOUSEHOLD_NAME_LENGTH_MAX,
+  NAME_LENGTH_MAX,
+  noSuchStation,
+  STATION_NO_LENGTH_MAX,
+} from '../../domain/stations/station.ts';
+import { RefusedError } from '../../errors.ts';
+import type { Sql } from '../../store/sql.ts';
+import { listStations, loadStations } from '../../store/stations/station-lists.ts';
+import { type Answer, command, list, show } from '../route.ts';
+import { givenId, plainId, shortText } from './fields.ts';
+
+const FOUND_AT_ONCE = 50;
+
+const station = namedSchema(
+  'OwnStation',
+  z.strictObject({
+    platformStationId: id,
+    platformStationNo: text,
+    platformStationName: text.meta({ description: 'Empty if the station has none.' }),
+    householdName: text.nullable(),
+    projectCompanyId: id.nullable().meta({ description: 'The default for new mappings.' }),
+    projectCompanyName: text.nullable(),
+    mappings: z.array(
+      z.strictObject({
+        stationId: id.meta({ description: 'The id of the mapping, for /stations/{stationId}/months.' }),
+        partnerOrgId: id,
+        partnerName: text,
+        partnerStationNo: text,
+        activeFromMonth: month,
+        activeToMonth: month.nullable(),
+      }),
+    ),
+  }),
+);
+
+const changeBody = z.strictObject({
+  /** Full-width characters are made plain, as in files. */
+  platformStationNo: z
+    .string()
+    .normalize('NFKC')
+    .trim()
+    .min(1, IS_BLANK)
+    .max(STATION_NO_LENGTH_MAX)
+    .optional(),
+  platformStationName: z.string().trim().max(NAME_LENGTH_MAX).optional(),
+  householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
+  projectCompanyId: plainId.nullable().optional().meta({ description: 'Null removes the default company.' }),
+  projectCompanyName: shortText(NAME_LENGTH_MAX)
+    .optional()
+    .meta({ description: 'Instead of the id. A new name creates a company.' }),
+  reason: reasonForAudit.optional(),
+});
+
+export const listOwnStations = list('GET /own-stations', {
+  id: 'listOwnStations',
+  summary: 'List our stations',
+  filters: {
+    search: filter.text('Only stations with this text in their number, or with this id.'),
+    projectCompanyId: filter.id('Only stations with this default company.'),
+    stationSelection: filter.stationSelection,
+  },
+  item: station,
+  pageName: 'OwnStations',
+  file: {
+    name: { en: 'our-stations', zh: '我方电站' },
+    columns: [
+      'platformStationNo',
+      'householdName',
+      'projectCompanyName',
+      'platformStationName',
+      'platformStationId',
+    ],
+  },
+  read: async ({ store }, given, { cursor, limit }) => {
+    const { items, nextCursor } = await listStations(
+      store,
+      { ...given, inNames: false },
+      { beforeId: readIdCursor(cursor), limit },
+    );
+    return { items: items.map(stationView), nextCursor };
+  },
+});
+
+/** The text is in the body, because a household's name must not appear in a URL. */
+export const searchOwnStations = command('POST /own-station-searches', {
+  id: 'searchOwnStations',
+  summary: 'Search our stations by number, household, name or id',
+  role: 'viewer',
+  body: z.strictObject({
+    text: shortText(NAME_LENGTH_MAX),
+    projectCompanyId: plainId.optional(),
+    cursor: plainId.optional().meta({ description: 'The `nextCursor` of the page before.' }),
+  }),
+  answer: listOf('FoundOwnStations', station),
+  run: async ({ store }, { text: search, projectCompanyId = null, cursor = null }) => {
+    const given = { search, inNames: true, projectCompanyId, stationSelection: null };
+    const { items, nextCursor } = await listStations(store, given, {
+      beforeId: cursor,
+      limit: FOUND_AT_ONCE,
+    });
+    return { items: items.map(stationView), nextCursor };
+  },
+});
+
+export const createOwnStation = command('POST /own-stations', {
+  id: 'createOwnStation',
+  summary: 'Create one of our stations',
+  role: 'operator',
+  status: 201,
+  body: changeBody.required({ platformStationNo: true }).extend({ platformStationId: givenId }),
+  answer: station,
+  run: async ({ store }, body, { operator }) => {
+    const fields = { ...fieldsOf(body), stationNo: body.platformStationNo };
+    const requested = { isNew: true, id: body.platformStationId ?? null, fields } as const;
+    const author = { actor: operator.name, reason: body.reason ?? null };
+    return getStation(store, await saveStation(store, requested, body.projectCompanyName, author));
+  },
+});
+
+export const showOwnStation = show('GET /own-stations/{id}', {
+  id: 'showOwnStation',
+  summary: 'Show one of our stations',
+  answer: station,
+  read: ({ store }, { path }) => getStation(store, readPathId(path.id, notFound)),
+});
+
+export const changeOwnStation = command('PUT /own-stations/{id}', {
+  id: 'changeOwnStation',
+  summary: 'Change one of our stations; fields that are left out keep their values',
+  role: 'operator',
+  body: changeBody,
+  answer: station,
+  run: async ({ store }, body, { path, operator }) => {
+    const { platformStationId } = await getStation(store, readPathId(path.id, notFound));
+    const requested = { isNew: false, id: platformStationId, fields: fieldsOf(body) } as const;
+    const author = { actor: operator.name, reason: body.reason ?? null };
+    return getStation(store, await saveStation(store, requested, body.projectCompanyName, author));
+  },
+});
+
+function fieldsOf(body: z.output<typeof changeBody>) {
+  const { platformStationNo: stationNo, platformStationName: name, householdName, projectCompanyId } = body;
+  return { stationNo, name, householdName, projectCompanyId };
+}
+
+async function getStation(db: Sql, stationId: string): Promise<Answer<typeof station>> {
+  const [found] = await loadStations(db, [String(BigInt(stationId))]);
+  if (found === undefined) throw notFound(stationId);
+  return stationView(found);
+}
+
+function notFound(stationId: string): RefusedError {
+  const { kind, code, message } = noSuchStation(stationId);
+  return new RefusedError(kind, code, message);
+}
+
+function stationView(stored: Awaited<ReturnType<typeof loadStations>>[number]): Answer<typeof station> {
+  const { id: platformStationId, stationNo, name, mappings, ...fields } = stored;
+  return {
+    platformStationId,
+    platformStationNo: stationNo,
+    platformStationName: name,
+    ...fields,
+    mappings: mappings.map(
+      ({ stationId, partnerOrgId, partnerName, partnerStationNo, activeFromMonth, activeToMonth }) => ({
+        stationId,
+        partnerOrgId,
+        partnerName,
+        partnerStationNo,
+        activeFromMonth,
+        activeToMonth,
+      }),
+    ),
+  };
+}

@@ -1,0 +1,85 @@
+/** Statements on project companies. A mapping has a copy of its company's name (STN-3). */
+import type { ProjectCompany } from '../../domain/stations/station.ts';
+import { ProjectCompanyTable, StationMappingTable } from '../entities/partner.ts';
+import { generateIds } from '../installation/generated-ids.ts';
+import type { Sql } from '../sql.ts';
+import { alias, columnNames, joined, pick, sql, tableName, verbatim } from '../statement.ts';
+import { Transaction } from '../transaction.ts';
+
+const company = alias(ProjectCompanyTable);
+const mapping = alias(StationMappingTable);
+
+/** In a transaction, the companies keep their names until it ends. */
+export async function listCompanies(db: Sql, ids: readonly string[]): Promise<ProjectCompany[]> {
+  if (ids.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} FORCE INDEX (PRIMARY) WHERE ${company.id} IN (${ids})
+        ${verbatim(db instanceof Transaction ? 'LOCK IN SHARE MODE' : '')}`,
+  );
+}
+
+export async function lockCompany(tx: Transaction, id: string): Promise<ProjectCompany | null> {
+  return tx.maybeOne(
+    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} WHERE ${company.id} = ${id} FOR UPDATE`,
+  );
+}
+
+export async function listCompaniesNamed(db: Sql, names: readonly string[]): Promise<ProjectCompany[]> {
+  if (names.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} WHERE ${company.name} IN (${names})
+         ORDER BY ${company.id}`,
+  );
+}
+
+/** The companies as the mappings name them. Only for ids and names that the table of companies does not have. */
+export async function listCompaniesOfMappings(
+  db: Sql,
+  ids: readonly string[],
+  names: readonly string[],
+): Promise<ProjectCompany[]> {
+  if (ids.length + names.length === 0) return [];
+  const select = sql`SELECT ${mapping.projectCompanyId.as('id')}, ${mapping.projectCompanyName.as('name')}
+                       FROM ${mapping}`;
+  return db.many(
+    sql`${select} WHERE ${mapping.projectCompanyId} IN (${ids})
+        UNION ${select} WHERE ${mapping.projectCompanyName} IN (${names})`,
+  );
+}
+
+export function generateCompanyIds(tx: Transaction, count: number, given: readonly string[]) {
+  return generateIds(tx, { table: company, id: company.id }, count, given);
+}
+
+/**
+ * Skips companies whose id is taken.
+ * @param uniqueNames also skips a company whose name another transaction has just taken
+ */
+export async function insertMissingCompanies(
+  db: Sql,
+  companies: readonly ProjectCompany[],
+  { uniqueNames }: { readonly uniqueNames: boolean },
+): Promise<void> {
+  if (companies.length === 0) return;
+  const rows = companies.map(({ id, name }) => sql`(${id}, ${name}, ${uniqueNames ? 1 : null})`);
+  const { text, values } = sql`
+    INSERT INTO ${tableName(ProjectCompanyTable)} (${columnNames(ProjectCompanyTable, 'id', 'name', 'uniqueMark')})
+    VALUES ${joined(rows, ', ')} ON DUPLICATE KEY UPDATE ${company.id} = ${company.id}`;
+  await db.change(text, values);
+}
+
+/** @throws the database's error if another transaction has just taken the name */
+export async function setCompanyName(tx: Transaction, { id, name }: ProjectCompany): Promise<void> {
+  const { text, values } = sql`UPDATE ${company} SET ${company.name} = ${name}, ${company.uniqueMark} = 1
+    WHERE ${company.id} = ${id}`;
+  await tx.changeExactly(1, 'renaming a project company', text, values);
+}
+
+/** The caller has locked the company. @returns how many mappings had another name */
+export async function copyCompanyName(tx: Transaction, { id, name }: ProjectCompany): Promise<number> {
+  const { text, values } = sql`UPDATE ${mapping} FORCE INDEX (idx_mapping_company)
+      SET ${mapping.projectCompanyName} = ${name}, ${mapping.updateTime} = NOW(3),
+          ${mapping.stateVersion} = ${mapping.stateVersion} + 1
+    WHERE ${mapping.projectCompanyId} = ${id} AND ${mapping.projectCompanyName} <> ${name}`;
+  return tx.change(text, values);
+}

@@ -1,0 +1,57 @@
+/** Statements that create and change our own stations. */
+import { STATION_FIELDS, type Station } from '../../domain/stations/station.ts';
+import { PlatformAccount } from '../entities/income.ts';
+import { PropStation, StationMappingTable } from '../entities/partner.ts';
+import { generateIds } from '../installation/generated-ids.ts';
+import type { Sql } from '../sql.ts';
+import { alias, columnNames, joined, sql, tableName, valueById } from '../statement.ts';
+import type { Transaction } from '../transaction.ts';
+
+const station = alias(PropStation, 's');
+const mapping = alias(StationMappingTable, 'm');
+const account = alias(PlatformAccount, 'a');
+
+export function generateStationIds(tx: Transaction, count: number, given: readonly string[]) {
+  return generateIds(tx, { table: station, id: station.id }, count, given);
+}
+
+/** @throws the database's error if another transaction has just taken a number or an id */
+export async function insertStations(db: Sql, stations: readonly Station[]): Promise<void> {
+  if (stations.length === 0) return;
+  const rows = stations.map((one) => sql`(${one.id}, ${STATION_FIELDS.map((field) => one[field])}, 1)`);
+  const { text, values } = sql`
+    INSERT INTO ${tableName(PropStation)} (${columnNames(PropStation, 'id', ...STATION_FIELDS, 'uniqueMark')})
+    VALUES ${joined(rows, ', ')}`;
+  await db.changeExactly(stations.length, 'creating stations', text, values);
+}
+
+/** Changes everything but the numbers. The caller holds the stations' guards. */
+export async function updateStations(db: Sql, stations: readonly Station[]): Promise<void> {
+  if (stations.length === 0) return;
+  const assignments = STATION_FIELDS.filter((field) => field !== 'stationNo').map(
+    (field) => sql`${station[field]} = ${valueById(station.id, stations, (one) => one[field])}`,
+  );
+  const { text, values } = sql`UPDATE ${station} FORCE INDEX (PRIMARY) SET ${joined(assignments, ', ')}
+    WHERE ${station.id} IN (${stations.map(({ id }) => id)})`;
+  await db.changeExactly(stations.length, 'changing stations', text, values);
+}
+
+/**
+ * Changes the numbers, also their copies in our accounts. The caller holds the stations' guards.
+ * @throws the database's error if another transaction has just taken a number
+ */
+export async function renumberStations(db: Sql, stations: readonly Station[]): Promise<void> {
+  if (stations.length === 0) return;
+  const ids = stations.map(({ id }) => id);
+  const numbers = sql`UPDATE ${station} FORCE INDEX (PRIMARY)
+      SET ${station.stationNo} = ${valueById(station.id, stations, (one) => one.stationNo)}, ${station.uniqueMark} = 1
+    WHERE ${station.id} IN (${ids})`;
+  await db.changeExactly(stations.length, 'changing station numbers', numbers.text, numbers.values);
+  // The index of the accounts begins with the partner, which the mappings supply.
+  const copies = sql`UPDATE ${mapping} FORCE INDEX (idx_mapping_platform)
+    STRAIGHT_JOIN ${account} FORCE INDEX (idx_platform_account)
+       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.smallStationId} = ${mapping.platformStationId}
+      SET ${account.smallStationNo} = ${valueById(account.smallStationId, stations, (one) => one.stationNo)}
+    WHERE ${mapping.platformStationId} IN (${ids})`;
+  await db.change(copies.text, copies.values);
+}
