@@ -81,45 +81,54 @@ export async function takePaymentResults(
   request: PaymentResults,
   requester: Requester,
 ): Promise<PaymentAnswer[]> {
-  const events = request.results.map((result) => eventOf(request, result));
   return store.transaction('record payment results', async (tx) => {
-    const { version, order } = await lockVersionAndOrder(
-      tx,
-      request.paymentOrderId,
-      request.paymentOrderVersionId,
-    );
-    // Throws `EVENT_CONFLICT` if an event id was used before with another content.
-    const answers = await findAnswers(tx, events);
-    const newResults = request.results.filter((result) => !answers.has(result.eventId));
-    if (newResults.length > 0) {
-      const newAnswers = await recordNewResults(tx, { version, order, requester }, newResults);
-      for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
-      await storeAnswers(
-        tx,
-        events.filter((event) => newAnswers.has(event.eventId)),
-        newAnswers,
-      );
-      await recordOperation(tx, {
-        actor: requester.name,
-        action: 'PAYMENT_RESULTS',
-        target: order.id,
-        before: null,
-        after: { paymentOrderVersionId: version.id, results: [...newAnswers.values()] },
-        reason: null,
-      });
-    }
-    return request.results.map((result) => answers.get(result.eventId)!);
+    const locked = await lockVersionAndOrder(tx, request.paymentOrderId, request.paymentOrderVersionId);
+    return recordPaymentResults(tx, { ...locked, requester }, request.results, null);
   });
 }
 
-function eventOf(request: PaymentResults, result: PaymentResult): IncomingEvent {
-  const { paymentOrderId, paymentOrderVersionId } = request;
-  // The fields are sorted, so that their order does not matter when an event is repeated.
-  const content = [paymentOrderVersionId, ...Object.entries(result).sort()];
-  return { eventId: result.eventId, kind: 'PAYMENT_RESULT', paymentOrderId, content };
+/**
+ * Does the same in the caller's transaction, which has locked the version and the order.
+ * @param reason for the audit
+ */
+export async function recordPaymentResults(
+  tx: Transaction,
+  context: OrderContext,
+  results: readonly PaymentResult[],
+  reason: string | null,
+): Promise<PaymentAnswer[]> {
+  const { version, order, requester } = context;
+  const events = results.map((result) => eventOf(context, result));
+  // Throws `EVENT_CONFLICT` if an event id was used before with another content.
+  const answers = await findAnswers(tx, events);
+  const newResults = results.filter((result) => !answers.has(result.eventId));
+  if (newResults.length > 0) {
+    const newAnswers = await recordNewResults(tx, context, newResults);
+    for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
+    await storeAnswers(
+      tx,
+      events.filter((event) => newAnswers.has(event.eventId)),
+      newAnswers,
+    );
+    await recordOperation(tx, {
+      actor: requester.name,
+      action: 'PAYMENT_RESULTS',
+      target: order.id,
+      before: null,
+      after: { paymentOrderVersionId: version.id, results: [...newAnswers.values()] },
+      reason,
+    });
+  }
+  return results.map((result) => answers.get(result.eventId)!);
 }
 
-interface OrderContext {
+function eventOf({ version, order }: OrderContext, result: PaymentResult): IncomingEvent {
+  // The fields are sorted, so that their order does not matter when an event is repeated.
+  const content = [version.id, ...Object.entries(result).sort()];
+  return { eventId: result.eventId, kind: 'PAYMENT_RESULT', paymentOrderId: order.id, content };
+}
+
+export interface OrderContext {
   readonly version: VersionRow;
   readonly order: OrderRow;
   readonly requester: Requester;
