@@ -121,6 +121,7 @@ export async function listPaymentsAndReversals(
   );
 }
 
+/** Finds the payments through their bills. By the order's index, each step would read all its payments so far. */
 export async function sumPaidByOrderBill(
   sql: Sql,
   orderId: string,
@@ -128,9 +129,12 @@ export async function sumPaidByOrderBill(
 ): Promise<Map<string, string>> {
   if (orderBillIds.length === 0) return new Map();
   const rows = await sql.many(
-    typed`SELECT ${pick(paymentFact, 'orderBillId')}, SUM(${paymentFact.amount}) ${AS.text('paid')} FROM ${paymentFact}
-      WHERE ${paymentFact.paymentOrderId} = ? AND ${paymentFact.orderBillId} IN (?)
-      GROUP BY ${paymentFact.orderBillId}`,
+    typed`SELECT ${orderBill.id.as('orderBillId')}, SUM(${payment.amount}) ${AS.text('paid')}
+       FROM ${orderBill}
+       STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+         ON ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}
+      WHERE ${payment.paymentOrderId} = ? AND ${orderBill.id} IN (?)
+      GROUP BY ${orderBill.id}`,
     [orderId, orderBillIds],
   );
   return new Map(rows.map((row) => [row.orderBillId, row.paid]));
