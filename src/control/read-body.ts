@@ -1,12 +1,13 @@
 /** Reads request bodies strictly: a body that is not fully understood is refused, and nothing is done (ENG-4). */
-import express, { type RequestHandler } from 'express';
+import express, { type Request, type RequestHandler } from 'express';
 import type { z } from 'zod';
 import { joinTexts, type Text } from '../domain/text.ts';
 import { Problem } from '../http/problem.ts';
-import { TABLE_FILE_BYTES_MAX } from './read-table-file.ts';
 import { faultsOf } from './schema-texts.ts';
 
 const BODY_BYTES_MAX = 256 * 1024;
+const FILE_MIB_MAX = 5;
+const PARSER_OPTIONS = { type: () => true, inflate: false };
 const BROKEN_TEXT = {
   en: 'contains an incomplete character (half of a surrogate pair)',
   zh: '包含不完整的字符（半个代理对）',
@@ -25,10 +26,31 @@ interface Fault {
  * bodies are refused, because the parser silently drops everything after the first compressed part.
  */
 export function parseBodies(): RequestHandler {
-  const parserOptions = { type: () => true, inflate: false };
-  const json = express.json({ ...parserOptions, limit: BODY_BYTES_MAX, reviver: keepAmount });
-  const file = express.raw({ ...parserOptions, limit: TABLE_FILE_BYTES_MAX });
-  return (request, response, next) => (takesFile(request.path) ? file : json)(request, response, next);
+  const json = express.json({ ...PARSER_OPTIONS, limit: BODY_BYTES_MAX, reviver: keepAmount });
+  return (request, response, next) =>
+    takesFile(request.path) ? readFileBody(request).then(() => next()) : json(request, response, next);
+}
+
+const parseFile = express.raw({ ...PARSER_OPTIONS, limit: FILE_MIB_MAX * 2 ** 20 });
+
+/**
+ * Reads a small file into memory, for the routes that answer at once. It also becomes `request.body`.
+ * @throws Problem 413 that names the limit
+ */
+export function readFileBody(request: Request): Promise<Uint8Array> {
+  return new Promise((resolve, reject) => {
+    parseFile(request, request.res!, (error?: unknown) => {
+      if (error === undefined) resolve(request.body ?? new Uint8Array());
+      else reject((error as { type?: string }).type === 'entity.too.large' ? fileTooLarge() : error);
+    });
+  });
+}
+
+function fileTooLarge(): Problem {
+  return new Problem(413, 'BODY_TOO_LARGE', {
+    en: `The file is larger than ${FILE_MIB_MAX} MiB, the limit of this request. Divide it, or upload it as an import.`,
+    zh: `文件超过了此请求的上限 ${FILE_MIB_MAX} MiB。请拆分文件，或通过导入功能上传。`,
+  });
 }
 
 export function takesFile(path: string): boolean {
