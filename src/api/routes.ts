@@ -1,7 +1,14 @@
 /** All declared routes of the operators' API, in the order of the OpenAPI document. */
 import { showFirstSteps } from './overview/first-steps.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/earlier-payments.ts';
+import { checkResultFile, importResultFile } from './payments/result-files.ts';
 import type { Route } from './route.ts';
 import { STATION_ROUTES } from './stations/routes.ts';
 
-export const ROUTES: readonly Route[] = [showFirstSteps, ...EARLIER_PAYMENT_ROUTES, ...STATION_ROUTES];
+export const ROUTES: readonly Route[] = [
+  showFirstSteps,
+  checkResultFile,
+  importResultFile,
+  ...EARLIER_PAYMENT_ROUTES,
+  ...STATION_ROUTES,
+];

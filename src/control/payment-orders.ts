@@ -39,7 +39,6 @@ import type { Engine } from '../tasks/engine.ts';
 import { getOperator, operatorName } from './authenticate.ts';
 import * as fields from './body-fields.ts';
 import { FILTERS } from './filters.ts';
-import { importPaymentResultsRoute } from './import-payment-results.ts';
 import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { reasonForAudit } from './reason-body.ts';
@@ -60,8 +59,6 @@ export function paymentOrdersRouter(engine: Engine): Router {
   router.get('/:id/bills', billsRoute(engine.store));
   router.post('/:id/audit-results', auditRoute(engine));
   router.post('/:id/payment-results', paymentRoute(engine));
-  router.post('/:id/payment-results/import-checks', importPaymentResultsRoute(engine, { onlyCheck: true }));
-  router.post('/:id/payment-results/imports', importPaymentResultsRoute(engine, { onlyCheck: false }));
   router.post('/:id/void', voidRoute(engine));
   router.post('/:id/creator', handOverRoute(engine));
   return router;

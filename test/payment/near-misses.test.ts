@@ -21,12 +21,6 @@ import {
   storeAnswers,
 } from '../../src/payment/events.ts';
 import { findWorkUnderWay } from '../../src/payment/find-work-under-way.ts';
-import {
-  checkPaymentRows,
-  getPublishedVersion,
-  importPaymentRows,
-  type ResultFileRow,
-} from '../../src/payment/import-payment-results.ts';
 import { requireApproved, requireSecondPerson } from '../../src/payment/second-person.ts';
 import { createPhaseTask } from '../../src/payment/submit-task.ts';
 import { takeAuditResult } from '../../src/payment/take-audit-result.ts';
@@ -969,45 +963,41 @@ describe('payment: rows that miss one condition', () => {
       await finishPublishedBatches(world.store, submit.orderId);
     });
     const makeBill = async () => (await makeBillWithLock(world.store, submit)).orderBillId;
-    const published = () => getPublishedVersion(world.store, submit.orderId, BANK);
-    /** The parsed rows of a file, whose row 1 has the headings. A row without a `paymentResult` reports a payment. */
-    const fileOf = (rows: Partial<ResultFileRow>[]): ResultFileRow[] =>
-      rows.map((row, at) => ({
-        rowNo: at + 2,
-        faults: [],
-        orderBillId: null,
-        partnerStationNo: null,
-        billYearMonth: null,
-        amount: '100.00',
-        paymentResult: null,
-        paidTime: null,
-        failureReason: null,
-        ...row,
-      }));
+    /** Sends a file whose rows report payments of 100.00, unless they say otherwise. Returns the receipts. */
+    const sendFile = async (
+      action: 'imports' | 'import-checks',
+      rows: { orderBillId: string | null; amount?: string; result?: string; reason?: string }[],
+    ): Promise<{ rowNo: number; status: string }[]> => {
+      const lines = rows.map(({ orderBillId, amount = '100.00', result = 'paid', reason }) =>
+        [orderBillId, amount, result, reason].join(','),
+      );
+      const file = ['orderBillId,amount,paymentResult,failureReason', ...lines].join('\n');
+      const path = `/payment-orders/${submit.orderId}/payment-results/${action}`;
+      return (await world.plane.ask('POST', path, file)).body.receipts;
+    };
 
     it('PAY-10 each row of a long file gets its receipt, and a repeated bill is found 1,000 rows later', async () => {
       const [first, last] = [await makeBill(), await makeBill()];
       // Row 2 has the first bill, and row 1002 repeats it. Row 1003 has the last bill, with leading zeros.
-      const file = fileOf(
-        [first, ...Array(999).fill(null), first, `00${last}`].map((orderBillId) => ({ orderBillId })),
-      );
-      const receipts = await checkPaymentRows(world.store, await published(), file);
-      expect(receipts.map(({ rowNo }) => rowNo)).to.deep.equal(file.map(({ rowNo }) => rowNo));
+      const file = [first, ...Array(999).fill(null), first, `00${last}`].map((orderBillId) => ({
+        orderBillId,
+      }));
+      const receipts = await sendFile('import-checks', file);
+      expect(receipts.map(({ rowNo }) => rowNo)).to.deep.equal(file.map((_, at) => at + 2));
       expect(receipts.filter(({ status }) => status === 'PAID').map(({ rowNo }) => rowNo)).to.deep.equal([
         2, 1003,
       ]);
     });
 
-    it('PAY-10 DEC-26 if one row is refused while it is recorded, the rows before and after it are still recorded', async () => {
+    it('PAY-10 DEC-26 if one row is refused because the audit has excluded its bill, the rows before and after it are still recorded', async () => {
       const [paid, excluded, failed] = [await makeBill(), await makeBill(), await makeBill()];
       await makeEvent(world.store, submit, 'AUDIT_RESULT', { unqualifiedOrderBillIds: [excluded] });
-      const file = fileOf([
+      const file = [
         { orderBillId: paid },
         { orderBillId: excluded },
-        { orderBillId: failed, paymentResult: 'failed', failureReason: 'x'.repeat(256) },
-      ]);
-      const send = async () =>
-        (await importPaymentRows(world.store, await published(), file, BANK)).map(({ status }) => status);
+        { orderBillId: failed, result: 'failed', reason: 'x'.repeat(256) },
+      ];
+      const send = async () => (await sendFile('imports', file)).map(({ status }) => status);
       expect(await send()).to.deep.equal(['PAID', 'REFUSED', 'FAILED']);
       expect(await send()).to.deep.equal(['ALREADY_RECORDED', 'REFUSED', 'ALREADY_RECORDED']);
       const bills = await listOrderBills(
@@ -1115,11 +1105,9 @@ describe('payment: rows that miss one condition', () => {
         `UPDATE ${Locks} SET ${Locks.orderBillId} = ${Locks.platformStationId} WHERE ${Locks.paymentOrderId} = ?`,
         [submit.orderId],
       );
-      await importPaymentRows(
-        store,
-        await published(),
-        fileOf(ids.map((orderBillId) => ({ orderBillId }))),
-        BANK,
+      await sendFile(
+        'imports',
+        ids.map((orderBillId) => ({ orderBillId })),
       );
       expect((await readOrderFigures(store, submit.orderId)).paidAmount).to.equal('50100.00');
     });
@@ -1127,11 +1115,7 @@ describe('payment: rows that miss one condition', () => {
     it('PAY-10 a payment that did not come from a file counts as recorded while its bill is still locked', async () => {
       const orderBillId = await makeBill();
       await makeFact(world.store, orderBillId, `paid-${orderBillId}`, '1.00');
-      const [receipt] = await checkPaymentRows(
-        world.store,
-        await published(),
-        fileOf([{ orderBillId, amount: '1.00' }]),
-      );
+      const [receipt] = await sendFile('import-checks', [{ orderBillId, amount: '1.00' }]);
       expect(receipt!.status).to.equal('ALREADY_RECORDED');
     });
 

@@ -5,7 +5,6 @@
  * (approves or rejects) the version. Then the bank's results are recorded.
  */
 import { z } from 'zod';
-import { RECEIPT_STATUSES } from '../../domain/payment-file.ts';
 import { PAYMENT_OUTCOMES } from '../../domain/payment-result.ts';
 import {
   AUDIT_DECISIONS,
@@ -256,34 +255,6 @@ export const auditAnswer = namedSchema(
 export const paymentAnswers = namedSchema(
   'PaymentAnswers',
   z.strictObject({ paymentOrderId: id, paymentOrderVersionId: id, results: z.array(z.looseObject({})) }),
-);
-
-export const resultReceipts = namedSchema(
-  'PaymentResultReceipts',
-  z.strictObject({
-    paymentOrderId: id,
-    paymentOrderVersionId: id,
-    ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that were not read.' }),
-    paid: billsAndAmount,
-    failed: count,
-    alreadyRecorded: count,
-    refused: count,
-    receipts: z.array(
-      namedSchema(
-        'PaymentResultReceipt',
-        z.strictObject({
-          rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
-          status: z.enum(RECEIPT_STATUSES),
-          amount: money.nullable(),
-          orderBillId: id.nullable(),
-          partnerStationNo: text.nullable(),
-          householdName: text.nullable(),
-          billYearMonth: month.nullable(),
-          message: text.nullable().meta({ description: 'Why the row was refused.' }),
-        }),
-      ),
-    ),
-  }),
 );
 
 /** The approval to pay a bill although another partner was paid for the same station and month. */

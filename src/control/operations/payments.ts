@@ -15,14 +15,7 @@ import {
   selectBillsBody,
   submitSessionBody,
 } from '../payment-sessions.ts';
-import {
-  command,
-  commandWithReason,
-  downloadableList,
-  fileCommand,
-  type Operations,
-  show,
-} from './operation.ts';
+import { command, commandWithReason, downloadableList, type Operations, show } from './operation.ts';
 
 export const paymentsOperations: Operations = {
   'GET /payment-sessions': downloadableList({
@@ -115,18 +108,6 @@ export const paymentsOperations: Operations = {
     summary: 'Record payment results',
     answer: payment.paymentAnswers,
     body: paymentResultsBody,
-  }),
-  'POST /payment-orders/{id}/payment-results/import-checks': fileCommand({
-    role: 'clerk',
-    id: 'checkPaymentResultFile',
-    summary: 'Check a file with payment results; nothing is recorded',
-    answer: payment.resultReceipts,
-  }),
-  'POST /payment-orders/{id}/payment-results/imports': fileCommand({
-    role: 'clerk',
-    id: 'importPaymentResults',
-    summary: 'Record payment results from a file, with a receipt for each row',
-    answer: payment.resultReceipts,
   }),
   'POST /payment-orders/{id}/void': commandWithReason({
     role: 'clerk',

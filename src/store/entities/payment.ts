@@ -571,6 +571,18 @@ export const PaymentFailure = defineEntity({
   },
 });
 
+/** A file from which payment results were recorded. It belongs to one order (PAY-16). */
+export const PaymentResultFile = defineEntity({
+  name: 'PaymentResultFile',
+  tableName: 'payment_result_file',
+  properties: {
+    /** The SHA-256 of the file. */
+    fileDigest: digest().primary(),
+    paymentOrderId: id(),
+    createTime: createdAt(),
+  },
+});
+
 /** A permission to pay a bill although another partner was paid for the same station and month (PAY-8). */
 export const DoublePaymentApproval = defineEntity({
   name: 'DoublePaymentApproval',

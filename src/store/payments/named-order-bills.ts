@@ -1,10 +1,10 @@
 /**
  * Finds the bills of a payment order's version that a file of payment results names, by their ids or by station
- * numbers. Each is returned with its paid amount and the status of its bill lock.
+ * numbers of either side. Each is returned with its paid amount and the status of its bill lock.
  */
 import { PartnerAccount } from '../entities/income.ts';
-import { StationMappingTable } from '../entities/partner.ts';
-import { BillLock, OrderBill } from '../entities/payment.ts';
+import { PropStation, StationMappingTable } from '../entities/partner.ts';
+import { BillLock, OrderBill, PaymentOrderTable } from '../entities/payment.ts';
 import { householdNameOf } from '../lists/names.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql, typed } from '../statement.ts';
@@ -14,6 +14,9 @@ const account = outerAlias(PartnerAccount, 'a');
 const lock = outerAlias(BillLock, 'l');
 const lastLock = alias(BillLock, 'last_lock');
 const mapping = outerAlias(StationMappingTable, 'm');
+const order = alias(PaymentOrderTable, 'its_order');
+const station = outerAlias(PropStation, 's');
+const namedStation = alias(PropStation, 'named');
 
 /** `lockStatus` is null if the bill has no lock in this version, for example because it has moved to a later one. */
 export type FoundOrderBill = RowOf<typeof COLUMNS>;
@@ -22,15 +25,19 @@ const orderBill = alias(OrderBill, 'o');
 
 /** The lock is the last one that the version created or took over for the bill. */
 const COLUMNS = typed`${orderBill.id.as('orderBillId')}, ${pick(mapping, 'partnerStationNo')},
-                 ${pick(orderBill, 'billYearMonth')},
+  ${station.stationNo.as('platformStationNo')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId')},
   ${householdNameOf(mapping, account)},
   ${pick(orderBill, 'amount')},
   ${paidFor(orderBill)} ${AS.text('paid')},
   ${pick(lock, 'lockStatus', 'releaseReason')}`;
 const JOINS = `LEFT JOIN ${account}
     ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+  LEFT JOIN ${station} ON ${station.id} = ${orderBill.platformStationId}
   LEFT JOIN ${lock} ON ${lock.id} = (
     SELECT MAX(${lastLock.id}) FROM ${lastLock} WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
+
+const ITS_MAPPING = sql`LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
+    AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;
 
 export function listOrderBillsById(
   db: Sql,
@@ -39,8 +46,7 @@ export function listOrderBillsById(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${orderBill} LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
-    AND ${mapping.platformStationId} = ${orderBill.platformStationId}`,
+    sql`${orderBill} FORCE INDEX (PRIMARY) ${ITS_MAPPING}`,
     sql`${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
   );
 }
@@ -56,6 +62,32 @@ export function listOrderBillsByStation(
           ON ${orderBill.paymentOrderVersionId} = ${version.id}
          AND ${orderBill.platformStationId} = ${mapping.platformStationId}`,
     sql`${mapping.partnerOrgId} = ${version.partnerOrgId} AND ${mapping.partnerStationNo} IN (${partnerStationNos})`,
+  );
+}
+
+export function listOrderBillsByOurStation(
+  db: Sql,
+  versionId: string,
+  platformStationNos: readonly string[],
+): Promise<FoundOrderBill[]> {
+  return read(
+    db,
+    sql`${namedStation} STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+          ON ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.platformStationId} = ${namedStation.id}
+        ${ITS_MAPPING}`,
+    sql`${namedStation.stationNo} IN (${platformStationNos})`,
+  );
+}
+
+/** The orders to which these order bills belong. */
+export function listOrdersOfBills(
+  db: Sql,
+  ids: readonly string[],
+): Promise<{ orderBillId: string; paymentOrderId: string; orderNo: string }[]> {
+  return db.many(
+    sql`SELECT ${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'paymentOrderId')}, ${pick(order, 'orderNo')}
+          FROM ${orderBill} STRAIGHT_JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}
+         WHERE ${orderBill.id} IN (${ids})`,
   );
 }
 

@@ -1,15 +1,16 @@
 /**
- * Imports payment results from a file: each row gets a receipt, and no result is recorded twice.
+ * The two routes that take a file of payment results and answer at once: each row gets a receipt, and no result is recorded twice.
  *
  * Each test begins with a published order of four stations with one bill of 110.00 each for January 2026. A recorded
  * result requests the release of its lock, and `world.settle` runs it.
  *
  * The files are Chinese: 成功 is "paid", 失败 "failed", 退票 "returned by the bank" (also a failure), and 未付 "not paid"
- * (unclear). An empty result means "paid". 付款失败原因 is the column for the reason of a failure, such as 户名不符 (wrong
+ * (unclear). 付款失败原因 is the column for the reason of a failure, such as 户名不符 (wrong
  * account name). Times in a file are Shanghai time, UTC+8.
  */
 
 import { expect } from 'chai';
+import { findLastOperation } from '../../src/store/people/operation-audit.ts';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
 import {
   locksOf,
@@ -35,7 +36,7 @@ describe('payment: results from a file', () => {
     await world.settle(roofs.partnerOrgId);
   });
 
-  const upload = async (action: 'imports' | 'import-checks', file: string, language = 'en') => {
+  const upload = async (action: `${'imports' | 'import-checks'}${string}`, file: string, language = 'en') => {
     const { status, text, body } = await world.plane.ask(
       'POST',
       `/payment-orders/${submit.orderId}/payment-results/${action}`,
@@ -52,6 +53,9 @@ describe('payment: results from a file', () => {
     return body;
   };
   const showOrder = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
+  /** For each row, the code of its refusal, or else its status. */
+  const codesOf = ({ receipts }: { receipts: { status: string; code: string | null }[] }) =>
+    receipts.map(({ status, code }) => code ?? status);
   /** A row for January of the station with this index. `cells` begins with amount, result and time. */
   const line = (index: number, ...cells: string[]) =>
     [roofs.mappings[index]!.partnerStationNo, '2026-01', ...cells].join(',');
@@ -63,10 +67,10 @@ describe('payment: results from a file', () => {
       HEADINGS,
       line(0, '110.00', '成功', '2026-02-01'),
       line(1, '', '失败', ''),
-      line(2, '999.00', '', ''),
-      line(0, '110.00', '', ''),
-      'NO-SUCH,2026-01,1.00,,',
-      line(3, 'abc', '', ''),
+      line(2, '999.00', '成功', ''),
+      line(0, '110.00', '成功', ''),
+      'NO-SUCH,2026-01,1.00,成功,',
+      line(3, 'abc', '成功', ''),
     ].join('\n');
     const checked = await upload('import-checks', file);
     expect(checked).to.deep.include({
@@ -87,6 +91,7 @@ describe('payment: results from a file', () => {
       householdName,
       billYearMonth: '2026-01',
       amount: '110.00',
+      paidTime: '2026-01-31T16:00:00.000Z',
     });
     // The row of the unknown station.
     expect(checked.receipts[4]).to.include({
@@ -112,7 +117,7 @@ describe('payment: results from a file', () => {
       'The amount 999',
       'This bill is in the file twice',
       'This payment order has no such bill',
-      'Amount must be an amount with at most two decimals, such as 1234',
+      '“金额” must be an amount with at most two decimals, such as 1234',
     ]);
     expect((await showOrder()).paidAmount).to.equal('110.00');
     await world.settle(roofs.partnerOrgId);
@@ -124,7 +129,7 @@ describe('payment: results from a file', () => {
   });
 
   it('PAY-10 CON-4 a partial payment is recorded once, although the file is sent twice at the same time and again before the release', async () => {
-    const file = [HEADINGS, line(0, '40.00', '', ''), line(1, '', '失败', '')].join('\n');
+    const file = [HEADINGS, line(0, '40.00', '成功', ''), line(1, '', '失败', '')].join('\n');
     const both = await Promise.all([upload('imports', file), upload('imports', file)]);
     expect(both.map(({ refused }) => refused)).to.deep.equal([0, 0]);
     expect((await showOrder()).paidAmount).to.equal('40.00');
@@ -163,27 +168,28 @@ describe('payment: results from a file', () => {
     ]);
   });
 
-  it('PAY-10 a file has at most 10,000 rows', async () => {
+  it('PAY-17 a file has at most 10,000 rows', async () => {
     const path = `/payment-orders/${submit.orderId}/payment-results/imports`;
     const { status, body } = await world.plane.ask('POST', path, `amount\n${'1\n'.repeat(10_001)}`);
     expect(status).to.equal(413);
-    expect(body.detail).to.contain('10001 rows; at most 10000 are');
+    expect(body.detail).to.contain('limit of 10,000');
   });
 
-  it('PAY-10 a row pays the bill of its station and month, with its amount and time; a bill of another order is not found', async () => {
+  it('PAY-10 a row pays the bill of its station and month, with its amount and time; a bill of another order is refused', async () => {
     const [foreign] = await locksOf(world.store, submit.orderId);
+    const foreignNo = (await showOrder()).orderNo;
     roofs = await makePayableRoofs(world, { stations: 1, months: ['2026-01', '2026-02'] });
     submit = await submitAll(world, roofs);
     await world.turn('payment-submit', roofs.partnerOrgId);
     const rows = [
       line(0, '40.00', 'PAID', '2026-02-03 09:30:00'),
-      `,,1.00,,,${foreign!.orderBillId}`,
+      `,,1.00,paid,,${foreign!.orderBillId}`,
       line(0, '', 'paid').replace('2026-01', '2026-02'),
     ];
     const { receipts } = await upload('imports', [`${HEADINGS},orderBillId`, ...rows].join('\n'));
     expect(receipts.map(({ message }: { message: string }) => message)).to.deep.equal([
       null,
-      'This payment order has no such bill.',
+      `The row belongs to payment order ${foreignNo}, but this is payment order ${(await showOrder()).orderNo}.`,
       'The amount is missing.',
     ]);
     const { items } = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body;
@@ -195,7 +201,7 @@ describe('payment: results from a file', () => {
     expect(items[1]).to.include({ paidAmount: '0.00', paymentResult: null });
   });
 
-  it('PAY-10 a row without a clear result counts neither as paid nor as failed', async () => {
+  it('PAY-14 a row without a clear result counts neither as paid nor as failed', async () => {
     const file = [
       `${HEADINGS},付款失败原因`,
       line(0, '110.00', '', '', '户名不符'),
@@ -207,11 +213,74 @@ describe('payment: results from a file', () => {
     expect(await showOrder()).to.deep.include({ paidAmount: '0.00', locks: { held: 4, released: 0 } });
   });
 
-  it('PAY-10 the exported bills of an order can be uploaded without changes', async () => {
-    const path = `/payment-orders/${submit.orderId}/bills?format=csv&lang=zh`;
-    const { text } = await world.plane.ask('GET', path);
-    const { paid, refused } = await upload('imports', text);
-    expect([paid, refused]).to.deep.equal([{ bills: 4, amount: '440.00' }, 0]);
+  for (const [language, word] of [
+    ['zh', '成功'],
+    ['en', 'Paid'],
+  ])
+    it(`PAY-14 the exported bills of an order record nothing until results are filled in, in ${language}`, async () => {
+      const path = `/payment-orders/${submit.orderId}/bills?format=csv&lang=${language}`;
+      const { text } = await world.plane.ask('GET', path);
+      for (const action of ['imports', 'imports?allPaid=true'] as const)
+        expect(codesOf(await upload(action, text))).to.deep.equal(Array(4).fill('NO_RESULT'));
+      expect((await showOrder()).paidAmount).to.equal('0.00');
+      const { paid, refused } = await upload('imports', text.replaceAll(',110.00,,', `,110.00,${word},`));
+      expect([paid, refused]).to.deep.equal([{ bills: 4, amount: '440.00' }, 0]);
+    });
+
+  it('PAY-17 a file without a result column counts as paid only if every column was read, and it is no download', async () => {
+    const check = async (heading: string, cell: string, query = '') =>
+      codesOf(
+        await upload(`import-checks${query}`, `合作方站号,账期,金额${heading}\n${line(0, '110.00')}${cell}`),
+      )[0];
+    expect(await check('', '')).to.equal('PAID');
+    expect(await check('', '', '?allPaid=false')).to.equal('ALL_PAID_NOT_STATED');
+    // Further rows may follow a heading such as “These failed:”.
+    expect(await check('', '\n以下付款失败：')).to.equal('ALL_PAID_NOT_STATED');
+    // A remark; the paid amount and the lock, as in a download without a result column.
+    for (const [heading, cell] of [
+      [',备注', ',代发'],
+      [',已付金额', ',0.00'],
+      [',已付金额,锁定状态', ',0.00,已锁定'],
+    ] as const) {
+      expect(await check(heading, cell), heading).to.equal('ALL_PAID_NOT_STATED');
+      expect(await check(heading, cell, '?allPaid=true'), heading).to.equal('PAID');
+    }
+  });
+
+  it('PAY-17 PAY-16 a result that may be old is confirmed in the query, and its reason is audited', async () => {
+    const file = [HEADINGS, line(0, '', '失败', '')].join('\n');
+    await upload('imports', file);
+    await world.settle(roofs.partnerOrgId);
+    submit = await submitAll(world, roofs);
+    await world.settle(roofs.partnerOrgId);
+    const again = await world.plane.ask(
+      'POST',
+      `/payment-orders/${submit.orderId}/payment-results/imports`,
+      file,
+    );
+    expect([again.status, again.body.code]).to.deep.equal([409, 'FILE_OF_OTHER_ORDER']);
+    expect(codesOf(await upload('imports', `${file}\n`))).to.deep.equal(['RESULT_MAY_BE_OLD']);
+    expect(codesOf(await upload('imports?resultsConfirmedBecause=asked', `${file}\n`))).to.deep.equal([
+      'FAILED',
+    ]);
+    const audited = await findLastOperation(world.store, {
+      action: 'PAYMENT_RESULTS',
+      target: submit.orderId,
+    });
+    expect(audited?.reason).to.equal('asked');
+  });
+
+  it('PAY-17 a file above 5 MiB is refused with the limit, in both languages', async () => {
+    const path = `/payment-orders/${submit.orderId}/payment-results/import-checks`;
+    for (const [language, limit] of [
+      ['en', 'larger than 5 MiB'],
+      ['zh', '上限 5 MiB'],
+    ] as const) {
+      const headers = { authorization: `Bearer ${ADMIN_TOKEN}`, 'accept-language': language };
+      const { status, body } = await world.plane.ask('POST', path, 'x'.repeat(5 * 2 ** 20 + 1), { headers });
+      expect([status, body.code]).to.deep.equal([413, 'BODY_TOO_LARGE']);
+      expect(body.detail).to.contain(limit);
+    }
   });
 
   it('PAY-10 the exported bills have columns for the results; existing results are filled in and are not changed by the upload', async () => {
@@ -238,8 +307,8 @@ describe('payment: results from a file', () => {
       .and.to.contain(',110.00,成功,2026-02-01 16:00:00,,110.00,');
     await world.settle(roofs.partnerOrgId);
     const answer = await upload('imports', text);
-    // The other two rows have an empty result, so they are recorded as paid.
-    expect(answer).to.deep.include({ paid: { bills: 2, amount: '220.00' }, alreadyRecorded: 2, refused: 0 });
+    // The other two rows have an empty result, so they record nothing.
+    expect(answer).to.deep.include({ paid: { bills: 0, amount: '0.00' }, alreadyRecorded: 2, refused: 2 });
   });
 
   it('PAY-10 a file for an order without a published version is refused', async () => {

@@ -1,0 +1,55 @@
+/** Finds the order bills that some rows of a file of payment results name (PAY-15). */
+import { type NamedBill, nameBill, orderBillIdOf } from '../../domain/payments/name-bill.ts';
+import type { ResultRow } from '../../domain/payments/result-claim.ts';
+import {
+  type FoundOrderBill,
+  listOrderBillsById,
+  listOrderBillsByOurStation,
+  listOrderBillsByStation,
+  listOrdersOfBills,
+} from '../../store/payments/named-order-bills.ts';
+import type { Sql } from '../../store/sql.ts';
+import type { PublishedOrder } from './published-order.ts';
+
+/** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */
+export async function findNamedBills(
+  db: Sql,
+  order: PublishedOrder,
+  rows: readonly ResultRow[],
+): Promise<NamedBill<FoundOrderBill>[]> {
+  const { versionId, partnerOrgId } = order;
+  const ids = rows.flatMap((row) => orderBillIdOf(row) ?? []);
+  const withoutId = rows.map(({ cells }) => cells).filter((cells) => cells.orderBillId === null);
+  const theirNos = withoutId.flatMap((cells) => cells.partnerStationNo ?? []);
+  const ourNos = withoutId.flatMap((cells) =>
+    cells.partnerStationNo === null ? (cells.platformStationNo ?? []) : [],
+  );
+
+  const byId = Map.groupBy(
+    ids.length === 0 ? [] : await listOrderBillsById(db, versionId, ids),
+    (bill) => bill.orderBillId,
+  );
+  const byTheirNo = Map.groupBy(
+    theirNos.length === 0 ? [] : await listOrderBillsByStation(db, { id: versionId, partnerOrgId }, theirNos),
+    (bill) => `${bill.partnerStationNo}/${bill.billYearMonth}`,
+  );
+  const byOurNo = Map.groupBy(
+    ourNos.length === 0 ? [] : await listOrderBillsByOurStation(db, versionId, ourNos),
+    (bill) => `${bill.platformStationNo}/${bill.billYearMonth}`,
+  );
+  const foreignIds = ids.filter((id) => !byId.has(id));
+  const owners = Map.groupBy(
+    foreignIds.length === 0 ? [] : await listOrdersOfBills(db, foreignIds),
+    (owner) => owner.orderBillId,
+  );
+
+  return rows.map((row) => {
+    const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = row.cells;
+    const id = orderBillIdOf(row) ?? '';
+    const ofStation =
+      partnerStationNo === null
+        ? byOurNo.get(`${platformStationNo}/${billYearMonth}`)
+        : byTheirNo.get(`${partnerStationNo}/${billYearMonth}`);
+    return nameBill(row, order, (orderBillId === null ? ofStation : byId.get(id)) ?? [], owners.get(id)?.[0]);
+  });
+}

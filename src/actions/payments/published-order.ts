@@ -1,0 +1,69 @@
+/** Finds the version of a payment order for which a file can bring results, and the state of its bills. */
+import { isLiveLockStatus } from '../../domain/lock-status.ts';
+import { PAYMENT_REASONS } from '../../domain/payment-result.ts';
+import { isCurrentVersion } from '../../domain/payment-submit.ts';
+import type { BillState } from '../../domain/payments/judge-result.ts';
+import { noSuchOrder, refuse } from '../../payment/refusals.ts';
+import { type Requester, requireApproved } from '../../payment/second-person.ts';
+import type { FoundOrderBill } from '../../store/payments/named-order-bills.ts';
+import { listExcludedOrderBills } from '../../store/payments/payment-facts.ts';
+import { findOrder, listVersions } from '../../store/payments/payment-orders.ts';
+import { getPublishedTime, listResultsOfBills } from '../../store/payments/result-files.ts';
+import type { Sql } from '../../store/sql.ts';
+
+export interface PublishedOrder {
+  readonly paymentOrderId: string;
+  readonly orderNo: string;
+  readonly partnerOrgId: string;
+  readonly versionId: string;
+  /** ISO 8601. */
+  readonly publishedTime: string;
+}
+
+/** @throws RefusedError `NO_SUCH_ORDER`, `ORDER_NOT_PUBLISHED`, `AUDIT_NOT_APPROVED` */
+export async function getPublishedOrder(
+  db: Sql,
+  paymentOrderId: string,
+  requester: Requester,
+): Promise<PublishedOrder> {
+  const order = await findOrder(db, paymentOrderId);
+  if (order === null) throw noSuchOrder(paymentOrderId);
+  const versions = await listVersions(db, paymentOrderId);
+  const version = versions.find((one) => isCurrentVersion(order, one));
+  if (version === undefined)
+    throw refuse('ORDER_NOT_PUBLISHED', {
+      en: `Payment order ${paymentOrderId} is not published, so nothing of it can have been paid.`,
+      zh: `付款单 ${paymentOrderId} 尚未发布，不可能已有付款。`,
+    });
+  requireApproved(order, requester);
+  const { id, orderNo, partnerOrgId } = order;
+  const publishedTime = await getPublishedTime(db, version.id);
+  return { paymentOrderId: id, orderNo, partnerOrgId, versionId: version.id, publishedTime };
+}
+
+/** By order bill. */
+export async function readBillStates(
+  db: Sql,
+  paymentOrderId: string,
+  bills: readonly FoundOrderBill[],
+): Promise<Map<string, BillState>> {
+  const ids = bills.map((bill) => bill.orderBillId);
+  const excluded = new Set(await listExcludedOrderBills(db, paymentOrderId, ids));
+  const partnerBillIds = bills.map((bill) => bill.partnerBillId);
+  const results = Map.groupBy(await listResultsOfBills(db, partnerBillIds), (one) => one.partnerBillId);
+  const stateOf = (bill: FoundOrderBill): BillState => {
+    const all = results.get(bill.partnerBillId) ?? [];
+    const own = all.filter((one) => one.orderBillId === bill.orderBillId);
+    const isHeld = isLiveLockStatus(bill.lockStatus);
+    return {
+      amount: bill.amount,
+      paid: bill.paid,
+      paidTime: own.findLast((one) => one.isPayment)?.time ?? null,
+      hasResult: own.length > 0 || (!isHeld && PAYMENT_REASONS.some((one) => one === bill.releaseReason)),
+      isHeld,
+      isExcluded: excluded.has(bill.orderBillId),
+      earlierResult: all.findLast((one) => one.orderBillId !== bill.orderBillId) ?? null,
+    };
+  };
+  return new Map(bills.map((bill) => [bill.orderBillId, stateOf(bill)]));
+}

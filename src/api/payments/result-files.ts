@@ -1,0 +1,139 @@
+/** The two routes that take a small file of payment results, and answer at once with a receipt for each row (PAY-17). */
+import { z } from 'zod';
+import type { CheckedResult } from '../../actions/payments/check-results.ts';
+import { getPublishedOrder } from '../../actions/payments/published-order.ts';
+import { takeResultFile } from '../../actions/payments/take-result-file.ts';
+import {
+  billsAndAmount,
+  count,
+  id,
+  instant,
+  money,
+  month,
+  namedSchema,
+  text,
+} from '../../control/answers/fields.ts';
+import { filter } from '../../control/filters.ts';
+import { readFileBody } from '../../control/read-body.ts';
+import { reasonForAudit } from '../../control/reason-body.ts';
+import { readPathId } from '../../control/refusals.ts';
+import { moneyText, sumOf } from '../../domain/money.ts';
+import type { Language } from '../../domain/text.ts';
+import { noSuchOrder } from '../../payment/refusals.ts';
+import { type Answer, type Route, upload } from '../route.ts';
+
+const receipt = namedSchema(
+  'PaymentResultReceipt',
+  z.strictObject({
+    rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
+    sheet: text.nullable().meta({ description: 'The name of the sheet, if several were read.' }),
+    /** PAID and FAILED: the result was recorded, or would be if the file is only checked. */
+    status: z.enum(['PAID', 'FAILED', 'ALREADY_RECORDED', 'REFUSED']),
+    amount: money.nullable(),
+    paidTime: instant.nullable().meta({ description: 'The time of a payment, if the row has one.' }),
+    failureReason: text.nullable(),
+    orderBillId: id.nullable(),
+    partnerStationNo: text.nullable(),
+    householdName: text.nullable(),
+    billYearMonth: month.nullable(),
+    code: text.nullable().meta({ description: 'The code of the refusal.', examples: ['RESULT_MAY_BE_OLD'] }),
+    message: text.nullable().meta({ description: 'Why the row was refused.' }),
+  }),
+);
+type Receipt = Answer<typeof receipt>;
+
+const receipts = namedSchema(
+  'PaymentResultReceipts',
+  z.strictObject({
+    paymentOrderId: id,
+    paymentOrderVersionId: id,
+    ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that were not read.' }),
+    notes: z.array(text).meta({ description: 'What else was noticed, such as a sheet that was not read.' }),
+    paid: billsAndAmount,
+    failed: count,
+    alreadyRecorded: count,
+    refused: count,
+    receipts: z.array(receipt),
+  }),
+);
+
+const statements = {
+  allPaid: filter.flag('True: the file has no result column, and lists only payments that succeeded.'),
+  resultsConfirmedBecause: reasonForAudit.meta({
+    description:
+      'Why rows that would be refused with RESULT_MAY_BE_OLD belong to this order; kept in the audit.',
+  }),
+};
+
+function resultFileRoute(
+  action: 'import-checks' | 'imports',
+  described: Pick<Route, 'id' | 'summary'>,
+): Route {
+  return upload(`POST /payment-orders/{id}/payment-results/${action}`, {
+    ...described,
+    role: 'clerk',
+    filters: statements,
+    answer: receipts,
+    async run({ store }, query, { path, operator, language, request }) {
+      const bytes = await readFileBody(request);
+      const order = await getPublishedOrder(store, readPathId(path.id, noSuchOrder), operator);
+      const { layout, rows } = await takeResultFile(store, order, {
+        bytes,
+        statements: {
+          allPaid: query.allPaid ?? undefined,
+          resultsConfirmedBecause: query.resultsConfirmedBecause ?? undefined,
+        },
+        requester: operator,
+        onlyCheck: action === 'import-checks',
+      });
+      const all = rows.map((row) => receiptOf(row, language));
+      const countOf = (status: Receipt['status']) => all.filter((one) => one.status === status).length;
+      return {
+        paymentOrderId: order.paymentOrderId,
+        paymentOrderVersionId: order.versionId,
+        ignoredHeadings: layout.columns.filter(({ name }) => name === null).map(({ heading }) => heading),
+        notes: layout.notes.map((note) => note[language]),
+        paid: { bills: countOf('PAID'), amount: moneyText(sumOf(all.map((one) => one.amount))) },
+        failed: countOf('FAILED'),
+        alreadyRecorded: countOf('ALREADY_RECORDED'),
+        refused: countOf('REFUSED'),
+        receipts: all,
+      };
+    },
+  });
+}
+
+function receiptOf({ row, verdict }: CheckedResult, language: Language): Receipt {
+  const request = 'request' in verdict ? verdict.request : null;
+  const refusal = verdict.outcome === 'REFUSED' ? verdict.refusal : null;
+  const {
+    orderBillId = null,
+    partnerStationNo = null,
+    householdName = null,
+    billYearMonth = null,
+  } = verdict.found ?? {};
+  return {
+    rowNo: row.rowNo,
+    sheet: row.sheet,
+    status: request?.outcome ?? (refusal === null ? 'ALREADY_RECORDED' : 'REFUSED'),
+    amount: verdict.amount ?? null,
+    paidTime: request?.outcome === 'PAID' ? request.time : null,
+    failureReason: request?.outcome === 'FAILED' ? request.reason : null,
+    orderBillId,
+    partnerStationNo,
+    householdName,
+    billYearMonth,
+    code: refusal?.code ?? null,
+    message: refusal?.message[language] ?? null,
+  };
+}
+
+export const checkResultFile = resultFileRoute('import-checks', {
+  id: 'checkPaymentResultFile',
+  summary: 'Check a file with payment results; nothing is recorded',
+});
+
+export const importResultFile = resultFileRoute('imports', {
+  id: 'importPaymentResults',
+  summary: 'Record payment results from a file, with a receipt for each row',
+});

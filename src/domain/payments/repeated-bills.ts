@@ -1,0 +1,50 @@
+/** Decides what counts if a file of payment results has several rows for one bill (PAY-15). */
+import type { RowRefusal } from '../imports/import.ts';
+import { amount } from '../money.ts';
+import type { ResultClaim } from './result-claim.ts';
+import * as why from './result-refusals.ts';
+
+/** What a row says, as a bit, so that one number describes all rows of a bill. */
+const PAID_IN_FULL = 1;
+const FAILED = 2;
+const NO_ANSWER = 4;
+/** Also a payment in part: a second row may be the rest of the bill, which would otherwise become payable again. */
+const OTHER = 8;
+/** Further bits: the bill has several rows; one of them was taken. */
+const REPEATED = 16;
+const TAKEN = 32;
+
+/** A row without an answer may be a second attempt. So it contradicts a failure, but not a payment in full. */
+const CONSISTENT: ReadonlySet<number> = new Set([PAID_IN_FULL, PAID_IN_FULL | NO_ANSWER, FAILED, NO_ANSWER]);
+
+interface Bill {
+  readonly orderBillId: string;
+  readonly amount: string;
+}
+
+/** Call `add` for all rows of the file, and then `judge` for each, in the order of the file. */
+export class RepeatedBills {
+  readonly #bits = new Map<string, number>();
+
+  add(claim: ResultClaim, bill: Bill): void {
+    const before = this.#bits.get(bill.orderBillId);
+    this.#bits.set(bill.orderBillId, bitOf(claim, bill) | (before === undefined ? 0 : before | REPEATED));
+  }
+
+  judge(claim: ResultClaim, { orderBillId }: Bill): RowRefusal[] {
+    const bits = this.#bits.get(orderBillId) ?? 0;
+    if ((bits & REPEATED) === 0) return [];
+    if (!CONSISTENT.has(bits & ~(REPEATED | TAKEN))) return [why.ROWS_CONTRADICT];
+    if (claim.outcome === 'NONE') return [];
+    this.#bits.set(orderBillId, bits | TAKEN);
+    return (bits & TAKEN) === 0 ? [] : [why.ROW_REPEATED];
+  }
+}
+
+function bitOf(claim: ResultClaim, bill: Bill): number {
+  if (claim.outcome === 'NONE') return NO_ANSWER;
+  if (claim.outcome === 'FAILED') return FAILED;
+  const isWhole =
+    claim.amount !== null && claim.otherAmount === null && amount(claim.amount).equals(bill.amount);
+  return claim.outcome === 'PAID' && isWhole ? PAID_IN_FULL : OTHER;
+}

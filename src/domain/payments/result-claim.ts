@@ -1,0 +1,105 @@
+/**
+ * Reads what a row in a file of payment results claims, before it is compared with its bill (PAY-14). Nothing counts as
+ * paid unless the row or a person says so.
+ */
+import type { RowRefusal } from '../imports/import.ts';
+import { amount } from '../money.ts';
+import type { Text } from '../text.ts';
+import * as why from './result-refusals.ts';
+import { findResultMeaning, isFailureReason } from './result-words.ts';
+
+export type ResultColumn =
+  | 'orderBillId'
+  | 'orderNo'
+  | 'partnerStationNo'
+  | 'platformStationNo'
+  | 'householdName'
+  | 'billYearMonth'
+  | 'amount'
+  | 'paidAmount'
+  | 'paymentResult'
+  | 'paidTime'
+  | 'failureReason';
+
+export interface ResultRow {
+  /** Null if the cell is empty or wrong. */
+  readonly cells: Readonly<Record<ResultColumn, string | null>>;
+  /** The cells of the columns that were not read. */
+  readonly unread: readonly string[];
+  /** A fault without a column concerns the whole row. */
+  readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
+}
+
+/** What holds for all rows of a file. */
+export interface ResultFile {
+  readonly hasResultColumn: boolean;
+  readonly hasAmountColumn: boolean;
+  /** Whether it is an order's downloaded list. Its column "Paid" shows what was recorded before. */
+  readonly isOwnDownload: boolean;
+  /** Whether the rows come from more than one sheet. */
+  readonly hasSeveralSheets: boolean;
+  /** The heading of a column that was not read, but may have results. */
+  readonly unreadResultHeading: string | null;
+  readonly isAllPaidStated: boolean;
+}
+
+export interface ResultClaim {
+  /** `NONE`: the bank has not answered yet. `UNCLEAR`: the row may mean anything. */
+  readonly outcome: 'PAID' | 'FAILED' | 'NONE' | 'UNCLEAR';
+  readonly amount: string | null;
+  /** A second amount, if the row has two that differ. It is the one in the column "Paid". */
+  readonly otherAmount: string | null;
+  readonly time: string | null;
+  readonly refusals: readonly RowRefusal[];
+}
+
+export function readClaim(row: ResultRow, file: ResultFile): ResultClaim {
+  const [outcome, refusal] = readOutcome(row, file);
+  const faults = row.faults.map(({ message }) => ({ code: 'INVALID_ROW', message }));
+  return {
+    outcome,
+    ...readAmounts(row, file),
+    time: row.cells.paidTime,
+    refusals: refusal === undefined ? faults : [...faults, refusal],
+  };
+}
+
+/** Whether a cell is null because it is wrong. Then its fault is named already. */
+export function isWrong({ faults }: ResultRow, ...columns: readonly ResultColumn[]): boolean {
+  return faults.some(({ column }) => column === null || columns.includes(column));
+}
+
+type Outcome = readonly [ResultClaim['outcome'], RowRefusal?];
+
+function readOutcome(row: ResultRow, file: ResultFile): Outcome {
+  const { paymentResult: word, failureReason } = row.cells;
+  if (isWrong(row, 'paymentResult')) return ['UNCLEAR'];
+  if (word === null) {
+    if (isFailureReason(failureReason)) return ['UNCLEAR', why.REASON_WITHOUT_RESULT];
+    return file.hasResultColumn ? ['NONE', why.NO_RESULT] : outcomeWithoutColumn(file);
+  }
+  const meaning = findResultMeaning(word);
+  if (meaning === null) return ['UNCLEAR', why.resultUnknown(word)];
+  if (meaning === 'PENDING') return ['NONE', why.resultPending(word)];
+  if (meaning === 'FAILED') return ['FAILED'];
+  // A payment that the bank has made and then taken back often shows this in a further column.
+  const failure = isFailureReason(failureReason)
+    ? failureReason
+    : row.unread.find((cell) => findResultMeaning(cell) === 'FAILED');
+  return failure === undefined ? ['PAID'] : ['UNCLEAR', why.paidButFailed(failure)];
+}
+
+function outcomeWithoutColumn(file: ResultFile): Outcome {
+  if (file.unreadResultHeading !== null) return ['UNCLEAR', why.resultNotRead(file.unreadResultHeading)];
+  if (file.hasSeveralSheets) return ['UNCLEAR', why.SHEETS_WITHOUT_RESULT];
+  // The row is checked as a payment either way, so that all its faults are named at once.
+  return file.isAllPaidStated ? ['PAID'] : ['PAID', why.ALL_PAID_NOT_STATED];
+}
+
+function readAmounts({ cells }: ResultRow, file: ResultFile): Pick<ResultClaim, 'amount' | 'otherAmount'> {
+  const isPrefilled = file.isOwnDownload && cells.paidAmount !== null && amount(cells.paidAmount).isZero();
+  const paidAmount = isPrefilled ? null : cells.paidAmount;
+  if (cells.amount === null || paidAmount === null || amount(cells.amount).equals(paidAmount))
+    return { amount: cells.amount ?? paidAmount, otherAmount: null };
+  return { amount: cells.amount, otherAmount: paidAmount };
+}

@@ -1,0 +1,67 @@
+/** The words with which banks and clerks report the result of a payment (PAY-14). */
+
+/** `PENDING`: the bank may still pay the bill, so recording a failure would allow a second payment. */
+export type ResultMeaning = 'PAID' | 'FAILED' | 'PENDING';
+
+/** Each of these is followed by 成功 or 失败. 受理 (accepted) and 提交 (submitted) are no payment yet. */
+const PAYING = [
+  ...['', '付款', '支付', '交易', '处理', '银行处理', '转账', '代发', '代付', '入账', '到账'],
+  ...['汇款', '发放', '划款', '打款'],
+];
+
+const WORDS: Readonly<Record<ResultMeaning, readonly string[]>> = {
+  PAID: [
+    ...PAYING.map((word) => `${word}成功`),
+    ...['已付', '已付款', '已支付', '已到账', '已入账', '已发放'],
+    ...['paid', 'success', 'successful', 'succeeded', 'ok'],
+  ],
+  FAILED: [
+    ...PAYING.map((word) => `${word}失败`),
+    ...['退票', '已退票', '银行退票', '退汇', '已退汇', '银行退回', '银行拒绝'],
+    ...['failed', 'fail', 'failure', 'rejected', 'declined', 'returned'],
+  ],
+  PENDING: [
+    ...PAYING.filter((word) => word !== '').flatMap((word) => [`${word}中`, `待${word}`, `未${word}`]),
+    ...['未付', '已受理', '受理成功', '已提交', '提交成功', '待审核', '待授权', '未知', '状态未知', '超时'],
+    ...['pending', 'processing', 'in progress', 'submitted', 'accepted', 'unpaid', 'unknown'],
+  ],
+};
+
+function normalise(text: string): string {
+  return text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/[\s\p{Cf}]/gu, '')
+    .replace(/[.。!]$/u, '');
+}
+
+const MEANINGS = new Map(
+  Object.entries(WORDS).flatMap(([meaning, words]) =>
+    words.map((word) => [normalise(word), meaning as ResultMeaning] as const),
+  ),
+);
+
+/** Only a whole known word counts: 部分成功 (succeeded in part) and 未成功 (not succeeded) contain 成功, too. */
+export function findResultMeaning(text: string): ResultMeaning | null {
+  return MEANINGS.get(normalise(text)) ?? null;
+}
+
+const PART_OF_RESULT =
+  /成功|失败|退票|退汇|退回|拒绝|冲正|撤销|不符|有误|错误|异常|不足|销户|\b(fail|succe|reject|error|invalid)/iu;
+
+/** Whether a cell may say something about the result, in whatever words. */
+export function looksLikeResult(text: string): boolean {
+  return findResultMeaning(text) !== null || PART_OF_RESULT.test(text);
+}
+
+/** Whether a column may have results, perhaps as codes such as `S` and `F`. */
+export function looksLikeResultHeading(heading: string): boolean {
+  return /结果|状态|成功|失败|错误|返回码|响应码|status|result|outcome|succe|fail|error/iu.test(heading);
+}
+
+const NO_REASON: ReadonlySet<string> = new Set(['', '无', '-', '--', '—', '/', '0', 'n/a', 'none', 'null']);
+
+/** Some banks fill the column for the reason of a failure in every row, with a dash or a word for success. */
+export function isFailureReason(text: string | null): text is string {
+  return text !== null && !NO_REASON.has(normalise(text)) && findResultMeaning(text) !== 'PAID';
+}

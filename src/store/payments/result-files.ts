@@ -1,0 +1,81 @@
+/** What the check of a file of payment results needs to know about earlier files and results (PAY-16). */
+import { hitsUniqueKey } from '../duplicate-key.ts';
+import {
+  PaymentFact,
+  PaymentFailure,
+  PaymentOrderTable,
+  PaymentOrderVersionTable,
+  PaymentResultFile,
+} from '../entities/payment.ts';
+import { isoInstant } from '../instant.ts';
+import type { Sql } from '../sql.ts';
+import { alias, columnNames, pick, sql, tableName } from '../statement.ts';
+
+const failure = alias(PaymentFailure, 'x');
+const file = alias(PaymentResultFile, 'r');
+const order = alias(PaymentOrderTable, 'o');
+const payment = alias(PaymentFact, 'f');
+const version = alias(PaymentOrderVersionTable, 'v');
+
+/** The order that has recorded results from the file, or null. */
+export function findOrderOfFile(
+  db: Sql,
+  fileDigest: string,
+): Promise<{ paymentOrderId: string; orderNo: string } | null> {
+  return db.maybeOne(
+    sql`SELECT ${pick(file, 'paymentOrderId')}, ${pick(order, 'orderNo')}
+          FROM ${file} JOIN ${order} ON ${order.id} = ${file.paymentOrderId} WHERE ${file.fileDigest} = ${fileDigest}`,
+  );
+}
+
+/** Changes nothing if the file belongs to an order already. It waits for a transaction that inserts the same file. */
+export async function insertFileIfNew(db: Sql, fileDigest: string, paymentOrderId: string): Promise<void> {
+  const { text, values } = sql`INSERT INTO ${tableName(PaymentResultFile)}
+    (${columnNames(PaymentResultFile, 'fileDigest', 'paymentOrderId')}) VALUES (${fileDigest}, ${paymentOrderId})`;
+  await hitsUniqueKey(() => db.changeExactly(1, 'writing a file of payment results', text, values));
+}
+
+/** ISO 8601. The version must be published. */
+export async function getPublishedTime(db: Sql, versionId: string): Promise<string> {
+  const { publishedTime, createTime } = await db.one(
+    sql`SELECT ${pick(version, 'publishedTime', 'createTime')} FROM ${version} WHERE ${version.id} = ${versionId}`,
+  );
+  return isoInstant(publishedTime ?? createTime);
+}
+
+/** A payment, a reversal or a failure. */
+export interface RecordedResult {
+  readonly partnerBillId: string;
+  readonly orderBillId: string;
+  readonly paymentOrderId: string;
+  readonly orderNo: string;
+  /** The time that was reported, in ISO 8601. */
+  readonly time: string;
+  readonly isPayment: boolean;
+}
+
+/** The results of these partner bills in all orders, oldest first. */
+export async function listResultsOfBills(
+  db: Sql,
+  partnerBillIds: readonly string[],
+): Promise<RecordedResult[]> {
+  if (partnerBillIds.length === 0) return [];
+  const payments = await db.many(
+    sql`SELECT ${pick(payment, 'partnerBillId', 'orderBillId', 'paymentOrderId', 'reversedEventId')},
+               ${pick(order, 'orderNo')}, ${payment.paidTime.as('time')}
+          FROM ${payment} STRAIGHT_JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
+         WHERE ${payment.partnerBillId} IN (${partnerBillIds})`,
+  );
+  const failures = await db.many(
+    sql`SELECT ${pick(failure, 'partnerBillId', 'orderBillId', 'paymentOrderId')},
+               ${pick(order, 'orderNo')}, ${failure.failedTime.as('time')}
+          FROM ${failure} STRAIGHT_JOIN ${order} ON ${order.id} = ${failure.paymentOrderId}
+         WHERE ${failure.partnerBillId} IN (${partnerBillIds})`,
+  );
+  return [
+    ...payments.map(({ reversedEventId, ...one }) => ({ ...one, isPayment: reversedEventId === null })),
+    ...failures.map((one) => ({ ...one, isPayment: false })),
+  ]
+    .map((one) => ({ ...one, time: isoInstant(one.time) }))
+    .sort((left, right) => Date.parse(left.time) - Date.parse(right.time));
+}

@@ -1,0 +1,98 @@
+/** The work for one step of a file of payment results does not grow with the order, or with the results so far. */
+import { expect } from 'chai';
+import { checkResults } from '../../src/actions/payments/check-results.ts';
+import { getPublishedOrder } from '../../src/actions/payments/published-order.ts';
+import { RESULT_COLUMNS } from '../../src/actions/payments/result-columns.ts';
+import { type ResultRequest, writeResults } from '../../src/actions/payments/write-results.ts';
+import { readTable } from '../../src/files/read-table.ts';
+import { readOrderFigures } from '../../src/store/payments/payment-lists.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
+import { insertRows, makeMappings } from '../support/factory.ts';
+import { sizeOf } from '../support/full-run.ts';
+import { finishPublishedBatches, makeSubmit } from '../support/payment-factory.ts';
+import { openPayments, type Payments } from '../support/payments.ts';
+import { Locks, OrderBills } from '../support/tables.ts';
+
+const BILLS = sizeOf({ short: 2_000, full: 50_000 });
+const STEP = 500;
+const MEASURED_STEP = 10;
+const BANK = { name: 'bank', isProgram: true };
+
+describe('payments: a large file of payment results', () => {
+  let world: Payments;
+  before(async () => {
+    world = await openPayments();
+  });
+  after(() => world.close());
+
+  /** Counts the rows that the work reads. */
+  const countReads = (work: (tx: Transaction) => Promise<unknown>) =>
+    world.store.transaction('test', async (tx) => {
+      const read = async () => {
+        const rows = await tx.many<{ Value: string }>("SHOW SESSION STATUS LIKE 'Handler_read%'");
+        return rows.reduce((sum, row) => sum + Number(row.Value), 0);
+      };
+      const before = await read();
+      await work(tx);
+      return (await read()) - before;
+    });
+
+  it('PAY-10 checking and recording some rows reads as little at the end of a large order as in a small one', async function () {
+    this.timeout(BILLS * 30);
+    const { store } = world;
+    const submit = await makeSubmit(store, {
+      order: { current_publish_version: '1' },
+      session: { status: 'PUBLISHED' },
+      version: { version_build_status: 'PUBLISHED' },
+    });
+    await finishPublishedBatches(store, submit.orderId);
+    const lines: string[] = [];
+    for (let made = 0; made < BILLS; made += STEP) {
+      const mappings = await makeMappings(store, submit.partnerOrgId, STEP);
+      // The order bill and the partner's bill get the id of their station.
+      const bills = mappings.map(({ platformStationId: id }) => ({
+        payment_order_id: submit.orderId,
+        payment_order_version_id: submit.versionId,
+        data_version: submit.dataVersion,
+        partner_org_id: submit.partnerOrgId,
+        partner_bill_id: id,
+        platform_station_id: id,
+        bill_year_month: '2026-05',
+      }));
+      await insertRows(
+        store,
+        OrderBills,
+        bills.map((bill) => ({ ...bill, id: bill.partner_bill_id, amount: '100.00' })),
+      );
+      await insertRows(
+        store,
+        Locks,
+        bills.map((bill) => ({
+          ...bill,
+          order_bill_id: bill.partner_bill_id,
+          lock_key: `${bill.platform_station_id}:2026-05`,
+          lock_status: 'ACTIVE',
+          session_id: submit.sessionId,
+          submit_attempt: submit.submitAttempt,
+        })),
+      );
+      lines.push(...mappings.map(({ partnerStationNo }) => `${partnerStationNo},2026-05,100.00,paid`));
+    }
+    const order = await getPublishedOrder(store, submit.orderId, BANK);
+    const source = { ...order, fileDigest: 'd'.repeat(64), requester: BANK, confirmedBecause: null };
+    const record = async (tx: Transaction, some: readonly string[]) => {
+      const bytes = Buffer.from(['partnerStationNo,billYearMonth,amount,paymentResult', ...some].join('\n'));
+      await using table = await readTable({ bytes }, RESULT_COLUMNS, {});
+      const requests: ResultRequest[] = [];
+      for await (const group of checkResults(tx, order, { ...source, statements: {} }, table))
+        requests.push(...group.flatMap(({ verdict }) => ('request' in verdict ? verdict.request : [])));
+      await writeResults(tx, source, requests);
+    };
+
+    const last = lines.splice(-MEASURED_STEP);
+    while (lines.length > 0) await store.transaction('test', (tx) => record(tx, lines.splice(0, STEP)));
+    // Reading all bills or all payments of the order even once would exceed this.
+    expect(await countReads((tx) => record(tx, last))).to.be.below(MEASURED_STEP * 100);
+    expect((await readOrderFigures(store, submit.orderId)).paidAmount).to.equal(`${BILLS * 100}.00`);
+  });
+});
