@@ -85,6 +85,16 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./pages/mappings.tsx')).MappingsPage }),
         },
         {
+          path: 'own-stations',
+          lazy: async () => ({ Component: (await import('./stations/stations-page.tsx')).OwnStationsPage }),
+        },
+        {
+          path: 'project-companies',
+          lazy: async () => ({
+            Component: (await import('./stations/companies-page.tsx')).ProjectCompaniesPage,
+          }),
+        },
+        {
           path: 'operations',
           lazy: async () => ({ Component: (await import('./pages/operations.tsx')).OperationsPage }),
         },

@@ -8,6 +8,7 @@ import {
   FileTextOutlined,
   GlobalOutlined,
   HistoryOutlined,
+  HomeOutlined,
   InboxOutlined,
   LogoutOutlined,
   MoonOutlined,
@@ -38,6 +39,7 @@ const PAGES = [
   { path: '/bulk-actions', text: 'bulkActions', icon: <CarryOutOutlined /> },
   { path: '/audit', text: 'audit', icon: <HistoryOutlined /> },
   { path: '/operations', text: 'operations', icon: <DashboardOutlined /> },
+  { path: '/own-stations', text: 'ownStations', icon: <HomeOutlined /> },
   { path: '/partners', text: 'partners', icon: <ShopOutlined /> },
   { path: '/users', text: 'users', icon: <TeamOutlined />, role: 'admin' },
 ] as const satisfies readonly NavigationEntry[];

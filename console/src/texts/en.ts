@@ -1,4 +1,5 @@
 /** All English texts of the console; the entries are those of `zh.ts`. */
+import { ownStations } from '../stations/texts-en.ts';
 import { codeWords } from './code-words.ts';
 import { actions } from './en/actions.ts';
 import { approvals } from './en/approvals.ts';
@@ -41,6 +42,7 @@ export const en: Texts = {
     users: 'Users',
     operations: 'Operations',
     bulkActions: 'Bulk actions',
+    ownStations: 'Our stations',
     partners: 'Partners',
     signOut: 'Sign out',
     navigation: 'Main navigation',
@@ -315,6 +317,7 @@ export const en: Texts = {
   earlierPayments,
   imports,
   mappingForms,
+  ownStations,
   partners,
   // The sentence for one month of a station. The values in `p` are already formatted.
   outcomes: {

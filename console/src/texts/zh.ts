@@ -1,4 +1,5 @@
 /** All Chinese texts of the console. Words are those of docs/glossary.md. `en.ts` must have the same entries. */
+import { ownStations } from '../stations/texts-zh.ts';
 import { codeWords } from './code-words.ts';
 import type { AttentionCode, OutcomeCode, OutcomeParameters } from './codes.ts';
 import { actions } from './zh/actions.ts';
@@ -84,6 +85,7 @@ export const zh = {
     users: '用户',
     operations: '运行状况',
     bulkActions: '批量操作',
+    ownStations: '我方电站',
     partners: '合作方',
     signOut: '退出',
     navigation: '主导航',
@@ -355,6 +357,7 @@ export const zh = {
   earlierPayments,
   imports,
   mappingForms,
+  ownStations,
   partners,
   outcomes: OUTCOMES,
   attention: ATTENTION,

@@ -9,6 +9,7 @@ import { useState } from 'react';
 import type { WrittenStationMapping } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
+import { CompanyField } from '../../stations/company-field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { MonthInput, PeriodFields } from './month-fields.tsx';
 import { OverlapChoiceField } from './overlap-choice-field.tsx';
@@ -137,8 +138,6 @@ export function EndMapping({ mapping, onSaved }: ChangeProps) {
 /** Each entry: the mapping's property, the key of its label, and its maximum length. */
 const TEXT_FIELDS = [
   ['partnerStationId', 'stationId', 64],
-  ['projectCompanyName', 'company', 120],
-  ['projectCompanyId', 'companyId', 20],
   ['householdName', 'household', 64],
 ] as const;
 
@@ -159,6 +158,16 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
         onChange={(id) => set({ platformStationId: id ?? mapping.platformStationId })}
       />
       <PeriodFields period={draft} onChange={(months) => set(requireFirstMonth(months))} />
+      <CompanyField
+        existingOnly
+        value={draft}
+        onChange={(company) =>
+          set({
+            projectCompanyId: company!.projectCompanyId!,
+            projectCompanyName: company!.projectCompanyName,
+          })
+        }
+      />
       <div className="columns">
         {TEXT_FIELDS.map(([name, label, lengthMax]) => (
           <Field key={name} label={words[label]}>
@@ -201,7 +210,6 @@ const CORRECTABLE_FIELDS = [
   'platformStationId',
   'partnerStationId',
   'projectCompanyId',
-  'projectCompanyName',
   'activeFromMonth',
   'activeToMonth',
   'householdName',

@@ -2,31 +2,24 @@
  * A button and its dialog, which creates the mapping for a station of a partner. The platform station can be added
  * later. If the mapping overlaps with another partner's, the dialog stays open and asks how to solve this.
  */
-import { Flex, Input } from 'antd';
+import { Flex } from 'antd';
 import { useState } from 'react';
+import { STATION_NO_LENGTH_MAX } from '../../../../src/domain/stations/station.ts';
 import type { WrittenStationMapping } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
 import { PartnerField } from '../../parts/filter-fields.tsx';
+import { type CompanyChoice, CompanyField, companyInBody } from '../../stations/company-field.tsx';
+import { TextField } from '../../stations/text-field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { PeriodFields } from './month-fields.tsx';
 import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
 import { useSavingMapping } from './save-mapping.ts';
 
-/** Each entry: the mapping's property, the key of its label, and its maximum length. */
-const TEXT_FIELDS = [
-  ['partnerStationNo', 'stationNo', 64],
-  ['partnerStationId', 'stationId', 64],
-  ['projectCompanyName', 'company', 120],
-  ['projectCompanyId', 'companyId', 20],
-] as const;
-
 const EMPTY = {
   partnerStationNo: '',
   partnerStationId: '',
-  projectCompanyName: '',
-  projectCompanyId: '',
+  company: null as CompanyChoice | null,
   platformStationId: null as string | null,
   activeFromMonth: null as string | null,
   activeToMonth: null as string | null,
@@ -44,11 +37,18 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
   const [partner, setPartner] = useState(partnerOrgId);
   const [mapping, setMapping] = useState(EMPTY);
   const set = (fields: Partial<typeof EMPTY>) => setMapping({ ...mapping, ...fields });
-  const isComplete = TEXT_FIELDS.every(([name]) => mapping[name].trim() !== '');
+  const { company, partnerStationId, activeFromMonth, ...given } = mapping;
+  const isComplete = given.partnerStationNo.trim() !== '' && (company ?? given.platformStationId) !== null;
   const create = async (reason: string) => {
-    const { activeFromMonth, ...given } = mapping;
+    const optional = {
+      ...(company === null ? {} : companyInBody(company)),
+      ...(partnerStationId.trim() === '' ? {} : { partnerStationId }),
+    };
     onSaved(
-      await saving.save({ ...given, partnerOrgId: partner!, activeFromMonth: activeFromMonth! }, reason),
+      await saving.save(
+        { ...given, ...optional, partnerOrgId: partner!, activeFromMonth: activeFromMonth! },
+        reason,
+      ),
     );
   };
   const about = (
@@ -56,22 +56,28 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
       <span>{words.createAbout}</span>
       <PartnerField value={partner} onChange={(chosen) => setPartner(chosen ?? undefined)} />
       <div className="columns">
-        {TEXT_FIELDS.map(([name, label, lengthMax]) => (
-          <Field key={name} label={words[label]}>
-            {(field) => (
-              <Input
-                {...field}
-                maxLength={lengthMax}
-                value={mapping[name]}
-                onChange={({ target }) => set({ [name]: target.value })}
-              />
-            )}
-          </Field>
-        ))}
+        <TextField
+          label={words.stationNo}
+          lengthMax={STATION_NO_LENGTH_MAX}
+          value={mapping.partnerStationNo}
+          onChange={(partnerStationNo) => set({ partnerStationNo })}
+        />
+        <TextField
+          label={words.stationId}
+          hint={words.stationIdHint}
+          lengthMax={STATION_NO_LENGTH_MAX}
+          value={mapping.partnerStationId}
+          onChange={(partnerStationId) => set({ partnerStationId })}
+        />
       </div>
       <PlatformStationField
         value={mapping.platformStationId}
         onChange={(platformStationId) => set({ platformStationId })}
+      />
+      <CompanyField
+        hint={words.companyHint}
+        value={company}
+        onChange={(chosen) => set({ company: chosen })}
       />
       <PeriodFields period={mapping} onChange={set} />
       <OverlapChoiceField saving={saving} />

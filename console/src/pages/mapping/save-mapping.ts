@@ -82,7 +82,11 @@ export function canEndEarlier({ activeFromMonth, sharedFromMonth }: Overlap): bo
   return activeFromMonth < sharedFromMonth;
 }
 
-function refusalText(error: RefusedError, { refusals }: MappingFormTexts, formats: Formats): string {
+function refusalText(
+  error: RefusedError,
+  { refusals, companyMissing }: MappingFormTexts,
+  formats: Formats,
+): string {
   const { members } = error;
   switch (error.code) {
     case 'MAPPING_OVERLAP': {
@@ -106,6 +110,8 @@ function refusalText(error: RefusedError, { refusals }: MappingFormTexts, format
     case 'REASON_NEEDED':
       return refusals[error.code];
     default:
-      return error.message;
+      return (members.missing as readonly string[] | undefined)?.includes('projectCompanyId')
+        ? companyMissing
+        : error.message;
   }
 }

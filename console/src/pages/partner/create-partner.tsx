@@ -19,12 +19,16 @@ export function CreatePartner() {
   const [partner, setPartner] = useState(EMPTY_FORM);
   const set = (fields: Partial<typeof EMPTY_FORM>) => setPartner({ ...partner, ...fields });
   const create = async () => {
-    const { flow, ...given } = partner;
-    await createPartner({
-      body: { ...given, paymentFlow: flow === 'NONE' ? null : flow },
+    const { flow, partnerOrgId, ...given } = partner;
+    const { data } = await createPartner({
+      body: {
+        ...given,
+        ...(partnerOrgId === '' ? {} : { partnerOrgId }),
+        paymentFlow: flow === 'NONE' ? null : flow,
+      },
       throwOnError: true,
     });
-    navigate(partnerPath(partner.partnerOrgId));
+    navigate(partnerPath(data.partnerOrgId));
   };
   // The content of the dialog that `ActionButton` opens. The user can confirm the dialog once `ready` is true.
   const about = (
@@ -41,6 +45,16 @@ export function CreatePartner() {
           />
         )}
       </Field>
+      <Field label={words.code} hint={words.codeHint}>
+        {(field) => (
+          <Input
+            {...field}
+            maxLength={32}
+            value={partner.orgCode}
+            onChange={({ target }) => set({ orgCode: target.value.trim() })}
+          />
+        )}
+      </Field>
       <Field label={words.id} hint={words.idHint}>
         {(field) => (
           <Input
@@ -49,16 +63,6 @@ export function CreatePartner() {
             inputMode="numeric"
             value={partner.partnerOrgId}
             onChange={({ target }) => set({ partnerOrgId: target.value.trim() })}
-          />
-        )}
-      </Field>
-      <Field label={words.code} hint={words.codeHint}>
-        {(field) => (
-          <Input
-            {...field}
-            maxLength={32}
-            value={partner.orgCode}
-            onChange={({ target }) => set({ orgCode: target.value.trim() })}
           />
         )}
       </Field>
@@ -75,7 +79,7 @@ export function CreatePartner() {
       title={words.create}
       about={about}
       reason="none"
-      ready={partner.name.trim() !== '' && partner.partnerOrgId !== '' && partner.orgCode !== ''}
+      ready={partner.name.trim() !== '' && partner.orgCode !== ''}
       onOpen={() => setPartner(EMPTY_FORM)}
       run={create}
     />

@@ -25,7 +25,7 @@ export const partners: PartnerTexts = {
   createAbout:
     'The id and the code of a partner cannot be changed later. Then create an API key, so that the partner can push bills.',
   id: 'Partner id',
-  idHint: 'The number of the organisation in the company’s master data',
+  idHint: 'Optional: the number of the organisation in your master data. Otherwise one is generated.',
   code: 'Organisation code',
   codeHint: 'Letters, digits, _ or -, for example QINGGENG',
   fullName: 'Name',

@@ -20,7 +20,7 @@ export const partners = {
   create: '新建合作方',
   createAbout: '合作方的编号和代码以后不能更改。建好后为其创建 API 密钥，合作方即可推送账单。',
   id: '合作方编号',
-  idHint: '公司主数据中的机构编号（数字）',
+  idHint: '可不填。公司主数据中的机构编号（数字）；不填则自动生成。',
   code: '机构代码',
   codeHint: '字母、数字、_ 或 -，例如 QINGGENG',
   fullName: '名称',

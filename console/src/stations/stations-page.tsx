@@ -1,0 +1,122 @@
+/** Our own stations, with their households, project companies and partners. */
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { Input, Tag } from 'antd';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import {
+  listOwnStations,
+  type OwnStation,
+  searchOwnStations,
+  showProjectCompanyOptions,
+} from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
+import { stationPath } from '../links.ts';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { LinkButton } from '../parts/link-button.tsx';
+import { WithRole } from '../parts/missing-roles.tsx';
+import { Page } from '../parts/page.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { StateTag } from '../parts/state-tag.tsx';
+import { useTexts } from '../texts/language.ts';
+import { ChangeStation, CreateStation } from './station-dialogs.tsx';
+
+export function OwnStationsPage() {
+  const { ownStations: words } = useTexts();
+  const [{ projectCompanyId }, change] = useFilters(['projectCompanyId']);
+  // Search terms are kept out of the page's address, and so out of the browser's history.
+  const [search, setSearch] = useState('');
+  const query = useInfiniteQuery({
+    ...PAGED,
+    queryKey: ['own stations', search, projectCompanyId],
+    initialPageParam: undefined as string | undefined,
+    queryFn: async ({ pageParam: cursor, signal }) => {
+      const given = { projectCompanyId, cursor };
+      const options = { signal, throwOnError: true } as const;
+      const answer =
+        search === ''
+          ? listOwnStations({ ...options, query: given })
+          : searchOwnStations({ ...options, body: { ...given, text: search } });
+      return (await answer).data;
+    },
+  });
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={
+        <>
+          <CreateStation />
+          <WithRole role="operator" label={words.importFile}>
+            <LinkButton to="/imports/new?kind=stations">{words.importFile}</LinkButton>
+          </WithRole>
+          {search === '' ? <ExportButtons list="own-stations" filters={{ projectCompanyId }} /> : null}
+        </>
+      }
+    >
+      <div className="filters">
+        <Input.Search
+          allowClear
+          aria-label={words.search}
+          placeholder={words.search}
+          onSearch={(typed) => setSearch(typed.trim())}
+          style={{ width: 260 }}
+        />
+        {projectCompanyId === undefined ? null : (
+          <CompanyFilter id={projectCompanyId} onClose={() => change({ projectCompanyId: null })} />
+        )}
+        <LinkButton to="/project-companies">{words.companies.title}</LinkButton>
+        <LinkButton to="/station-mappings">{words.mappings}</LinkButton>
+      </div>
+      <RecordTable<OwnStation>
+        query={query}
+        label={words.title}
+        emptyText={search === '' && projectCompanyId === undefined ? words.empty : words.nothingFound}
+        rowKey="platformStationId"
+        columns={[
+          {
+            title: words.stationNo,
+            render: (_, station) => (
+              <div>
+                {station.platformStationNo}
+                <div className="soft">{station.platformStationName}</div>
+              </div>
+            ),
+          },
+          { title: words.household, render: (_, station) => station.householdName ?? '–' },
+          { title: words.company, render: (_, station) => station.projectCompanyName ?? '–' },
+          { title: words.partners, render: (_, station) => <Mappings station={station} /> },
+          { title: '', align: 'right', render: (_, station) => <ChangeStation station={station} /> },
+        ]}
+      />
+    </Page>
+  );
+}
+
+function CompanyFilter({ id, onClose }: { id: string; onClose: () => void }) {
+  const { data } = useQuery(showProjectCompanyOptions({ path: { id } }));
+  return (
+    <Tag closable onClose={onClose}>
+      {data?.projectCompanyName ?? id}
+    </Tag>
+  );
+}
+
+function Mappings({ station }: { station: OwnStation }) {
+  const { ownStations: words, station: stationWords } = useTexts();
+  const formats = useFormats();
+  if (station.mappings.length === 0) return <StateTag tone="warn">{words.notMapped}</StateTag>;
+  return station.mappings.map(
+    ({ stationId, partnerName, partnerStationNo, activeFromMonth: from, activeToMonth: to }) => (
+      <div key={stationId}>
+        <Link to={stationPath(stationId)}>
+          {partnerName} {partnerStationNo}
+        </Link>
+        <div className="soft">
+          {stationWords.active(formats.month(from), to === null ? null : formats.month(to))}
+        </div>
+      </div>
+    ),
+  );
+}

@@ -1,0 +1,79 @@
+/** An operator creates a partner, a station and its mapping in a real browser, and types no id. */
+import { expect } from 'chai';
+import type { Locator } from 'playwright-core';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
+
+/** The first start on a machine may have to download a browser. */
+const START_TIMEOUT_MS = 10 * 60_000;
+const TEST_TIMEOUT_MS = 240_000;
+
+describe('stations: console', () => {
+  let world: ConsoleWorld;
+
+  before(async function () {
+    this.timeout(START_TIMEOUT_MS);
+    world = await startConsoleWorld({ withPushes: false });
+  });
+  after(() => world?.stop());
+
+  it('STN-1 STN-2 STN-3 a partner, a station, its company and its mapping are created without any id', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const visit = await world.visit({ locale: 'zh-CN', colorScheme: 'light' });
+    const { page } = visit;
+    const dialog = page.getByRole('dialog');
+    const field = (label: string) => dialog.getByLabel(label, { exact: true });
+    const choose = async (label: string, typed: string, option = typed) => {
+      await field(label).click();
+      await field(label).fill(typed);
+      await page.locator('.ant-select-item-option:visible', { hasText: option }).click();
+    };
+    const inDialog = async (
+      name: string,
+      fill: () => Promise<unknown>,
+      within: Locator = page.locator('main'),
+    ) => {
+      await within.getByRole('button', { name, exact: true }).click();
+      await fill();
+      await dialog.getByRole('button', { name, exact: true }).click();
+      await dialog.waitFor({ state: 'hidden' });
+    };
+    const row = (text: string) => page.getByRole('row').filter({ hasText: text });
+
+    await visit.open('/partners');
+    await inDialog('新建合作方', async () => {
+      await field('名称').fill('向阳能源');
+      await field('机构代码').fill('XIANGYANG');
+    });
+    await page.getByRole('heading', { level: 1, name: '向阳能源' }).waitFor();
+
+    await page.getByRole('navigation').getByRole('link', { name: '我方电站' }).click();
+    await inDialog('新建电站', async () => {
+      await field('平台站号').fill('WY-001');
+      await field('户主姓名').fill('何秀兰');
+      await choose('项目公司', '临邑新能源', '新建项目公司');
+    });
+    await row('WY-001').getByText('未映射').waitFor();
+    await inDialog('更改', () => field('户主姓名').fill('何秀英'), row('WY-001'));
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+
+    await page.getByRole('link', { name: '电站映射' }).click();
+    await inDialog('新建映射', async () => {
+      await choose('合作方', '向阳');
+      await field('合作方站号').fill('XY-1');
+      await choose('平台电站', 'WY-001');
+      await field('生效月份').fill('2026-01');
+      await field('生效月份').press('Enter');
+    });
+    await row('XY-1').getByText('临邑新能源').waitFor();
+
+    await visit.moveTo('/project-companies');
+    await inDialog('更名', () => field('名称').fill('临邑瓦屿'), row('临邑新能源'));
+    await row('临邑瓦屿').getByRole('link', { name: '1', exact: true }).click();
+    await row('WY-001').getByRole('link', { name: '向阳能源 XY-1' }).click();
+    await page.getByRole('heading', { level: 1, name: '何秀英' }).waitFor();
+    await page.getByText('临邑瓦屿').waitFor();
+    await visit.context.close();
+  });
+});
