@@ -114,6 +114,7 @@ import {
   PaymentFacts,
   Places,
   PlatformBills,
+  ProjectCompanies,
   PropStations,
   type PushedRows,
   PushMonths,
@@ -158,6 +159,7 @@ describe('control: filters', () => {
       `UPDATE ${PlatformBills} SET ${PlatformBills.delFlag} = 1 WHERE ${PlatformBills.partnerOrgId} = ?`,
       [other.partnerOrgId],
     );
+    await insertRow(test.store, ProjectCompanies, { id: 1, name: 'Roof company' });
     // Pushed rows that have left the funnel.
     await test.store.change(`UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?`, [
       Place.STALE,

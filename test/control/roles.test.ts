@@ -55,12 +55,13 @@ describe('control: roles', () => {
   it('USR-4 each operation needs the role that is responsible for its subject', () => {
     // The first line that fits decides.
     const subjects: readonly [RegExp, ...UserRole[]][] = [
-      [/^GET | \/(me|search|station-selections)\b/, 'viewer'],
+      [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [
         / \/(notes|earlier-payments|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,
         'clerk',
       ],
       [/ \/(tasks|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
+      [/ \/(own-stations|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners)/, 'admin'],
     ];

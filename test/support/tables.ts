@@ -35,6 +35,7 @@ import { WebhookMessage, WebhookTurn } from '../../src/store/entities/message.ts
 import {
   PartnerCredentialTable,
   PartnerTable,
+  ProjectCompanyTable,
   PropStation,
   RequestNonce,
   StationMappingTable,
@@ -110,6 +111,7 @@ export const PaymentFailures = alias(PaymentFailure);
 export const Places = alias(PushedRowPlace);
 export const PlatformAccounts = alias(PlatformAccount);
 export const PlatformBills = alias(PlatformBill);
+export const ProjectCompanies = alias(ProjectCompanyTable);
 export const ProjectDifferences = alias(ProjectIncomeDifference);
 export const PropStations = alias(PropStation);
 export const PushCompletions = alias(PushCompletion);
