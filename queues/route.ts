@@ -132,9 +132,19 @@ export const route: readonly StageRoute[] = [
    */
   {
     stage: 'mapping-import',
-    actor: 'mapping-import',
+    actor: 'import',
     taskType: 'STATION_MAPPING_IMPORT',
     capDefault: 1,
+    claimSizeMax: 1,
+    attemptsMax: 8,
+    backOff: exponentialBackOff,
+  },
+  /** Checks uploaded files, and imports those of all other kinds. A large file leaves slots for small ones (IMP rules). */
+  {
+    stage: 'import',
+    actor: 'import',
+    taskType: 'FILE_IMPORT',
+    capDefault: 3,
     claimSizeMax: 1,
     attemptsMax: 8,
     backOff: exponentialBackOff,

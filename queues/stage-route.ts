@@ -23,7 +23,7 @@ export interface StageRoute {
     | 'lock-release'
     | 'session-cleanup'
     | 'bulk-action'
-    | 'mapping-import';
+    | 'import';
   /** Stored in each task's row. Two stages may share a type. */
   readonly taskType: string;
   /** How many slots a partner has at this stage, unless it is configured otherwise (ENG-5). */

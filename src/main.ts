@@ -9,8 +9,8 @@ import type { DestinationStream, Logger } from 'pino';
 import { accountActor, fullRefreshActor } from '../actors/account-shard.ts';
 import { bulkActionActor } from '../actors/bulk-action.ts';
 import { diffActor } from '../actors/diff.ts';
+import { importActor } from '../actors/import.ts';
 import { lockReleaseActor } from '../actors/lock-release.ts';
-import { mappingImportActor } from '../actors/mapping-import.ts';
 import { paymentSubmitActor } from '../actors/payment-submit.ts';
 import { type RunningActors, runActors } from '../actors/run.ts';
 import { sessionCleanupActor } from '../actors/session-cleanup.ts';
@@ -297,7 +297,8 @@ export function buildActors(config: Config, store: Store, redis: Redis): Handler
     sessionCleanupActor(),
     // A bulk retry calls the handlers of other stages. It gets a function, because the map is built below.
     bulkActionActor({ handlers: () => handlers }),
-    mappingImportActor(),
+    importActor('mapping-import'),
+    importActor('import'),
   ];
   const handlers: HandlerRegistry = new Map(actors.map((actor) => [actor.stage, actor]));
   return handlers;

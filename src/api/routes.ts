@@ -1,4 +1,5 @@
 /** All declared routes of the operators' API, in the order of the OpenAPI document. */
+import { ALL_IMPORT_ROUTES } from './imports/routes.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/earlier-payments.ts';
 import { checkResultFile, importResultFile } from './payments/result-files.ts';
@@ -11,4 +12,5 @@ export const ROUTES: readonly Route[] = [
   importResultFile,
   ...EARLIER_PAYMENT_ROUTES,
   ...STATION_ROUTES,
+  ...ALL_IMPORT_ROUTES,
 ];

@@ -12,7 +12,6 @@ import { DIFFERENCE_STATUSES, SIDES } from '../domain/difference.ts';
 import { GUARD_KINDS } from '../domain/engine-states.ts';
 import { isId } from '../domain/ids.ts';
 import { LOCK_STATUSES } from '../domain/lock-status.ts';
-import { ROW_OUTCOMES } from '../domain/mapping-import.ts';
 import { isMonth } from '../domain/month.ts';
 import { SUBJECT_KINDS } from '../domain/operation-subject.ts';
 import { PAYMENT_STATUSES } from '../domain/payment-status.ts';
@@ -160,8 +159,6 @@ export const FILTERS = {
   },
   /** Bills that are not payable because another partner was paid for the same station and month. */
   heldBackBills: { partnerOrgId, stationSelection },
-  mappingImports: { partnerOrgId },
-  mappingImportRows: { outcome: oneOf(ROW_OUTCOMES, 'Only rows with this outcome.'), stationSelection },
   platformStations: { search: text('The beginning of the station’s number, or its whole id.') },
   missingStations: {
     month: month('The bill month. Default: the latest past month for which any partner has sent bills.'),

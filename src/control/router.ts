@@ -49,13 +49,6 @@ import { listStationMappingsRoute } from './list-station-mappings.ts';
 import { listTasksRoute } from './list-tasks.ts';
 import { loginRouter } from './login.ts';
 import { logoutRouter } from './logout.ts';
-import {
-  checkMappingImport,
-  listMappingImportRows,
-  listMappingImports,
-  showMappingImport,
-  startMappingImportRoute,
-} from './mapping-imports.ts';
 import { showMe } from './me.ts';
 import { BOARD_PATH } from './next-page.ts';
 import { createNoteRoute, listNotesRoute } from './notes.ts';
@@ -194,11 +187,6 @@ function apiRouter(dependencies: ControlDependencies, keys: SessionKeys): Router
   // Station mappings
   router.get('/station-mappings', listStationMappingsRoute(store));
   router.post('/station-mappings', putStationMapping(store));
-  router.post('/partners/:partnerOrgId/station-mappings/imports', checkMappingImport(store));
-  router.get('/station-mapping-imports', listMappingImports(store));
-  router.get('/station-mapping-imports/:id', noQuery, showMappingImport(store));
-  router.get('/station-mapping-imports/:id/rows', listMappingImportRows(store));
-  router.post('/station-mapping-imports/:id/start', startMappingImportRoute(engine));
   router.get('/station-mappings/:id/waiting-bills', noQuery, showWaitingBills(store));
   router.get('/platform-stations', findPlatformStationsRoute(store));
 

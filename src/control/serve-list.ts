@@ -78,7 +78,17 @@ export function serveList<Spec extends Filters, Page extends ListPage>(
     setLanguage(response, language);
     if (format === null) response.json(await list.read(given, { cursor, limit }, request, language));
     else if (cursor !== null) throw malformed('cursor', WHOLE_LIST);
-    else await sendFile(request, response, list, given, { format, language });
+    else
+      await sendTable(response, {
+        name: list.name,
+        month: monthOf(given),
+        format,
+        language,
+        headings: list.columns.map((column) => headingOf(column, language)),
+        hasAmounts: list.columns.map(isAmountColumn),
+        read: (after) => list.read(given, { cursor: after, limit: EXPORT_PAGE_SIZE }, request, language),
+        cellsOf: (item) => list.columns.map((column) => readCell(item, column, language, list.words)),
+      });
   };
   return Object.assign(answer, { list });
 }
@@ -94,28 +104,33 @@ const WHOLE_LIST = {
 
 let runningExports = 0;
 
-async function sendFile<Spec extends Filters, Page extends ListPage>(
-  request: Request,
-  response: Response,
-  list: ListDefinition<Spec, Page>,
-  given: FilterValues<Spec>,
-  { format, language }: { readonly format: ExportFormat; readonly language: Language },
-): Promise<void> {
+export interface TableToSend<Item> {
+  readonly name: ListName | Text;
+  /** It becomes part of the file's name. */
+  readonly month?: string | null;
+  readonly format: ExportFormat;
+  readonly language: Language;
+  readonly headings: readonly string[];
+  readonly hasAmounts?: readonly boolean[];
+  read(
+    cursor: string | null,
+  ): Promise<{ readonly items: readonly Item[]; readonly nextCursor: string | null }>;
+  cellsOf(item: Item): Cell[];
+}
+
+/** Sends all pages as one file. */
+export async function sendTable<Item>(response: Response, table: TableToSend<Item>): Promise<void> {
+  const { format, language, headings } = table;
   if (runningExports >= EXPORTS_AT_ONCE_MAX) throw tooManyExports();
   runningExports += 1;
   try {
     // The first page is read before headers are sent, so that a failure can still be answered properly.
-    const read = (cursor: string | null) =>
-      list.read(given, { cursor, limit: EXPORT_PAGE_SIZE }, request, language);
-    const rows = readAllPages(await read(null), read, (item) =>
-      list.columns.map((column) => readCell(item, column, language, list.words)),
-    );
-    const headings = list.columns.map((column) => headingOf(column, language));
+    const rows = readAllPages(await table.read(null), table);
     response.set({
       'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
-      'Content-Disposition': dispositionOf(list.name, monthOf(given), format, language),
+      'Content-Disposition': dispositionOf(table.name, table.month ?? null, format, language),
     });
-    if (format === 'xlsx') await writeXlsx(response, headings, rows, list.columns.map(isAmountColumn));
+    if (format === 'xlsx') await writeXlsx(response, headings, rows, table.hasAmounts);
     else {
       await writeCsv(response, headings, rows);
       response.end();
@@ -134,10 +149,9 @@ function monthOf(given: Readonly<Record<string, unknown>>): string | null {
 }
 
 /** Yields the rows of the file page by page. A page is read only when the writer asks for it. */
-async function* readAllPages(
-  first: ListPage,
-  read: (cursor: string) => Promise<ListPage>,
-  cellsOf: (item: object) => Cell[],
+async function* readAllPages<Item>(
+  first: Awaited<ReturnType<TableToSend<Item>['read']>>,
+  { read, cellsOf }: TableToSend<Item>,
 ): AsyncGenerator<Cell[][]> {
   for (let page = first; ; page = await read(page.nextCursor)) {
     yield page.items.map(cellsOf);

@@ -7,6 +7,7 @@
  */
 
 import { centsText } from './decimal-text.ts';
+import { IMPORT_KIND_WORDS } from './imports/import-words.ts';
 import { isMonth } from './month.ts';
 import type { Language, Text } from './text.ts';
 import { PAYMENT_STATUS_WORDS, RELEASE_REASON_WORDS, VERIFICATION_WORDS } from './words/bills.ts';
@@ -80,6 +81,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   activation: field('work', '运行', ACTIVATION),
   activeFromMonth: field('active from', '启用账期'),
   activeToMonth: field('active to', '结束账期'),
+  allPaid: field('all rows are paid', '全部已付'),
   amount: money('amount', '金额'),
   auditStatus: field('audit', '审核', AUDIT_STATUS_WORDS),
   billYearMonth: field('month', '账期'),
@@ -91,10 +93,12 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   cutOffMonth: field('up to month', '截止账期'),
   deductionAmount: money('deduction', '抵扣金额'),
   disabled: field('disabled', '停用'),
+  fileName: field('file', '文件'),
   findings: field('findings', '异常数'),
   freezeAmount: money('frozen', '冻结金额'),
   hours: field('hours', '有效小时数'),
   householdName: field('household', '户主姓名'),
+  importKind: field('content', '内容', IMPORT_KIND_WORDS),
   items: field('bills', '数量'),
   label: field('name', '名称'),
   leftOut: field('left out', '未处理'),
@@ -117,6 +121,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   preRent: money('pre-rent', '预付租金'),
   projectCompanyName: field('project company', '项目公司'),
   rent: money('rent', '租金'),
+  resultsConfirmedBecause: field('results confirmed because', '确认付款结果的原因'),
   roles: field('roles', '角色', USER_ROLE_WORDS),
   selection: field('bills', '账单', SELECTIONS),
   settlementAmount: money('settlement', '结算金额'),

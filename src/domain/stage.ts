@@ -16,6 +16,8 @@ export const STAGES = [
   'session-cleanup',
   'bulk-action',
   'mapping-import',
+  // Checks uploaded files, and writes the rows of all kinds except station mappings.
+  'import',
 ] as const;
 
 export type StageName = (typeof STAGES)[number];

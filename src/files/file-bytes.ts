@@ -18,7 +18,7 @@ export function bytesInMemory(bytes: Uint8Array): FileBytes {
   return { size: buffer.length, read: (position, length) => buffer.subarray(position, position + length) };
 }
 
-/** Reading blocks, so this is for worker threads. */
+/** Reading blocks, so this is for worker threads and small files. */
 export function bytesOnDisk(fd: number, size: number): FileBytes {
   return {
     size,

@@ -10,7 +10,7 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { RefusedError } from '../errors.ts';
-import { bytesInMemory, openTemporaryFile } from './file-bytes.ts';
+import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
 import { findFormat, type ParseRequest, parseTable } from './parse-table.ts';
 import type { StoredRow } from './sheet-reader.ts';
 import type { ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
@@ -29,7 +29,10 @@ import { Turns } from './turns.ts';
 export { normaliseHeading } from './headings.ts';
 export { TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
 
-export type TableSource = { readonly path: string } | { readonly bytes: Uint8Array };
+export type TableSource =
+  | { readonly path: string }
+  | { readonly file: FileHandle }
+  | { readonly bytes: Uint8Array };
 
 const ON_THE_SPOT_BYTES_MAX = 128 * 1024;
 const SMALL_BYTES_MAX = 2 ** 20;
@@ -92,12 +95,13 @@ async function readSource(
   request: ParseRequest,
   options: ReadOptions,
 ): Promise<StoredRows> {
-  await using given = 'path' in source ? await open(source.path) : null;
-  const size = 'path' in source ? (await given!.stat()).size : source.bytes.length;
+  await using opened = 'path' in source ? await open(source.path) : null;
+  const given = 'file' in source ? source.file : opened;
+  const size = 'bytes' in source ? source.bytes.length : (await given!.stat()).size;
   if (size === 0) throw noFile();
   if (size > request.limits.bytesMax) throw tooManyBytes(request.limits.bytesMax);
   if (size <= ON_THE_SPOT_BYTES_MAX) {
-    const file = bytesInMemory('path' in source ? await given!.readFile() : source.bytes);
+    const file = 'bytes' in source ? bytesInMemory(source.bytes) : bytesOnDisk(given!.fd, size);
     if (findFormat(file, request.charset).format === 'csv') {
       const groups: string[] = [];
       const index = await parseTable(file, request, {

@@ -23,6 +23,7 @@ import {
 } from './failed-run.ts';
 import { goOnAtNextStages, lockNextSlots } from './go-on.ts';
 import { type ConsecutiveFaults, endsTurn } from './infrastructure-fault.ts';
+import { runLongWork } from './long-work.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
 import { honourStopRequests, stopIfAsked } from './stop-requests.ts';
 import { countResults, type ResultCounts, writeResults } from './write-results.ts';
@@ -101,6 +102,7 @@ export async function runRound(
   const round = startRound(planned, later);
   try {
     return await traceTasks(turn.right.stage, round.tasks, async () => {
+      await workLongIfNeeded(turn, round);
       // The leases are released at the end of this block, after the commit or rollback (ENG-18).
       await using leases = await takeLeases(turn, round);
       round.busy = leases.busy;
@@ -168,6 +170,12 @@ function startTry(round: RunningRound): void {
   round.tries += 1;
   round.triedNextStages = false;
   round.counts.clear();
+}
+
+/** Special case: only an import has work that is too long for the transaction. */
+async function workLongIfNeeded({ engine, handler, right }: Turn, { tasks, failed }: Round): Promise<void> {
+  if (handler.workLong === undefined || failed !== null) return;
+  for (const task of tasks) await runLongWork(engine, right, task, (run) => handler.workLong!(task, run));
 }
 
 /** Takes the stage's leases in Redis, if it has any. Recording a failure needs none. */

@@ -9,7 +9,7 @@ import type { FinalResult } from '../domain/task-status.ts';
 import type { Failure } from '../errors.ts';
 import type { SlotRight } from '../store/tasks/slots.ts';
 import type { TaskRow } from '../store/tasks/tasks.ts';
-import type { Transaction } from '../store/transaction.ts';
+import type { Store, Transaction } from '../store/transaction.ts';
 
 /** A task that this process has claimed. `runningAttempt` is the number of this run. */
 export interface ClaimedTask extends TaskRow {
@@ -77,12 +77,24 @@ export interface TaskLeases {
   release(): Promise<void>;
 }
 
+/** What the engine gives to work that is too long for one transaction (ENG-21). */
+export interface LongWork {
+  /** For reading. */
+  readonly store: Store;
+  /** Tells the work to end early. */
+  readonly signal: AbortSignal;
+  /** Like `Store.transaction`, but it first locks the slot and the task, and throws if they are lost. */
+  transaction<T>(name: string, work: (tx: Transaction) => Promise<T>): Promise<T>;
+}
+
 export interface StageHandler {
   readonly stage: StageName;
   /** Tasks of one batch with equal keys run one after another, in order, each in a transaction of its own (ENG-15). */
   serialKey?(task: ClaimedTask): string;
   /** Called once after a slot was taken, before the tasks' work. It uses transactions of its own (STA-17). */
   prepare?(right: SlotRight): Promise<void>;
+  /** Called before each transaction of `work`, and outside of it. It may have ended early when `work` is called. */
+  workLong?(task: ClaimedTask, run: LongWork): Promise<void>;
   /**
    * Does the tasks' work in `tx`, which has locked the slot row. After a conflict it is called again from the start. If
    * it throws, everything is rolled back, and the batch is halved until the task that fails stands alone (ENG-15).

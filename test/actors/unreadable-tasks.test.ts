@@ -2,8 +2,8 @@
 
 import { expect } from 'chai';
 import { bulkActionActor } from '../../actors/bulk-action.ts';
+import { importActor } from '../../actors/import.ts';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
-import { mappingImportActor } from '../../actors/mapping-import.ts';
 import { paymentSubmitActor } from '../../actors/payment-submit.ts';
 import { sessionCleanupActor } from '../../actors/session-cleanup.ts';
 import { route } from '../../queues/route.ts';
@@ -43,7 +43,8 @@ describe('actors: tasks with unreadable data', () => {
     lockReleaseActor(),
     sessionCleanupActor(),
     bulkActionActor({ handlers: () => stages.engine.handlers }),
-    mappingImportActor(),
+    importActor('mapping-import'),
+    importActor('import'),
   ];
   /** Creates the comparison tasks for all written stations, as a turn does first. */
   async function closeMessages(partnerOrgId: string): Promise<void> {

@@ -17,16 +17,18 @@
  * station into a station selection, `chosen` puts a bill into a selection session, and `upload` is an import.
  */
 import { expect } from 'chai';
+import { sharedView } from '../../src/api/imports/import-view.ts';
 import { nameHousehold } from '../../src/control/name-household.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { bulkActionTaskCode, ItemState } from '../../src/domain/bulk-action.ts';
+import { mappingImportTaskCode } from '../../src/domain/imports/import-state.ts';
 import { wholeReleaseKey } from '../../src/domain/lock-release.ts';
-import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { searchTerms } from '../../src/domain/search-terms.ts';
 import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { listImportRows, listImports, showImport } from '../../src/store/imports/import-lists.ts';
 import { isoInstant } from '../../src/store/instant.ts';
 import { listAccounts } from '../../src/store/lists/accounts.ts';
 import type { BillCursor } from '../../src/store/lists/bill-page.ts';
@@ -45,7 +47,6 @@ import {
   sumRetriedPlaces,
 } from '../../src/store/lists/bulk-actions.ts';
 import { findDefaultMonth } from '../../src/store/lists/default-month.ts';
-import { listImportRows, listImports, showImport } from '../../src/store/lists/mapping-imports.ts';
 import { listMissingStations } from '../../src/store/lists/missing-stations.ts';
 import { withNotes } from '../../src/store/lists/names.ts';
 import { findMonthOfDifference, getNote, listNotes } from '../../src/store/lists/notes.ts';
@@ -105,9 +106,9 @@ import {
   BulkActionItems,
   BulkActions,
   type Differences,
+  ImportRows,
+  Imports,
   type Locks,
-  MappingImportRows,
-  MappingImports,
   type Mappings,
   OrderBills,
   PartnerBills,
@@ -1144,7 +1145,9 @@ describe('control: filters', () => {
       await expectCases(
         test.store,
         { upload: {}, task: { task_code: mappingImportTaskCode('1') } },
-        async (db) => (await listImports(db, null, { beforeId: null, limit: 1 })).items[0]?.state,
+        async (db) =>
+          (await listImports(db, { kind: null, partnerOrgId: null }, { beforeId: null, limit: 1 })).items[0]
+            ?.state,
         [
           [{ task: [], upload: [{}, { id: 2, is_complete: 0 }] }, 'CHECKED'],
           // The task has three attempts.
@@ -1561,7 +1564,10 @@ describe('control: filters', () => {
       await expectCases(
         test.store,
         { upload: {}, uploadRow: {} },
-        async (db) => (await listImports(db, '1', FIRST_PAGE)).items.map((one) => one.pendingRows),
+        async (db) =>
+          (await listImports(db, { kind: null, partnerOrgId: '1' }, FIRST_PAGE)).items.map(
+            (one) => sharedView(one).pendingRows,
+          ),
         [
           [{ upload: [{}, { id: 2 }] }, [0, 1]],
           [{ uploadRow: { outcome: 'CHANGED' } }, [1]],
@@ -1706,10 +1712,10 @@ async function makeActionAndImport(store: Store, id: number, { partnerOrgId }: R
     { ...item, item_no: 1, state: ItemState.DONE },
     { ...item, item_no: 2, state: ItemState.LEFT_OUT, reason: 'PUSHED_AGAIN' },
   ]);
-  await insertRow(store, MappingImports, { ...head, partner_org_id: partnerOrgId, ignored_headings: '[]' });
+  await insertRow(store, Imports, { ...head, partner_org_id: partnerOrgId, ignored_headings: '[]' });
   await insertRows(
     store,
-    MappingImportRows,
+    ImportRows,
     ['CREATED', 'CHANGED'].map((outcome, at) => ({
       import_id: id,
       row_no: at + 2,

@@ -22,7 +22,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { stopWrites } from '../support/standstill.ts';
-import { Audits, MappingImportRows, Mappings } from '../support/tables.ts';
+import { Audits, ImportRows, Mappings } from '../support/tables.ts';
 import { assertNoFindings } from '../support/verify.ts';
 import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
 import { spawnServe, untilStarted } from '../support/worker-process.ts';
@@ -187,12 +187,12 @@ describe('imports of many station mappings', function () {
     // wait, so that the check cannot end before. This row has the number ROWS + 1, because the headings are row 1.
     const lastRow = await stopWrites(
       system.database,
-      `INSERT ON ${MappingImportRows}`,
-      `NEW.${MappingImportRows.rowNo} > ${ROWS}`,
+      `INSERT ON ${ImportRows}`,
+      `NEW.${ImportRows.rowNo} > ${ROWS}`,
     );
     const lost = upload(partnerOrgId, csv).catch(() => null);
     await until('the check to be under way', DEADLINE_MS, () =>
-      system.store.maybeOne(`SELECT 1 FROM ${MappingImportRows} LIMIT 1`),
+      system.store.maybeOne(`SELECT 1 FROM ${ImportRows} LIMIT 1`),
     );
     await restart();
     await lastRow.end();

@@ -7,15 +7,15 @@
  */
 
 import { expect } from 'chai';
-import { mappingImportActor } from '../../actors/mapping-import.ts';
+import { importActor } from '../../actors/import.ts';
+import { startImport } from '../../src/actions/imports/request-import.ts';
 import { headingOf } from '../../src/control/export/headings.ts';
-import { readTableFile } from '../../src/control/read-table-file.ts';
-import { mappingImportTaskCode, stateOfImport } from '../../src/domain/mapping-import.ts';
+import { mappingImportTaskCode, stateOfImport } from '../../src/domain/imports/import-state.ts';
 import { Place } from '../../src/domain/place.ts';
 import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { readTable } from '../../src/files/read-table.ts';
 import { type PlannedMapping, readMappingFacts } from '../../src/mappings/read-mapping-facts.ts';
-import { startMappingImport } from '../../src/mappings/start-import.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
@@ -34,7 +34,7 @@ import {
 } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
 import { expectCases, type Row, type Variant } from '../support/row-cases.ts';
-import { Audits, MappingImports, Mappings, PropStations } from '../support/tables.ts';
+import { Audits, Imports, Mappings, PropStations } from '../support/tables.ts';
 import { getTask, removeTasks } from '../support/tasks.ts';
 
 /**
@@ -73,7 +73,7 @@ describe('control: imports of station mappings', () => {
   const start = (id: string) =>
     plane.ask('POST', `/station-mapping-imports/${id}/start`, { reason: 'Takeover' });
   /** Imports run in the slots of partner '0', which stands for work without a partner. */
-  const runWorker = (actor = mappingImportActor()) =>
+  const runWorker = (actor = importActor('mapping-import')) =>
     takeTurn(
       worker.engine,
       actor,
@@ -145,7 +145,7 @@ describe('control: imports of station mappings', () => {
     const rows = await rowsOf(body.id);
     expect(await outcomesOf(body.id)).to.deep.equal(['FIELDS_MISSING', ...Array(3).fill('INVALID_FIELD')]);
     expect(rows[2].partnerStationNo).to.equal('C'.repeat(64));
-    expect(rows[3].message).to.equal('Partner’s station number must not be empty.');
+    expect(rows[3].message).to.equal('“合作方电站编码” must not be empty.');
     for (const [language, fault] of [
       ['en', 'must be a positive'],
       ['zh', '正整数'],
@@ -167,7 +167,7 @@ describe('control: imports of station mappings', () => {
       `${HEADINGS},partnerName,overlapReason,Colour`,
     );
     expect(body).to.deep.include({ ignoredHeadings: ['Colour'], createdBy: 'admin-token', startTime: null });
-    await changeRow(store, MappingImports, { id: body.id }, { create_time: '2036-01-01' });
+    await changeRow(store, Imports, { id: body.id }, { create_time: '2036-01-01' });
     const done = await carryOut(body.id);
     expect(done.createTime).to.equal('2036-01-01T00:00:00.000Z');
     expect(done.startTime).to.be.a('string').and.not.to.equal(done.createTime);
@@ -228,7 +228,7 @@ describe('control: imports of station mappings', () => {
   it('RET-1 an upload needs a partner that exists, and removes old imports', async () => {
     const unknown = await plane.ask('POST', '/partners/999/station-mappings/imports', 'partnerStationNo\nA');
     expect(unknown.body.code).to.equal('NO_SUCH_PARTNER');
-    const old = await insertNumberedRow(testStore.store, MappingImports, {
+    const old = await insertNumberedRow(testStore.store, Imports, {
       partner_org_id: partnerOrgId,
       is_complete: 1,
       ignored_headings: '[]',
@@ -315,7 +315,7 @@ describe('control: imports of station mappings', () => {
     const { id } = (await checkFile(lines)).body;
     await start(id);
     const steps: unknown[] = [];
-    const actor = mappingImportActor();
+    const actor = importActor('mapping-import');
     const watched: StageHandler = {
       ...actor,
       async work(tx, tasks, slot) {
@@ -383,11 +383,11 @@ describe('control: imports of station mappings', () => {
     const { status, body } = await checkFile(Array(25_001).fill('S'), 'partnerStationNo');
     expect([status, body.code]).to.deep.equal([413, 'TOO_MANY_ROWS']);
     expect(body.detail).to.contain('at most 25000 ');
-    const file = await readTableFile(Buffer.from('partnerStationNo\nA\nB'), {
-      columns: { partnerStationNo: { kind: 'text', required: true } },
-      rowsMax: 2,
+    const columns = { no: { kind: 'text', heading: { en: 'No', zh: '编号' }, required: true } } as const;
+    await using table = await readTable({ bytes: Buffer.from('no\nA\nB') }, columns, {
+      limits: { rowsMax: 2 },
     });
-    expect(file.rows).to.have.length(2);
+    expect(table.rowCount).to.equal(2);
   });
 
   it('CON-42 CON-21 an exported list can be imported without changes', async () => {
@@ -440,12 +440,21 @@ describe('control: imports of station mappings', () => {
       [{ status: TaskStatus.CANCELLED }, 'STOPPED'],
       [{ activation: Activation.STOPPED }, 'STOPPED'],
     ] as const)
-      expect(stateOfImport({ ...task, ...change })).to.equal(state);
+      expect(
+        stateOfImport(
+          { isChecked: true, isStarted: true, isEnded: false, isRefused: false },
+          { ...task, ...change },
+        ),
+      ).to.equal(state);
   });
 
   it('CON-42 USR-8 an import runs in the name of who started it, and another person cannot start it again', async () => {
     const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
-    await startMappingImport(testStore.store, { importId: id, actor: 'Li', reason: 'Takeover' });
+    await startImport(testStore.store, {
+      importId: id,
+      importer: { name: 'Li', isProgram: false },
+      reason: 'Takeover',
+    });
     expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
     await runWorker();
     const [started, created] = await listAudit(testStore.store);

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { bulkActionTaskCode, ItemState, itemStateName } from '../../src/domain/bulk-action.ts';
-import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
+import { mappingImportTaskCode } from '../../src/domain/imports/import-state.ts';
 import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { FUNNEL_STAGES, funnelStageNumber, Place, placeName } from '../../src/domain/place.ts';
 import { sessionCleanupCode, snapshotTaskCode, stationTaskCode } from '../../src/domain/task-codes.ts';

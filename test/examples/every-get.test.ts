@@ -12,7 +12,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { askEveryGet, type ListableRouter, listHandlers, walkRoutes } from '../support/routes.ts';
-import { BulkActionItems, BulkActions, MappingImports, Pushes } from '../support/tables.ts';
+import { BulkActionItems, BulkActions, Imports, Pushes } from '../support/tables.ts';
 
 const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
 /** Columns that may contain codes: users quote an error code to support, and choose organisation codes themselves. */
@@ -49,7 +49,7 @@ describe('the operators’ API on the example data', () => {
       difference_status: 'MISMATCHED',
     };
     await insertRow(database.store, BulkActionItems, { ...item, partner_org_id: 860101, amount: '1.00' });
-    await insertRow(database.store, MappingImports, {
+    await insertRow(database.store, Imports, {
       id: 1,
       partner_org_id: 860101,
       is_complete: 1,

@@ -10,7 +10,7 @@
  */
 
 import { expect } from 'chai';
-import { mappingImportActor } from '../../actors/mapping-import.ts';
+import { importActor } from '../../actors/import.ts';
 import { type SubmitPhase, submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { STAGES, type StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -189,7 +189,7 @@ describe('tasks of every stage that an operator cancels', () => {
       afterwards: async () => {
         const id = await importMappings();
         const slot = { stage: 'mapping-import', partnerOrgId: NO_PARTNER, slotNo: 1 } as const;
-        await takeTurn(world.engine, mappingImportActor(), slot, { contended: false });
+        await takeTurn(world.engine, importActor('mapping-import'), slot, { contended: false });
         expect((await world.plane.ask('GET', `/station-mapping-imports/${id}`)).body.state).to.equal('DONE');
       },
     },

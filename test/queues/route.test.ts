@@ -18,6 +18,7 @@ describe('queues: the limits of the stages', () => {
       'session-cleanup': 1,
       'bulk-action': 2,
       'mapping-import': 1,
+      import: 3,
     });
   });
 

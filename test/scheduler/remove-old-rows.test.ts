@@ -27,7 +27,7 @@ import {
   removeOldRows,
   runRetention,
 } from '../../src/scheduler/remove-old-rows.ts';
-import { removeOldImports } from '../../src/store/partners/mapping-imports.ts';
+import { removeOldImports } from '../../src/store/imports/old-imports.ts';
 import { findKeptCoverage } from '../../src/store/pushes/kept-coverage.ts';
 import { forgetStaleNonces } from '../../src/store/pushes/request-nonces.ts';
 import {
@@ -69,10 +69,10 @@ import {
   Audits,
   Differences,
   Handovers,
+  ImportRows,
+  Imports,
   JobControls,
   Leaders,
-  MappingImportRows,
-  MappingImports,
   Mappings,
   Nonces,
   OpenPushes,
@@ -1071,17 +1071,17 @@ describe('scheduler: removing old rows', () => {
       'RET-1 imports of mappings are removed with their rows after 90 days, but not while the clocks differ',
       rolledBack(async (tx) => {
         for (const days of [91, 90.01, 89.99]) {
-          const import_id = await insertNumberedRow(tx, MappingImports, {
+          const import_id = await insertNumberedRow(tx, Imports, {
             partner_org_id: '1',
             ignored_headings: '[]',
             created_by: 'a person',
             create_time: new Date(Date.now() - days * 86_400_000),
           });
-          await insertRow(tx, MappingImportRows, { import_id, row_no: 2, outcome: 'UNCHANGED' });
+          await insertRow(tx, ImportRows, { import_id, row_no: 2, outcome: 'UNCHANGED' });
         }
         const remove = async () => {
           await removeOldImports(tx);
-          return [await count(tx, MappingImports), await count(tx, MappingImportRows)];
+          return [await count(tx, Imports), await count(tx, ImportRows)];
         };
         expect(await withProcessClock(-6 * 60_000, remove)).to.deep.equal([3, 3]);
         expect(await remove()).to.deep.equal([1, 1]);

@@ -2,8 +2,8 @@
 import type { Store } from '../../src/store/transaction.ts';
 import {
   BulkActions,
+  Imports,
   InspectionRuns,
-  MappingImports,
   Mappings,
   Orders,
   Partners,
@@ -61,7 +61,9 @@ const ID_QUERIES: readonly (readonly [route: RegExp, statement: string])[] = [
   [/\/inspections\/\{runId\}/, `SELECT ${InspectionRuns.id} value FROM ${InspectionRuns}`],
   [/\/stations\/\{stationId\}/, `SELECT ${Mappings.id} value FROM ${Mappings} LIMIT 30`],
   [/\/station-mappings\/\{id\}/, `SELECT ${Mappings.id} value FROM ${Mappings} LIMIT 30`],
-  [/\/station-mapping-imports\/\{id\}/, `SELECT ${MappingImports.id} value FROM ${MappingImports}`],
+  [/\/station-mapping-imports\/\{id\}/, `SELECT ${Imports.id} value FROM ${Imports}`],
+  [/\/imports\/\{id\}/, `SELECT ${Imports.id} value FROM ${Imports}`],
+  [/\/import-kinds\/\{kind\}/, `SELECT DISTINCT ${Imports.kind} value FROM ${Imports}`],
   [/\/station-selections\/\{id\}/, `SELECT ${StationSelections.id} value FROM ${StationSelections}`],
   [/\/pushes\/\{pushId\}/, `SELECT ${Pushes.pushId} value FROM ${Pushes}`],
 ];

@@ -214,13 +214,13 @@ const KINDS = {
     push_id: 1,
     push_row_no: 1,
   }),
-  upload: kind(tables.MappingImports, {
+  upload: kind(tables.Imports, {
     ...ofPartner,
     is_complete: 1,
     ignored_headings: '[]',
     created_by: 'Lin',
   }),
-  uploadRow: kind(tables.MappingImportRows, { ...stationNo, import_id: 1, row_no: 1, outcome: 'CREATED' }),
+  uploadRow: kind(tables.ImportRows, { ...stationNo, import_id: 1, row_no: 1, outcome: 'CREATED' }),
   audit: kind(tables.Audits, {
     id: 1,
     actor: 'Lin',

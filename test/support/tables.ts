@@ -21,6 +21,7 @@ import {
   Task,
   TaskStopRequest,
 } from '../../src/store/entities/engine.ts';
+import { FileImport, FileImportRow } from '../../src/store/entities/import.ts';
 import {
   PartnerAccount,
   PartnerAccountLog,
@@ -30,7 +31,6 @@ import {
 } from '../../src/store/entities/income.ts';
 import { InspectionFinding, InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
 import { Installation } from '../../src/store/entities/installation.ts';
-import { MappingImport, MappingImportRow } from '../../src/store/entities/mapping-import.ts';
 import { WebhookMessage, WebhookTurn } from '../../src/store/entities/message.ts';
 import {
   PartnerCredentialTable,
@@ -91,8 +91,8 @@ export const Installations = alias(Installation);
 export const JobControls = alias(JobControlTable);
 export const Leaders = alias(SchedulerLeader);
 export const Locks = alias(BillLock);
-export const MappingImportRows = alias(MappingImportRow);
-export const MappingImports = alias(MappingImport);
+export const ImportRows = alias(FileImportRow);
+export const Imports = alias(FileImport);
 export const Mappings = alias(StationMappingTable);
 export const Messages = alias(WebhookMessage);
 export const Nonces = alias(RequestNonce);

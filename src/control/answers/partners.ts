@@ -3,7 +3,6 @@
  * mappings, and imports of mappings.
  */
 import { z } from 'zod';
-import { IMPORT_STATES, ROW_OUTCOMES } from '../../domain/mapping-import.ts';
 import { PAYMENT_FLOWS, SIGNINGS } from '../../domain/partner.ts';
 import { STAGES } from '../../domain/stage.ts';
 import {
@@ -15,7 +14,6 @@ import {
   money,
   month,
   namedSchema,
-  partnerName,
   pause,
   stationFields,
   text,
@@ -136,60 +134,4 @@ export const platformStations = namedSchema(
     ),
     more: z.boolean().meta({ description: 'True: there are more; search with more of the number.' }),
   }),
-);
-
-export const mappingImport = namedSchema(
-  'StationMappingImport',
-  z.strictObject({
-    id,
-    partnerOrgId: id,
-    partnerName,
-    state: z.enum(IMPORT_STATES).meta({ description: 'CHECKED: nothing has been changed yet.' }),
-    rows: z.strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count }).meta({
-      description: 'The number of rows by outcome: expected before the import, and actual after it.',
-    }),
-    pendingRows: count.meta({ description: 'Rows that are still to be carried out.' }),
-    ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
-    createdBy: text,
-    createTime: instant,
-    /** Null until the import is started. */
-    startedBy: text.nullable(),
-    startTime: instant.nullable(),
-    reason: text.nullable(),
-  }),
-);
-export const mappingImports = listOf('StationMappingImports', mappingImport);
-
-/** `[old value, new value]`. It is left out if the field does not change. */
-const beforeAndAfter = z.tuple([text.nullable(), text.nullable()]).optional();
-
-export const mappingImportRows = listOf(
-  'StationMappingImportRows',
-  namedSchema(
-    'StationMappingImportRow',
-    z.strictObject({
-      rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
-      partnerStationNo: text.nullable(),
-      outcome: z.enum(ROW_OUTCOMES),
-      /** False: the row is still to be saved, so `outcome` is only expected. */
-      isDone: z.boolean(),
-      code: text.nullable().meta({ description: 'Why the row is refused.' }),
-      message: text.nullable(),
-      changes: z
-        .strictObject({
-          partnerStationId: beforeAndAfter,
-          platformStationId: beforeAndAfter,
-          projectCompanyId: beforeAndAfter,
-          projectCompanyName: beforeAndAfter,
-          activeFromMonth: beforeAndAfter,
-          activeToMonth: beforeAndAfter,
-          overlapReason: beforeAndAfter,
-        })
-        .nullable()
-        .meta({
-          description:
-            'The old and the new value of each changed field. `platformStationId` shows station numbers.',
-        }),
-    }),
-  ),
 );

@@ -26,8 +26,6 @@ const CHINESE_NAMES = {
   'selected-bills': '已选账单',
   slots: '并发名额',
   snapshots: '账单快照',
-  'station-mapping-import': '电站映射导入结果',
-  'station-mapping-imports': '电站映射导入',
   'station-mappings': '电站映射',
   tasks: '任务',
   users: '用户',

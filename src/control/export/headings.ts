@@ -76,6 +76,7 @@ const HEADINGS = {
   'done.items': ['Done', '已完成'],
   endTime: ['Ended at', '结束时间'],
   failureReason: ['Why the payment failed', '付款失败原因'],
+  fileName: ['File', '文件'],
   fence: ['Fence', '栅栏编号'],
   holder: ['Held by', '持有者'],
   householdName: ['Household', '户主姓名'],

@@ -10,17 +10,9 @@ import { signingBody } from '../change-signing.ts';
 import { newCredentialBody } from '../create-credential.ts';
 import { newPartnerBody } from '../create-partner.ts';
 import { FILTERS } from '../filters.ts';
-import { startImportBody } from '../mapping-imports.ts';
 import { stationMappingBody } from '../put-station-mapping.ts';
 import { reasonBody } from '../reason-body.ts';
-import {
-  command,
-  commandWithReason,
-  downloadableList,
-  fileCommand,
-  type Operations,
-  show,
-} from './operation.ts';
+import { command, commandWithReason, downloadableList, type Operations, show } from './operation.ts';
 
 export const partnersOperations: Operations = {
   'GET /partners': downloadableList({
@@ -102,38 +94,6 @@ export const partnersOperations: Operations = {
     summary: 'Create or change a station mapping',
     answer: partners.writtenMapping,
     body: stationMappingBody,
-  }),
-  'POST /partners/{partnerOrgId}/station-mappings/imports': fileCommand({
-    role: 'operator',
-    id: 'checkMappingImport',
-    summary: 'Check a file of station mappings; nothing is changed before the import is started',
-    answer: partners.mappingImport,
-    status: 201,
-  }),
-  'GET /station-mapping-imports': downloadableList({
-    id: 'listMappingImports',
-    summary: 'List imports of station mappings, newest first',
-    answer: partners.mappingImports,
-    filters: FILTERS.mappingImports,
-  }),
-  'GET /station-mapping-imports/{id}': show({
-    id: 'showMappingImport',
-    summary: 'Show the progress of an import of station mappings',
-    answer: partners.mappingImport,
-  }),
-  'GET /station-mapping-imports/{id}/rows': downloadableList({
-    id: 'listMappingImportRows',
-    summary: 'List the receipts of an import, one for each row of the file',
-    answer: partners.mappingImportRows,
-    filters: FILTERS.mappingImportRows,
-  }),
-  'POST /station-mapping-imports/{id}/start': command({
-    role: 'operator',
-    id: 'startMappingImport',
-    summary: 'Start an import that was checked',
-    answer: partners.mappingImport,
-    body: startImportBody,
-    status: 202,
   }),
   'GET /station-mappings/{id}/waiting-bills': show({
     id: 'showWaitingBills',

@@ -33,3 +33,20 @@ export interface ImportStatements {
   /** `RESULT_MAY_BE_OLD`: why the results belong to this order, although its bills were in an earlier one. */
   readonly resultsConfirmedBecause?: string | undefined;
 }
+
+/** A person's choices for one check. */
+export interface ImportChoices {
+  /** By heading: the name of a column, or null to leave it unread. */
+  readonly assignments: Readonly<Record<string, string | null>>;
+  readonly statements: ImportStatements;
+}
+
+/** The rows of an import that have the same outcome, code and progress. */
+export interface RowGroup {
+  readonly outcome: RowOutcome;
+  readonly code: string | null;
+  readonly isDone: boolean;
+  readonly rows: number;
+  /** Null if none of the rows has an amount. */
+  readonly amount: string | null;
+}

@@ -13,6 +13,7 @@ const WORDS = {
   DOUBLE_PAYMENT_WITHDRAW: { en: 'Withdraw the approval of a second payment', zh: '撤回再次付款的批准' },
   EARLIER_PAYMENT_REVERSE: { en: 'Reverse an earlier payment', zh: '冲销历史付款' },
   FULL_REFRESH: { en: 'Refresh all accounts of a partner', zh: '全量刷新合作方账户' },
+  IMPORT_START: { en: 'Import a file', zh: '导入文件' },
   INSPECT: { en: 'Run an inspection', zh: '执行巡检' },
   LOCK_RELEASE: { en: 'Release bill locks', zh: '释放账单占用' },
   PARTNER_BILLS_IMPORT: { en: 'Import a partner’s bills', zh: '导入合作方账单' },

@@ -16,6 +16,7 @@ export const STAGE_WORDS: Words<StageName> = {
   'session-cleanup': { en: 'Clean up sessions', zh: '清理选单会话' },
   'bulk-action': { en: 'Bulk actions', zh: '批量操作' },
   'mapping-import': { en: 'Import station mappings', zh: '导入电站映射' },
+  import: { en: 'Check and import files', zh: '检查和导入文件' },
 };
 
 type TaskStatusName = keyof typeof TaskStatus;

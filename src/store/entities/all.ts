@@ -4,10 +4,10 @@ import * as bulk from './bulk.ts';
 import * as console from './console.ts';
 import * as difference from './difference.ts';
 import * as engine from './engine.ts';
+import * as fileImport from './import.ts';
 import * as income from './income.ts';
 import * as inspection from './inspection.ts';
 import * as installation from './installation.ts';
-import * as mappingImport from './mapping-import.ts';
 import * as message from './message.ts';
 import * as partner from './partner.ts';
 import * as payment from './payment.ts';
@@ -26,7 +26,7 @@ export const entities = [
   ...Object.values(inspection),
   ...Object.values(console),
   ...Object.values(message),
-  ...Object.values(mappingImport),
+  ...Object.values(fileImport),
   ...Object.values(user),
   ...Object.values(bulk),
 ].filter((value) => value instanceof EntitySchema);

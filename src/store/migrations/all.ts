@@ -33,6 +33,7 @@ import { Migration20261217WrongPasswords } from './20261217-wrong-passwords.ts';
 import { Migration20261225ChainKeys } from './20261225-chain-keys.ts';
 import { Migration20261226ConsoleSecret } from './20261226-console-secret.ts';
 import { Migration20261226EarlierPayments } from './20261226-earlier-payments.ts';
+import { Migration20261226Imports } from './20261226-imports.ts';
 import { Migration20261226PaymentResultFiles } from './20261226-payment-result-files.ts';
 import { Migration20261226Stations } from './20261226-stations.ts';
 
@@ -72,4 +73,5 @@ export const migrations = [
   Migration20261226EarlierPayments,
   Migration20261226Stations,
   Migration20261226PaymentResultFiles,
+  Migration20261226Imports,
 ];

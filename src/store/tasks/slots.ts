@@ -200,7 +200,7 @@ const EXTEND = `UPDATE ${slots}
   WHERE ${BY_HOLDER}`;
 
 /**
- * The last write of every transaction that claims or does work; no timer renews a slot (ENG-5). Each commit moves the
+ * The last write of every transaction that claims or does work; only long work has a timer (ENG-5, ENG-21). Each commit moves the
  * end of the lease forward. So, if the answer to a commit is lost, the lease shows whether the commit happened. Only a
  * lease written by a clock that was ahead becomes shorter.
  */

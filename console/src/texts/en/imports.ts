@@ -1,5 +1,5 @@
 /** English texts for importing station mappings from a file. `../zh/imports.ts` defines the entries and their types. */
-import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/words/mapping-import.ts';
+import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/imports/import-words.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { ImportTexts } from '../zh/imports.ts';
 import { counted } from './counted.ts';

@@ -1,5 +1,5 @@
 /** Chinese texts for importing station mappings from a file. `../en/imports.ts` has the same entries in English. */
-import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/words/mapping-import.ts';
+import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/imports/import-words.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 export const imports = {
   title: '导入电站映射',

@@ -1,0 +1,73 @@
+/**
+ * Import stages: check an uploaded file, and write its rows once a person has started the import (IMP rules).
+ *
+ * Reads: the import, its file and its rows.
+ * Writes: what the import's kind writes, and in the same transaction the result of each row.
+ * Next: the tasks that the kind creates.
+ * Protected by: slot, task row, the import's row, and the guards that the kind locks.
+ */
+import { checkImport, isBeingChecked } from '../src/actions/imports/check-import.ts';
+import { KINDS } from '../src/actions/imports/kinds.ts';
+import { pushImport, writeNextRows } from '../src/actions/imports/run-import.ts';
+import type { ImportTask } from '../src/domain/imports/import-state.ts';
+import { assert } from '../src/errors.ts';
+import { findImport, lockImport } from '../src/store/imports/imports.ts';
+import { removeOldImports } from '../src/store/imports/old-imports.ts';
+import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
+import type { Transaction } from '../src/store/transaction.ts';
+import type {
+  ClaimedTask,
+  LongWork,
+  StageHandler,
+  TaskResult,
+  TaskResults,
+} from '../src/tasks/stage-handler.ts';
+
+interface ImportTaskData {
+  readonly importId: string;
+  /** Only in the task of a check. */
+  readonly checkNo?: number;
+}
+
+const SUCCEEDED: TaskResult = { kind: 'succeeded', finalResult: 'FULL_SUCCESS' };
+const CONTINUES: TaskResult = { kind: 'continues' };
+
+export function importActor(stage: ImportTask['stage']): StageHandler {
+  return stage === 'import' ? { stage, workLong, work } : { stage, work };
+}
+
+/** Reading a file takes too long for a transaction. */
+async function workLong(task: ClaimedTask, run: LongWork): Promise<void> {
+  const { importId, checkNo } = task.taskData as ImportTaskData;
+  const stored = await findImport(run.store, importId);
+  if (stored === null) return;
+  const kind = KINDS[stored.kind];
+  if (checkNo === undefined) {
+    if ('push' in kind && stored.endTime === null) await pushImport(run, stored, kind);
+  } else if (isBeingChecked(stored, checkNo)) {
+    await checkImport(run, stored);
+    await removeOldImports(run.store);
+  }
+}
+
+async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
+  const results = new Map<string, TaskResult>();
+  for (const task of tasks) results.set(task.id, await workStep(tx, task));
+  return results;
+}
+
+async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
+  const task = await lockClaimedTask(tx, claimed);
+  const { importId, checkNo } = task.taskData as ImportTaskData;
+  const stored = await lockImport(tx, importId);
+  assert(stored !== null, `task ${task.taskCode} carries out no import`);
+  // Long work that was interrupted begins again.
+  if (checkNo !== undefined) return isBeingChecked(stored, checkNo) ? CONTINUES : SUCCEEDED;
+  if (stored.endTime !== null) return SUCCEEDED;
+  const kind = KINDS[stored.kind];
+  if ('push' in kind) return CONTINUES;
+  const rowNo = await writeNextRows(tx, stored, kind);
+  if (rowNo === null) return SUCCEEDED;
+  await recordProgressIfRunning(tx, task, { rowNo });
+  return CONTINUES;
+}

@@ -1,0 +1,83 @@
+/**
+ * Checks the file of an import: stores what was read as what, and for each row what the import would do with it. No
+ * other data changes. After a crash the check begins again (IMP-2).
+ */
+import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import { assert, RefusedError } from '../../errors.ts';
+import { requireColumns } from '../../files/read-table.ts';
+import type { Table } from '../../files/table.ts';
+import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
+import {
+  endCheckIfChecking,
+  lockImport,
+  recordLayoutIfChecking,
+  recordProgress,
+  type StoredImport,
+} from '../../store/imports/imports.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { LongWork } from '../../tasks/stage-handler.ts';
+import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
+import { KINDS } from './kinds.ts';
+
+/** A person has asked for another check. */
+class ReplacedError extends Error {}
+
+type Write = <T>(work: (tx: Transaction) => Promise<T>) => Promise<T>;
+
+/**
+ * @param limits lower those of the reader
+ * @returns why the whole file is refused, or null
+ */
+export async function checkImport(
+  run: LongWork,
+  stored: StoredImport,
+  limits: { readonly rowsMax?: number } = {},
+): Promise<RefusedError | null> {
+  const write: Write = (work) =>
+    run.transaction('check import', async (tx) => {
+      if (!isBeingChecked(await lockImport(tx, stored.id), stored.checkNo)) throw new ReplacedError();
+      return work(tx);
+    });
+  const removeRows = async () => {
+    while (await write((tx) => deleteSomeImportRows(tx, stored.id)));
+  };
+  const end = (totals: RowGroup[], refusal: RowRefusal | null) =>
+    write((tx) => endCheckIfChecking(tx, stored, { totals, refusal }));
+  try {
+    await removeRows();
+    try {
+      await using table = await readImportTable(run.store, stored, { signal: run.signal, limits });
+      await checkTable(run, stored, table, write);
+    } catch (error) {
+      if (!(error instanceof RefusedError)) throw error;
+      await removeRows();
+      await end([], { code: error.code, message: error.detail });
+      return error;
+    }
+    await end(await countImportRows(run.store, stored.id), null);
+  } catch (error) {
+    if (!(error instanceof ReplacedError)) throw error;
+  }
+  return null;
+}
+
+export function isBeingChecked(stored: StoredImport | null, checkNo: number): stored is StoredImport {
+  return stored?.checkNo === checkNo && stored.isComplete === 0;
+}
+
+async function checkTable(run: LongWork, stored: StoredImport, table: Table, write: Write): Promise<void> {
+  const kind = KINDS[stored.kind];
+  await write((tx) => recordLayoutIfChecking(tx, stored, table.layout, table.rowCount));
+  requireColumns(table, kind.columns);
+  const toRow = rowNumbering();
+  let checkedCount = 0;
+  for await (const checked of kind.check(run.store, contextOf(stored), table)) {
+    const rows = checked.map(toRow);
+    checkedCount += rows.length;
+    await write(async (tx) => {
+      await insertImportRows(tx, stored.id, rows);
+      await recordProgress(tx, stored.id, checkedCount);
+    });
+  }
+  assert(checkedCount === table.rowCount, `the kind ${kind.name} judges every row once`);
+}

@@ -1,0 +1,52 @@
+/** Translates between a stored import and its kind: the table of its file, and the rows that are kept. */
+import { NO_PARTNER } from '../../domain/ids.ts';
+import { openTemporaryFile } from '../../files/file-bytes.ts';
+import { readTable } from '../../files/read-table.ts';
+import type { ReadOptions, Table } from '../../files/table.ts';
+import { readPieces } from '../../store/imports/import-files.ts';
+import type { NewImportRow } from '../../store/imports/import-rows.ts';
+import type { StoredImport } from '../../store/imports/imports.ts';
+import type { Sql } from '../../store/sql.ts';
+import type { CheckedRow, ImportContext } from './import-kind.ts';
+import { KINDS } from './kinds.ts';
+
+export function contextOf(stored: StoredImport): ImportContext {
+  return {
+    importId: stored.id,
+    partnerOrgId: stored.partnerOrgId === NO_PARTNER ? null : stored.partnerOrgId,
+    paymentOrderId: stored.paymentOrderId,
+    importer: { name: stored.startedBy ?? stored.createdBy, isProgram: stored.isProgram === 1 },
+    fileDigest: stored.fileDigest ?? '',
+    statements: stored.choices?.statements ?? {},
+    reason: stored.reason,
+  };
+}
+
+/** @throws RefusedError */
+export async function readImportTable(db: Sql, stored: StoredImport, options: ReadOptions): Promise<Table> {
+  await using file = await openTemporaryFile();
+  for await (const piece of readPieces(db, stored.id)) await file.appendFile(piece);
+  const assignments = stored.choices?.assignments ?? {};
+  return await readTable({ file }, KINDS[stored.kind].columns, { ...options, assignments });
+}
+
+/** Returns a function for the rows of one file, in their order. It gives them ascending numbers across sheets. */
+export function rowNumbering(): (checked: CheckedRow<string, unknown>) => NewImportRow {
+  let rowNo = 0;
+  return ({ row, verdict }) => {
+    rowNo = Math.max(rowNo + 1, row.rowNo);
+    const filled = Object.entries({ ...row.cells, ...verdict.found }).filter(([, value]) => value !== null);
+    return {
+      rowNo,
+      sheet: row.sheet,
+      sheetRowNo: row.rowNo === rowNo ? null : row.rowNo,
+      cells: Object.fromEntries(filled),
+      written: row.written,
+      amount: verdict.amount ?? null,
+      outcome: verdict.outcome,
+      requested: 'request' in verdict ? verdict.request : null,
+      refusal: 'refusal' in verdict ? verdict.refusal : null,
+      changes: 'changes' in verdict ? (verdict.changes ?? null) : null,
+    };
+  };
+}

@@ -1,0 +1,18 @@
+/** The kinds of import. Each stands with its subject. */
+import type { ImportKindName } from '../../domain/imports/import.ts';
+import { earlierPaymentsKind } from '../payments/earlier-payments-import.ts';
+import { resultsImport } from '../payments/results-import.ts';
+import { billsImport } from '../pushes/import-bills.ts';
+import { mappingsKind } from '../stations/import-mappings.ts';
+import { ownBillsKind } from '../stations/import-own-bills.ts';
+import { stationsKind } from '../stations/import-stations.ts';
+import type { ImportKind } from './import-kind.ts';
+
+export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
+  stations: stationsKind,
+  mappings: mappingsKind,
+  'own-bills': ownBillsKind,
+  bills: billsImport,
+  'earlier-payments': earlierPaymentsKind,
+  results: resultsImport,
+};

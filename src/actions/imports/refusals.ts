@@ -1,0 +1,66 @@
+/** Why a request about an import is refused. */
+import { RefusedError } from '../../errors.ts';
+
+export function noSuchImport(importId: string): RefusedError {
+  return new RefusedError('not-found', 'NO_SUCH_IMPORT', {
+    en: `There is no import ${importId.slice(0, 40)}.`,
+    zh: `导入 ${importId.slice(0, 40)} 不存在。`,
+  });
+}
+
+export function startedAlready(startedBy: string): RefusedError {
+  return new RefusedError('conflict', 'STARTED_ALREADY', {
+    en: `${startedBy} has started this import already.`,
+    zh: `${startedBy} 已启动此导入。`,
+  });
+}
+
+export function notChecked(): RefusedError {
+  return new RefusedError('conflict', 'IMPORT_NOT_CHECKED', {
+    en: 'The file is still being checked, or it was refused. Only a file that has passed its check can be imported.',
+    zh: '文件仍在检查中，或已被拒绝。只有通过检查的文件才能导入。',
+  });
+}
+
+export function checkedAgain(): RefusedError {
+  return new RefusedError('conflict', 'IMPORT_CHECKED_AGAIN', {
+    en: 'The file was checked again in the meantime. Look at the new result, and confirm that.',
+    zh: '文件已被重新检查。请查看新的结果后再确认。',
+  });
+}
+
+export function fileNotKept(): RefusedError {
+  return new RefusedError('not-found', 'FILE_NOT_KEPT', {
+    en: 'The file of this import was not kept. Upload it again.',
+    zh: '此导入的文件未保留，请重新上传。',
+  });
+}
+
+export function noSuchColumn(name: string, known: readonly string[]): RefusedError {
+  return new RefusedError('invalid', 'NO_SUCH_COLUMN', {
+    en: `This kind of import has no column “${name}”. Its columns are: ${known.join(', ')}.`,
+    zh: `此类导入没有“${name}”列。可用的列：${known.join('、')}。`,
+  });
+}
+
+export function subjectMissing(what: 'partner' | 'order'): RefusedError {
+  const detail = {
+    partner: { en: 'Name the partner to which the file belongs.', zh: '请指定文件所属的合作方。' },
+    order: { en: 'Name the payment order to which the file belongs.', zh: '请指定文件所属的付款单。' },
+  };
+  return new RefusedError('malformed', `${what.toUpperCase()}_NOT_NAMED`, detail[what]);
+}
+
+export function orderNotWanted(): RefusedError {
+  return new RefusedError('malformed', 'ORDER_NOT_WANTED', {
+    en: 'Only the bank’s results belong to a payment order. Leave the order out, or choose that kind.',
+    zh: '只有付款结果属于付款单。请不要指定付款单，或改选该类型。',
+  });
+}
+
+export function orderOfOtherPartner(): RefusedError {
+  return new RefusedError('invalid', 'ORDER_OF_OTHER_PARTNER', {
+    en: 'The payment order belongs to another partner.',
+    zh: '该付款单属于其他合作方。',
+  });
+}

@@ -1,0 +1,150 @@
+/** What a person asks of an import: to check its file, perhaps again with other choices, and to start it (IMP-2). */
+import { routeOf } from '../../../queues/route.ts';
+import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
+import type { ImportChoices } from '../../domain/imports/import.ts';
+import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
+import { normaliseHeading } from '../../files/read-table.ts';
+import { listAssignments, rememberAssignments } from '../../store/imports/import-files.ts';
+import {
+  beginCheck,
+  findImport,
+  lockImport,
+  type StoredImport,
+  startIfChecked,
+} from '../../store/imports/imports.ts';
+import { type Operation, recordOperation } from '../../store/people/operation-audit.ts';
+import type { Sql } from '../../store/sql.ts';
+import { setSlotCount } from '../../store/tasks/slots.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import { acceptTasks } from '../../tasks/accept-tasks.ts';
+import type { Importer } from './import-kind.ts';
+import { contextOf } from './import-table.ts';
+import { KINDS } from './kinds.ts';
+import {
+  checkedAgain,
+  fileNotKept,
+  noSuchColumn,
+  noSuchImport,
+  notChecked,
+  startedAlready,
+} from './refusals.ts';
+
+const HEADING_LENGTH_MAX = 190;
+
+/**
+ * Asks a worker to check the file. A check that is still running ends without a result.
+ * @param choices headings that it leaves out keep their assignment, and statements their value
+ * @throws RefusedError
+ */
+export async function requestCheck(
+  store: Store,
+  importId: string,
+  choices: Partial<ImportChoices> = {},
+): Promise<void> {
+  await store.transaction('request import check', async (tx) => {
+    const stored = await lockImport(tx, importId);
+    if (stored === null) throw noSuchImport(importId);
+    if (stored.startedBy !== null) throw startedAlready(stored.startedBy);
+    if (stored.fileDigest === null) throw fileNotKept();
+    const checkNo = stored.checkNo + 1;
+    await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
+    await acceptImportTask(tx, checkTaskOf(importId, checkNo), { importId, checkNo });
+  });
+}
+
+/** Remembers the new assignments for the partner and kind (IMP-3). @returns all choices for the next check */
+export async function mergeChoices(
+  db: Sql,
+  stored: StoredImport,
+  { assignments = {}, statements }: Partial<ImportChoices>,
+): Promise<ImportChoices> {
+  const known = Object.keys(KINDS[stored.kind].columns);
+  const unknown = Object.values(assignments).find((name) => name !== null && !known.includes(name));
+  if (unknown != null) throw noSuchColumn(unknown, known);
+  const given = Object.entries(assignments).map(
+    ([heading, name]) => [normaliseHeading(heading), name] as const,
+  );
+  const before = stored.choices?.assignments ?? (await listAssignments(db, stored));
+  const lasting = given.filter(
+    ([heading]) => heading.length <= HEADING_LENGTH_MAX && !isMadeUp(heading, stored),
+  );
+  await rememberAssignments(db, stored, Object.fromEntries(lasting));
+  return {
+    assignments: { ...before, ...Object.fromEntries(given) },
+    statements: { ...stored.choices?.statements, ...statements },
+  };
+}
+
+/** A column without a heading is called `(F)`. In the next file, that column may hold something else. */
+function isMadeUp(heading: string, { layout }: StoredImport): boolean {
+  const columns = layout?.columns ?? [];
+  return columns.some((one) => /^\([A-Z]+\)$/.test(one.heading) && normaliseHeading(one.heading) === heading);
+}
+
+export interface ImportStart {
+  readonly importId: string;
+  readonly importer: Importer;
+  readonly reason: string | null;
+  /** The check whose result the person has seen. */
+  readonly checkNo?: number | undefined;
+}
+
+/**
+ * A worker then writes the rows, even if the browser is closed. If the same request arrives twice, the import is started
+ * only once.
+ * @throws RefusedError
+ */
+export async function startImport(store: Store, start: ImportStart): Promise<void> {
+  await startWith(store, start, (tx, { id, kind }) =>
+    acceptImportTask(tx, runTaskOf(id, kind), { importId: id }),
+  );
+}
+
+/** @param arrange sees to it that the rows are written */
+export async function startWith(
+  store: Store,
+  { importId, importer, reason, checkNo }: ImportStart,
+  arrange: (tx: Transaction, stored: StoredImport) => Promise<void>,
+): Promise<void> {
+  const seen = await findImport(store, importId);
+  if (seen === null) throw noSuchImport(importId);
+  if (seen.startedBy === null) await KINDS[seen.kind].admit?.(store, { ...contextOf(seen), importer });
+  await store.transaction('start import', async (tx) => {
+    const stored = await lockImport(tx, importId);
+    if (stored === null) throw noSuchImport(importId);
+    if (stored.startedBy !== null) {
+      if (stored.startedBy === importer.name && stored.reason === reason) return;
+      throw startedAlready(stored.startedBy);
+    }
+    if (checkNo !== undefined && checkNo !== stored.checkNo) throw checkedAgain();
+    if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
+    await startIfChecked(tx, importId, {
+      startedBy: importer.name,
+      isProgram: importer.isProgram ? 1 : 0,
+      reason,
+    });
+    await arrange(tx, stored);
+    await recordOperation(tx, { ...auditOf(stored), actor: importer.name, before: null, reason });
+  });
+}
+
+function auditOf(stored: StoredImport): Pick<Operation, 'action' | 'target' | 'after'> {
+  const { id: importId, kind, fileName, choices } = stored;
+  if (kind === 'mappings')
+    return { action: 'STATION_MAPPING_IMPORT', target: stored.partnerOrgId, after: { importId } };
+  const after = { importKind: kind, fileName, ...choices?.statements };
+  return { action: 'IMPORT_START', target: importId, after };
+}
+
+/** The task belongs to no partner, so that an import continues while its partner is paused. */
+async function acceptImportTask(
+  tx: Transaction,
+  { stage, taskCode }: ImportTask,
+  data: object,
+): Promise<void> {
+  const { taskType, attemptsMax, capDefault } = routeOf(stage);
+  const task = { stage, taskType, taskCode, businessKey: taskCode, maxRetryCount: attemptsMax };
+  await acceptTasks(tx, [{ ...task, data, partnerOrgId: NO_PARTNER, pushId: NO_PUSH }]);
+  // A task runs only in a slot. The scheduler would also create the slots, but only after some seconds.
+  await setSlotCount(tx, stage, NO_PARTNER, capDefault);
+}

@@ -1,0 +1,96 @@
+/** Writes the rows of an import that was started: step by step, or all as one push (IMP-4). */
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import { assert, RefusedError, toFailure } from '../../errors.ts';
+import {
+  countImportRows,
+  deleteImportRows,
+  deleteSomeImportRows,
+  endImportRows,
+  endPendingRows,
+  insertImportRows,
+  listPendingRows,
+} from '../../store/imports/import-rows.ts';
+import { endIfRunning, recordProgress, type StoredImport } from '../../store/imports/imports.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { LongWork } from '../../tasks/stage-handler.ts';
+import type { ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
+import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
+
+/** No lock is held for long, and after a crash the work goes on where it stopped. */
+const ROWS_PER_STEP = 100;
+
+const NOT_SAVED: RowRefusal = {
+  code: 'INTERNAL',
+  message: { en: 'This row could not be saved. Report it.', zh: '此行无法保存，请反馈给系统管理员。' },
+};
+
+/**
+ * Writes the next rows with their results, or ends the import. The caller has locked it.
+ * @returns the number of the last row; null if none was left
+ */
+export async function writeNextRows(
+  tx: Transaction,
+  stored: StoredImport,
+  kind: StepwiseKind,
+): Promise<number | null> {
+  const rows = await listPendingRows(tx, stored.id, ROWS_PER_STEP);
+  if (rows.length === 0) {
+    await endIfRunning(tx, stored.id, { totals: await countImportRows(tx, stored.id), refusal: null }, null);
+    return null;
+  }
+  const requests = rows.map(({ requested }) => requested);
+  const ends = await writeInHalves(tx, kind, contextOf(stored), requests);
+  assert(ends.length === rows.length, `the kind ${kind.name} ends every row once`);
+  const ended = rows.map(({ rowNo }, at) => ({ rowNo, ...ends[at]! }));
+  await endImportRows(tx, stored.id, ended);
+  await recordProgress(tx, stored.id, stored.progress + rows.length);
+  return rows.at(-1)!.rowNo;
+}
+
+/** If the rows cannot be written together, only the row that fails is left out. */
+async function writeInHalves(
+  tx: Transaction,
+  kind: StepwiseKind,
+  context: ImportContext,
+  requests: readonly unknown[],
+): Promise<readonly RowEnd[]> {
+  try {
+    return await tx.nested((savepoint) => kind.write(savepoint, context, requests));
+  } catch (error) {
+    const refusal = error instanceof RefusedError ? { code: error.code, message: error.detail } : null;
+    // An outage is not caused by a row, so the whole step is retried later.
+    if (refusal === null && toFailure(error).affects === 'platform') throw error;
+    if (requests.length === 1) return [{ outcome: 'REFUSED', refusal: refusal ?? NOT_SAVED }];
+    const middle = Math.ceil(requests.length / 2);
+    const first = await writeInHalves(tx, kind, context, requests.slice(0, middle));
+    return [...first, ...(await writeInHalves(tx, kind, context, requests.slice(middle)))];
+  }
+}
+
+/** Turns the whole file into a push, and ends the import. After a crash it can be called again. */
+export async function pushImport(run: LongWork, stored: StoredImport, kind: PushKind): Promise<void> {
+  const write = <T>(work: (tx: Transaction) => Promise<T>) => run.transaction('push import', work);
+  const toRow = rowNumbering();
+  let recordedCount = 0;
+  try {
+    await using table = await readImportTable(run.store, stored, { signal: run.signal });
+    const { pushId } = await kind.push(run.store, contextOf(stored), table, async (checked) => {
+      const rows = checked.map(toRow);
+      const rowNos = rows.map(({ rowNo }) => rowNo);
+      recordedCount += rows.filter(({ outcome }) => outcome !== 'REFUSED').length;
+      await write(async (tx) => {
+        await deleteImportRows(tx, stored.id, rowNos);
+        await insertImportRows(tx, stored.id, rows);
+        await recordProgress(tx, stored.id, recordedCount);
+      });
+    });
+    while (await write((tx) => endPendingRows(tx, stored.id)));
+    const totals = await countImportRows(run.store, stored.id);
+    await write((tx) => endIfRunning(tx, stored.id, { totals, refusal: null }, pushId));
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error;
+    const refusal = { code: error.code, message: error.detail };
+    while (await write((tx) => deleteSomeImportRows(tx, stored.id)));
+    await write((tx) => endIfRunning(tx, stored.id, { totals: [], refusal }, null));
+  }
+}

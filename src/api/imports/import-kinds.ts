@@ -1,0 +1,94 @@
+/** What each kind of import needs, and a template for it. */
+import { z } from 'zod';
+import { KINDS } from '../../actions/imports/kinds.ts';
+import { count, namedSchema, text } from '../../control/answers/fields.ts';
+import { filter } from '../../control/filters.ts';
+import { sendTable } from '../../control/serve-list.ts';
+import { IMPORT_KINDS } from '../../domain/imports/import.ts';
+import { IMPORT_KIND_WORDS } from '../../domain/imports/import-words.ts';
+import { LANGUAGES } from '../../domain/text.ts';
+import { USER_ROLES } from '../../domain/user-role.ts';
+import { RefusedError } from '../../errors.ts';
+import { TABLE_LIMITS } from '../../files/read-table.ts';
+import { download, type Route, show } from '../route.ts';
+import { importKindName } from './import-view.ts';
+
+export const FILE_FILTERS = {
+  format: filter.oneOf(['xlsx', 'csv'], 'Default: xlsx.'),
+  lang: filter.oneOf(LANGUAGES, 'Language of the headings and messages. Default: from Accept-Language.'),
+};
+
+const importKind = namedSchema(
+  'ImportKind',
+  z.strictObject({
+    name: importKindName,
+    role: z.enum(USER_ROLES),
+    needs: z.enum(['partner', 'partner-or-column', 'order']).meta({
+      description:
+        'What must be named with the file. With partner-or-column, the rows may name their partners.',
+    }),
+    needsReason: z.boolean(),
+    columns: z.array(
+      z.strictObject({
+        name: text,
+        heading: text,
+        kind: z.enum(['text', 'code', 'amount', 'decimal', 'month', 'time']),
+        required: z.boolean(),
+        hint: text.nullable(),
+      }),
+    ),
+  }),
+);
+
+const listKinds = show('GET /import-kinds', {
+  id: 'listImportKinds',
+  summary: 'List the kinds of import with their columns, and the limits of a file',
+  answer: namedSchema(
+    'ImportKinds',
+    z.strictObject({ items: z.array(importKind), rowsMax: count, bytesMax: count }),
+  ),
+  read: async (_engine, { language }) => ({
+    items: Object.values(KINDS).map(({ name, role, needs, needsReason = false, columns, hints }) => ({
+      name,
+      role,
+      needs,
+      needsReason,
+      columns: Object.entries(columns).map(([column, { heading, kind, required = false }]) => ({
+        name: column,
+        heading: heading[language],
+        kind,
+        required,
+        hint: hints?.[column]?.[language] ?? null,
+      })),
+    })),
+    rowsMax: TABLE_LIMITS.rowsMax,
+    bytesMax: TABLE_LIMITS.bytesMax,
+  }),
+});
+
+const template = download('GET /import-kinds/{kind}/template', {
+  id: 'downloadImportTemplate',
+  summary: 'Download an empty table with the headings of a kind; required columns have a star',
+  filters: FILE_FILTERS,
+  async send(_engine, call, { format, lang }, response) {
+    const language = lang ?? call.language;
+    const name = IMPORT_KINDS.find((kind) => kind === call.path.kind);
+    if (name === undefined)
+      throw new RefusedError('not-found', 'NO_SUCH_KIND', {
+        en: `The kinds of import are ${IMPORT_KINDS.join(', ')}.`,
+        zh: `可用的导入类型：${IMPORT_KINDS.join('、')}。`,
+      });
+    await sendTable(response, {
+      name: { en: `${name}-template`, zh: `${IMPORT_KIND_WORDS[name].zh}模板` },
+      format: format ?? 'xlsx',
+      language,
+      headings: Object.values(KINDS[name].columns).map(
+        ({ heading, required }) => `${heading[language]}${required === true ? '*' : ''}`,
+      ),
+      read: async () => ({ items: [], nextCursor: null }),
+      cellsOf: () => [],
+    });
+  },
+});
+
+export const IMPORT_KIND_ROUTES: readonly Route[] = [listKinds, template];

@@ -1,0 +1,163 @@
+/** An import as the API shows it. */
+import { z } from 'zod';
+import { noSuchImport } from '../../actions/imports/refusals.ts';
+import { count, id, instant, money, namedSchema, partnerName, text } from '../../control/answers/fields.ts';
+import { readPathId } from '../../control/refusals.ts';
+import { NO_PARTNER } from '../../domain/ids.ts';
+import {
+  IMPORT_KINDS,
+  type RowGroup,
+  type RowOutcome,
+  WRITING_OUTCOMES,
+} from '../../domain/imports/import.ts';
+import { IMPORT_STATES } from '../../domain/imports/import-state.ts';
+import { moneyText, sumOf } from '../../domain/money.ts';
+import type { Language } from '../../domain/text.ts';
+import { type ShownImport, showImport } from '../../store/imports/import-lists.ts';
+import { instantOrNull, isoInstant } from '../../store/instant.ts';
+import type { Sql } from '../../store/sql.ts';
+import type { Answer } from '../route.ts';
+
+export const importKindName = namedSchema('ImportKindName', z.enum(IMPORT_KINDS));
+
+/** The fields that imports of station mappings have too. */
+export const sharedFields = {
+  rows: z.strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count }).meta({
+    description: 'The number of rows by outcome: expected before the import, and actual after it.',
+  }),
+  pendingRows: count.meta({ description: 'Rows that are still to be carried out.' }),
+  ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
+  createdBy: text,
+  createTime: instant,
+  /** Null until the import is started. */
+  startedBy: text.nullable(),
+  startTime: instant.nullable(),
+  reason: text.nullable(),
+};
+
+export const fileImport = namedSchema(
+  'Import',
+  z.strictObject({
+    id,
+    kind: importKindName,
+    partnerOrgId: id.nullable().meta({ description: 'Null: the rows name their partners.' }),
+    partnerName,
+    paymentOrderId: id.nullable(),
+    orderNo: text.nullable(),
+    fileName: text.nullable(),
+    fileBytes: count.nullable().meta({ description: 'Null: the file was not kept.' }),
+    state: z.enum(IMPORT_STATES).meta({
+      description:
+        'CHECKED: nothing has been changed yet. REFUSED: the whole file is refused; `refusal` says why.',
+    }),
+    checkNo: count.meta({ description: 'Counts the checks. Send it with the start.' }),
+    progress: z
+      .strictObject({ done: count, total: count })
+      .nullable()
+      .meta({ description: 'In rows, of the running check or import. Null while the file is being read.' }),
+    refusal: z.strictObject({ code: text, message: text }).nullable(),
+    format: text.nullable(),
+    encoding: text.nullable(),
+    columns: z
+      .array(z.strictObject({ heading: text, name: text.nullable(), samples: z.array(text) }))
+      .meta({ description: 'The columns of the file. `name` says as what each is read; null: not at all.' }),
+    missingColumns: z
+      .array(text)
+      .meta({ description: 'Required columns that no heading, or several, mean.' }),
+    notes: z.array(text),
+    allPaid: z.boolean(),
+    resultsConfirmedBecause: text.nullable(),
+    ...sharedFields,
+    amount: money.nullable().meta({ description: 'Of the new and changed rows. Null: they have no money.' }),
+    refusedAmount: money.nullable(),
+    refusals: z.array(z.strictObject({ code: text, rows: count })),
+    sameFileAs: id.nullable().meta({ description: 'An earlier import of the same file.' }),
+    pushId: id.nullable().meta({ description: 'The push that a partner’s file has become.' }),
+    endTime: instant.nullable(),
+  }),
+);
+export type ImportView = Answer<typeof fileImport>;
+
+/** @throws RefusedError */
+export async function getImport(db: Sql, pathId: string): Promise<ShownImport> {
+  const found = await showImport(db, readPathId(pathId, noSuchImport));
+  if (found === null) throw noSuchImport(pathId);
+  return found;
+}
+
+export function importView(one: ShownImport, language: Language): ImportView {
+  const { layout, refusal, groups } = one;
+  const refused = groups.filter(({ outcome }) => outcome === 'REFUSED');
+  const shared = sharedView(one);
+  return {
+    ...shared,
+    kind: one.kind,
+    partnerOrgId: one.partnerOrgId === NO_PARTNER ? null : one.partnerOrgId,
+    paymentOrderId: one.paymentOrderId,
+    orderNo: one.orderNo,
+    fileName: one.fileName,
+    fileBytes: one.fileBytes,
+    state: one.state,
+    checkNo: one.checkNo,
+    progress: progressOf(one, shared.pendingRows),
+    refusal: refusal === null ? null : { code: refusal.code, message: refusal.message[language] },
+    format: layout?.format ?? null,
+    encoding: layout?.encoding ?? null,
+    columns: (layout?.columns ?? []).map(({ heading, name, samples }) => ({ heading, name, samples })),
+    missingColumns: layout?.missing ?? [],
+    notes: (layout?.notes ?? []).map((note) => note[language]),
+    allPaid: one.choices?.statements.allPaid ?? false,
+    resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
+    amount: amountOf(groups.filter(isWriting)),
+    refusedAmount: amountOf(refused),
+    refusals: [...Map.groupBy(refused, ({ code }) => code!)].map(([code, all]) => ({
+      code,
+      rows: rowsOf(all),
+    })),
+    sameFileAs: one.sameFileId,
+    pushId: one.pushId,
+    endTime: instantOrNull(one.endTime),
+  };
+}
+
+export function sharedView(one: ShownImport) {
+  const counted = (outcome: RowOutcome) => rowsOf(one.groups.filter((group) => group.outcome === outcome));
+  const pending = rowsOf(one.groups.filter((group) => isWriting(group) && !group.isDone));
+  return {
+    id: one.id,
+    partnerName: one.partnerName,
+    rows: {
+      CREATED: counted('CREATED'),
+      CHANGED: counted('CHANGED'),
+      UNCHANGED: counted('UNCHANGED'),
+      REFUSED: counted('REFUSED'),
+    },
+    // Stored totals are those from before the start, until the import ends.
+    pendingRows: one.totals === null ? pending : Math.max(0, pending - one.progress),
+    ignoredHeadings: one.ignoredHeadings,
+    createdBy: one.createdBy,
+    createTime: isoInstant(one.createTime),
+    startedBy: one.startedBy,
+    startTime: instantOrNull(one.startTime),
+    reason: one.reason,
+  };
+}
+
+function progressOf(one: ShownImport, pendingRows: number): ImportView['progress'] {
+  if (one.isComplete === 0) return one.rowCount === null ? null : { done: one.progress, total: one.rowCount };
+  const total = rowsOf(one.groups.filter(isWriting));
+  return { done: total - pendingRows, total };
+}
+
+function isWriting({ outcome }: RowGroup): boolean {
+  return WRITING_OUTCOMES.includes(outcome);
+}
+
+function rowsOf(groups: readonly RowGroup[]): number {
+  return groups.reduce((total, { rows }) => total + rows, 0);
+}
+
+function amountOf(groups: readonly RowGroup[]): string | null {
+  const amounts = groups.flatMap(({ amount }) => amount ?? []);
+  return amounts.length === 0 ? null : moneyText(sumOf(amounts));
+}

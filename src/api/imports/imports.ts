@@ -1,0 +1,168 @@
+/** Upload a file, follow its check, assign its headings, and start its import. */
+import type { Request } from 'express';
+import { z } from 'zod';
+import { KINDS } from '../../actions/imports/kinds.ts';
+import { receiveImport } from '../../actions/imports/receive-import.ts';
+import { requestCheck, startImport } from '../../actions/imports/request-import.ts';
+import { filter } from '../../control/filters.ts';
+import { readIdCursor } from '../../control/list-parameters.ts';
+import { reasonForAudit } from '../../control/reason-body.ts';
+import { checkReason } from '../../control/require-reason.ts';
+import { checkRole } from '../../control/require-role.ts';
+import { IMPORT_KINDS } from '../../domain/imports/import.ts';
+import { IMPORT_KIND_WORDS, IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
+import { RefusedError } from '../../errors.ts';
+import { TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
+import { asOneOf, malformed } from '../../http/query.ts';
+import { listImports } from '../../store/imports/import-lists.ts';
+import { command, list, type Route, show, upload } from '../route.ts';
+import { fileImport, getImport, importView } from './import-view.ts';
+
+/** The kind of the import decides which of the two is needed. */
+const BY_KIND = { role: 'clerk', orRole: 'operator' } as const;
+
+const uploadImport = upload('POST /imports', {
+  ...BY_KIND,
+  id: 'uploadImport',
+  summary: 'Upload a file; a worker checks it, and nothing is changed before the import is started',
+  status: 202,
+  filters: {
+    kind: filter.oneOf(IMPORT_KINDS, 'Required. GET /import-kinds says what each kind needs.'),
+    partner: filter.text('The code or id of the partner to which the file belongs.'),
+    order: filter.text('For the bank’s results: the number or id of the payment order.'),
+    fileName: filter.text('The name under which the file is shown.'),
+  },
+  answer: fileImport,
+  async run({ store }, { kind: name, ...named }, { request, operator, language }) {
+    if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
+    const kind = KINDS[name];
+    checkRole(request, kind.role);
+    const importId = await receiveImport(store, {
+      ...named,
+      kind,
+      importer: operator,
+      content: fileOf(request),
+    });
+    await requestCheck(store, importId);
+    return importView(await getImport(store, importId), language);
+  },
+});
+
+/** The request stays open after a refusal, so that the refusal can be sent. @throws RefusedError */
+export async function* fileOf(request: Request): AsyncGenerator<Uint8Array> {
+  if (Number(request.headers['content-length'] ?? 0) > TABLE_LIMITS.bytesMax) throw tooManyBytes();
+  if (request.is('multipart') || (request.headers['content-encoding'] ?? 'identity') !== 'identity')
+    throw new RefusedError('unsupported', 'UNREADABLE_FILE', {
+      en: 'Send the file itself as the body: not as a form, and not compressed.',
+      zh: '请直接将文件作为请求体发送，不要使用表单或压缩。',
+    });
+  try {
+    yield* request.iterator({ destroyOnReturn: false });
+  } catch {
+    throw new RefusedError('malformed', 'BODY_INCOMPLETE', {
+      en: 'The connection was closed before the file was complete. Upload it again.',
+      zh: '连接在文件传输完成前断开，请重新上传。',
+    });
+  }
+}
+
+const HEADINGS_MAX = 1000;
+
+const checkImport = command('POST /imports/{id}/checks', {
+  ...BY_KIND,
+  id: 'checkImport',
+  summary: 'Check the file again, with assigned headings or a statement; what is left out stays as it was',
+  status: 202,
+  body: z.strictObject({
+    columns: z
+      .array(z.strictObject({ heading: z.string().max(1000), name: z.string().max(64).nullable() }))
+      .max(HEADINGS_MAX)
+      .default([])
+      .meta({
+        description: 'As what to read headings; null: not at all. Remembered for the partner and kind.',
+      }),
+    allPaid: z
+      .boolean()
+      .optional()
+      .meta({ description: 'The bank’s file lists only payments that succeeded.' }),
+    resultsConfirmedBecause: reasonForAudit.nullable().optional().meta({
+      description: 'Why the results belong to this order, although its bills had results in an earlier one.',
+    }),
+  }),
+  answer: fileImport,
+  async run({ store }, { columns, allPaid, resultsConfirmedBecause: because }, { path, request, language }) {
+    const { id, kind } = await getImport(store, path.id);
+    checkRole(request, KINDS[kind].role);
+    await requestCheck(store, id, {
+      assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
+      statements: {
+        ...(allPaid === undefined ? {} : { allPaid }),
+        ...(because === undefined ? {} : { resultsConfirmedBecause: because ?? undefined }),
+      },
+    });
+    return importView(await getImport(store, id), language);
+  },
+});
+
+const start = command('POST /imports/{id}/start', {
+  ...BY_KIND,
+  id: 'startImport',
+  summary: 'Start an import that was checked; refused rows are left out',
+  status: 202,
+  body: z.strictObject({
+    reason: reasonForAudit.optional(),
+    checkNo: z
+      .int()
+      .min(0)
+      .optional()
+      .meta({ description: 'The start is refused if there is a later check.' }),
+  }),
+  answer: fileImport,
+  async run({ store }, { reason, checkNo }, { path, request, operator, language }) {
+    const { id, kind } = await getImport(store, path.id);
+    checkRole(request, KINDS[kind].role);
+    if (KINDS[kind].needsReason === true) checkReason(request, reason);
+    await startImport(store, { importId: id, importer: operator, reason: reason ?? null, checkNo });
+    return importView(await getImport(store, id), language);
+  },
+});
+
+const listAll = list('GET /imports', {
+  id: 'listImports',
+  summary: 'List imports, newest first',
+  filters: {
+    kind: filter.oneOf(IMPORT_KINDS, 'Only imports of this kind.'),
+    partnerOrgId: filter.partnerOrgId,
+    paymentOrderId: filter.id('Only results for this payment order.'),
+  },
+  item: fileImport,
+  pageName: 'Imports',
+  file: {
+    name: { en: 'imports', zh: '导入记录' },
+    columns: [
+      'id',
+      'kind',
+      'partnerName',
+      'orderNo',
+      'fileName',
+      'createTime',
+      'state',
+      'amount',
+      'startedBy',
+    ],
+    words: { kind: IMPORT_KIND_WORDS, state: IMPORT_STATE_WORDS },
+  },
+  async read({ store }, given, { cursor, limit }, { language }) {
+    const { items, nextCursor } = await listImports(store, given, { beforeId: readIdCursor(cursor), limit });
+    return { items: items.map((one) => importView(one, language)), nextCursor };
+  },
+});
+
+const showOne = show('GET /imports/{id}', {
+  id: 'showImport',
+  summary: 'Show what an import has read, its totals and its progress',
+  answer: fileImport,
+  read: async ({ store }, { path, language }) => importView(await getImport(store, path.id), language),
+});
+
+export const IMPORT_ROUTES: readonly Route[] = [uploadImport, listAll, showOne, checkImport, start];

@@ -1,0 +1,30 @@
+/** Words for imports. */
+import type { Words } from '../words/words.ts';
+import type { ImportKindName, RowOutcome } from './import.ts';
+import type { ImportState } from './import-state.ts';
+
+export const IMPORT_KIND_WORDS: Words<ImportKindName> = {
+  stations: { en: 'Our stations', zh: '平台电站' },
+  mappings: { en: 'Station mappings', zh: '电站映射' },
+  'own-bills': { en: 'Our bills', zh: '我方账单' },
+  bills: { en: 'Partner’s bills', zh: '合作方账单' },
+  'earlier-payments': { en: 'Earlier payments', zh: '历史付款' },
+  results: { en: 'Bank’s results', zh: '付款结果' },
+};
+
+export const ROW_OUTCOME_WORDS: Words<RowOutcome> = {
+  CREATED: { en: 'New', zh: '新建' },
+  CHANGED: { en: 'Changed', zh: '更改' },
+  UNCHANGED: { en: 'Unchanged', zh: '不变' },
+  REFUSED: { en: 'Refused', zh: '拒绝' },
+};
+
+export const IMPORT_STATE_WORDS: Words<ImportState> = {
+  CHECKING: { en: 'Being checked', zh: '正在检查' },
+  REFUSED: { en: 'File refused', zh: '文件被拒绝' },
+  CHECKED: { en: 'Checked', zh: '已检查' },
+  RUNNING: { en: 'In progress', zh: '正在导入' },
+  STOPPED: { en: 'Stopped', zh: '已停止' },
+  DONE: { en: 'Imported', zh: '已导入' },
+  FAILED: { en: 'Failed', zh: '失败' },
+};

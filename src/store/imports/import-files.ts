@@ -1,0 +1,60 @@
+/** The files of imports, and the headings that people have assigned. */
+import type { ImportChoices } from '../../domain/imports/import.ts';
+import { AssignedHeading, FileImportPiece } from '../entities/import.ts';
+import type { Sql } from '../sql.ts';
+import { alias, columnNames, pick, sql, tableName } from '../statement.ts';
+
+const piece = alias(FileImportPiece);
+const assigned = alias(AssignedHeading);
+
+export async function insertPiece(
+  db: Sql,
+  importId: string,
+  pieceNo: number,
+  content: Buffer,
+): Promise<void> {
+  const { text, values } = sql`INSERT INTO ${tableName(FileImportPiece)}
+      (${columnNames(FileImportPiece, 'importId', 'pieceNo', 'content')})
+    VALUES (${importId}, ${pieceNo}, FROM_BASE64(${content.toString('base64')}))`;
+  await db.changeExactly(1, 'keeping a piece of a file', text, values);
+}
+
+/** Reads one piece at a time, so that neither the file nor a connection is held. */
+export async function* readPieces(db: Sql, importId: string): AsyncGenerator<Buffer> {
+  for (let pieceNo = 0; ; pieceNo++) {
+    const found = await db.maybeOne(
+      sql`SELECT ${pick(piece, 'content')} FROM ${piece}
+           WHERE ${piece.importId} = ${importId} AND ${piece.pieceNo} = ${pieceNo}`,
+    );
+    if (found === null) return;
+    yield found.content as Buffer;
+  }
+}
+
+interface HeadingOwner {
+  readonly kind: string;
+  readonly partnerOrgId: string;
+}
+
+export async function listAssignments(db: Sql, owner: HeadingOwner): Promise<ImportChoices['assignments']> {
+  const rows = await db.many(
+    sql`SELECT ${pick(assigned, 'heading', 'assignedTo')} FROM ${assigned}
+         WHERE ${assigned.kind} = ${owner.kind} AND ${assigned.partnerOrgId} = ${owner.partnerOrgId}`,
+  );
+  return Object.fromEntries(rows.map(({ heading, assignedTo }) => [heading, assignedTo]));
+}
+
+export async function rememberAssignments(
+  db: Sql,
+  { kind, partnerOrgId }: HeadingOwner,
+  assignments: ImportChoices['assignments'],
+): Promise<void> {
+  for (const heading of Object.keys(assignments).sort()) {
+    const name = assignments[heading] ?? null;
+    const { text, values } = sql`INSERT INTO ${tableName(AssignedHeading)}
+        (${columnNames(AssignedHeading, 'kind', 'partnerOrgId', 'heading', 'assignedTo')})
+      VALUES (${kind}, ${partnerOrgId}, ${heading}, ${name})
+      ON DUPLICATE KEY UPDATE ${assigned.assignedTo} = ${name}`;
+    await db.change(text, values);
+  }
+}

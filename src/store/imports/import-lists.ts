@@ -1,0 +1,144 @@
+/** Imports and their rows, as people see them. */
+import type { ImportKindName, RowGroup, RowOutcome, ShownChanges } from '../../domain/imports/import.ts';
+import {
+  checkTaskOf,
+  type ImportState,
+  runTaskOf,
+  stateOfImport,
+} from '../../domain/imports/import-state.ts';
+import { TaskStatus } from '../../domain/task-status.ts';
+import { Task } from '../entities/engine.ts';
+import { FileImport, FileImportRow } from '../entities/import.ts';
+import { PaymentOrderTable } from '../entities/payment.ts';
+import { wanted } from '../lists/bill-page.ts';
+import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
+import { joinPartner, partnerName } from '../lists/names.ts';
+import { stationsOfSelection } from '../lists/of-stations.ts';
+import type { Sql } from '../sql.ts';
+import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, verbatim, where } from '../statement.ts';
+import { mayBeAttempted } from '../tasks/task-conditions.ts';
+import { countImportRows } from './import-rows.ts';
+import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
+
+const task = alias(Task, 'task');
+const i = alias(FileImport, 'i');
+const same = alias(FileImport, 'same');
+const r = alias(FileImportRow, 'r');
+const order = outerAlias(PaymentOrderTable, 'o');
+
+export interface ShownImport extends StoredImport {
+  readonly partnerName: string | null;
+  readonly orderNo: string | null;
+  /** The latest earlier import of the same kind with the same file. One that was started comes first. */
+  readonly sameFileId: string | null;
+  readonly state: ImportState;
+  readonly groups: readonly RowGroup[];
+}
+
+export interface ImportFilter {
+  readonly kind: ImportKindName | null;
+  readonly partnerOrgId: string | null;
+  readonly paymentOrderId?: string | null;
+  /** Only imports that have a partner, and whose file has passed its check. */
+  readonly onlyChecked?: boolean;
+}
+
+/** Newest first. */
+export async function listImports(db: Sql, filter: ImportFilter, page: IdPageRequest) {
+  const { kind, partnerOrgId, paymentOrderId = null, onlyChecked = false } = filter;
+  const conditions = [
+    onlyChecked ? sql`${i.isComplete} = 1 AND ${i.refusal} IS NULL AND ${i.partnerOrgId} <> 0` : IS_SHOWN,
+    kind === null ? null : sql`${i.kind} = ${kind}`,
+    partnerOrgId === null ? null : sql`${i.partnerOrgId} = ${partnerOrgId}`,
+    paymentOrderId === null ? null : sql`${i.paymentOrderId} = ${paymentOrderId}`,
+  ];
+  const { ids, nextCursor } = await findIdPage(db, { from: i, id: i.id }, conditions, page);
+  return { items: await readImports(db, ids), nextCursor };
+}
+
+export async function showImport(db: Sql, id: string): Promise<ShownImport | null> {
+  return (await readImports(db, [id]))[0] ?? null;
+}
+
+async function readImports(db: Sql, ids: readonly string[]): Promise<ShownImport[]> {
+  if (ids.length === 0) return [];
+  const rows = (await db.many(
+    sql`SELECT ${IMPORT_COLUMNS}, ${partnerName}, ${pick(order, 'orderNo')},
+               (SELECT ${same.id} FROM ${same}
+                 WHERE ${same.fileDigest} = ${i.fileDigest} AND ${same.kind} = ${i.kind} AND ${same.id} < ${i.id}
+                   AND (${same.isComplete} = 1 OR ${same.checkNo} > 0)
+                 ORDER BY ${same.startTime} IS NULL, ${same.id} DESC LIMIT 1) ${AS.textOrNull('sameFileId')}
+          FROM ${i} ${joinPartner(i.partnerOrgId)} LEFT JOIN ${order} ON ${order.id} = ${i.paymentOrderId}
+         WHERE ${i.id} IN (${ids}) AND ${IS_SHOWN}`,
+  )) as Omit<ShownImport, 'state' | 'groups'>[];
+  const tasks = await db.many(
+    sql`SELECT ${pick(task, 'taskCode', 'status', 'activation')},
+               NOT ${verbatim(mayBeAttempted(task))} ${AS.numeric('hasGivenUp')}
+          FROM ${task} WHERE ${task.taskCode} IN (${rows.map(taskCodeOf)})`,
+  );
+  const shown: ShownImport[] = [];
+  for (const one of ids.flatMap((id) => rows.find((row) => row.id === id) ?? [])) {
+    const found = tasks.find(({ taskCode }) => taskCode === taskCodeOf(one));
+    const progress = {
+      isChecked: one.isComplete === 1,
+      isStarted: one.startTime !== null,
+      isEnded: one.endTime !== null,
+      isRefused: one.refusal !== null,
+    };
+    // A task that has succeeded since the import was read must not make it look done: its totals would be old. Only
+    // imports of earlier releases, which have no totals, show their end by their task alone.
+    const isOfEarlierRelease = progress.isChecked && one.totals === null;
+    const isUsable = found !== undefined && (isOfEarlierRelease || found.status !== TaskStatus.SUCCESS);
+    const state = stateOfImport(
+      progress,
+      isUsable ? { ...found, hasGivenUp: Number(found.hasGivenUp) === 1 } : null,
+    );
+    shown.push({
+      ...one,
+      state,
+      groups: isOfEarlierRelease ? await countImportRows(db, one.id) : (one.totals ?? []),
+    });
+  }
+  return shown;
+}
+
+function taskCodeOf({ id, kind, checkNo, startTime }: StoredImport): string {
+  return (startTime === null ? checkTaskOf(id, checkNo) : runTaskOf(id, kind)).taskCode;
+}
+
+const JSON_COLUMNS = narrowed<{
+  outcome: RowOutcome;
+  changes: ShownChanges | null;
+  cells: Readonly<Record<string, string | null>> | null;
+  written: readonly (string | null)[] | null;
+}>(pick(r, 'outcome', 'changes', 'cells', 'written'));
+
+/** In the order of the file. A filter that is null is not applied. */
+export async function listImportRows(
+  db: Sql,
+  filter: {
+    readonly importId: string;
+    readonly outcome: string | null;
+    /** The id of a stored list of stations. */
+    readonly stationSelection: string | null;
+  },
+  page: { readonly afterRowNo: number; readonly limit: number },
+) {
+  // `stationsOfSelection` is the subquery `wanted`. Station numbers are unique only within a partner, so the join with
+  // the import keeps the stations of its partner, if it has one.
+  const conditions: (Statement | null)[] = [
+    sql`${r.importId} = ${filter.importId}`,
+    sql`${r.rowNo} > ${page.afterRowNo}`,
+    filter.outcome === null ? null : sql`${r.outcome} = ${filter.outcome}`,
+    filter.stationSelection === null
+      ? null
+      : sql`${r.partnerStationNo} IN (SELECT ${wanted.partnerStationNo}
+                                        FROM ${stationsOfSelection(filter.stationSelection)}
+          JOIN ${i} ON ${i.id} = ${filter.importId} AND ${i.partnerOrgId} IN (${wanted.partnerOrgId}, 0))`,
+  ];
+  return db.many(
+    sql`SELECT ${pick(r, 'rowNo', 'sheet', 'sheetRowNo', 'partnerStationNo', 'amount', 'isDone')},
+               ${pick(r, 'code', 'message', 'messageZh')}, ${JSON_COLUMNS}
+          FROM ${r} FORCE INDEX (PRIMARY) ${where(conditions)} ORDER BY ${r.rowNo} LIMIT ${verbatim(page.limit)}`,
+  );
+}

@@ -1,0 +1,140 @@
+/** The rows of imports. A check stores each with its expected outcome; the import then ends those that write. */
+import {
+  type RowGroup,
+  type RowOutcome,
+  type RowRefusal,
+  type ShownChanges,
+  WRITING_OUTCOMES,
+} from '../../domain/imports/import.ts';
+import { FileImportRow } from '../entities/import.ts';
+import type { Sql } from '../sql.ts';
+import { AS, alias, columnNames, joined, pick, picked, sql, tableName, verbatim } from '../statement.ts';
+import { jsonOrNull } from '../text-in-sql.ts';
+
+const r = alias(FileImportRow);
+const selected = picked(FileImportRow);
+
+const MESSAGE_LENGTH_MAX = 1000;
+const NAME_LENGTH_MAX = 64;
+const CHANGED_AT_ONCE = 5_000;
+
+export interface NewImportRow {
+  readonly rowNo: number;
+  readonly sheet: string | null;
+  readonly sheetRowNo: number | null;
+  readonly cells: Readonly<Record<string, string | null>>;
+  readonly written: readonly (string | null)[];
+  readonly amount: string | null;
+  readonly requested: unknown;
+  readonly outcome: RowOutcome;
+  readonly refusal: RowRefusal | null;
+  readonly changes: ShownChanges | null;
+}
+
+const cut = (text: string | null | undefined, length: number) =>
+  text?.slice(0, length).toWellFormed() ?? null;
+
+export async function insertImportRows(
+  db: Sql,
+  importId: string,
+  rows: readonly NewImportRow[],
+): Promise<void> {
+  if (rows.length === 0) return;
+  const lines = rows.map(
+    ({ refusal, ...row }) =>
+      sql`(${[
+        importId,
+        row.rowNo,
+        cut(row.sheet, NAME_LENGTH_MAX),
+        row.sheetRowNo,
+        cut(row.cells.partnerStationNo, NAME_LENGTH_MAX),
+        JSON.stringify(row.cells),
+        JSON.stringify(row.written),
+        row.amount,
+        row.requested === null ? null : JSON.stringify(row.requested),
+        row.outcome,
+        refusal?.code ?? null,
+        cut(refusal?.message.en, MESSAGE_LENGTH_MAX),
+        cut(refusal?.message.zh, MESSAGE_LENGTH_MAX),
+        jsonOrNull(row.changes),
+      ]})`,
+  );
+  const { text, values } = sql`INSERT INTO ${tableName(FileImportRow)}
+      (${columnNames(FileImportRow, 'importId', 'rowNo', 'sheet', 'sheetRowNo', 'partnerStationNo', 'cells')},
+       ${columnNames(FileImportRow, 'written', 'amount', 'requested', 'outcome')},
+       ${columnNames(FileImportRow, 'code', 'message', 'messageZh', 'changes')})
+    VALUES ${joined(lines, ', ')}`;
+  await db.changeExactly(rows.length, 'keeping the rows of an import', text, values);
+}
+
+/** @returns whether rows may be left */
+export async function deleteSomeImportRows(db: Sql, importId: string): Promise<boolean> {
+  const { text, values } = sql`DELETE FROM ${r} WHERE ${r.importId} = ${importId}
+    ORDER BY ${r.rowNo} LIMIT ${verbatim(CHANGED_AT_ONCE)}`;
+  return (await db.change(text, values)) === CHANGED_AT_ONCE;
+}
+
+export async function deleteImportRows(db: Sql, importId: string, rowNos: readonly number[]): Promise<void> {
+  const { text, values } =
+    sql`DELETE FROM ${r} WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${rowNos})`;
+  await db.change(text, values);
+}
+
+export async function countImportRows(db: Sql, importId: string): Promise<RowGroup[]> {
+  const groups = await db.many(
+    sql`SELECT ${pick(r, 'outcome', 'code', 'isDone')}, COUNT(*) ${AS.text('count')},
+               SUM(${r.amount}) ${AS.textOrNull('total')}
+          FROM ${r} FORCE INDEX (PRIMARY) WHERE ${r.importId} = ${importId}
+         GROUP BY ${r.outcome}, ${r.code}, ${r.isDone}`,
+  );
+  return groups.map(({ outcome, code, isDone, count, total }) => ({
+    outcome: outcome as RowOutcome,
+    code,
+    isDone: isDone === 1,
+    rows: Number(count),
+    amount: total,
+  }));
+}
+
+export interface PendingRow {
+  readonly rowNo: number;
+  readonly requested: unknown;
+}
+
+/** Reads each outcome from its own part of the index, so that finished rows are not read again at each step. */
+export function listPendingRows(db: Sql, importId: string, limit: number): Promise<PendingRow[]> {
+  const ofEach = WRITING_OUTCOMES.map(
+    (outcome) => sql`(SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
+      WHERE ${r.importId} = ${importId} AND ${r.outcome} = ${outcome} AND ${r.isDone} = 0
+      ORDER BY ${r.rowNo} LIMIT ${verbatim(limit)})`,
+  );
+  return db.many(sql`${joined(ofEach, ' UNION ALL ')} ORDER BY ${selected.rowNo} LIMIT ${verbatim(limit)}`);
+}
+
+export interface EndedRow {
+  readonly rowNo: number;
+  readonly outcome: RowOutcome;
+  readonly refusal?: RowRefusal;
+}
+
+/** Each row ends once, in the transaction that writes it. */
+export async function endImportRows(db: Sql, importId: string, ends: readonly EndedRow[]): Promise<void> {
+  for (const group of Map.groupBy(ends, (end) => JSON.stringify([end.outcome, end.refusal])).values()) {
+    const { outcome, refusal } = group[0]!;
+    const { text, values } = sql`UPDATE ${r} FORCE INDEX (PRIMARY)
+        SET ${r.outcome} = ${outcome}, ${r.isDone} = 1, ${r.code} = ${refusal?.code ?? null},
+            ${r.message} = ${cut(refusal?.message.en, MESSAGE_LENGTH_MAX)},
+            ${r.messageZh} = ${cut(refusal?.message.zh, MESSAGE_LENGTH_MAX)}
+      WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${group.map((end) => end.rowNo)})
+        AND ${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0`;
+    await db.changeExactly(group.length, 'ending rows of an import', text, values);
+  }
+}
+
+/** Ends some rows with their expected outcome. @returns whether rows may be left */
+export async function endPendingRows(db: Sql, importId: string): Promise<boolean> {
+  const { text, values } = sql`UPDATE ${r} FORCE INDEX (idx_import_row_outcome) SET ${r.isDone} = 1
+    WHERE ${r.importId} = ${importId} AND ${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0
+    LIMIT ${verbatim(CHANGED_AT_ONCE)}`;
+  return (await db.change(text, values)) === CHANGED_AT_ONCE;
+}

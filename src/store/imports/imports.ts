@@ -1,0 +1,169 @@
+/** Statements on an import itself. Every change of it, or of its rows, is made while its row is locked. */
+import type { ImportChoices, ImportKindName, RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import type { Text } from '../../domain/text.ts';
+import { FileImport } from '../entities/import.ts';
+import { PaymentOrderTable } from '../entities/payment.ts';
+import type { Sql } from '../sql.ts';
+import { alias, columnNames, pick, type RowOf, type Statement, sql, tableName } from '../statement.ts';
+import { jsonOrNull } from '../text-in-sql.ts';
+
+const i = alias(FileImport, 'i');
+const imports = alias(FileImport);
+const order = alias(PaymentOrderTable);
+
+/** What was read as what: the reader's `TableLayout`. */
+export interface StoredLayout {
+  readonly format: string;
+  readonly encoding: string | null;
+  readonly columns: readonly {
+    readonly heading: string;
+    readonly name: string | null;
+    readonly samples: readonly string[];
+  }[];
+  readonly missing: readonly string[];
+  readonly notes: readonly Text[];
+}
+
+export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isProgram')},
+  ${pick(i, 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason', 'endTime', 'pushId')},
+  ${pick(i, 'fileName', 'fileBytes', 'fileDigest', 'checkNo', 'isComplete', 'choices', 'layout')},
+  ${pick(i, 'ignoredHeadings', 'rowCount', 'progress', 'totals', 'refusal')}`;
+
+interface ExactColumns {
+  readonly kind: ImportKindName;
+  readonly choices: ImportChoices | null;
+  readonly layout: StoredLayout | null;
+  readonly ignoredHeadings: readonly string[];
+  readonly totals: readonly RowGroup[] | null;
+  readonly refusal: RowRefusal | null;
+}
+export type StoredImport = Omit<RowOf<typeof IMPORT_COLUMNS>, keyof ExactColumns> & ExactColumns;
+
+/** An upload that was interrupted is never shown. */
+export const IS_SHOWN = sql`(${i.isComplete} = 1 OR ${i.checkNo} > 0)`;
+
+export type NewImport = Pick<
+  StoredImport,
+  'kind' | 'partnerOrgId' | 'paymentOrderId' | 'fileName' | 'createdBy' | 'isProgram'
+>;
+
+/** @returns the id of the import, which is not shown yet */
+export function insertImport(db: Sql, one: NewImport): Promise<string> {
+  const { text, values } = sql`INSERT INTO ${tableName(FileImport)}
+      (${columnNames(FileImport, 'kind', 'partnerOrgId', 'paymentOrderId', 'fileName')},
+       ${columnNames(FileImport, 'createdBy', 'isProgram', 'ignoredHeadings')})
+    VALUES (${one.kind}, ${one.partnerOrgId}, ${one.paymentOrderId}, ${one.fileName},
+            ${one.createdBy}, ${one.isProgram}, '[]')`;
+  return db.insert(text, values);
+}
+
+export async function findImport(db: Sql, id: string): Promise<StoredImport | null> {
+  const found = await db.maybeOne(
+    sql`SELECT ${IMPORT_COLUMNS} FROM ${i} WHERE ${i.id} = ${id} AND ${IS_SHOWN}`,
+  );
+  return found as StoredImport | null;
+}
+
+/** Also finds an import that is not shown yet. */
+export async function lockImport(db: Sql, id: string): Promise<StoredImport | null> {
+  const found = await db.maybeOne(sql`SELECT ${IMPORT_COLUMNS} FROM ${i} WHERE ${i.id} = ${id} FOR UPDATE`);
+  return found as StoredImport | null;
+}
+
+async function changeImport(
+  db: Sql,
+  what: string,
+  id: string,
+  set: Statement,
+  only: Statement,
+): Promise<void> {
+  const { text, values } = sql`UPDATE ${imports} SET ${set} WHERE ${imports.id} = ${id} AND ${only}`;
+  await db.changeExactly(1, what, text, values);
+}
+
+const IS_NOT_STARTED = sql`${imports.startTime} IS NULL`;
+const isChecking = (checkNo: number) => sql`${imports.checkNo} = ${checkNo} AND ${imports.isComplete} = 0`;
+
+export function recordFile(db: Sql, id: string, file: { bytes: number; digest: string }): Promise<void> {
+  const set = sql`${imports.fileBytes} = ${file.bytes}, ${imports.fileDigest} = ${file.digest}`;
+  return changeImport(db, 'recording the file of an import', id, set, IS_NOT_STARTED);
+}
+
+/** Forgets the result of the check before. */
+export function beginCheck(db: Sql, id: string, checkNo: number, choices: ImportChoices): Promise<void> {
+  const set = sql`${imports.checkNo} = ${checkNo}, ${imports.choices} = ${JSON.stringify(choices)},
+    ${imports.isComplete} = 0, ${imports.totals} = NULL, ${imports.refusal} = NULL, ${imports.rowCount} = NULL,
+    ${imports.progress} = 0`;
+  return changeImport(db, 'beginning the check of an import', id, set, IS_NOT_STARTED);
+}
+
+export function recordLayoutIfChecking(
+  db: Sql,
+  { id, checkNo }: Pick<StoredImport, 'id' | 'checkNo'>,
+  layout: StoredLayout,
+  rowCount: number,
+): Promise<void> {
+  const ignored = layout.columns.filter(({ name }) => name === null).map(({ heading }) => heading);
+  const set = sql`${imports.layout} = ${JSON.stringify(layout)}, ${imports.rowCount} = ${rowCount},
+    ${imports.ignoredHeadings} = ${JSON.stringify(ignored)}, ${imports.progress} = 0`;
+  return changeImport(db, 'recording what an import has read', id, set, isChecking(checkNo));
+}
+
+export function recordProgress(db: Sql, id: string, rows: number): Promise<void> {
+  const set = sql`${imports.progress} = ${rows}`;
+  return changeImport(db, 'recording the progress of an import', id, set, sql`${imports.endTime} IS NULL`);
+}
+
+export interface ImportResult {
+  readonly totals: readonly RowGroup[];
+  readonly refusal: RowRefusal | null;
+}
+
+function setResult({ totals, refusal }: ImportResult): Statement {
+  return sql`${imports.totals} = ${JSON.stringify(totals)}, ${imports.refusal} = ${jsonOrNull(refusal)},
+    ${imports.progress} = 0`;
+}
+
+export function endCheckIfChecking(
+  db: Sql,
+  { id, checkNo }: Pick<StoredImport, 'id' | 'checkNo'>,
+  result: ImportResult,
+): Promise<void> {
+  const set = sql`${setResult(result)}, ${imports.isComplete} = 1`;
+  return changeImport(db, 'ending the check of an import', id, set, isChecking(checkNo));
+}
+
+export function startIfChecked(
+  db: Sql,
+  id: string,
+  start: Pick<StoredImport, 'startedBy' | 'isProgram' | 'reason'>,
+): Promise<void> {
+  const set = sql`${imports.startedBy} = ${start.startedBy}, ${imports.isProgram} = ${start.isProgram},
+    ${imports.reason} = ${start.reason}, ${imports.startTime} = NOW(3)`;
+  return changeImport(
+    db,
+    'starting an import',
+    id,
+    set,
+    sql`${IS_NOT_STARTED} AND ${imports.isComplete} = 1`,
+  );
+}
+
+export function endIfRunning(
+  db: Sql,
+  id: string,
+  result: ImportResult,
+  pushId: string | null,
+): Promise<void> {
+  const set = sql`${setResult(result)}, ${imports.pushId} = ${pushId}, ${imports.endTime} = NOW(3)`;
+  const isRunning = sql`${imports.startTime} IS NOT NULL AND ${imports.endTime} IS NULL`;
+  return changeImport(db, 'ending an import', id, set, isRunning);
+}
+
+/** People know an order by its number, programs by its id. */
+export function findOrderNamed(db: Sql, named: { readonly orderNo: string; readonly id: string | null }) {
+  return db.maybeOne(
+    sql`SELECT ${pick(order, 'id', 'partnerOrgId')} FROM ${order}
+         WHERE (${order.orderNo} = ${named.orderNo} OR ${order.id} = ${named.id}) AND ${order.deleted} = 0 LIMIT 1`,
+  );
+}

@@ -1,0 +1,54 @@
+/** Removes imports (RET-1). */
+import { readClock } from '../clock.ts';
+import { FileImport, FileImportPiece, FileImportRow } from '../entities/import.ts';
+import type { Sql } from '../sql.ts';
+import { AS, alias, pick, sql, verbatim } from '../statement.ts';
+import { deleteSomeImportRows } from './import-rows.ts';
+
+const i = alias(FileImport, 'i');
+const r = alias(FileImportRow, 'r');
+const imports = alias(FileImport);
+const piece = alias(FileImportPiece);
+
+const KEPT_DAYS = 90;
+/** Enough for more rows than one import has, so a call for each new import keeps up. */
+const REMOVALS_MAX = 60;
+
+/** A file that has changed data is evidence. It stays with its totals. */
+const STAYS = sql`(${i.startTime} IS NOT NULL AND ${i.fileDigest} IS NOT NULL)`;
+
+/**
+ * Removes old imports, or only the rows of those that stay and have ended. Removes nothing while the clocks of database
+ * and process disagree.
+ */
+export async function removeOldImports(db: Sql): Promise<void> {
+  if (!(await readClock(db)).agrees) return;
+  for (let removals = 0; removals < REMOVALS_MAX; removals++) {
+    const old = await db.maybeOne(
+      sql`SELECT ${pick(i, 'id')}, ${STAYS} ${AS.numeric('stays')} FROM ${i}
+           WHERE COALESCE(${i.startTime}, ${i.createTime}) < NOW(3) - INTERVAL ${verbatim(KEPT_DAYS)} DAY
+             AND (NOT ${STAYS}
+                  OR ${i.endTime} IS NOT NULL AND EXISTS (SELECT 1 FROM ${r} WHERE ${r.importId} = ${i.id}))
+           ORDER BY ${i.id} LIMIT 1`,
+    );
+    if (old === null) return;
+    if (Number(old.stays) === 0) await hideImport(db, old.id);
+    const mayHaveMore = await deleteSomeImportRows(db, old.id);
+    if (!mayHaveMore && Number(old.stays) === 0) await deleteImport(db, old.id);
+  }
+}
+
+/** Nobody may start an import whose rows are being removed. */
+async function hideImport(db: Sql, id: string): Promise<void> {
+  const { text, values } = sql`UPDATE ${imports} SET ${imports.isComplete} = 0, ${imports.checkNo} = 0
+    WHERE ${imports.id} = ${id}`;
+  await db.change(text, values);
+}
+
+/** Deletes an import that has no rows, with its file. */
+export async function deleteImport(db: Sql, id: string): Promise<void> {
+  const pieces = sql`DELETE FROM ${piece} WHERE ${piece.importId} = ${id}`;
+  await db.change(pieces.text, pieces.values);
+  const { text, values } = sql`DELETE FROM ${imports} WHERE ${imports.id} = ${id}`;
+  await db.change(text, values);
+}
