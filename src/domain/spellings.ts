@@ -86,10 +86,10 @@ export function readAmount(text: string): Reading {
     /^([-+(]?) ?(?:[¥￥]|RMB|CNY|人民币) ?| ?(?:元|[¥￥]|RMB|CNY|yuan)$/gi,
     '$1',
   );
-  if (SHORTENED_NUMBER.test(bare)) return DIGITS_LOST;
+  if (lacksCents(bare)) return DIGITS_LOST;
   const number = plainNumber(bare);
   if (number === null) {
-    const unit = /[0-9]/.test(bare) ? findOtherUnit(bare) : null;
+    const unit = /[0-9]/.test(bare) ? findOtherUnit(text) : null;
     if (unit !== null) return notInYuan(unit);
     return /^-?[0-9. ]+,[0-9]+$/.test(bare) ? DECIMAL_COMMA : NOT_AN_AMOUNT;
   }
@@ -99,6 +99,12 @@ export function readAmount(text: string): Reading {
   if (digits === undefined) return NOT_AN_AMOUNT;
   const value = toDecimals(digits, 2);
   return { value: value === '0.00' ? value : sign + value };
+}
+
+/** `1.23E+03` may be any amount near 1230, but `1.23450E+03` has all its digits. */
+function lacksCents(text: string): boolean {
+  const [, decimals = '', exponent] = /^-?[0-9](?:\.([0-9]+))?E\+([0-9]+)$/i.exec(text) ?? [];
+  return exponent !== undefined && decimals.length < Number(exponent) + 2;
 }
 
 /** A spreadsheet keeps 15 digits of a number. */
@@ -124,7 +130,7 @@ function plainNumber(text: string): string | null {
   const number = isGrouped ? signed.replace(/[, ']/g, '') : signed;
   if (/^[-+]?[0-9]+(\.[0-9]+)?$/.test(number)) return number.replace('+', '');
   // Java writes ten million as 1.0E7.
-  return /^[-+]?([0-9]+\.?[0-9]*|\.[0-9]+)(E-?[0-9]{1,2})?$/i.test(number)
+  return /^[-+]?([0-9]+\.?[0-9]*|\.[0-9]+)(E[-+]?[0-9]{1,2})?$/i.test(number)
     ? new Decimal(number).toFixed()
     : null;
 }

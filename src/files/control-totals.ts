@@ -2,6 +2,7 @@
 import { centsText, toCents } from '../domain/decimal-text.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors.ts';
+import type { TotalLabel } from './total-labels.ts';
 
 /** The sum of a column up to some row, and the number of its cells that could not be read. */
 interface Sum {
@@ -9,14 +10,14 @@ interface Sum {
   readonly unreadCount: number;
 }
 
-interface Total {
+interface Total extends TotalLabel {
   readonly rowNo: number;
   readonly heading: Text;
   readonly cents: bigint;
-  readonly isOfPart: boolean;
+
   /** The sum of the rows above it. */
   readonly above: Sum;
-  /** The same for the totals row before it, and for the next one. */
+  /** The same for the totals row before it of at least its level, and for the next totals row. */
   readonly since: Sum;
   next?: Sum;
 }
@@ -26,8 +27,10 @@ const ZERO: Sum = { cents: 0n, unreadCount: 0 };
 /** One amount column of one sheet. */
 export class ControlTotals {
   #sum = ZERO;
-  /** Where the rows of a total may begin: at the top, at the last headings, or after an earlier total. */
-  #starts = { table: ZERO, lastTotal: ZERO, lastOuterTotal: ZERO };
+  /** The sum at the last headings. */
+  #atHeadings = ZERO;
+  /** For each level, the sum at the last total of at least this level. */
+  readonly #atTotal = [ZERO, ZERO, ZERO];
   /** Totals that are not the sum of rows above them. */
   readonly #open: Total[] = [];
   #lastAgreeing: Total | null = null;
@@ -37,7 +40,7 @@ export class ControlTotals {
   }
 
   beginTable(): void {
-    this.#starts.table = this.#sum;
+    this.#atHeadings = this.#sum;
   }
 
   /** @param amount null if the cell could not be read */
@@ -49,20 +52,19 @@ export class ControlTotals {
         : { cents: cents + toCents(amount), unreadCount };
   }
 
-  isSumAbove(amount: string): boolean {
-    return [ZERO, ...Object.values(this.#starts)].some(
+  isSumAbove(amount: string, level = 0): boolean {
+    return [ZERO, this.#atHeadings, ...this.#atTotal.slice(level)].some(
       (start) => this.cents - start.cents === toCents(amount),
     );
   }
 
-  addTotal(amount: string, place: Pick<Total, 'rowNo' | 'heading' | 'isOfPart'>): void {
-    const total = { ...place, cents: toCents(amount), above: this.#sum, since: this.#starts.lastTotal };
+  addTotal(amount: string, place: Pick<Total, 'rowNo' | 'heading' | 'isOfPart' | 'level'>): void {
+    const total = { ...place, cents: toCents(amount), above: this.#sum, since: this.#atTotal[place.level]! };
     const last = this.#open.at(-1);
     if (last !== undefined) last.next ??= this.#sum;
-    if (this.isSumAbove(amount)) this.#lastAgreeing = total;
+    if (this.isSumAbove(amount, place.level)) this.#lastAgreeing = total;
     else this.#open.push(total);
-    if (this.cents - this.#starts.lastTotal.cents !== total.cents) this.#starts.lastOuterTotal = this.#sum;
-    this.#starts.lastTotal = this.#sum;
+    this.#atTotal.fill(this.#sum, 0, place.level + 1);
   }
 
   /**
@@ -75,7 +77,8 @@ export class ControlTotals {
     let agreeing = this.#lastAgreeing;
     for (const total of this.#open) {
       const { rowNo, heading, cents, above, next = this.#sum } = total;
-      if ([next.cents - above.cents, this.cents, allSheetsCents].includes(cents)) {
+      const isSumBelow = next !== above && cents === next.cents - above.cents;
+      if (isSumBelow || cents === this.cents || cents === allSheetsCents) {
         agreeing ??= total;
         continue;
       }
@@ -116,11 +119,9 @@ export class ControlTotals {
       : undefined;
   }
 
-  #likelySum({ cents, above, since }: Total): bigint {
+  #likelySum({ above, since }: Total): bigint {
     if (above === ZERO) return this.cents;
-    const distance = (sum: bigint) => (sum > cents ? sum - cents : cents - sum);
-    const part = above.cents - since.cents;
-    return part !== 0n && distance(part) < distance(above.cents) ? part : above.cents;
+    return above === since ? above.cents : above.cents - since.cents;
   }
 }
 

@@ -71,7 +71,8 @@ function findDoubleHeadings(
   width: number,
 ): Headings | null {
   const top = upper.rows[0]!;
-  const isTitle = ownTexts(top).length === 1 && ownText(top.cells[0]) !== null && upper.names.size === 0;
+  const startOf = (row: SheetRow) => row.cells.findIndex((cell) => cell !== null);
+  const isTitle = ownTexts(top).length === 1 && startOf(top) <= startOf(lower) && upper.names.size === 0;
   if (lower.rowNo !== top.rowNo + 1 || isTitle || !isWordsOnly(top)) return null;
   const continues = lower.cells.some((cell) => mergedAs(cell) === 'below');
   if (!isWordsOnly(lower) && !(continues && findMonthHeadings([lower]).length > 1)) return null;
@@ -87,7 +88,9 @@ function findDoubleHeadings(
     upper.columns.every(
       ({ name }, at) => name === null || ownText(lower.cells[at]) === null || lowerCount > 0,
     );
-  const hasOnlyUnits = ownTexts(lower).every((text) => /^[(（].*[)）]$|^[万千]?元$/.test(text));
+  const hasOnlyUnits = ownTexts(lower).every((text) =>
+    /^[(（[].*[)）\]]$|^([万千]?元|CNY|RMB|yuan)$/i.test(text),
+  );
   const gains = double.names.size > Math.max(upper.names.size, lowerCount);
   const isGroupAbove = hasGroups && (lowerCount > 0 || upper.names.size === 0);
   return gains || continues || isGroupAbove || interlocks || (hasOnlyUnits && upper.names.size > 0)

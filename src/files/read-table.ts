@@ -147,8 +147,13 @@ async function runThread(input: ThreadInput, { signal, onProgress }: ReadOptions
   const { promise, resolve, reject } = Promise.withResolvers<Extract<ThreadMessage, { index: unknown }>>();
   const thread = new Worker(new URL('./table-thread.ts', import.meta.url), {
     workerData: input,
+    // A library prints parts of a damaged file, which must not reach the log.
+    stdout: true,
+    stderr: true,
     resourceLimits: { maxOldGenerationSizeMb: HEAP_MAX_MB, maxYoungGenerationSizeMb: YOUNG_HEAP_MAX_MB },
   });
+  thread.stdout.resume();
+  thread.stderr.resume();
   const tooSlow = () =>
     reject(tooMany({ en: 'seconds for one step of reading', zh: '秒（单步读取时间）' }, SILENCE_MAX_S));
   const timer = setTimeout(tooSlow, SILENCE_MAX_S * 1000);

@@ -2,17 +2,7 @@
 import { plainText } from '../domain/spellings.ts';
 import type { PlacedColumn } from './row-reader.ts';
 import { mergedAs, ownText, ownTexts, type SheetRow } from './sheet.ts';
-
-const MAY_BE_TOTAL = /[计計总總]|total|sum/i;
-const TOTAL =
-  /^#?(?:(?:金额|本页|本表)?(?:合计|总计|共计|小计|合計|總計|总合计)(?:金额)?|汇总|总金额|总额|(?:grand|sub-?)?totals?(?:amount)?|sum)(?:$|[:(,]|人民币|共?[0-9]+[笔条户个行])/i;
-/** The total of a part, such as `8月合计` or `QG-1 Total`. */
-const PART_TOTAL = /(?:合计|总计|小计|汇总| (?:sub-?)?total)[:]?$/i;
-
-export interface TotalLabel {
-  /** Whether the label names a part of the rows, which need not stand together. */
-  readonly isOfPart: boolean;
-}
+import { readTotalLabel, type TotalLabel } from './total-labels.ts';
 
 /** @param previous the values of the last row of data */
 export function findTotalLabel(
@@ -23,23 +13,18 @@ export function findTotalLabel(
 ): TotalLabel | null {
   for (let position = 0; position < row.cells.length; position++) {
     const written = ownText(row.cells[position]);
-    if (written === null || written.length > 80 || !MAY_BE_TOTAL.test(written)) continue;
-    const text = plainText(written);
-    const isWhole = TOTAL.test(text.replace(/[\s【】[\]]/g, ''));
-    if (!isWhole && !PART_TOTAL.test(text)) continue;
+    const label = written === null ? null : readTotalLabel(written);
+    if (label === null) continue;
+    const isWhole = !label.isOfPart;
     const keys = columns.flatMap((column, at) => (isKey(column) ? [{ ...column, at }] : []));
     const filled = keys.filter((key) => key.position !== position && values[key.at] !== null);
     const lacksKey = keys.some(({ at, isRequired }) => values[at] === null && (isRequired || previous?.[at]));
     const isInKey = keys.some((key) => key.position === position);
     // A row of data may have such a word as its remark, or as the end of a name.
     const isFirst = row.cells.slice(0, position).every((cell) => ownText(cell) === null);
-    const isSubtotal = /小计$|subtotal$/i.test(text);
-    if (
-      filled.length === 0
-        ? isFirst || lacksKey
-        : (isInKey && (isWhole || lacksKey)) || (lacksKey && (isSubtotal || isFirst))
-    )
-      return { isOfPart: !isWhole || filled.length > 0 };
+    const isBesideKey = isWhole && lacksKey && (isFirst || label.level === 0);
+    if (filled.length === 0 ? isFirst || lacksKey : isBesideKey || (isInKey && (isWhole || lacksKey)))
+      return filled.length > 0 ? { isOfPart: true, level: 0 } : label;
   }
   return null;
 }
@@ -54,7 +39,7 @@ export function hasTypedValue(columns: readonly PlacedColumn[], values: readonly
 }
 
 const NOTE_START =
-  /^(?:(?:制表|制单|填表|填报|审核|复核|审批|批准|经办|负责|出纳|会计|财务|主管|单位|签字|签名|签章|盖章|打印|导出|备注|说明|注|提示|温馨提示|特别提示|日期|(?:总|成功|失败)笔数)[\p{Script=Han}()]{0,6} ?:|(?:制表|制单|填表|审核|复核|审批|经办|负责)人?$|(?:notes?|remarks?|source|signature|date|(?:prepared|checked|approved|reviewed|signed|printed|exported|generated)(?: by| on| at)?) ?:|第 ?[0-9]+ ?页|page [0-9]|共 ?[0-9]+ ?[笔条页行]|以下空白|[-=*_]{3}|# )/iu;
+  /^(?:(?:制表|制单|填表|填报|审核|复核|审批|批准|经办|负责|出纳|会计|财务|主管|单位|签字|签名|签章|盖章|打印|导出|备注|说明|注|提示|温馨提示|特别提示|日期|(?:总|成功|失败)笔数)[\p{Script=Han}()]{0,6} ?:|(?:制表|制单|填表|审核|复核|审批|经办|负责)人?$|(?:notes?|remarks?|source|signature|date|(?:prepared|checked|approved|reviewed|signed|printed|exported|generated)(?: by| on| at)?) ?:|第 ?[0-9]+ ?页|page [0-9]|共 ?[0-9]+ ?[笔条页行]|以下空白|[-=*_`]{3}|# )/iu;
 const CODE_LIKE = /^'?[\w./-]*[0-9][\w./-]*$/;
 
 /** A signature line, a remark or the title of a part. */

@@ -1,5 +1,5 @@
 /** Reads the table of one sheet: finds its headings, sorts out what is no data, and passes the rows on in groups. */
-import { readAmount } from '../domain/spellings.ts';
+import { findOtherUnit, readAmount } from '../domain/spellings.ts';
 import { andOthers, type Text } from '../domain/text.ts';
 import { readCell } from './cell-values.ts';
 import { ControlTotals } from './control-totals.ts';
@@ -13,7 +13,7 @@ import {
 } from './heading-rows.ts';
 import { findDeclaredUnit, type HeadingMatcher } from './headings.ts';
 import { type PlacedColumn, placeColumns, RowReader, type RowValues } from './row-reader.ts';
-import { findTotalLabel, hasTypedValue, isNote, type TotalLabel } from './row-roles.ts';
+import { findTotalLabel, hasTypedValue, isNote } from './row-roles.ts';
 import {
   columnLetters,
   mergedAs,
@@ -26,6 +26,7 @@ import {
 import { ShiftFinder } from './shifted-cells.ts';
 import type { RowFault } from './table.ts';
 import { quoted, shortened, tooMany } from './table-refusals.ts';
+import type { TotalLabel } from './total-labels.ts';
 
 /** A row as it is kept: its number, its values, its cells by their position in the sheet, and its faults. */
 export type StoredRow = [number, (string | null)[], (string | null)[], RowFault[]];
@@ -142,9 +143,12 @@ export class SheetReader {
     this.#columns = placeColumns(matcher.columns, headings, this.#declaredUnit);
     const width = Math.max(...headings.rows.map((row) => row.cells.length));
     const kinds = headings.columns.map(({ name }) => (name === null ? null : matcher.columns[name]!.kind));
+    const writtenWidth = headings.columns.findLastIndex(({ isWritten }) => isWritten) + 1;
     const delimiter = this.#delimiter;
     const shifts =
-      delimiter === undefined ? null : new ShiftFinder({ delimiter, width, kinds, sample, refuseShortRows });
+      delimiter === undefined
+        ? null
+        : new ShiftFinder({ delimiter, width, writtenWidth, kinds, sample, refuseShortRows });
     this.#reader = new RowReader(this.#columns, headings, shifts);
     this.#previous = null;
     for (const { name, kind } of this.#columns) {
@@ -159,7 +163,7 @@ export class SheetReader {
     if (!isTyped && this.#takeAsHeadings(row)) return;
     const label = findTotalLabel(row, this.#columns, read.values, this.#previous);
     if (label !== null || this.#isUnlabelledTotal(row, read))
-      this.#addTotals(row, label ?? { isOfPart: false });
+      this.#addTotals(row, label ?? { isOfPart: false, level: 0 });
     else if (
       (!isTyped || read.faults.length > 0 || this.#lacksValue(read)) &&
       isNote(row, this.#columns, read.values)
@@ -182,9 +186,10 @@ export class SheetReader {
     const words = ownTexts(row).filter((text) => !/[0-9]{2}/.test(text));
     if (words.length < 2 || matcher.count(words) < 2) return this.#repeatable.has(signature);
     const headings = headingsOf([row], matcher, 0);
-    // The same headings in another language or spelling. The last ones may name the unit.
+    // The same headings in another language, directly below the first ones.
     const isTranslation =
       this.#previous === null &&
+      findOtherUnit(words.join(' ')) === null &&
       headings.columns.every(({ name }, at) => name === null || name === current.columns[at]?.name);
     if (!isTranslation) this.#beginPart(headings, []);
     return true;
@@ -204,7 +209,7 @@ export class SheetReader {
     );
   }
 
-  #addTotals(row: SheetRow, { isOfPart }: TotalLabel): void {
+  #addTotals(row: SheetRow, label: TotalLabel): void {
     const amounts = this.#columns.filter(({ kind, position }) => kind === 'amount' && position !== -1);
     const width = Math.max(...this.parts.at(-1)!.headings.rows.map(({ cells }) => cells.length));
     const isShifted = this.#delimiter !== undefined && row.cells.length > width;
@@ -212,7 +217,7 @@ export class SheetReader {
     for (const { name, position, heading, otherUnit } of amounts) {
       const amount = otherUnit === null ? totalAt(row, position, isShifted, amounts.length === 1) : null;
       if (amount === null) continue;
-      this.totals.get(name)!.addTotal(amount, { rowNo: row.rowNo, heading, isOfPart });
+      this.totals.get(name)!.addTotal(amount, { rowNo: row.rowNo, heading, ...label });
       isChecked = true;
     }
     if (amounts.length === 0) this.#skipped.add(row);

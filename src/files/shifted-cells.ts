@@ -3,8 +3,9 @@
  * quotes, which would be read as 2.00.
  */
 import type { Text } from '../domain/text.ts';
-import { type SheetRow, shownText } from './sheet.ts';
+import { ownTexts, type SheetRow, shownText } from './sheet.ts';
 import type { ColumnKind } from './table.ts';
+import { beginsAsTotal } from './total-labels.ts';
 
 const THOUSANDS = /^[-¥￥]{0,2}[1-9][0-9]{0,2}$/;
 const AFTER_THOUSANDS = /^[0-9]{3}(\.[0-9]{1,2})?元?$/;
@@ -13,6 +14,8 @@ export interface CsvShape {
   readonly delimiter: string;
   /** The number of cells in the line of the headings. */
   readonly width: number;
+  /** The same without empty cells at its end. */
+  readonly writtenWidth: number;
   /** By position; null for a column that is not read. */
   readonly kinds: readonly (ColumnKind | null)[];
   /** The first rows, which show what is usual in this file. */
@@ -24,13 +27,18 @@ export class ShiftFinder {
   readonly #shape: CsvShape;
   /** More than the headings if every row ends with a delimiter. */
   readonly #widthMax: number;
+
   /** For each amount: whether three digits in the next cell are more likely its rest than a value of their own. */
   readonly #amounts: readonly { readonly position: number; readonly isRestLikely: boolean }[];
 
   constructor(shape: CsvShape) {
     this.#shape = shape;
-    const rows = shape.sample.filter((row) => row.cells.filter((cell) => cell !== null).length > 1);
-    const full = rows.filter((row) => row.cells.length >= shape.width && row.cells[0] !== '合计');
+
+    const filledCounts = shape.sample.map((row) => ownTexts(row).length);
+    const fullest = Math.max(0, ...filledCounts);
+    // Totals and notes fill fewer cells, and are often written in another way.
+    const rows = shape.sample.filter((row, at) => filledCounts[at]! * 2 > fullest && !beginsAsTotal(row));
+    const full = rows.filter((row) => row.cells.length >= shape.width);
     const widths = full.map((row) => row.cells.length);
     this.#widthMax = widths.length === 0 ? shape.width : Math.min(...widths);
     const positions = shape.kinds.flatMap((kind, at) =>
@@ -58,7 +66,7 @@ export class ShiftFinder {
     if (cells.length > this.#widthMax || (isLong && cells.findLastIndex((cell) => cell !== null) >= width))
       return wrongCellCount(cells.length, width);
     if (split !== undefined) return splitAmount(textAt(row, split.position), textAt(row, split.position + 1));
-    if (refuseShortRows && cells.length < this.#shape.kinds.findLastIndex((kind) => kind !== null) + 1)
+    if (refuseShortRows && cells.length < this.#shape.writtenWidth)
       return wrongCellCount(cells.length, width);
     const holdsRow = (text: string) =>
       /[\r\n]/.test(text) && text.split(delimiter).length >= width && /[0-9]{4}/.test(text);

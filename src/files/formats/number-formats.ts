@@ -12,7 +12,7 @@ const DAY_LIMIT = 2_958_466;
 const PATTERN_LENGTH_MAX = 255;
 
 /** The formats that a workbook names only by number, as Excel shows them on a Chinese system. */
-const BUILT_IN: readonly (readonly [string, readonly number[]])[] = [
+export const BUILT_IN: readonly (readonly [string, readonly number[]])[] = [
   ['0', [1]],
   ['0.00', [2]],
   ['#,##0', [3, 5, 6, 37, 38, 41, 42]],

@@ -1,10 +1,10 @@
 /** Reads a workbook of Excel 97-2003 with SheetJS, which keeps all of it in memory. */
-import { type CellObject, read } from '@e965/xlsx';
+import { type CellObject, read, SSF } from '@e965/xlsx';
 import type { FileBytes } from '../file-bytes.ts';
 import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
 import { unreadable, xlsTooLarge } from '../table-refusals.ts';
 import { MergedCells } from './merged-cells.ts';
-import { builtInPattern, type NumberFormat, numberFormats } from './number-formats.ts';
+import { BUILT_IN, builtInPattern, type NumberFormat, numberFormats } from './number-formats.ts';
 
 const BYTES_MAX = 16 * 2 ** 20;
 const ERRORS: Readonly<Record<number, string>> = {
@@ -18,6 +18,8 @@ const ERRORS: Readonly<Record<number, string>> = {
 
 export function readXls(file: FileBytes, sink: SheetSink): void {
   if (file.size > BYTES_MAX) throw xlsTooLarge(BYTES_MAX);
+  // The library does not know the date formats that only a Chinese Excel has built in, such as 2026年10月.
+  for (const [pattern, ids] of BUILT_IN) for (const id of ids) SSF.load(pattern, id);
   const workbook = read(file.read(0, file.size), {
     dense: true,
     cellNF: true,
