@@ -95,10 +95,15 @@ export class ControlTotals {
         });
       else if (total.isOfPart && total !== this.#onlyTotalAtEnd()) notes.push(difference);
       else
-        throw new RefusedError('invalid', 'TOTAL_MISMATCH', {
-          en: `${difference.en} Add the missing rows, or correct the total.`,
-          zh: `${difference.zh}请补上缺少的行，或更正合计。`,
-        });
+        throw new RefusedError(
+          'invalid',
+          'TOTAL_MISMATCH',
+          {
+            en: `${difference.en} Add the missing rows, or correct the total.`,
+            zh: `${difference.zh}请补上缺少的行，或更正合计。`,
+          },
+          { line: rowNo, mismatches: [{ field: heading.en, stated, found: summed }] },
+        );
     }
     if (agreeing === null || notes.length > 0) return notes.slice(0, 3);
     const { heading, rowNo, cents } = agreeing;

@@ -14,6 +14,7 @@ export interface ParseRequest {
   readonly assignments: ReadOptions['assignments'];
   readonly charset: string | undefined;
   readonly refuseShortRows: boolean;
+  readonly acceptNoRows: boolean;
   readonly limits: TableLimits;
 }
 
@@ -53,13 +54,14 @@ export async function parseTable(
   request: ParseRequest,
   output: ParseOutput,
 ): Promise<TableIndex> {
-  const { limits, refuseShortRows } = request;
+  const { limits, refuseShortRows, acceptNoRows } = request;
   const matcher = new HeadingMatcher(request.columns, request.assignments);
   const textLengthMax = Math.min(200_000_000, 20_000_000 + 50 * file.size);
   const builder = new TableBuilder({
     matcher,
     limits,
     refuseShortRows,
+    acceptNoRows,
     textLengthMax,
     storeGroup: output.storeGroup,
   });

@@ -13,7 +13,7 @@ import { RefusedError } from '../errors.ts';
 import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
 import { findFormat, type ParseRequest, parseTable } from './parse-table.ts';
 import type { StoredRow } from './sheet-reader.ts';
-import type { ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
+import type { FileTable, ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
 import type { TableIndex } from './table-builder.ts';
 import {
   headingsMissing,
@@ -58,14 +58,15 @@ export async function readTable<Name extends string>(
   source: TableSource,
   columns: TableColumns<Name>,
   options: ReadOptions = {},
-): Promise<Table<Name>> {
+): Promise<FileTable<Name>> {
   options.signal?.throwIfAborted();
-  const { assignments, charset, refuseShortRows = false } = options;
+  const { assignments, charset, refuseShortRows = false, acceptNoRows = false } = options;
   const request = {
     columns,
     assignments,
     charset,
     refuseShortRows,
+    acceptNoRows,
     limits: { ...TABLE_LIMITS, ...options.limits },
   };
   return tableOf(await readSource(source, request, options), Object.keys(columns) as Name[]);
@@ -113,7 +114,7 @@ async function readSource(
     }
   }
   using _turn = await TURNS[size <= SMALL_BYTES_MAX ? 'small' : 'large'].take(options.signal);
-  await using copy = 'bytes' in source ? await openTemporaryFile() : null;
+  await using copy = 'bytes' in source ? await openTemporaryFile(options.temporaryDir) : null;
   if ('bytes' in source) await copy!.writeFile(source.bytes);
   return await readInThread((given ?? copy)!, size, request, options);
 }
@@ -124,8 +125,8 @@ async function readInThread(
   request: ParseRequest,
   options: ReadOptions,
 ): Promise<StoredRows> {
-  await using scratch = await openTemporaryFile();
-  const rows = await openTemporaryFile();
+  await using scratch = await openTemporaryFile(options.temporaryDir);
+  const rows = await openTemporaryFile(options.temporaryDir);
   try {
     const input = { request, size, fileFd: file.fd, rowsFd: rows.fd, scratchFd: scratch.fd };
     const { index, offsets } = await runThread(input, options);
@@ -192,9 +193,10 @@ async function runThread(input: ThreadInput, { signal, onProgress }: ReadOptions
 function tableOf<Name extends string>(
   { index, readGroup, close }: StoredRows,
   names: readonly Name[],
-): Table<Name> {
+): FileTable<Name> {
   return {
     layout: index.layout as TableLayout<Name>,
+    headingRow: index.headingRow,
     rowCount: index.rowCount,
     async *rows() {
       for (const { no, sheet, positions } of index.groups) {

@@ -56,6 +56,10 @@ export class ShiftFinder {
     const isLong = cells.length > width;
     const split = this.#amounts.find(({ position, isRestLikely }) => {
       if (!looksSplit(row, position)) return false;
+      // A program writes every cell. In a row of the right length, only cents in a column of no amounts are suspect.
+      const fitsNext =
+        this.#shape.kinds[position + 1] === 'amount' || !textAt(row, position + 1).includes('.');
+      if (refuseShortRows && !isLong && fitsNext) return false;
       const hasLeadingZero = /^0.*\./.test(textAt(row, position + 1));
       return (
         isRestLikely ||

@@ -4,7 +4,7 @@ import { findMonthHeadings, type Headings, isComplete } from './heading-rows.ts'
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
 import { ownText, ownTexts, type SheetRow, type SheetSink, shownText } from './sheet.ts';
 import { headingAt, SheetReader, type StoredRow, type TablePart } from './sheet-reader.ts';
-import type { TableLayout, TableLimits } from './table.ts';
+import type { FileTable, TableLayout, TableLimits } from './table.ts';
 import {
   COLUMNS_MAX,
   cellTooLong,
@@ -26,6 +26,7 @@ const NOTES_MAX = 30;
 /** Everything about a table except its rows, which are stored as JSON arrays of `StoredRow`. */
 export interface TableIndex {
   readonly layout: TableLayout;
+  readonly headingRow: FileTable['headingRow'];
   readonly rowCount: number;
   readonly groups: readonly RowGroup[];
 }
@@ -42,6 +43,7 @@ export interface BuilderSettings {
   readonly matcher: HeadingMatcher;
   readonly limits: TableLimits;
   readonly refuseShortRows: boolean;
+  readonly acceptNoRows: boolean;
   /** The limit for all cells together. Many cells can share one long text, which a small file holds only once. */
   readonly textLengthMax: number;
   storeGroup(json: string): void;
@@ -115,14 +117,18 @@ export class TableBuilder implements SheetSink {
     ];
     const missing = [...headingsOfSheet(chosen[0]!).lacking, ...ambiguous.map(({ name }) => name)];
     const layout = { ...source, columns, missing, ...(ambiguous.length > 0 && { ambiguous }) };
-    if (missing.length > 0 || !isComplete(headingsOfSheet(chosen[0]!)))
-      return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, rowCount: 0, groups: [] };
-
     const isSeveral = chosen.length > 1;
+    const headingRow = {
+      sheet: isSeveral ? chosen[0]!.name : null,
+      rowNo: headingsOfSheet(chosen[0]!).rows[0]!.rowNo,
+    };
+    if (missing.length > 0 || !isComplete(headingsOfSheet(chosen[0]!)))
+      return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, headingRow, rowCount: 0, groups: [] };
+
     const centsOf = (name: string) =>
       chosen.reduce((sum, sheet) => sum + (sheet.totals.get(name)?.cents ?? 0n), 0n);
     const rowCount = chosen.reduce((sum, sheet) => sum + sheet.rowCount, 0);
-    if (rowCount === 0) throw noRows(notes.slice(0, 3));
+    if (rowCount === 0 && !this.#settings.acceptNoRows) throw noRows(notes.slice(0, 3));
     notes.push(...chosen.flatMap((sheet) => sheet.finish(isSeveral, centsOf)));
     const sheetNames = new Map(
       chosen.flatMap((sheet) => sheet.parts.map((part) => [part, isSeveral ? sheet.name : null])),
@@ -132,7 +138,7 @@ export class TableBuilder implements SheetSink {
         ? [{ no, sheet: sheetNames.get(part) ?? null, positions: positions.get(part)! }]
         : [],
     );
-    return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, rowCount, groups };
+    return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, headingRow, rowCount, groups };
   }
 
   #store(part: TablePart, row: StoredRow): void {

@@ -32,12 +32,15 @@ export function shortened(text: string, lengthMax = 60): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax).toWellFormed()}…` : text;
 }
 
-function tooLarge(en: string, zh: string): RefusedError {
-  return new RefusedError('too-large', 'FILE_TOO_LARGE', { en, zh });
+function tooLarge(name: string, value: number, en: string, zh: string, line?: number): RefusedError {
+  const members = { limit: { name, value }, ...(line !== undefined && { line }) };
+  return new RefusedError('too-large', 'FILE_TOO_LARGE', { en, zh }, members);
 }
 
 export function tooManyBytes(bytesMax = TABLE_LIMITS.bytesMax): RefusedError {
   return tooLarge(
+    'bytesMax',
+    bytesMax,
     `The file is larger than the limit of ${size(bytesMax)}. Divide it into several files.`,
     `文件超过 ${size(bytesMax)} 的上限。请分成多个文件。`,
   );
@@ -45,6 +48,8 @@ export function tooManyBytes(bytesMax = TABLE_LIMITS.bytesMax): RefusedError {
 
 export function xlsTooLarge(bytesMax: number): RefusedError {
   return tooLarge(
+    'xlsBytesMax',
+    bytesMax,
     `The file is larger than the limit of ${size(bytesMax)} for the old XLS format. Save it as XLSX without a password, or as CSV.`,
     `文件超过旧版 XLS 格式 ${size(bytesMax)} 的上限。请另存为不带密码的 XLSX 或 CSV 文件。`,
   );
@@ -52,6 +57,8 @@ export function xlsTooLarge(bytesMax: number): RefusedError {
 
 export function tooLargeUnzipped(bytesMax: number): RefusedError {
   return tooLarge(
+    'unzippedBytesMax',
+    bytesMax,
     `Unzipped, the workbook is larger than the limit of ${size(bytesMax)}. Copy the rows that you need into a new file.`,
     `工作簿解压后超过 ${size(bytesMax)} 的上限。请将需要的行复制到新文件。`,
   );
@@ -59,6 +66,8 @@ export function tooLargeUnzipped(bytesMax: number): RefusedError {
 
 export function cellTooLong(lengthMax: number): RefusedError {
   return tooLarge(
+    'cellLengthMax',
+    lengthMax,
     `A cell is longer than the limit of ${count(lengthMax)} characters. Shorten it.`,
     `有单元格超过 ${count(lengthMax)} 个字符的上限。请缩短其内容。`,
   );
@@ -67,8 +76,20 @@ export function cellTooLong(lengthMax: number): RefusedError {
 /** For limits that no ordinary file reaches. @param what the plural of what is counted, in Chinese with its measure word */
 export function tooMany(what: Text, max: number): RefusedError {
   return tooLarge(
+    'tableContentMax',
+    max,
     `The file exceeds the limit of ${count(max)} ${what.en}. Copy the cells that you need into a new file.`,
     `文件超过 ${count(max)} ${what.zh}的上限。请将需要的单元格复制到新文件。`,
+  );
+}
+
+export function lineTooLong(line: number, lengthMax: number): RefusedError {
+  return tooLarge(
+    'lineLengthMax',
+    lengthMax,
+    `Line ${line} exceeds the limit of ${count(lengthMax)} characters in one row. Shorten it, or add a missing closing quote.`,
+    `第 ${line} 行超过单行 ${count(lengthMax)} 个字符的上限。请缩短其内容，或补上缺少的右引号。`,
+    line,
   );
 }
 

@@ -44,6 +44,10 @@ export interface ReadOptions {
   readonly charset?: string;
   /** For files that programs write: a line of a CSV file with fewer cells than headings is a fault of its row. */
   readonly refuseShortRows?: boolean;
+  /** Headings without rows are an empty table, not an error. */
+  readonly acceptNoRows?: boolean;
+  /** The folder for temporary files, if not the system's. */
+  readonly temporaryDir?: string | undefined;
   readonly limits?: Partial<TableLimits>;
   /** Ends the reading early. */
   readonly signal?: AbortSignal;
@@ -105,4 +109,10 @@ export interface Table<Name extends string = string> extends AsyncDisposable {
   readonly rowCount: number;
   /** The rows in the order of the file, in groups of at most 500. It can be called more than once. */
   rows(): AsyncIterable<readonly TableRow<Name>[]>;
+}
+
+/** A table as it comes from its file. */
+export interface FileTable<Name extends string = string> extends Table<Name> {
+  /** Where the first headings stand. */
+  readonly headingRow: Pick<TableRow, 'sheet' | 'rowNo'>;
 }

@@ -3,7 +3,7 @@
  * quotes joins rows without an error.
  */
 import { type SheetCell, type SheetSink, textCell } from '../sheet.ts';
-import { COLUMNS_MAX, cellTooLong, malformedCsv, tooMany, tooManyColumns } from '../table-refusals.ts';
+import { COLUMNS_MAX, cellTooLong, lineTooLong, malformedCsv, tooManyColumns } from '../table-refusals.ts';
 
 /** In order of preference. */
 const DELIMITERS = [',', '\t', ';', '|', '，'];
@@ -74,8 +74,7 @@ class Records {
     for (let end = this.#readRecord(text, at); end !== null; end = this.#readRecord(text, at)) at = end;
     this.#rest = text.slice(at);
     if (isLast && this.#rest.trim() !== '') throw malformedCsv(this.#line);
-    if (this.#rest.length > RECORD_LENGTH_MAX)
-      throw tooMany({ en: 'characters in one row', zh: '个字符（单行）' }, RECORD_LENGTH_MAX);
+    if (this.#rest.length > RECORD_LENGTH_MAX) throw lineTooLong(this.#line, RECORD_LENGTH_MAX);
   }
 
   /** @returns where the next record begins; null if the text ends first */
