@@ -17,8 +17,8 @@ export function pushCommand(): Command {
   const command = new Command('push')
     .description(
       say({
-        en: 'Send a file of bills (.json, .ndjson, .csv, also .gz). Uses the running demo unless --url is given',
-        zh: '推送账单文件（.json、.ndjson、.csv，也可为 .gz）。未指定 --url 时使用正在运行的演示环境',
+        en: 'Send a file of bills (.json, .ndjson, .csv, .xlsx, .xls, also .gz). Uses the running demo unless --url is given',
+        zh: '推送账单文件（.json、.ndjson、.csv、.xlsx、.xls，也可为 .gz）。未指定 --url 时使用正在运行的演示环境',
       }),
     )
     .argument('<file>');

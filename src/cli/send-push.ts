@@ -1,4 +1,4 @@
-/** Sends a file as a push: JSON, NDJSON or CSV, also with gzip, by its name. The file is not read into memory. */
+/** Sends a file as a push: JSON, NDJSON or a table, also with gzip, by its name. The file is not read into memory. */
 import { openAsBlob } from 'node:fs';
 import { basename } from 'node:path';
 import { Failure } from '../errors.ts';
@@ -10,6 +10,9 @@ const CONTENT_TYPES: readonly (readonly [extension: string, contentType: string]
   ['.ndjson', 'application/x-ndjson'],
   ['.jsonl', 'application/x-ndjson'],
   ['.csv', 'text/csv'],
+  ['.tsv', 'text/tab-separated-values'],
+  ['.xlsx', 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'],
+  ['.xls', 'application/vnd.ms-excel'],
 ];
 
 /**
@@ -34,8 +37,8 @@ export function contentHeaders(file: string): Record<string, string> {
   const [, contentType] = CONTENT_TYPES.find(([extension]) => plainName.endsWith(extension)) ?? [];
   if (contentType === undefined) {
     throw new Failure('FILE_KIND', {
-      en: `${file}: unknown file type. Use .json, .ndjson or .csv, also with .gz`,
-      zh: `${file}：无法识别的文件类型。请使用 .json、.ndjson 或 .csv，也可加 .gz`,
+      en: `${file}: unknown file type. Use .json, .ndjson, .csv, .tsv, .xlsx or .xls, also with .gz`,
+      zh: `${file}：无法识别的文件类型。请使用 .json、.ndjson、.csv、.tsv、.xlsx 或 .xls，也可加 .gz`,
     });
   }
   return { 'content-type': contentType, ...(isZipped ? { 'content-encoding': 'gzip' } : {}) };

@@ -155,7 +155,7 @@ function postPush(): Json {
         409: 'A push with the same Idempotency-Key is still being accepted.',
         413: 'The push exceeds a limit. `limit` names it.',
         415: 'The media type, character set or compression is not supported.',
-        422: 'The control totals do not match, the Idempotency-Key was used for different content, or no bill was accepted.',
+        422: 'The control totals or a totals row do not match, the Idempotency-Key was used for different content, or no bill was accepted.',
         429: 'Too many pushes per minute or at the same time, or too many invalid keys from this address.',
       }),
     },
@@ -189,12 +189,21 @@ function pushBody(): Json {
         schema: {
           ...ref('BillLines'),
           description:
-            'CSV (RFC 4180) in UTF-8: a header line with these column names in any order, then one bill per line. An empty cell means no value.',
+            'A table in UTF-8, GB18030 or UTF-16: a row of headings, then one bill per row. The headings are these names or the usual Chinese or English words, in any order. An empty cell means no value. A title is skipped, and a totals row is a control total.',
         },
         example: 'partnerStationNo,billYearMonth,rent\r\nA-17,2026-10,120.00\r\n',
       },
+      'text/tab-separated-values': tableFile('The table of text/csv, with tabs between its cells.'),
+      'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': tableFile(
+        'The table of text/csv, as an XLSX workbook.',
+      ),
+      'application/vnd.ms-excel': tableFile('The table of text/csv, as an .xls file.'),
     },
   };
+}
+
+function tableFile(description: string): Json {
+  return { schema: { type: 'string', format: 'binary', description } };
 }
 
 function listPushes(): Json {

@@ -28,7 +28,7 @@ export async function earlierDigest(
   // The partner's settings and the current month decide about refusals, but are not part of the content.
   const rules = { strict, exactSpellings: true, versioned: false, currentMonth: '' };
   try {
-    await using push = await checkRows(eventsOf(source, body, strict), totals, rules, limits);
+    await using push = await checkRows(eventsOf(source, body), totals, rules, limits);
     return push.contentDigest;
   } catch (error) {
     if (error instanceof CsvError || (error instanceof Problem && error.status < 500)) return null;

@@ -27,7 +27,6 @@ import { acceptPush } from './accept-push.ts';
 import { type AcceptanceResults, summaryOf } from './acceptance-results.ts';
 import { checkRows, type ReadPush } from './check-rows.ts';
 import { checkTotals } from './check-totals.ts';
-import { csvStations } from './csv-station-source.ts';
 import { earlierDigest } from './earlier-digest.ts';
 import { earlierPush, findEarlierPush, type RequestedIdentity, refuseWhileRunning } from './earlier-push.ts';
 import { checkAcceptance } from './judge-rows.ts';
@@ -40,6 +39,7 @@ import { receiveBody } from './receive-body.ts';
 import { orderRows, type RowOrder } from './row-order.ts';
 import type { SpoolFile } from './spool-file.ts';
 import { eventsOf } from './station-source.ts';
+import { tableBodyEvents } from './table-body.ts';
 
 /** How many pushes of one partner this process accepts at the same time: a fraction of its database connections. */
 const ACCEPTED_AT_ONCE_MAX = 4;
@@ -156,7 +156,7 @@ function readPush(
   body: SpoolFile,
   { format, strict, totals }: PushOptions,
   partner: CredentialOwner,
-  { limits }: Ingest,
+  { store, limits }: Ingest,
 ): Promise<ReadPush> {
   const rules = {
     strict,
@@ -164,7 +164,10 @@ function readPush(
     // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
     currentMonth: shanghaiMonth(monthTimeMs(partner.nowMs)),
   };
-  const events = eventsOf(format.kind === 'table' ? csvStations : format.source, body, strict);
+  const events =
+    format.kind === 'table'
+      ? tableBodyEvents(body, { ...format, strict, limits, sql: store, partnerOrgId: partner.partnerOrgId })
+      : eventsOf(format.source, body);
   return checkRows(events, totals, rules, limits);
 }
 

@@ -1,5 +1,6 @@
-/** Reads the format of a push from its headers: JSON, NDJSON or CSV, compressed or not (ING-7). */
+/** Reads the format of a push from its headers: JSON, NDJSON or a table, compressed or not (ING-7). */
 import type { Request } from 'express';
+import { sameText, type Text } from '../domain/text.ts';
 import { Problem } from '../http/problem.ts';
 import type { BodyEncoding } from './body-sink.ts';
 import { jsonStations } from './json-station-source.ts';
@@ -8,12 +9,16 @@ import type { StationSource } from './station-source.ts';
 
 export type PushFormat =
   | { readonly kind: 'json'; readonly source: StationSource }
-  | { readonly kind: 'table' };
+  | { readonly kind: 'table'; readonly charset: string | undefined };
 
+/** The media type only says that the body is a table. The reader finds its form from its bytes. */
 const SOURCES: Readonly<Record<string, StationSource | 'table'>> = {
   'application/json': jsonStations,
   'application/x-ndjson': ndjsonStations,
   'text/csv': 'table',
+  'text/tab-separated-values': 'table',
+  'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'table',
+  'application/vnd.ms-excel': 'table',
 };
 
 /** Other media types that are in use for the same formats. */
@@ -34,7 +39,17 @@ const ENCODINGS: Readonly<Record<string, BodyEncoding>> = {
  * but some senders write them. The groups are the name, a quoted value, and a value without quotes.
  */
 const PARAMETER = /;[ \t]*(?:([^\s;="]+)[ \t]*(?:=[ \t]*(?:"((?:[^"\\]|\\.)*)"|([^\s;="]*)))?)?[ \t]*/g;
-const UTF_8 = /^utf-?8$/i;
+
+interface Charsets {
+  readonly pattern: RegExp;
+  readonly names: Text;
+}
+
+const JSON_CHARSETS: Charsets = { pattern: /^utf-?8$/i, names: sameText('UTF-8') };
+const TABLE_CHARSETS: Charsets = {
+  pattern: /^(utf-?8|gbk|gb2312|gb18030|utf-16(le|be)?)$/i,
+  names: { en: 'UTF-8, GB18030 (GBK) or UTF-16', zh: 'UTF-8、GB18030（GBK）或 UTF-16' },
+};
 
 /** @throws Problem 415 that lists the supported media types */
 export function readFormat(request: Request): PushFormat {
@@ -53,8 +68,9 @@ export function readFormat(request: Request): PushFormat {
       { headers: { Accept: types.join(', ') } },
     );
   }
-  refuseOtherCharsets(given);
-  return source === 'table' ? { kind: 'table' } : { kind: 'json', source };
+  if (source === 'table') return { kind: 'table', charset: readCharset(given, TABLE_CHARSETS) };
+  readCharset(given, JSON_CHARSETS);
+  return { kind: 'json', source };
 }
 
 /** @throws Problem 415 that lists the supported encodings */
@@ -74,15 +90,19 @@ export function readEncoding(request: Request): BodyEncoding {
 }
 
 /**
- * Refuses every charset except UTF-8. JSON is always UTF-8 (RFC 8259), but a sender that names another charset may
- * really use it. For example, bytes in GBK can happen to be valid UTF-8 and would then be read as other text.
+ * JSON is always UTF-8 (RFC 8259), but a sender that names another charset may really use it. For example, bytes in GBK
+ * can happen to be valid UTF-8 and would then be read as other text.
+ * @returns undefined if the header names none
+ * @throws Problem 415 if a charset is not supported, or differs from another one in the header
  */
-function refuseOtherCharsets(contentType: string): void {
-  const other = charsetsOf(contentType).find((charset) => !UTF_8.test(charset));
-  if (other === undefined) return;
+function readCharset(contentType: string, { pattern, names }: Charsets): string | undefined {
+  const named = charsetsOf(contentType);
+  const plain = (charset: string) => charset.toLowerCase().replaceAll('-', '');
+  const other = named.find((charset) => !pattern.test(charset) || plain(charset) !== plain(named[0]!));
+  if (other === undefined) return named[0];
   throw new Problem(415, 'UNSUPPORTED_CHARSET', {
-    en: `The character set ${JSON.stringify(other.slice(0, 40))} is not supported. Send the body in UTF-8.`,
-    zh: `不支持字符集 ${JSON.stringify(other.slice(0, 40))}。请使用 UTF-8。`,
+    en: `The character set ${JSON.stringify(other.slice(0, 40))} is not supported here. Send the body in ${names.en}, and name at most one character set.`,
+    zh: `此处不支持字符集 ${JSON.stringify(other.slice(0, 40))}。请使用 ${names.zh}，且最多注明一个字符集。`,
   });
 }
 

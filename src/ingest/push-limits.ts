@@ -18,8 +18,7 @@ export class PushLimits {
   /** @throws Problem 413 */
   countRow(): void {
     this.#rowCount += 1;
-    if (this.#rowCount > this.#limits.rowsMax)
-      throw tooMany('rowsMax', this.#limits.rowsMax, { en: 'bills', zh: '笔账单' });
+    if (this.#rowCount > this.#limits.rowsMax) throw tooManyBills(this.#limits.rowsMax);
   }
 
   /**
@@ -36,6 +35,10 @@ export class PushLimits {
       throw tooMany('stationsMax', this.#limits.stationsMax, { en: 'stations', zh: '个电站' });
     }
   }
+}
+
+export function tooManyBills(rowsMax: number): Problem {
+  return tooMany('rowsMax', rowsMax, { en: 'bills', zh: '笔账单' });
 }
 
 function tooMany(name: string, value: number, noun: Text): Problem {

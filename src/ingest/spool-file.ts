@@ -51,6 +51,11 @@ export class SpoolFile implements AsyncDisposable {
     return buffer;
   }
 
+  /** Lets other code read the file by itself. It must not close it. */
+  lend<T>(work: (file: FileHandle) => Promise<T>): Promise<T> {
+    return orUnavailable(() => work(this.#file));
+  }
+
   /** Reads the file from start to end. Each chunk is valid until the next one is requested. */
   async *chunks(chunkBytes: number): AsyncGenerator<Buffer> {
     const buffer = Buffer.allocUnsafe(chunkBytes);

@@ -48,18 +48,17 @@ export interface PushEvents {
   readonly batches: AsyncIterable<readonly SourceEvent[]>;
 }
 
-export function eventsOf(source: StationSource, body: SpoolFile, strict: boolean): PushEvents {
-  return { pointers: source.pointers, batches: source.read(body.chunks(PIECE_BYTES), strict) };
+export function eventsOf(source: StationSource, body: SpoolFile): PushEvents {
+  return { pointers: source.pointers, batches: source.read(body.chunks(PIECE_BYTES)) };
 }
 
-/** A format that is read from start to end. */
+/** A format that is read from start to end: JSON or NDJSON. */
 export interface StationSource {
   readonly pointers: PointerScheme;
   /**
    * Yields the events of each piece of the body. A piece may end anywhere, and may be overwritten when the next one
    * comes.
-   * @param strict if true, unknown fields are refused (DEC-1)
    * @throws Problem 400 `MALFORMED_BODY` if the body is not a push at all, 413 if it exceeds a limit of the format
    */
-  read(pieces: AsyncIterable<Uint8Array>, strict: boolean): AsyncIterable<readonly SourceEvent[]>;
+  read(pieces: AsyncIterable<Uint8Array>): AsyncIterable<readonly SourceEvent[]>;
 }

@@ -31,6 +31,11 @@ describe('sending a file', () => {
     { file: 'a.NDJSON', headers: { 'content-type': 'application/x-ndjson' } },
     { file: 'a.jsonl', headers: { 'content-type': 'application/x-ndjson' } },
     { file: 'a.csv', headers: { 'content-type': 'text/csv' } },
+    { file: 'a.xls', headers: { 'content-type': 'application/vnd.ms-excel' } },
+    {
+      file: 'a.xlsx',
+      headers: { 'content-type': 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet' },
+    },
     { file: 'x.json/a.csv.gz', headers: { 'content-type': 'text/csv', 'content-encoding': 'gzip' } },
   ];
   for (const { file, headers } of kinds) {
@@ -39,7 +44,7 @@ describe('sending a file', () => {
   }
 
   it('a file that cannot be a push is refused before it is sent', () => {
-    expect(() => contentHeaders('a.xlsx')).to.throw(Failure, /\.json, \.ndjson or \.csv/);
+    expect(() => contentHeaders('a.pdf')).to.throw(Failure, /\.json, \.ndjson, \.csv/);
   });
 });
 

@@ -8,13 +8,14 @@ import fc from 'fast-check';
 import { AcceptanceResults } from '../../src/ingest/acceptance-results.ts';
 import { bodySink } from '../../src/ingest/body-sink.ts';
 import { checkRows } from '../../src/ingest/check-rows.ts';
-import { csvStations } from '../../src/ingest/csv-station-source.ts';
 import { jsonStations } from '../../src/ingest/json-station-source.ts';
 import { ndjsonStations } from '../../src/ingest/ndjson-station-source.ts';
 import { judgedReceipts } from '../../src/ingest/receipts.ts';
 import { orderRows } from '../../src/ingest/row-order.ts';
 import { SpoolFile } from '../../src/ingest/spool-file.ts';
-import type { StationSource } from '../../src/ingest/station-source.ts';
+import type { PushEvents, StationSource } from '../../src/ingest/station-source.ts';
+import { tableBodyEvents } from '../../src/ingest/table-body.ts';
+import { openTestStore, type TestStore } from '../support/database.ts';
 import { LIMITS } from '../support/partner-api.ts';
 import { assertProperty } from '../support/properties.ts';
 import { COLUMNS, csvCell, type StationToSend } from '../support/push-formats.ts';
@@ -36,7 +37,7 @@ interface Manner {
   readonly zipped: boolean;
 }
 
-/** CSV cannot express an empty text, and no format accepts NUL or half of a surrogate pair. */
+/** No format accepts NUL or half of a surrogate pair. */
 const text = fc
   .oneof(
     fc.string({ minLength: 1, maxLength: 12, unit: 'binary' }),
@@ -69,6 +70,33 @@ const station = fc.record({
   partnerStationId: maybe(fc.constantFrom('SID', 'other')),
   householdName: maybe(text),
   bills: fc.array(bill, { maxLength: 4 }),
+});
+
+/** A table's cells are trimmed and have more spellings (ING-12). These values mean the same in a cell as in JSON. */
+const cellText = fc
+  .string({ maxLength: 12, unit: fc.constantFrom('"', ',', ';', '\t', '\r', '\n', ' ', 'a', '电', '😀') })
+  .map((inner) => `a${inner}电`);
+const cellAmount = fc.oneof(
+  fc.constantFrom('0', '7', '007.50', '120.00', '-5', '1.005', 'x'),
+  fc.integer({ min: 0, max: 9000 }).map((cents) => cents / 100),
+);
+const stationInTable = fc.record({
+  partnerStationNo: fc.constantFrom('A1', 'B2', undefined),
+  partnerStationId: maybe(fc.constantFrom('SID', 'other')),
+  householdName: maybe(cellText),
+  bills: fc.array(
+    fc.record({
+      billYearMonth: fc.constantFrom('2026-05', '2026-06', '2026-13', '2030-01', 'x', undefined),
+      rent: fc.oneof(fc.constantFrom('1', '100.00'), maybe(cellAmount)),
+      preRent: maybe(cellAmount),
+      shareRatio: fc.constantFrom('0.85', '1', '2'),
+      period: maybe(fc.oneof(fc.integer({ min: -2, max: 99 }), fc.constantFrom(1.5, 'x'))),
+      isSupplement: maybe(fc.constantFrom(true, false, 'yes')),
+      remark: maybe(cellText),
+      rowId: maybe(cellText),
+    }),
+    { maxLength: 4 },
+  ),
 });
 const manner: fc.Arbitrary<Manner> = fc.record({
   choices: fc.array(fc.nat({ max: 9 }), { minLength: 1, maxLength: 40 }),
@@ -110,53 +138,89 @@ const jsonText = (stations: readonly StationToSend[], { choices }: Manner): stri
   JSON.stringify({ stations }, null, choices[0]);
 
 /** Receives the body like the server, then reads it in pieces of arbitrary length. */
-async function readAs(source: StationSource, body: string, { zipped, pieceBytes }: Manner) {
+async function readAs(
+  source: StationSource | ((body: SpoolFile) => PushEvents),
+  body: string,
+  { zipped, pieceBytes }: Manner,
+) {
   await using spool = await SpoolFile.open(undefined);
   using sink = bodySink(zipped ? 'gzip' : 'identity', spool, LIMITS);
   for await (const piece of piecesOf(zipped ? gzipSync(body) : body, pieceBytes)) await sink.write(piece);
   await sink.end();
   const received = await spool.read(0, spool.sizeBytes);
-  const events = { pointers: source.pointers, batches: source.read(piecesOf(received, pieceBytes), true) };
+  const events =
+    typeof source === 'function'
+      ? source(spool)
+      : { pointers: source.pointers, batches: source.read(piecesOf(received, pieceBytes)) };
   await using push = await checkRows(events, NO_TOTALS, RULES, LIMITS);
   const rowResults = new AcceptanceResults(push, () => MAPPING);
   for (const index of orderRows(push)) rowResults.judge(index);
-  const receipts: unknown[] = [];
+  const receipts: Record<string, unknown>[] = [];
   // Pointers differ by format (`/stations/…` or `/lines/…`), so they are removed from receipts and messages.
   for await (const page of judgedReceipts(push, rowResults, 'en')) {
     for (const { pointer: _pointer, message, ...receipt } of page)
       receipts.push({
         ...receipt,
-        message: asCellsSayIt(message)?.replace(/ at \/(lines|stations)\/\S+ of this/, ' at … of this'),
+        message: message?.replace(/ at \/(lines|stations)\/\S+ of this/, ' at … of this'),
       });
   }
   return { digest: push.contentDigest, cents: push.cents, receipts };
 }
 
-/** A refusal shows the JSON number -2 without quotes, but the same CSV cell as "-2". This adds the quotes. */
-function asCellsSayIt(message: string | null | undefined): string | undefined {
-  return message?.replace(/ Received: (-?[\d.eE+-]+)\.$/, ' Received: "$1".');
+type Read = Awaited<ReturnType<typeof readAs>>;
+
+/** The message for a wrong cell names its heading and the spellings of a table. */
+function withoutMessages({ receipts, ...read }: Read) {
+  return { ...read, receipts: receipts.map(({ message: _message, ...receipt }) => receipt) };
 }
 
 describe('a push in all formats', () => {
-  it('ING-2 ING-3 ING-7 digest and receipts are the same in every format, for any rows, notation and pieces', async function () {
-    this.timeout(240_000);
-    const pushes = fc.array(station, { maxLength: 5 });
+  let database: TestStore;
+  before(async () => {
+    database = await openTestStore();
+  });
+  after(() => database.drop());
+
+  async function compareWithJson(
+    name: string,
+    stations: fc.Arbitrary<StationToSend>,
+    compare: (json: Read, stations: readonly StationToSend[], manner: Manner) => Promise<void>,
+  ): Promise<void> {
     let rowCount = 0;
     let acceptedCount = 0;
     await assertProperty(
-      'pushes in three formats, against each other',
-      { runs: { short: 120, full: 3_000 }, limitMs: { short: 4_000, full: 120_000 } },
-      fc.record({ stations: pushes, inJson: manner, inNdjson: manner, inCsv: manner }),
-      async ({ stations, inJson, inNdjson, inCsv }) => {
-        const json = await readAs(jsonStations, jsonText(stations, inJson), inJson);
-        expect(await readAs(ndjsonStations, ndjsonText(stations, inNdjson), inNdjson)).to.deep.equal(json);
-        expect(await readAs(csvStations, csvText(stations, inCsv), inCsv)).to.deep.equal(json);
+      name,
+      { runs: { short: 120, full: 3_000 }, limitMs: { short: 3_000, full: 90_000 } },
+      fc.record({ push: fc.array(stations, { maxLength: 5 }), inJson: manner, inOther: manner }),
+      async ({ push, inJson, inOther }) => {
+        const json = await readAs(jsonStations, jsonText(push, inJson), inJson);
+        await compare(json, push, inOther);
         rowCount += json.receipts.length;
-        acceptedCount += json.receipts.filter(
-          (one) => (one as { receipt: string }).receipt === 'ACCEPTED',
-        ).length;
+        acceptedCount += json.receipts.filter(({ receipt }) => receipt === 'ACCEPTED').length;
       },
     );
     expect(acceptedCount, 'accepted rows that were compared').to.be.within(1, rowCount - 1);
+  }
+
+  it('ING-2 ING-3 ING-7 digest and receipts are the same in JSON and NDJSON, for any rows, notation and pieces', async function () {
+    this.timeout(240_000);
+    await compareWithJson('pushes in NDJSON, against JSON', station, async (json, stations, manner) => {
+      expect(await readAs(ndjsonStations, ndjsonText(stations, manner), manner)).to.deep.equal(json);
+    });
+  });
+
+  it('ING-2 ING-3 ING-12 digest and receipts are the same in JSON and CSV, for any order of columns and notation', async function () {
+    this.timeout(240_000);
+    const options = {
+      charset: undefined,
+      strict: true,
+      limits: LIMITS,
+      sql: database.store,
+      partnerOrgId: '1',
+    };
+    await compareWithJson('pushes in CSV, against JSON', stationInTable, async (json, stations, manner) => {
+      const csv = await readAs((body) => tableBodyEvents(body, options), csvText(stations, manner), manner);
+      expect(withoutMessages(csv)).to.deep.equal(withoutMessages(json));
+    });
   });
 });

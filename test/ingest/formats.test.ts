@@ -75,7 +75,7 @@ describe('the formats of a push', () => {
           rowId: 'a',
         },
         { billYearMonth: '2026-05', rent: '1', remark: 'a,b\r\n"c"', isSupplement: false, rowId: 'twice' },
-        { billYearMonth: '2026/05', rent: '1', dataVersion: 7 },
+        { billYearMonth: '2026-13', rent: '1', dataVersion: 7 },
         { billYearMonth: '2026-06', rent: '-5.001' },
         { billYearMonth: '2026-06', rent: '1', period: 'three', isSupplement: 'yes' },
         { billYearMonth: '2026-06' },
@@ -107,9 +107,9 @@ describe('the formats of a push', () => {
     });
   }
 
-  it('ING-3 a receipt is the same in every format, except for its pointer', async () => {
+  it('ING-3 a receipt is the same in every format, except for its pointer and the advice for an unreadable cell', async () => {
     const pointers: Record<string, string[]> = {};
-    const receiptsByFormat: unknown[] = [];
+    const receiptsByFormat: Record<string, unknown>[][] = [];
     for (const form of FORMS) {
       const { body } = await send(form, bodyIn(form, everyKind()), { query: '?dryRun=true' });
       pointers[form.name] = body.receipts.map((receipt: { pointer: string | null }) => receipt.pointer);
@@ -120,7 +120,14 @@ describe('the formats of a push', () => {
         })),
       );
     }
-    for (const one of receiptsByFormat) expect(one).to.deep.equal(receiptsByFormat[0]);
+    const inJson = receiptsByFormat[0]!;
+    const inTable = inJson
+      .with(2, { ...inJson[2], message: '“billYearMonth” must be a month such as 2026-10.' })
+      .with(3, {
+        ...inJson[3],
+        message: '“rent” must be an amount with at most two decimals, such as 1234.50.',
+      });
+    expect(receiptsByFormat).to.deep.equal(FORMS.map(({ format }) => (format === 'csv' ? inTable : inJson)));
     expect(pointers.json).to.deep.equal([
       null,
       '/stations/0/bills/1',
@@ -169,7 +176,7 @@ describe('the formats of a push', () => {
       [
         `householdName,${HEADER}`,
         `second,${b},2026-04,1`,
-        `no month,${a},2026-4,1`,
+        `no month,${a},2026-0,1`,
         `,${a},2026-03,2`,
         `first,${b},2026-03,3`,
         `name,${a},2026-02,4`,

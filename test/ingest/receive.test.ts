@@ -220,7 +220,7 @@ describe('receiving a push', () => {
     ['an encoding that is not read', { 'content-encoding': 'br' }, 415, 'UNSUPPORTED_ENCODING'],
     ['an encoding over another', { 'content-encoding': 'gzip, gzip' }, 415, 'UNSUPPORTED_ENCODING'],
     ['an encoding like __proto__', { 'content-encoding': '__proto__' }, 415, 'UNSUPPORTED_ENCODING'],
-    ['a charset that is not read', { 'content-type': 'text/csv; charset=gbk' }, 415, 'UNSUPPORTED_CHARSET'],
+    ['a charset that is not read', { 'content-type': 'text/csv; charset=big5' }, 415, 'UNSUPPORTED_CHARSET'],
   ];
   for (const type of ['application/json', 'application/x-ndjson', 'text/csv']) {
     const named = [
@@ -238,7 +238,9 @@ describe('receiving a push', () => {
       'charset=',
       'charset',
     ];
-    for (const parameters of named) {
+    // Tables can be in GBK and UTF-16, so another charset stands in for those. Two that differ are refused, too.
+    const inTable = (one: string) => (one.includes('utf-8') ? one : one.replace(/bk|utf-16/i, 'reek'));
+    for (const parameters of type === 'text/csv' ? named.map(inTable) : named) {
       const headers = { 'content-type': `${type}; ${parameters}` };
       refused.push([`${type}; ${parameters}`, headers, 415, 'UNSUPPORTED_CHARSET']);
     }
@@ -260,7 +262,10 @@ describe('receiving a push', () => {
   it('ING-10 the response lists the supported types and encodings, in the text and in headers', async () => {
     const type = await api.as(partner).push(validBody(), { headers: { 'content-type': 'text/plain' } });
     expect(type.body.detail).to.contain('application/json, application/x-ndjson, text/csv');
-    expect(type.headers.get('accept')).to.equal('application/json, application/x-ndjson, text/csv');
+    expect(type.headers.get('accept')).to.equal(
+      'application/json, application/x-ndjson, text/csv, text/tab-separated-values, ' +
+        'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet, application/vnd.ms-excel',
+    );
     const encoding = await api.as(partner).push(validBody(), { headers: { 'content-encoding': 'deflate' } });
     expect(encoding.body.detail).to.contain('Use gzip');
     expect(encoding.headers.get('accept-encoding')).to.equal('gzip, identity');

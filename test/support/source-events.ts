@@ -13,14 +13,13 @@ export async function* piecesOf(body: string | Uint8Array, pieceBytes = 64 * 102
   }
 }
 
-/** With `strict`, the CSV parser refuses unknown columns. */
 export async function eventsOf(
   source: StationSource,
   body: string | Uint8Array,
-  { pieceBytes, strict = true }: { pieceBytes?: number; strict?: boolean } = {},
+  { pieceBytes }: { pieceBytes?: number } = {},
 ): Promise<SourceEvent[]> {
   const events: SourceEvent[] = [];
-  for await (const batch of source.read(piecesOf(body, pieceBytes), strict)) events.push(...batch);
+  for await (const batch of source.read(piecesOf(body, pieceBytes))) events.push(...batch);
   return events;
 }
 

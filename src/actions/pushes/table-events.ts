@@ -1,5 +1,5 @@
 /**
- * Turns the rows of a table into the events of a push, for the API and for a clerk's import alike (ING-13). Every row is
+ * Turns the rows of a table into the events of a push, for the API and for a clerk's import alike (ING-12). Every row is
  * a station entry of its own, so the rows of a station need not stand together (STA-5).
  */
 import { STATION_FIELDS } from '../../domain/pushed-fields.ts';
@@ -51,13 +51,16 @@ export class TableEvents implements PointerScheme {
   }
 
   station(step: number): string {
-    const { sheet, rowNo } = this.placeOf(step);
-    return (sheet === null ? '' : pointerTo('/sheets', sheet)) + linePointer(rowNo);
+    return rowPointer(this.placeOf(step));
   }
 
   bill(stationStep: number): string {
     return this.station(stationStep);
   }
+}
+
+export function rowPointer({ sheet, rowNo }: Pick<TableRow, 'sheet' | 'rowNo'>): string {
+  return (sheet === null ? '' : pointerTo('/sheets', sheet)) + linePointer(rowNo);
 }
 
 function toBillRow(row: TableRow<PushColumn>, layout: TableLayout<PushColumn>): BillRow {
@@ -67,14 +70,21 @@ function toBillRow(row: TableRow<PushColumn>, layout: TableLayout<PushColumn>): 
   for (const [at, { name }] of layout.columns.entries()) {
     // An unread column is not named by its heading, which may be the name of a field.
     if (name === null && row.written[at]) bill.set(`column ${at}`, row.written[at]);
-    if (name !== null && row.cells[name] !== null) fieldsOf(name).set(name, row.cells[name]);
+    if (name === null || row.cells[name] === null) continue;
+    // A negative amount is refused, and is then quoted and hashed as it was written, as in JSON (ING-2).
+    const isNegative = PUSH_COLUMNS[name].kind === 'amount' && row.cells[name].startsWith('-');
+    const written = isNegative ? writtenCell(row, layout, name) : null;
+    fieldsOf(name).set(name, written?.startsWith('-') ? written : row.cells[name]);
   }
   for (const { column, message } of row.faults) {
     // If the row as a whole is faulty, its cells may have moved, and its rent must not be trusted.
     const name = column ?? 'rent';
     const written = writtenCell(row, layout, name);
     const isMissing = column !== null && written === null && PUSH_COLUMNS[name].required === true;
-    if (!isMissing) fieldsOf(name).set(name, new UnreadableCell(written ?? '', message));
+    // The field's own check knows better than the reader which numbers it takes.
+    if (PUSH_COLUMNS[name].kind === 'decimal' && written !== null && /^[a-z]+$/i.test(written))
+      fieldsOf(name).set(name, written);
+    else if (!isMissing) fieldsOf(name).set(name, new UnreadableCell(written ?? '', message));
   }
   return { row, station, bill };
 }
