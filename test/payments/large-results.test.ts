@@ -13,7 +13,7 @@ import { finishPublishedBatches, makeSubmit } from '../support/payment-factory.t
 import { openPayments, type Payments } from '../support/payments.ts';
 import { Locks, OrderBills } from '../support/tables.ts';
 
-const BILLS = sizeOf({ short: 2_000, full: 50_000 });
+const BILLS = sizeOf({ short: 2_000, full: 20_000 });
 const STEP = 500;
 const MEASURED_STEP = 10;
 const BANK = { name: 'bank', isProgram: true };

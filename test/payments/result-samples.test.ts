@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { changeRow } from '../support/factory.ts';
+import { importsOn } from '../support/imports.ts';
 import { makePayableRoofs, openPayments, type Payments, submitAll } from '../support/payments.ts';
 import { Mappings, OrderBills } from '../support/tables.ts';
 
@@ -15,6 +16,12 @@ interface Result {
   readonly amount?: string;
   readonly paidTime?: string;
   readonly failureReason?: string;
+}
+interface ImportRow {
+  readonly outcome: string;
+  readonly amount: string | null;
+  readonly values: Readonly<Record<string, string>>;
+  readonly message: string | null;
 }
 interface Outcome {
   readonly rows: 'clean' | Result[];
@@ -85,6 +92,27 @@ describe('payments: sample files of payment results', () => {
             failureReason,
           })),
         receipts.flatMap(({ message }) => message ?? []),
+      );
+    });
+
+    it(`PAY-10 ${path} gives its expected result as an import`, async () => {
+      const imports = importsOn(world.plane, world.engine);
+      const { id, refusal } = await imports.check(`kind=results&order=${orderId}`, read(path));
+      expect(refusal).to.equal(null);
+      const rows: ImportRow[] = await imports.rowsOf(id);
+      expectOutcome(
+        outcome,
+        rows
+          .filter((row) => row.outcome === 'CREATED')
+          .map(({ amount, values }) => ({
+            partnerStationNo: values.partnerStationNo,
+            billYearMonth: values.billYearMonth,
+            result: values.paymentResult,
+            amount,
+            paidTime: amount === null ? null : values.paidTime,
+            failureReason: values.failureReason ?? null,
+          })),
+        rows.flatMap(({ message }) => message ?? []),
       );
     });
   }

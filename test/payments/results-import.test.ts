@@ -13,6 +13,7 @@ import { shanghaiTime } from '../../src/domain/month.ts';
 import { readTable } from '../../src/files/read-table.ts';
 import { findLastOperation } from '../../src/store/people/operation-audit.ts';
 import { changeRow } from '../support/factory.ts';
+import { importsOn } from '../support/imports.ts';
 import {
   ask,
   makePayableRoofs,
@@ -29,6 +30,16 @@ interface Bill {
   readonly partnerStationNo: string;
   readonly platformStationNo: string;
   readonly householdName: string | null;
+}
+
+/** A workbook in Excel's XML format. Each sheet is given as lines of CSV. */
+function workbookOf(sheets: readonly string[][]): string {
+  const cell = (text: string) => `<Cell><Data ss:Type="String">${text}</Data></Cell>`;
+  const row = (line: string) => `<Row>${line.split(',').map(cell).join('')}</Row>`;
+  const sheet = (lines: string[], at: number) =>
+    `<Worksheet ss:Name="Sheet${at + 1}"><Table>${lines.map(row).join('')}</Table></Worksheet>`;
+  const space = 'urn:schemas-microsoft-com:office:spreadsheet';
+  return `<?xml version="1.0"?><Workbook xmlns="${space}" xmlns:ss="${space}">${sheets.map(sheet).join('')}</Workbook>`;
 }
 
 describe('payments: the import of payment results', () => {
@@ -121,6 +132,39 @@ describe('payments: the import of payment results', () => {
     expect(new Set(late.codes)).to.deep.equal(new Set(['RESULT_NOT_READ']));
     const coded = await check(['合作方站号,账期,金额,返回码', line(0, '110', 'E7')], { allPaid: true });
     expect(coded.messages[0]).to.contain('“返回码” may have payment results');
+  });
+
+  it('PAY-14 PAY-16 a person assigns the amount and states “all paid”; the file then belongs to its order on every path', async () => {
+    const imports = importsOn(world.plane, world.engine);
+    const file = ['合作方站号,账期,Sum', line(0, '110'), line(1, '40')].join('\n');
+    const upload = () => imports.check(`kind=results&order=${submit.orderId}`, file);
+    const { id, refusals } = await upload();
+    expect(refusals).to.deep.equal([{ code: 'AMOUNT_MISSING', rows: 2 }]);
+    const assigned = await imports.checkAgain(id, { columns: [{ heading: 'Sum', name: 'amount' }] });
+    expect(assigned.refusals).to.deep.equal([{ code: 'ALL_PAID_NOT_STATED', rows: 2 }]);
+    expect((await imports.checkAgain(id, { allPaid: true })).amount).to.equal('150.00');
+    expect((await showOrder()).paidAmount).to.equal('0.00');
+    expect((await imports.start(id)).rows).to.include({ CREATED: 2, REFUSED: 0 });
+    expect((await showOrder()).paidAmount).to.equal('150.00');
+
+    await publishOrder();
+    expect((await upload()).refusal?.code).to.equal('FILE_OF_OTHER_ORDER');
+    const path = `/payment-orders/${submit.orderId}/payment-results/imports`;
+    expect((await world.plane.ask('POST', path, file)).body.code).to.equal('FILE_OF_OTHER_ORDER');
+    const atOnce = [`${HEADINGS},付款单号`, line(0, '', '失败', (await showOrder()).orderNo)].join('\n');
+    expect((await world.plane.ask('POST', path, atOnce)).body.failed).to.equal(1);
+    await publishOrder();
+    const again = await imports.check(`kind=results&order=${submit.orderId}`, atOnce);
+    expect(again.refusal?.code).to.equal('FILE_OF_OTHER_ORDER');
+  });
+
+  it('PAY-14 a sheet without a result column is never taken for paid beside another sheet', async () => {
+    const paid = ['合作方站号,账期,金额,付款结果', line(0, '110', '成功')];
+    const plain = (index: number) => ['合作方站号,账期,金额', line(index, '110')];
+    const codesOf = async (...sheets: string[][]) =>
+      (await check([workbookOf(sheets)], { allPaid: true })).codes;
+    expect(await codesOf(paid, plain(1))).to.deep.equal(['CREATED', 'NO_RESULT']);
+    expect(await codesOf(plain(0), plain(1))).to.deep.equal(['NO_RESULT', 'NO_RESULT']);
   });
 
   it('PAY-14 a payment whose amount was not read is refused; a failure needs none', async () => {
