@@ -22,6 +22,7 @@ const COMMANDS: Readonly<Record<string, CommandLoader>> = {
   migrate: { load: async () => (await import('./migrate.ts')).migrateCommand() },
   renumber: { load: async () => (await import('./renumber.ts')).renumberCommand() },
   users: { load: async () => (await import('./users.ts')).usersCommand() },
+  import: { load: async () => (await import('./import.ts')).importCommand() },
   push: { load: async () => (await import('./push.ts')).pushCommand() },
   watch: { load: async () => (await import('./watch.ts')).watchCommand() },
   status: { load: async () => (await import('./status.ts')).statusCommand() },

@@ -382,7 +382,7 @@ describe('control: imports of station mappings', () => {
   it('CON-42 a file with more than 25,000 rows is refused; a file may have exactly as many rows as the limit', async () => {
     const { status, body } = await checkFile(Array(25_001).fill('S'), 'partnerStationNo');
     expect([status, body.code]).to.deep.equal([413, 'TOO_MANY_ROWS']);
-    expect(body.detail).to.contain('at most 25000 ');
+    expect(body.detail).to.contain('the limit of 25,000.');
     const columns = { no: { kind: 'text', heading: { en: 'No', zh: '编号' }, required: true } } as const;
     await using table = await readTable({ bytes: Buffer.from('no\nA\nB') }, columns, {
       limits: { rowsMax: 2 },

@@ -64,7 +64,7 @@ describe('control: roles', () => {
       [/ \/(own-stations|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners)/, 'admin'],
-      [/ \/imports/, 'clerk', 'operator'],
+      [/^POST \/imports/, 'clerk', 'operator'],
     ];
     for (const [route, roles] of rolesOfRoutes())
       expect(roles, route).to.deep.equal(subjects.find(([pattern]) => pattern.test(route))?.slice(1));
