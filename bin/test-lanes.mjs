@@ -27,6 +27,7 @@ const FEWER_COLLECTIONS = [
 const SLOW_FILES = [
   'test/console/console.test.ts',
   'test/faults/outages.test.ts',
+  'test/imports/first-month.test.ts',
   'test/console/payments.test.ts',
   'test/console/viewer.test.ts',
   'test/console/operations.test.ts',

@@ -13,7 +13,11 @@ export interface ImportReport {
   readonly checkNo: number;
   readonly progress: { readonly done: number; readonly total: number } | null;
   readonly refusal: { readonly message: string } | null;
-  readonly columns: readonly { readonly heading: string; readonly name: string | null; readonly samples: readonly string[] }[];
+  readonly columns: readonly {
+    readonly heading: string;
+    readonly name: string | null;
+    readonly samples: readonly string[];
+  }[];
   readonly missingColumns: readonly string[];
   readonly notes: readonly string[];
   readonly rows: Readonly<Record<RowOutcome, number>>;
@@ -48,7 +52,8 @@ export function readingLines(report: ImportReport, kind: KindOfImport): string[]
   const { columns, notes, sameFileAs } = report;
   const rows = columns.map(({ heading, name, samples }) => {
     const column = kind.columns.find((one) => one.name === name);
-    const readAs = column === undefined ? say({ en: '(not read)', zh: '（未读取）' }) : `${column.heading} (${name})`;
+    const readAs =
+      column === undefined ? say({ en: '(not read)', zh: '（未读取）' }) : `${column.heading} (${name})`;
     return [heading, readAs, samples[0]?.slice(0, 30) ?? ''];
   });
   const head = say({ en: 'heading,read as,first value', zh: '标题,读作,第一个值' }).split(',');
@@ -110,13 +115,18 @@ export function resultLines(report: ImportReport): string[] {
     en: `${CREATED} new, ${CHANGED} changed, ${UNCHANGED} unchanged, ${REFUSED} refused`,
     zh: `新建 ${CREATED}，更改 ${CHANGED}，不变 ${UNCHANGED}，拒绝 ${REFUSED}`,
   });
-  const money = amount === null ? '' : say({ en: `; new and changed: ¥${amount}`, zh: `；新建和更改的金额 ¥${amount}` });
+  const money =
+    amount === null ? '' : say({ en: `; new and changed: ¥${amount}`, zh: `；新建和更改的金额 ¥${amount}` });
   const lines = [title + counts + money];
-  if (pushId !== null) lines.push(say({ en: `The bills are now push ${pushId}.`, zh: `账单已成为推送 ${pushId}。` }));
+  if (pushId !== null)
+    lines.push(say({ en: `The bills are now push ${pushId}.`, zh: `账单已成为推送 ${pushId}。` }));
   if (state === 'CHECKED')
     lines.push(
       pendingRows > 0
-        ? say({ en: 'Nothing was changed. To import the rows, add --yes.', zh: '尚未作任何更改。如需导入，请加 --yes。' })
+        ? say({
+            en: 'Nothing was changed. To import the rows, add --yes.',
+            zh: '尚未作任何更改。如需导入，请加 --yes。',
+          })
         : say({ en: 'There is nothing to import.', zh: '没有需要导入的行。' }),
     );
   if (state === 'STOPPED' || state === 'FAILED')

@@ -44,7 +44,9 @@ export function importCommand(): Command {
         zh: '检查表格文件；加 --yes 则导入。有行被拒绝时退出码为 1',
       }),
     )
-    .addArgument(new Argument('<kind>', say({ en: 'what the file contains', zh: '文件内容' })).choices(IMPORT_KINDS))
+    .addArgument(
+      new Argument('<kind>', say({ en: 'what the file contains', zh: '文件内容' })).choices(IMPORT_KINDS),
+    )
     .argument('<file>', 'XLSX, XLS, CSV, TSV')
     .option('--partner <code>', say({ en: 'the partner to which the file belongs', zh: '文件所属的合作方' }))
     .option('--order <number>', say({ en: 'for results: the payment order', zh: '付款结果所属的付款单' }))
@@ -60,7 +62,10 @@ export function importCommand(): Command {
     )
     .option(
       '--all-paid',
-      say({ en: 'the bank’s file has no result column, and all rows are paid', zh: '银行文件没有结果列，且所有行均已付款' }),
+      say({
+        en: 'the bank’s file has no result column, and all rows are paid',
+        zh: '银行文件没有结果列，且所有行均已付款',
+      }),
     )
     .option(
       '--confirm-results <reason>',
@@ -85,7 +90,8 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
     report = await follow(client, id);
   }
   const refused = `${API}/imports/${id}/rows?outcome=REFUSED&limit=${REFUSED_SHOWN_MAX}`;
-  if (report.rows.REFUSED > 0) print(refusedLines(report, (await client.get<{ items: ImportedRow[] }>(refused)).items));
+  if (report.rows.REFUSED > 0)
+    print(refusedLines(report, (await client.get<{ items: ImportedRow[] }>(refused)).items));
   print(resultLines(report));
   if (report.rows.REFUSED > 0 || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
 }
@@ -103,7 +109,12 @@ function choicesOf({ column = [], allPaid, confirmResults }: ImportOptions): obj
   return { columns, allPaid, resultsConfirmedBecause: confirmResults };
 }
 
-async function upload(client: ApiClient, kind: string, path: string, options: ImportOptions): Promise<ImportReport> {
+async function upload(
+  client: ApiClient,
+  kind: string,
+  path: string,
+  options: ImportOptions,
+): Promise<ImportReport> {
   if ((await stat(path).catch(() => null))?.isFile() !== true)
     throw new Failure('NO_FILE', { en: `There is no file ${path}`, zh: `文件 ${path} 不存在` });
   const query = new URLSearchParams({ kind, fileName: basename(path) });

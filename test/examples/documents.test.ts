@@ -27,8 +27,8 @@ const DOCUMENTS = ['README.md', 'README.zh-CN.md', 'docs/api.md', 'docs/demo.md'
 const RUNBOOKS = readdirSync(join(PROJECT_FOLDER, 'docs/runbooks')).map((name) => `docs/runbooks/${name}`);
 /** The shell block that sets the variables which the commands of all runbooks use. */
 const [PREPARATION] = blocksOf('docs/runbooks/README.md', 'sh');
-/** These blocks start something, or need servers of the reader's own. All others talk to the demo. */
-const NOT_FOR_THE_DEMO = /^(npm |DATABASE_URL=)/;
+/** These blocks start something, or need servers of the reader's own (`first-month.test.ts`). All others talk to the demo. */
+const NOT_FOR_THE_DEMO = /^(npm |DATABASE_URL=|api=)/;
 const COPIED = ['bin', 'src', 'config', 'queues', 'actors', 'examples', 'package.json'];
 /** A script that replaces npx, because each real call takes seconds. `test/start/launchers.test.ts` makes one. */
 const NPX = '#!/bin/sh\nshift\nexec node bin/rooftally.mjs "$@"\n';

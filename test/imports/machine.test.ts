@@ -1,0 +1,241 @@
+/** The import machine, through the operators' API, mostly with the kind `stations`. */
+import { expect } from 'chai';
+import { importActor } from '../../actors/import.ts';
+import { KINDS } from '../../src/actions/imports/kinds.ts';
+import { IMPORT_KINDS } from '../../src/domain/imports/import.ts';
+import { checkTaskOf } from '../../src/domain/imports/import-state.ts';
+import { TaskStatus } from '../../src/domain/task-status.ts';
+import { FencedOutError } from '../../src/errors.ts';
+import { readTable } from '../../src/files/read-table.ts';
+import { removeOldImports } from '../../src/store/imports/old-imports.ts';
+import type { StageHandler } from '../../src/tasks/stage-handler.ts';
+import { takeTurn } from '../../src/tasks/take-turn.ts';
+import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
+import type { TestStore } from '../support/database.ts';
+import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
+import { changeRow, makeMapping, makePartner } from '../support/factory.ts';
+import { importsOn } from '../support/imports.ts';
+import { until } from '../support/rooftally.ts';
+import { Imports, Slots } from '../support/tables.ts';
+import { getTask } from '../support/tasks.ts';
+import { addUser, signedInAs } from '../support/users.ts';
+
+const SLOT = { stage: 'import', partnerOrgId: '0', slotNo: 1 } as const;
+
+describe('imports: the machine', () => {
+  let testStore: TestStore;
+  let worker: TestEngine;
+  let plane: ControlPlane;
+  let imports: ReturnType<typeof importsOn>;
+
+  before(async () => {
+    testStore = await openToyStore();
+    worker = makeEngine(testStore.store);
+    plane = await startControlPlane({ engine: worker.engine });
+    imports = importsOn(plane, worker.engine);
+  });
+  after(async () => {
+    await plane.close();
+    await testStore.drop();
+  });
+
+  const download = async (path: string) => {
+    const headers = { authorization: `Bearer ${ADMIN_TOKEN}` };
+    const response = await fetch(`${plane.url}/admin/api/v1${path}`, { headers });
+    expect(response.status, path).to.equal(200);
+    return Buffer.from(await response.arrayBuffer());
+  };
+  const countImports = async () => (await plane.ask('GET', '/imports?limit=200')).body.items.length;
+  const takeTurnWith = (workLong: NonNullable<StageHandler['workLong']>, engine = worker.engine) =>
+    takeTurn(engine, { ...importActor('import'), workLong }, SLOT, { contended: false });
+
+  it('IMP-1 the file is kept byte for byte, and a second upload names the first', async () => {
+    // The notes make the file larger than one stored piece.
+    const rows = Array.from({ length: 600 }, (_, at) => `KEPT-${at},${'注'.repeat(330)}`);
+    const file = Buffer.from(['站号,说明', ...rows].join('\r\n'));
+    const first = await imports.check(`kind=stations&fileName=${encodeURIComponent('电站"\r\n.csv')}`, file);
+    expect(first).to.include({ state: 'CHECKED', fileBytes: file.length, sameFileAs: null });
+    expect((await download(`/imports/${first.id}/file`)).equals(file)).to.equal(true);
+    expect((await imports.check('kind=stations', file)).sameFileAs).to.equal(first.id);
+  });
+
+  it('IMP-1 an upload without a file, kind, partner or order leaves no import', async () => {
+    const before = await countImports();
+    for (const [query, file, code] of [
+      ['kind=stations', '', 'NO_FILE'],
+      ['kind=bills', 'a', 'PARTNER_NOT_NAMED'],
+      ['kind=bills&partner=NOBODY', 'a', 'NO_SUCH_PARTNER'],
+      ['kind=results', 'a', 'ORDER_NOT_NAMED'],
+      ['kind=stations&order=1', 'a', 'ORDER_NOT_WANTED'],
+    ] as const)
+      expect((await imports.upload(query, file)).body.code).to.equal(code);
+    expect((await imports.upload('', 'a')).status).to.equal(400);
+    expect(await countImports()).to.equal(before);
+  });
+
+  it('IMP-1 USR-4 operators import stations and mappings, and clerks the other kinds', async () => {
+    const { id } = await imports.check('kind=stations', '站号\nROLE-1');
+    for (const role of ['clerk', 'operator'] as const) {
+      const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, role, [role]));
+      const refused = [];
+      for (const kind of IMPORT_KINDS)
+        if ((await imports.upload(`kind=${kind}`, '', { headers })).body.code === 'ROLE_MISSING')
+          refused.push(kind);
+      expect(refused).to.deep.equal(role === 'clerk' ? IMPORT_KINDS.slice(0, 2) : IMPORT_KINDS.slice(2));
+      if (role === 'clerk')
+        for (const step of ['checks', 'start'])
+          expect((await plane.ask('POST', `/imports/${id}/${step}`, {}, { headers })).status).to.equal(403);
+    }
+  });
+
+  it('IMP-2 IMP-4 only the start changes data; it is done once, and audited', async () => {
+    const file = '站号,户主姓名\nONCE-1,甲\nONCE-2,乙\n,丙\n';
+    const checked = await imports.check('kind=stations&fileName=a.csv', file);
+    expect(checked.rows).to.deep.equal({ CREATED: 2, CHANGED: 0, UNCHANGED: 0, REFUSED: 1 });
+    expect((await imports.check('kind=stations', file)).rows.CREATED).to.equal(2);
+    await plane.ask('POST', `/imports/${checked.id}/start`, {});
+    expect(await imports.start(checked.id)).to.deep.include({
+      state: 'DONE',
+      rows: checked.rows,
+      pendingRows: 0,
+    });
+    expect((await imports.check('kind=stations', file)).rows).to.include({ CREATED: 0, UNCHANGED: 2 });
+    const audited = (await listAudit(testStore.store)).filter(({ action }) => action === 'IMPORT_START');
+    expect(audited.filter(({ target }) => target === checked.id).map(({ after }) => after)).to.deep.equal([
+      { importKind: 'stations', fileName: 'a.csv' },
+    ]);
+    expect((await plane.ask('POST', `/imports/${checked.id}/checks`, {})).body.code).to.equal(
+      'STARTED_ALREADY',
+    );
+  });
+
+  it('IMP-2 a refused file, a running check and a replaced check cannot be started', async () => {
+    const codeOfStart = async (id: string, body = {}) =>
+      (await plane.ask('POST', `/imports/${id}/start`, body)).body.code;
+    const refused = await imports.check('kind=stations', Buffer.from([0x89, 0x50, 0, 0, 1]));
+    expect([refused.state, refused.refusal?.code]).to.deep.equal(['REFUSED', 'UNREADABLE_FILE']);
+    expect(await codeOfStart(refused.id)).to.equal('IMPORT_NOT_CHECKED');
+    const { id } = (await imports.upload('kind=stations', '站号\nLATE-1')).body;
+    expect(await codeOfStart(id)).to.equal('IMPORT_NOT_CHECKED');
+    expect((await imports.checkAgain(id, {})).checkNo).to.equal(2);
+    expect(await codeOfStart(id, { checkNo: 1 })).to.equal('IMPORT_CHECKED_AGAIN');
+    expect((await imports.start(id, { checkNo: 2 })).rows.CREATED).to.equal(1);
+  });
+
+  it('IMP-3 IMP-4 an assigned heading is remembered for its partner, and the bills become one push', async () => {
+    const [own, other] = [await makePartner(testStore.store), await makePartner(testStore.store)];
+    await makeMapping(testStore.store, own.partnerOrgId, { partner_station_no: 'S-1' });
+    const file = (month: string) => `合作方站号,账期,本月到手\nS-1,${month},12.50\nS-2,${month},1\n`;
+    const ofOwn = `kind=bills&partner=${own.partnerOrgId}`;
+    const first = await imports.check(ofOwn, file('2026-01'));
+    expect(first).to.deep.include({ state: 'REFUSED', missingColumns: ['rent'] });
+    expect(first.columns[2]).to.deep.equal({ heading: '本月到手', name: null, samples: ['12.50', '1'] });
+    const assign = (id: string, name: string | null) =>
+      imports.checkAgain(id, { columns: [{ heading: '本月到手', name }] });
+    expect(await assign(first.id, 'rent')).to.include({ state: 'CHECKED', amount: '12.50' });
+    const done = await imports.start(first.id);
+    expect(done).to.deep.include({ state: 'DONE', pendingRows: 0, amount: '12.50' });
+    expect((await plane.ask('GET', `/pushes/${done.pushId}`)).status).to.equal(200);
+
+    const second = await imports.check(ofOwn, file('2026-02'));
+    expect(second.state).to.equal('CHECKED');
+    expect((await imports.check(`kind=bills&partner=${other.partnerOrgId}`, file('2026-02'))).state).to.equal(
+      'REFUSED',
+    );
+    expect((await assign(second.id, null)).state).to.equal('REFUSED');
+    expect(await imports.rowsOf(second.id)).to.deep.equal([]);
+    const unknown = await plane.ask('POST', `/imports/${second.id}/checks`, {
+      columns: [{ heading: 'a', name: 'b' }],
+    });
+    expect(unknown.body.code).to.equal('NO_SUCH_COLUMN');
+  });
+
+  it('IMP-5 the refused rows come with their own headings and reasons, and can be corrected and uploaded', async () => {
+    const { id } = await imports.run('kind=stations', '站号,户主姓名,生效月份\nFIX-1,甲,\nFIX-2,=1+1,去年\n');
+    for (const format of ['csv', 'xlsx']) {
+      const again = await imports.check(
+        'kind=stations',
+        await download(`/imports/${id}/refused-rows?format=${format}`),
+      );
+      expect(again.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: 0, REFUSED: 1 });
+    }
+    const text = String(await download(`/imports/${id}/refused-rows?format=csv&lang=zh`));
+    expect(text)
+      .to.contain('站号,户主姓名,生效月份,原文件行号,导入被拒原因')
+      .and.to.contain('FIX-2,"\t=1+1",去年,3,');
+    expect((await imports.run('kind=stations', text.replace('去年', ''))).rows).to.include({
+      CREATED: 1,
+      REFUSED: 0,
+    });
+  });
+
+  it('IMP-5 every heading of every template is recognised, in both languages', async () => {
+    for (const kind of IMPORT_KINDS)
+      for (const language of ['en', 'zh']) {
+        const template = await download(`/import-kinds/${kind}/template?format=csv&lang=${language}`);
+        const names = Object.keys(KINDS[kind].columns);
+        const bytes = Buffer.concat([template, Buffer.from(names.map(() => '1').join())]);
+        await using table = await readTable({ bytes }, KINDS[kind].columns);
+        expect(
+          table.layout.columns.map(({ name }) => name),
+          `${kind} ${language}`,
+        ).to.deep.equal(names);
+      }
+  });
+
+  it('ENG-21 a check that is interrupted by a shutdown costs no attempt, and begins again', async () => {
+    const { id } = (await imports.upload('kind=stations', '站号\nSTOP-1\nSTOP-2')).body;
+    const stopping = new AbortController();
+    await takeTurnWith(
+      (task, run) =>
+        importActor('import').workLong!(task, {
+          ...run,
+          transaction: async (name, work) => {
+            const result = await run.transaction(name, work);
+            if ((await imports.rowsOf(id)).length > 0) stopping.abort();
+            return result;
+          },
+        }),
+      { ...worker.engine, stopping: stopping.signal },
+    );
+    const task = await getTask(testStore.store, { taskCode: checkTaskOf(id, 1).taskCode });
+    expect(task).to.include({ status: TaskStatus.PENDING, retryCount: 0 });
+    expect((await imports.show(id)).state).to.equal('CHECKING');
+    await takeTurnWith(importActor('import').workLong!);
+    expect((await imports.show(id)).rows.CREATED).to.equal(2);
+  });
+
+  it('ENG-21 ENG-9 long work extends its lease, and writes nothing once the slot is lost', async () => {
+    const { store } = testStore;
+    const uploaded = await imports.upload('kind=stations', '站号\nLEASE-1');
+    const slotKey = { stage: 'import', partner_org_id: 0, slot_no: 1 };
+    const leaseEnd = async () =>
+      (await plane.ask('GET', '/slots?stage=import&held=true')).body.items[0].leaseEnd;
+    let lost: unknown;
+    const outcome = await takeTurnWith(
+      async (_task, run) => {
+        const first = await leaseEnd();
+        await until('the lease to be extended', 30_000, async () => (await leaseEnd()) > first || null);
+        await changeRow(store, Slots, slotKey, { lease_end: '2020-01-01' });
+        lost = await run.transaction('write', async () => 'written').catch((error) => error);
+      },
+      { ...worker.engine, limits: { ...worker.engine.limits, slotLeaseMs: 5_000 } },
+    );
+    expect([outcome, lost instanceof FencedOutError]).to.deep.equal(['FENCED', true]);
+    expect((await imports.settle(uploaded)).state).to.equal('CHECKED');
+  });
+
+  it('RET-1 IMP-1 after 90 days an import that was started keeps its file and totals, and another one is removed', async () => {
+    const done = await imports.run('kind=stations', '站号\nOLD-1');
+    const checked = await imports.check('kind=stations', '站号\nOLD-2');
+    await changeRow(testStore.store, Imports, { id: done.id }, { start_time: '2020-01-01' });
+    await changeRow(testStore.store, Imports, { id: checked.id }, { create_time: '2020-01-01' });
+    await removeOldImports(testStore.store);
+    expect((await plane.ask('GET', `/imports/${checked.id}`)).status).to.equal(404);
+    expect([(await imports.show(done.id)).rows, await imports.rowsOf(done.id)]).to.deep.equal([
+      done.rows,
+      [],
+    ]);
+    expect(String(await download(`/imports/${done.id}/file`))).to.equal('站号\nOLD-1');
+  });
+});
