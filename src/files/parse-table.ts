@@ -94,12 +94,7 @@ export async function parseTable(
         import('./formats/xlsx.ts'),
       ]);
       await refuseIfDamaged(async () =>
-        readXlsx(
-          await openZip(file, limits.unzippedBytesMax, onChunk),
-          builder,
-          limits.cellLengthMax,
-          output.scratchFd!,
-        ),
+        readXlsx(await openZip(file, limits.unzippedBytesMax, onChunk), builder, limits, output.scratchFd!),
       );
     }
   }

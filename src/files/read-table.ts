@@ -34,7 +34,7 @@ export type TableSource =
   | { readonly file: FileHandle }
   | { readonly bytes: Uint8Array };
 
-const ON_THE_SPOT_BYTES_MAX = 128 * 1024;
+const ON_THE_SPOT_BYTES_MAX = 64 * 1024;
 const SMALL_BYTES_MAX = 2 ** 20;
 const HEAP_MAX_MB = 192;
 const YOUNG_HEAP_MAX_MB = 12;

@@ -40,7 +40,7 @@ export function hasTypedValue(columns: readonly PlacedColumn[], values: readonly
 
 const NOTE_START =
   /^(?:(?:制表|制单|填表|填报|审核|复核|审批|批准|经办|负责|出纳|会计|财务|主管|单位|签字|签名|签章|盖章|打印|导出|备注|说明|注|提示|温馨提示|特别提示|日期|(?:总|成功|失败)笔数)[\p{Script=Han}()]{0,6} ?:|(?:制表|制单|填表|审核|复核|审批|经办|负责)人?$|(?:notes?|remarks?|source|signature|date|(?:prepared|checked|approved|reviewed|signed|printed|exported|generated)(?: by| on| at)?) ?:|第 ?[0-9]+ ?页|page [0-9]|共 ?[0-9]+ ?[笔条页行]|以下空白|[-=*_`]{3}|# )/iu;
-const CODE_LIKE = /^'?[\w./-]*[0-9][\w./-]*$/;
+const CODE_LIKE = /^(?=\D*[0-9])[\w./-]+$/;
 
 /** A signature line, a remark or the title of a part. */
 export function isNote(

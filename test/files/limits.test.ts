@@ -48,6 +48,8 @@ describe('files: limits', () => {
     const cases: [string | Buffer, string][] = [
       [csv(1235), '1,234'],
       [csv(100_000), '1 MiB'],
+      // These rows are refused before the text that they name is looked up.
+      [await sheet('<row><c t="s"><v>99</v></c></row>'.repeat(210_000)), '1,234'],
       [`站号,账期\nA1,${'7'.repeat(40_000)}`, '32,767'],
       [await sharing(1, 50_000_000), '32,767'],
       [await sheet('', { 'xl/comments1.xml': ' '.repeat(61 * 2 ** 20) }), '60 MiB'],

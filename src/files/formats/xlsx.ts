@@ -4,6 +4,7 @@
  */
 import { posix } from 'node:path';
 import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import type { TableLimits } from '../table.ts';
 import { tooMany, unreadable } from '../table-refusals.ts';
 import { type Attributes, attribute, CellText, isTrue, type MarkupHandler, parseMarkup } from './markup.ts';
 import { MergedCells, type MergedRange } from './merged-cells.ts';
@@ -17,10 +18,10 @@ import {
   UNCALCULATED,
 } from './number-formats.ts';
 import { SharedStrings } from './shared-strings.ts';
+import { positionOf, SheetSurvey } from './sheet-survey.ts';
 import type { ZipParts } from './zip-parts.ts';
 
 const SHEET_ROWS_MAX = 1_048_576;
-const MERGED_RANGES_MAX = 1_000_000;
 
 interface Workbook {
   readonly strings: SharedStrings;
@@ -35,7 +36,7 @@ interface Workbook {
 export async function readXlsx(
   zip: ZipParts,
   sink: SheetSink,
-  cellLengthMax: number,
+  limits: TableLimits,
   scratchFd: number,
 ): Promise<void> {
   const path = (await readRelations(zip, '')).find(({ type }) => type === 'officeDocument')?.path;
@@ -43,23 +44,29 @@ export async function readXlsx(
   const relations = await readRelations(zip, path);
   const partOf = (type: string) => relations.find((one) => one.type === type && zip.has(one.path))?.path;
   const { sheets, is1904, isUncalculated } = await readSheetList(zip, path);
+  const relationsById = new Map(relations.map((relation) => [relation.id, relation]));
+  const survey = new SheetSurvey(limits.rowsMax);
+  const rangesByPath = new Map<string, MergedRange[]>();
+  for (const { id, isHidden } of sheets) {
+    if (isHidden) continue;
+    const relation = relationsById.get(id);
+    if (relation === undefined || rangesByPath.has(relation.path)) throw unreadable();
+    if (relation.type === 'worksheet')
+      rangesByPath.set(relation.path, await survey.search(zip.read(relation.path)));
+  }
+  const { cellLengthMax } = limits;
   const workbook = {
     strings: await readStrings(zip, partOf('sharedStrings'), cellLengthMax, scratchFd),
     formats: await readFormats(zip, partOf('styles'), is1904),
     isUncalculated,
     cellLengthMax,
   };
-  const unread = new Map(relations.map((relation) => [relation.id, relation]));
-  const readPaths = new Set<string>();
   for (const { id, name, isHidden } of sheets) {
-    const relation = unread.get(id);
     sink.beginSheet({ name, isHidden });
-    if (!sink.wantsRows) continue;
-    if (relation === undefined || readPaths.has(relation.path.toLowerCase())) throw unreadable();
-    readPaths.add(relation.path.toLowerCase());
-    if (relation.type !== 'worksheet') continue;
-    const merged = new MergedCells(await findMergedRanges(zip.read(relation.path)));
-    await parseMarkup('xml', zip.read(relation.path), sheetHandler(workbook, merged, sink));
+    const sheetPath = relationsById.get(id)?.path ?? '';
+    const ranges = rangesByPath.get(sheetPath);
+    if (isHidden || ranges === undefined) continue;
+    await parseMarkup('xml', zip.read(sheetPath), sheetHandler(workbook, new MergedCells(ranges), sink));
   }
 }
 
@@ -70,7 +77,7 @@ async function readRelations(zip: ZipParts, path: string) {
   await parseMarkup('xml', zip.read(posix.join(folder, '_rels', `${posix.basename(path)}.rels`)), {
     open(name, { Id = '', Type = '', Target = '' }) {
       if (name !== 'Relationship') return;
-      const target = posix.resolve('/', folder, Target.replaceAll('\\', '/')).slice(1);
+      const target = posix.resolve('/', folder, Target.replaceAll('\\', '/')).slice(1).toLowerCase();
       relations.push({ id: Id, type: posix.basename(Type), path: target });
     },
   });
@@ -156,39 +163,6 @@ class CellValue {
     if (!text.includes('_x')) return text;
     return text.replace(/_x([0-9A-F]{4})_/gi, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
   }
-}
-
-/** The ranges stand after the rows, but are needed before them. Searching is many times faster than parsing. */
-async function findMergedRanges(chunks: AsyncIterable<string>): Promise<MergedRange[]> {
-  const mergeCell = /[<:]mergeCell\s[^<>]{0,200}?ref=["']([A-Z]{1,3})([0-9]+):([A-Z]{1,3})([0-9]+)["']/g;
-  const ranges: MergedRange[] = [];
-  let rest = '';
-  for await (const chunk of chunks) {
-    const text = rest + chunk;
-    let end = 0;
-    for (const found of text.includes('mergeCell') ? text.matchAll(mergeCell) : []) {
-      const [whole, left, top, right, bottom] = found;
-      ranges.push({
-        top: Number(top),
-        bottom: Number(bottom),
-        left: positionOf(left!),
-        right: positionOf(right!),
-      });
-      end = found.index + whole.length;
-    }
-    if (ranges.length > MERGED_RANGES_MAX)
-      throw tooMany({ en: 'merged cells', zh: '个合并单元格' }, MERGED_RANGES_MAX);
-    rest = text.slice(Math.max(end, text.length - 300));
-  }
-  return ranges;
-}
-
-/** The column of an address such as `B7`, counted from 0. */
-function positionOf(address: string): number {
-  let number = 0;
-  for (let at = 0; address.charCodeAt(at) >= 65; at++) number = number * 26 + (address.charCodeAt(at) & 31);
-  if (number === 0) throw unreadable();
-  return number - 1;
 }
 
 /** A row or cell without an address `r` follows the one before it. */
