@@ -29,7 +29,7 @@ export interface ParseOutput {
 type Source = Pick<TableLayout, 'format' | 'encoding'>;
 
 /** A zip file, or a compound file: the old XLS format, and XLSX with a password. */
-function findWorkbookFormat(file: FileBytes): 'xlsx' | 'xls' | null {
+export function findWorkbookFormat(file: FileBytes): 'xlsx' | 'xls' | null {
   const start = file.read(0, 8).toString('hex');
   return start.startsWith('504b0304') ? 'xlsx' : start === 'd0cf11e0a1b11ae1' ? 'xls' : null;
 }

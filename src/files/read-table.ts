@@ -4,26 +4,17 @@
  * The formats (`formats/`) deliver rows of cells. `sheet-reader.ts` finds the headings and reads the rows below them,
  * and `table-builder.ts` joins the sheets. The whole file is checked before the caller gets a row.
  *
- * A small CSV file is read on the spot. Every other file is read in a worker thread with limits on time and memory, so
+ * A small CSV file is read on the spot. Every other file is read in a worker with limits on time and memory, so
  * that no file can block or crash the server; its rows wait in a temporary file (FIL-9).
  */
 import { type FileHandle, open } from 'node:fs/promises';
-import { Worker } from 'node:worker_threads';
-import { RefusedError } from '../errors.ts';
 import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
-import { findFormat, type ParseRequest, parseTable } from './parse-table.ts';
+import { findFormat, findWorkbookFormat, type ParseRequest, parseTable } from './parse-table.ts';
+import { runWorker } from './run-worker.ts';
 import type { StoredRow } from './sheet-reader.ts';
 import type { FileTable, ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
 import type { TableIndex } from './table-builder.ts';
-import {
-  headingsMissing,
-  headingTwice,
-  noFile,
-  TABLE_LIMITS,
-  tooMany,
-  tooManyBytes,
-} from './table-refusals.ts';
-import type { ThreadInput, ThreadMessage } from './table-thread.ts';
+import { headingsMissing, headingTwice, noFile, TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
 import { Turns } from './turns.ts';
 
 export { normaliseHeading } from './headings.ts';
@@ -36,11 +27,8 @@ export type TableSource =
 
 const ON_THE_SPOT_BYTES_MAX = 64 * 1024;
 const SMALL_BYTES_MAX = 2 ** 20;
-const HEAP_MAX_MB = 192;
-const YOUNG_HEAP_MAX_MB = 12;
-const SILENCE_MAX_S = 30;
 
-/** Each thread needs memory, so few run at once. Small files have their own turns, and never wait for large ones. */
+/** Each worker needs memory, so few run at once. Small files have their own turns, and never wait for large ones. */
 const TURNS = { small: new Turns(2), large: new Turns(2) };
 
 /** Where the groups of rows are kept. */
@@ -116,10 +104,10 @@ async function readSource(
   using _turn = await TURNS[size <= SMALL_BYTES_MAX ? 'small' : 'large'].take(options.signal);
   await using copy = 'bytes' in source ? await openTemporaryFile(options.temporaryDir) : null;
   if ('bytes' in source) await copy!.writeFile(source.bytes);
-  return await readInThread((given ?? copy)!, size, request, options);
+  return await readInWorker((given ?? copy)!, size, request, options);
 }
 
-async function readInThread(
+async function readInWorker(
   file: FileHandle,
   size: number,
   request: ParseRequest,
@@ -129,7 +117,9 @@ async function readInThread(
   const rows = await openTemporaryFile(options.temporaryDir);
   try {
     const input = { request, size, fileFd: file.fd, rowsFd: rows.fd, scratchFd: scratch.fd };
-    const { index, offsets } = await runThread(input, options);
+    const { buffer: start } = await file.read(Buffer.alloc(8), 0, 8, 0);
+    const isXls = findWorkbookFormat(bytesInMemory(start)) === 'xls';
+    const { index, offsets } = await runWorker(input, isXls, options);
     options.onProgress?.(index.rowCount);
     const readGroup = async (no: number) => {
       const bytes = Buffer.allocUnsafe(offsets[no + 1]! - offsets[no]!);
@@ -140,53 +130,6 @@ async function readInThread(
   } catch (error) {
     await rows.close();
     throw error;
-  }
-}
-
-async function runThread(input: ThreadInput, { signal, onProgress }: ReadOptions) {
-  signal?.throwIfAborted();
-  const { promise, resolve, reject } = Promise.withResolvers<Extract<ThreadMessage, { index: unknown }>>();
-  const thread = new Worker(new URL('./table-thread.ts', import.meta.url), {
-    workerData: input,
-    // A library prints parts of a damaged file, which must not reach the log.
-    stdout: true,
-    stderr: true,
-    resourceLimits: { maxOldGenerationSizeMb: HEAP_MAX_MB, maxYoungGenerationSizeMb: YOUNG_HEAP_MAX_MB },
-  });
-  thread.stdout.resume();
-  thread.stderr.resume();
-  const tooSlow = () =>
-    reject(tooMany({ en: 'seconds for one step of reading', zh: '秒（单步读取时间）' }, SILENCE_MAX_S));
-  const timer = setTimeout(tooSlow, SILENCE_MAX_S * 1000);
-  const abort = () => reject(signal!.reason);
-  signal?.addEventListener('abort', abort);
-  thread.on('message', (message: ThreadMessage) => {
-    timer.refresh();
-    if ('index' in message) return resolve(message);
-    if ('refusal' in message) {
-      const { kind, code, detail, members } = message.refusal;
-      return reject(new RefusedError(kind, code, detail, members));
-    }
-    try {
-      onProgress?.(message.rowCount);
-    } catch (error) {
-      reject(error);
-    }
-  });
-  thread.on('error', (error: NodeJS.ErrnoException) => {
-    const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
-    reject(
-      isOutOfMemory ? tooMany({ en: 'MiB of memory for reading', zh: 'MiB 读取内存' }, HEAP_MAX_MB) : error,
-    );
-  });
-  thread.on('exit', () => reject(new Error('The thread that reads a table ended without an answer')));
-  try {
-    return await promise;
-  } finally {
-    signal?.removeEventListener('abort', abort);
-    // The thread must have ended before its files are closed, because their numbers are then given to other files.
-    await thread.terminate();
-    clearTimeout(timer);
   }
 }
 

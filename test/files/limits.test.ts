@@ -1,6 +1,14 @@
 /** Files that are refused as a whole, and what reading costs. */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -63,6 +71,13 @@ describe('files: limits', () => {
       expect(kind).to.equal('too-large');
       for (const text of [detail.en, detail.zh]) expect(text).to.contain(limit);
     }
+  });
+
+  it('FIL-8 a damaged XLS file that fills the heap of its library is refused, and this process lives on', async () => {
+    const file = readFileSync(join(import.meta.dirname, 'samples/payments/legacy.xls'));
+    file[1647] = 0o75;
+    file[2730] = 0o345;
+    expect((await refusalOf(file)).code).to.equal('UNREADABLE_FILE');
   });
 
   it('FIL-9 texts that do not fit into memory are read from a temporary file', async () => {

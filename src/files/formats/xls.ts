@@ -1,5 +1,6 @@
 /** Reads a workbook of Excel 97-2003 with SheetJS, which keeps all of it in memory. */
-import { type CellObject, read, SSF } from '@e965/xlsx';
+import { runInNewContext } from 'node:vm';
+import { type CellObject, read, SSF, type WorkBook } from '@e965/xlsx';
 import type { FileBytes } from '../file-bytes.ts';
 import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
 import { unreadable, xlsTooLarge } from '../table-refusals.ts';
@@ -7,6 +8,8 @@ import { MergedCells } from './merged-cells.ts';
 import { BUILT_IN, builtInPattern, type NumberFormat, numberFormats } from './number-formats.ts';
 
 const BYTES_MAX = 16 * 2 ** 20;
+const TIME_MAX_MS = 8_000;
+const TIME_PER_MIB_MS = 3_000;
 const ERRORS: Readonly<Record<number, string>> = {
   0: '#NULL!',
   7: '#DIV/0!',
@@ -20,14 +23,14 @@ export function readXls(file: FileBytes, sink: SheetSink): void {
   if (file.size > BYTES_MAX) throw xlsTooLarge(BYTES_MAX);
   // The library does not know the date formats that only a Chinese Excel has built in, such as 2026年10月.
   for (const [pattern, ids] of BUILT_IN) for (const id of ids) SSF.load(pattern, id);
-  const workbook = read(file.read(0, file.size), {
-    dense: true,
-    cellNF: true,
-    cellText: false,
-    cellFormula: false,
-    // Hidden rows are reported only with the styles.
-    cellStyles: true,
-  });
+  // Hidden rows are reported only with the styles.
+  const options = { dense: true, cellNF: true, cellText: false, cellFormula: false, cellStyles: true };
+  // Damage can send the library into an endless loop, which must also end if the parent process is gone.
+  const workbook: WorkBook = runInNewContext(
+    'parse()',
+    { parse: () => read(file.read(0, file.size), options) },
+    { timeout: Math.round(TIME_MAX_MS + (TIME_PER_MIB_MS * file.size) / 2 ** 20) },
+  );
   const formatOf = numberFormats(Boolean(workbook.Workbook?.WBProps?.date1904));
   for (const [at, name] of workbook.SheetNames.entries()) {
     const sheet = workbook.Sheets[name];

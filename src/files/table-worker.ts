@@ -1,11 +1,12 @@
-/** The worker thread that `read-table.ts` starts for a file. The files that it uses are opened and closed there. */
+/** The thread or process that `run-worker.ts` starts for a file. Its parent opens and closes the files that it uses. */
+import { once } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
 import { RefusedError } from '../errors.ts';
 import { appendSync, bytesOnDisk } from './file-bytes.ts';
 import { type ParseRequest, parseTable } from './parse-table.ts';
 import type { TableIndex } from './table-builder.ts';
 
-export interface ThreadInput {
+export interface WorkerInput {
   readonly request: ParseRequest;
   readonly size: number;
   readonly fileFd: number;
@@ -13,7 +14,7 @@ export interface ThreadInput {
   readonly scratchFd: number;
 }
 
-export type ThreadMessage =
+export type WorkerMessage =
   | { readonly rowCount: number }
   | { readonly refusal: Pick<RefusedError, 'kind' | 'code' | 'detail' | 'members'> }
   /** Group n of the rows lies between the offsets n and n + 1. */
@@ -21,8 +22,10 @@ export type ThreadMessage =
 
 const PROGRESS_INTERVAL_MS = 250;
 
-const { request, size, fileFd, rowsFd, scratchFd } = workerData as ThreadInput;
-const send = (message: ThreadMessage) => parentPort!.postMessage(message);
+const input: WorkerInput = parentPort === null ? (await once(process, 'message'))[0] : workerData;
+const { request, size, fileFd, rowsFd, scratchFd } = input;
+const send = (message: WorkerMessage) =>
+  parentPort === null ? process.send!(message) : parentPort.postMessage(message);
 const offsets = [0];
 let reportedAt = 0;
 
