@@ -8,7 +8,6 @@ export const stationPath = (stationId: string, month?: string) =>
 export const pushPath = (pushId: string) => `/pushes/${pushId}`;
 export const bulkActionPath = (id: string) => `/bulk-actions/${id}`;
 export const partnerPath = (partnerOrgId: string) => `/partners/${partnerOrgId}`;
-export const mappingImportPath = (importId: string) => `/station-mappings/imports/${importId}`;
 export const orderPath = (paymentOrderId: string) => `/payment-orders/${paymentOrderId}`;
 export const sessionPath = (sessionId: string) => `/payment-sessions/${sessionId}`;
 export const importPath = (importId: string) => `/imports/${importId}`;

@@ -1,5 +1,6 @@
 /** Which address shows which page. Each page is loaded when it is first opened. */
 import { createBrowserRouter, Navigate } from 'react-router';
+import { ToImport, ToMappingImports, ToResultsImport } from './imports/former-addresses.tsx';
 import { BrokenPage } from './shell/broken-page.tsx';
 import { NotFoundPage } from './shell/not-found-page.tsx';
 import { Shell } from './shell/shell.tsx';
@@ -39,10 +40,7 @@ export const router = createBrowserRouter(
           path: 'payment-orders/:orderId',
           lazy: async () => ({ Component: (await import('./pages/order.tsx')).OrderPage }),
         },
-        {
-          path: 'payment-orders/:orderId/results',
-          lazy: async () => ({ Component: (await import('./pages/order-results.tsx')).OrderResultsPage }),
-        },
+        { path: 'payment-orders/:orderId/results', element: <ToResultsImport /> },
         {
           path: 'payment-sessions',
           lazy: async () => ({ Component: (await import('./pages/sessions.tsx')).SessionsPage }),
@@ -61,15 +59,19 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./pages/partner.tsx')).PartnerPage }),
         },
         {
-          path: 'station-mappings/imports',
-          lazy: async () => ({
-            Component: (await import('./pages/mapping-imports.tsx')).MappingImportsPage,
-          }),
+          path: 'imports',
+          lazy: async () => ({ Component: (await import('./imports/imports-page.tsx')).ImportsPage }),
         },
         {
-          path: 'station-mappings/imports/:importId',
-          lazy: async () => ({ Component: (await import('./pages/mapping-import.tsx')).MappingImportPage }),
+          path: 'imports/new',
+          lazy: async () => ({ Component: (await import('./imports/new-import-page.tsx')).NewImportPage }),
         },
+        {
+          path: 'imports/:importId',
+          lazy: async () => ({ Component: (await import('./imports/import-page.tsx')).ImportPage }),
+        },
+        { path: 'station-mappings/imports', element: <ToMappingImports /> },
+        { path: 'station-mappings/imports/:importId', element: <ToImport /> },
         {
           path: 'earlier-payments',
           lazy: async () => ({

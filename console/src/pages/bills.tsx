@@ -5,6 +5,7 @@ import { PAYABLE_STATUSES } from '../../../src/domain/payment-status.ts';
 import { listPartnerBillsInfiniteOptions, type PartnerBill } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
+import { ImportButton } from '../imports/import-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { VerifyAllButton } from '../parts/bulk-buttons.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
@@ -48,6 +49,7 @@ export function BillsPage() {
       about={words.about}
       actions={
         <>
+          <ImportButton kind="bills" partnerOrgId={filters.partnerOrgId} />
           <VerifyAllButton choice={listFilters} />
           <WithRole role="clerk" label={payments.start.payThese}>
             <PayThese filters={filters} />

@@ -5,6 +5,7 @@ import { AMOUNT_SUFFIXES } from '../../../src/domain/compared-amounts.ts';
 import { type Difference, listDifferencesInfiniteOptions } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
+import { ImportButton } from '../imports/import-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
@@ -48,7 +49,12 @@ export function DifferencesPage() {
     <Page
       title={words.title}
       about={words.about}
-      actions={<ExportButtons list="differences" filters={filters} />}
+      actions={
+        <>
+          <ImportButton kind="own-bills" partnerOrgId={filters.partnerOrgId} />
+          <ExportButtons list="differences" filters={filters} />
+        </>
+      }
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <div className="filters">

@@ -10,9 +10,9 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
+import { ImportButton } from '../imports/import-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { PartnerField, StationsField } from '../parts/filter-fields.tsx';
-import { LinkButton } from '../parts/link-button.tsx';
 import { Page } from '../parts/page.tsx';
 import { BILL_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
@@ -25,14 +25,13 @@ import { WaitingBills } from './mapping/waiting-bills.tsx';
 
 export function MappingsPage() {
   const { mappings: words, station: stationWords, filters: labels } = useTexts();
-  const { mappingForms: forms, imports } = useTexts();
+  const { mappingForms: forms } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'incomplete', 'stationSelection']);
   // The mapping that the user has just saved. A notice offers to retry the bills that waited for it.
   const [saved, setSaved] = useState<WrittenStationMapping | null>(null);
   const listFilters = { ...filters, incomplete: filters.incomplete === 'true' ? 'true' : undefined } as const;
   const query = useInfiniteQuery({ ...listStationMappingsInfiniteOptions({ query: listFilters }), ...PAGED });
-  const ofPartner = filters.partnerOrgId === undefined ? '' : `?partnerOrgId=${filters.partnerOrgId}`;
   return (
     <Page
       title={words.title}
@@ -40,7 +39,7 @@ export function MappingsPage() {
       actions={
         <>
           <CreateMapping partnerOrgId={filters.partnerOrgId} onSaved={setSaved} />
-          <LinkButton to={`/station-mappings/imports${ofPartner}`}>{imports.title}</LinkButton>
+          <ImportButton kind="mappings" partnerOrgId={filters.partnerOrgId} />
           <ExportButtons list="station-mappings" filters={listFilters} />
         </>
       }

@@ -18,11 +18,10 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { orderPath } from '../links.ts';
+import { ImportButton } from '../imports/import-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { StationsField } from '../parts/filter-fields.tsx';
-import { LinkButton } from '../parts/link-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { LockReleasesButton } from '../parts/lock-releases-button.tsx';
 import { Page } from '../parts/page.tsx';
@@ -194,7 +193,7 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
             {acceptsResults && order.auditStatus === 'APPROVED' && order.locks.held > 0 && mayPay ? (
               <>
                 <PaymentResults {...resultProps} />
-                <LinkButton to={`${orderPath(order.id)}/results`}>{payments.order.import}</LinkButton>
+                <ImportButton kind="results" paymentOrderId={order.id} />
               </>
             ) : null}
             <ExportButtons list={`payment-orders/${order.id}/bills`} filters={filters} />

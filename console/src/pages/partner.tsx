@@ -4,6 +4,7 @@ import { Card, Flex } from 'antd';
 import { Link, useParams } from 'react-router';
 import { type ListedPartner, listAnyPushesOptions, showPartnerOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
+import { ImportButton } from '../imports/import-button.tsx';
 import { pushPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
@@ -26,7 +27,10 @@ export function PartnerPage() {
       about={partner === undefined ? undefined : words.ofCode(partner.orgCode, partner.partnerOrgId)}
       actions={
         partner === undefined ? null : (
-          <PauseButton target={{ partnerOrgId, partnerName: partner.name }} paused={partner.paused} />
+          <>
+            <ImportButton partnerOrgId={partnerOrgId} />
+            <PauseButton target={{ partnerOrgId, partnerName: partner.name }} paused={partner.paused} />
+          </>
         )
       }
     >

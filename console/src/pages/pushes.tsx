@@ -6,6 +6,7 @@ import { type ListedPush, listAnyPushesInfiniteOptions } from '../api/client.ts'
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
+import { ImportButton } from '../imports/import-button.tsx';
 import { pushPath } from '../links.ts';
 import { AmountWithCount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
@@ -33,7 +34,12 @@ export function PushesPage() {
     <Page
       title={pushes.title}
       about={pushes.about}
-      actions={<ExportButtons list="pushes" filters={listFilters} />}
+      actions={
+        <>
+          <ImportButton kind="bills" partnerOrgId={filters.partnerOrgId} />
+          <ExportButtons list="pushes" filters={listFilters} />
+        </>
+      }
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <div className="filters">

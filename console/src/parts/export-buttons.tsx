@@ -6,10 +6,12 @@ interface ExportProps {
   /** Path of the list below /admin/api/v1. */
   readonly list: string;
   readonly filters: Readonly<Record<string, string | undefined>>;
+  /** False if another button is the main one of the page. */
+  readonly isMain?: boolean;
 }
 
 /** Buttons that download the whole filtered list as a file, in the language of the page. */
-export function ExportButtons({ list, filters }: ExportProps) {
+export function ExportButtons({ list, filters, isMain = true }: ExportProps) {
   const { language, texts } = useLanguage();
   const address = (format: 'xlsx' | 'csv') => {
     const activeFilters = Object.entries(filters).filter(
@@ -20,7 +22,7 @@ export function ExportButtons({ list, filters }: ExportProps) {
   };
   return (
     <>
-      <Button type="primary" icon={<DownloadOutlined />} href={address('xlsx')}>
+      <Button type={isMain ? 'primary' : 'default'} icon={<DownloadOutlined />} href={address('xlsx')}>
         {texts.filters.excel}
       </Button>
       <Button href={address('csv')}>{texts.filters.csv}</Button>

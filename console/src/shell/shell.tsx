@@ -16,6 +16,7 @@ import {
   ShopOutlined,
   SunOutlined,
   TeamOutlined,
+  UploadOutlined,
   UserOutlined,
 } from '@ant-design/icons';
 import { Button, Flex, Tooltip } from 'antd';
@@ -30,6 +31,7 @@ import { SearchBox } from './search-box.tsx';
 
 const PAGES = [
   { path: '/today', text: 'today', icon: <CalendarOutlined /> },
+  { path: '/imports', text: 'imports', icon: <UploadOutlined /> },
   { path: '/pushes', text: 'pushes', icon: <InboxOutlined /> },
   { path: '/missing', text: 'missing', icon: <AlertOutlined /> },
   // Differences below 1 yuan are hidden at first, because clerks look for larger ones.

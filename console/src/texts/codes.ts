@@ -16,7 +16,6 @@ import type {
   MonthOutcome,
   PartnerBill,
   PaymentOrderDetail,
-  PaymentResultReceipt,
   PaymentSession,
   PaymentSessionDetail,
   PushRow,
@@ -28,7 +27,6 @@ export type { ReasonAgainstPayment } from '../api/client.ts';
 export type Actor = ApiActor;
 export type BatchPhase = PaymentSessionDetail['phases'][number]['batchPhase'];
 export type BatchStatus = PaymentSessionDetail['phases'][number]['batchStatus'];
-export type ReceiptStatus = PaymentResultReceipt['status'];
 export type DifferenceStatus = ApiDifferenceStatus;
 export type LockStatus = ApiLockStatus;
 export type OrderState = PaymentOrderDetail['orderState'];

@@ -41,6 +41,7 @@ export const en: Texts = {
     audit: 'Audit',
     users: 'Users',
     operations: 'Operations',
+    imports: 'Imports',
     bulkActions: 'Bulk actions',
     ownStations: 'Our stations',
     partners: 'Partners',

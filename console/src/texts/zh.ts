@@ -84,6 +84,7 @@ export const zh = {
     audit: '操作记录',
     users: '用户',
     operations: '运行状况',
+    imports: '导入',
     bulkActions: '批量操作',
     ownStations: '我方电站',
     partners: '合作方',

@@ -1,52 +1,163 @@
-/** English texts for importing station mappings from a file. `../zh/imports.ts` defines the entries and their types. */
-import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/imports/import-words.ts';
+/** English texts for importing files. `../zh/imports.ts` defines the entries and their types. */
+import {
+  IMPORT_KIND_WORDS,
+  IMPORT_STATE_WORDS,
+  ROW_OUTCOME_WORDS,
+} from '../../../../src/domain/imports/import-words.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { ImportTexts } from '../zh/imports.ts';
 import { counted } from './counted.ts';
 
 export const imports: ImportTexts = {
-  title: 'Import station mappings',
-  about: 'The file is checked first; nothing is changed before you start the import.',
-  choose: 'Choose a CSV or Excel file',
-  chosen: (name) => `File: ${name}`,
-  partnerFirst: 'Choose the partner first.',
-  columns:
-    'You can use the exported list of station mappings: correct it and upload it. Only the column “Partner’s station number” is required. An empty cell changes nothing.',
-  check: 'Check the file',
-  checking: 'Checking…',
+  title: 'Imports',
+  about: 'Upload an Excel or CSV file. It is checked first, and nothing is saved until you confirm.',
+  importFile: 'Import a file',
   earlier: 'Earlier imports',
   noneYet: 'Nothing has been imported yet.',
-  of: (partner) => `Station mappings of ${partner}`,
-  uploaded: (by, time) => `Uploaded by ${by}, ${time}`,
-  started: (by, time, reason) => `Started by ${by}, ${time}: ${reason}`,
+  file: 'File',
+  kind: 'Content',
+  amount: 'Amount',
+  kindNames: wordsIn('en', IMPORT_KIND_WORDS),
   outcomes: wordsIn('en', ROW_OUTCOME_WORDS),
-  states: wordsIn('en', IMPORT_STATE_WORDS),
-  willChange: (created, changed) => `${counted(created, 'mapping')} will be created, and ${changed} changed.`,
-  nothingToDo: 'There is nothing to change.',
-  refusedToo: (count) =>
-    `${counted(count, 'row')} refused, not to be imported. Correct them as explained and upload them again.`,
-  running: (left) => `In progress: ${counted(left, 'row')} left. You can close this page.`,
-  done: 'The import is done.',
+  states: { ...wordsIn('en', IMPORT_STATE_WORDS), CHECKED: 'Not confirmed' },
+  kinds: {
+    stations: {
+      action: 'Import our stations',
+      about:
+        'Our stations with their households and project companies, one in each row. If a partner is named, the station mappings are created too.',
+      see: 'Show our stations',
+      amount: 'Total',
+    },
+    mappings: {
+      action: 'Import station mappings',
+      about:
+        'Which of our stations a partner’s number means. You can export the list of mappings, correct it and upload it. An empty cell changes nothing.',
+      see: 'Show the mappings',
+      amount: 'Total',
+    },
+    'own-bills': {
+      action: 'Import our bills',
+      about:
+        'The rent that we have calculated, one row for each station and month. The partner’s bills are compared with it.',
+      see: 'Show the differences',
+      amount: 'Total rent',
+    },
+    bills: {
+      action: 'Import partner’s bills',
+      about:
+        'The bills that a partner has sent, one row for each station and month. The file becomes a push of this partner.',
+      see: 'Show the push',
+      amount: 'Total rent',
+    },
+    'earlier-payments': {
+      action: 'Import earlier payments',
+      about: 'Rent that was paid before Rooftally. These amounts are not paid again.',
+      see: 'Show the earlier payments',
+      amount: 'Total paid',
+    },
+    results: {
+      action: 'Import the bank’s results',
+      about:
+        'What the bank has paid, one row for each bill. You can also export the order’s bills, fill in “Payment result” and “Paid at”, and upload that file.',
+      see: 'Show the payment order',
+      amount: 'Total paid',
+    },
+  },
+  whichKind: 'What is in the file?',
+  needs: {
+    partner: 'The partner to which the file belongs.',
+    'partner-or-column':
+      'The partner to which the file belongs. Not needed if the file has a column “Partner”.',
+    order: 'The payment order to which the results belong.',
+  },
+  first: { partner: 'Choose the partner first.', order: 'Choose the payment order first.' },
+  noOrders: 'There is no approved payment order.',
+  drop: 'Drop the file here, or',
+  choose: 'Choose a file',
+  uploading: 'Uploading…',
+  limits: (rows, megabytes) => `Excel or CSV, up to ${rows} rows and ${megabytes} MB`,
+  oneFile: 'Upload one file at a time.',
+  tooLarge: (megabytes) => `The file is larger than ${megabytes} MB. Split it and upload the parts.`,
+  columns: 'The columns that a file can have',
+  columnsAbout:
+    'The template is optional. Columns can be in any order, and you can assign unknown headings after the upload.',
+  template: 'Download the template',
+  heading: 'Heading',
+  content: 'Value',
+  required: (heading) => `${heading} (required)`,
+  columnKinds: {
+    text: 'Text',
+    code: 'Number or code',
+    amount: 'Yuan, such as 1234.50',
+    decimal: 'Number',
+    month: 'Month, such as 2026-09',
+    time: 'Date, such as 2026-10-15',
+  },
+  uploaded: (by, time) => `Uploaded by ${by}, ${time}`,
+  started: (by, time, reason) => `Confirmed by ${by}, ${time}${reason === null ? '' : `: ${reason}`}`,
+  original: 'Download the original file',
+  reading: 'Reading the file…',
+  checking: (done, total) => `Checking: ${done} of ${counted(total, 'row')}`,
+  running: (done, total) => `Importing: ${done} of ${counted(total, 'row')}. You can close this page.`,
+  extent: (rows, amount) => `${counted(rows, 'row')}${amount === null ? '' : ` with ${amount}`}`,
+  checked: (extent) => `Nothing is saved yet. Confirm to import ${extent}.`,
+  done: (extent) => `Imported ${extent}.`,
+  nothingToDo: 'There is nothing new to import.',
+  refusedToo: (rows) =>
+    `${counted(rows, 'row')} refused and left out. Download the refused rows, correct them and upload them again.`,
+  refused: 'This file cannot be imported. Nothing was saved.',
+  needsHeadings: 'Say below what the columns mean.',
   stopped: 'The import is stopped. Resume its task on the page “Tasks”.',
   failed:
     'The import could not be completed; the page “Tasks” shows the reason. A retry continues where it stopped.',
-  ignored: (headings) => `Columns that were not read: ${headings}`,
-  start: 'Start import',
-  startAbout: (created, changed) =>
-    `Creates ${counted(created, 'mapping')} and changes ${changed}. Mappings that somebody has changed since the check are left out and listed.`,
+  seeTasks: 'Show the tasks',
+  refusedAmount: 'Refused amount',
+  refusedRows: 'Download the refused rows',
+  uploadCorrected: 'Upload the corrected file',
+  uploadAnother: 'Upload another file',
+  confirm: 'Confirm import',
+  confirmTitle: (extent) => `Import ${extent}?`,
+  confirmAbout: (created, changed) =>
+    `${created} new, ${changed} changed. Each row is checked again when it is saved.`,
+  billsReplaced: 'A changed bill replaces the former one and must be verified again.',
+  unreadMoney: (headings) =>
+    `Not read, but it looks like money: ${headings.map((heading) => `“${heading}”`).join(', ')}.`,
+  unreadMoneyAbout:
+    'If it changes what is payable, as a deduction does, say below what it means before you confirm.',
+  sameFile: 'This file was imported before.',
+  seeSameFile: 'Show that import',
+  allPaidAbout:
+    'The file does not say whether each payment succeeded. If some failed, add a column “Payment result” and upload it again.',
+  allPaid: 'All payments in this file succeeded',
+  mayBeOld: (rows) =>
+    `The bills of ${counted(rows, 'row')} had results in an earlier payment order. This may be an old file.`,
+  confirmResults: 'Confirm for this order',
+  confirmResultsAbout:
+    'Check with the bank that these results belong to this payment, and write down how you know.',
+  resultsConfirmed: (reason) => `Confirmed as results of this order: ${reason}`,
+  headings: 'What the columns mean',
+  headingsAbout:
+    'Correct what is wrong. The file is checked again, and your choice is kept for the partner’s next file of this kind.',
+  headingInFile: 'Heading in the file',
+  readAs: 'Read as',
+  readAsOf: (heading) => `Read “${heading}” as`,
+  unread: 'Not read',
+  samples: 'First values',
+  emptyColumn: '(empty column)',
   rows: 'Result of each row',
+  allRows: 'All rows',
   noRows: 'There are no such rows.',
   row: 'Row',
   station: 'Partner’s station number',
   result: 'Result',
   details: 'Explanation',
   fields: {
+    partnerQueryStatus: 'Verification',
+    newProjectCompany: 'New project company',
+    platformStationId: 'Our station',
     partnerStationId: 'Partner’s station id',
-    platformStationId: 'Platform station',
     projectCompanyId: 'Project company’s id',
     projectCompanyName: 'Project company',
-    activeFromMonth: 'First month',
-    activeToMonth: 'Last month',
     overlapReason: 'Reason for overlap',
   },
 };

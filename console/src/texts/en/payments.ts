@@ -3,7 +3,7 @@
  * and their types.
  */
 import { REASON_AGAINST_WORDS } from '../../../../src/domain/words/payments.ts';
-import type { BatchPhase, BatchStatus, ReceiptStatus } from '../codes.ts';
+import type { BatchPhase, BatchStatus } from '../codes.ts';
 import type { payments as chinese } from '../zh/payments.ts';
 import { counted } from './counted.ts';
 
@@ -21,13 +21,6 @@ const PHASE_STATES: Readonly<Record<BatchStatus, string>> = {
   FAILED: 'not successful',
   DONE: 'done',
   CANCELLED: 'cancelled',
-};
-
-const RECEIPTS: Readonly<Record<ReceiptStatus, string>> = {
-  PAID: 'Paid',
-  FAILED: 'Payment failed',
-  ALREADY_RECORDED: 'Recorded before',
-  REFUSED: 'Not recorded',
 };
 
 const bills = (count: string) => counted(count, 'bill');
@@ -154,31 +147,6 @@ export const payments: typeof chinese = {
     failureReason: (household) => `Why the payment to ${household} failed`,
     failureReasonHint: 'The bank’s reason (optional)',
     paidAmount: (household) => `Amount paid to ${household}`,
-    import: 'Payment results from a file',
-  },
-  file: {
-    title: 'Payment results from a file',
-    about:
-      'Upload an XLSX or CSV file with one row for each bill. The easiest way: export the bills of the payment order, fill in “Amount”, “Payment result” and “Paid at”, and upload the file. Where a payment failed, “Why the payment failed” can hold the bank’s reason.',
-    choose: 'Choose a file',
-    reading: 'Reading the file…',
-    check: (paid, amount, failed) =>
-      `To be recorded: ${bills(paid)} paid, ${amount} in total; ${failed} payments failed.`,
-    done: (paid, amount, failed) =>
-      `Recorded: ${bills(paid)} paid, ${amount} in total; ${failed} payments failed.`,
-    refused: (count) => `Rows with errors, not recorded: ${count}`,
-    known: (count) => `Rows that were recorded before: ${count}`,
-    ignored: (headings) => `Columns that are not used: ${headings}`,
-    record: 'Record',
-    recordTitle: 'Record the payment results?',
-    back: 'Back to the payment order',
-    nothing: 'The file has no rows that can be recorded.',
-    row: 'Row',
-    result: 'Result',
-    why: 'Explanation',
-    receipts: 'Receipts',
-    onlyRefused: 'Only rows with errors',
-    statuses: RECEIPTS,
   },
   reason: (code) => REASON_AGAINST_WORDS[code].en,
   heldBy: 'Held by',

@@ -3,7 +3,7 @@
  * in English.
  */
 import { REASON_AGAINST_WORDS } from '../../../../src/domain/words/payments.ts';
-import type { BatchPhase, BatchStatus, ReasonAgainstPayment, ReceiptStatus } from '../codes.ts';
+import type { BatchPhase, BatchStatus, ReasonAgainstPayment } from '../codes.ts';
 
 const PHASES: Readonly<Record<BatchPhase, string>> = {
   BUILD: '占用账单',
@@ -19,13 +19,6 @@ const PHASE_STATES: Readonly<Record<BatchStatus, string>> = {
   FAILED: '未成功',
   DONE: '完成',
   CANCELLED: '已取消',
-};
-
-const RECEIPTS: Readonly<Record<ReceiptStatus, string>> = {
-  PAID: '已付',
-  FAILED: '付款失败',
-  ALREADY_RECORDED: '之前已录入',
-  REFUSED: '未录入',
 };
 
 export const payments = {
@@ -147,31 +140,6 @@ export const payments = {
     failureReason: (household: string) => `${household}付款失败的原因`,
     failureReasonHint: '银行给出的原因（可不填）',
     paidAmount: (household: string) => `${household}的实付金额`,
-    import: '从文件录入付款结果',
-  },
-  file: {
-    title: '从文件录入付款结果',
-    about:
-      '请上传 XLSX 或 CSV 文件，每张账单一行。最简单的办法：导出付款单的账单，填写“金额”“付款结果”“付款时间”后上传。付款失败的，可在“付款失败原因”中填写银行给出的原因。',
-    choose: '选择文件',
-    reading: '正在读取文件…',
-    check: (paid: string, amount: string, failed: string) =>
-      `将录入：${paid} 张已付，共 ${amount}；${failed} 张付款失败。`,
-    done: (paid: string, amount: string, failed: string) =>
-      `已录入：${paid} 张已付，共 ${amount}；${failed} 张付款失败。`,
-    refused: (count: string) => `有问题、不录入：${count} 行`,
-    known: (count: string) => `之前已录入：${count} 行`,
-    ignored: (headings: string) => `没有使用的列：${headings}`,
-    record: '录入',
-    recordTitle: '录入付款结果？',
-    back: '回到付款单',
-    nothing: '文件中没有可以录入的行。',
-    row: '行',
-    result: '结果',
-    why: '说明',
-    receipts: '逐行回执',
-    onlyRefused: '仅看有问题的行',
-    statuses: RECEIPTS,
   },
   reason: (code: ReasonAgainstPayment) => REASON_AGAINST_WORDS[code].zh,
   heldBy: '占用',

@@ -1,0 +1,72 @@
+/** The columns of the file, with their first values and as what each is read. A change checks the file again. */
+import { Card, Flex, Select, Table } from 'antd';
+import type { Import, ImportKind } from '../api/client.ts';
+import { useTexts } from '../texts/language.ts';
+
+type FileColumn = Import['columns'][number];
+type Assignment = Pick<FileColumn, 'heading' | 'name'>;
+
+/** The value of the choice "do not read". No column has this name. */
+const UNREAD = '';
+
+interface HeadingsProps {
+  readonly one: Import;
+  readonly kind: ImportKind;
+  readonly isEditable: boolean;
+  readonly isBusy: boolean;
+  readonly assign: (columns: Assignment[]) => void;
+}
+
+export function Headings({ one, kind, isEditable, isBusy, assign }: HeadingsProps) {
+  const { imports: words } = useTexts();
+  const options = [
+    { value: UNREAD, label: words.unread },
+    ...kind.columns.map(({ name, heading, required }) => ({
+      value: name,
+      label: required ? words.required(heading) : heading,
+    })),
+  ];
+  const readAs = ({ heading, name }: FileColumn) =>
+    isEditable ? (
+      <Select
+        showSearch={{ optionFilterProp: 'label' }}
+        size="small"
+        aria-label={words.readAsOf(heading)}
+        value={name ?? UNREAD}
+        options={options}
+        disabled={isBusy}
+        {...(name === null ? { status: 'warning' } : {})}
+        onChange={(chosen) => assign([{ heading, name: chosen === UNREAD ? null : chosen }])}
+        style={{ width: 240 }}
+      />
+    ) : (
+      (kind.columns.find((column) => column.name === name)?.heading ?? words.unread)
+    );
+  return (
+    <Card size="small">
+      <Flex vertical gap={8}>
+        <div>
+          <h2 className="subtitle">{words.headings}</h2>
+          {isEditable ? <span className="soft">{words.headingsAbout}</span> : null}
+        </div>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
+        <section className="wide" aria-label={words.headings} tabIndex={0}>
+          <Table<FileColumn>
+            size="small"
+            rowKey="heading"
+            pagination={false}
+            dataSource={one.columns}
+            columns={[
+              { title: words.headingInFile, width: 220, dataIndex: 'heading' },
+              { title: words.readAs, width: 260, render: (_, column) => readAs(column) },
+              {
+                title: words.samples,
+                render: (_, { samples }) => (samples.length === 0 ? words.emptyColumn : samples.join(' ｜ ')),
+              },
+            ]}
+          />
+        </section>
+      </Flex>
+    </Card>
+  );
+}

@@ -1,0 +1,106 @@
+/** One import: what was read, what will happen or has happened to each row, and the button that confirms it. */
+import { DownloadOutlined } from '@ant-design/icons';
+import { useQuery } from '@tanstack/react-query';
+import { Button } from 'antd';
+import { useParams } from 'react-router';
+import { type Import, type ImportKind, showImportOptions } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
+import { Loaded } from '../parts/loaded.tsx';
+import { useMayDo } from '../parts/missing-roles.tsx';
+import { Page } from '../parts/page.tsx';
+import { PauseNotice } from '../parts/pause-notice.tsx';
+import { Refusal } from '../parts/refusal.tsx';
+import { useTexts } from '../texts/language.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
+import { Headings } from './headings.tsx';
+import { Rows } from './rows.tsx';
+import { Statements } from './statements.tsx';
+import { Summary } from './summary.tsx';
+import { useCheckAgain } from './use-check-again.ts';
+import { useImportKinds } from './use-import-kinds.ts';
+import { Warnings } from './warnings.tsx';
+
+/** A stopped or failed import goes on when somebody resumes its task. */
+const REFRESH_MS: Partial<Record<Import['state'], number>> = {
+  CHECKING: 500,
+  RUNNING: 500,
+  STOPPED: 5_000,
+  FAILED: 5_000,
+};
+
+export function ImportPage() {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  const { importId = '' } = useParams();
+  const kinds = useImportKinds();
+  const query = useQuery({
+    ...showImportOptions({ path: { id: importId } }),
+    refetchInterval: ({ state }) => (state.data && REFRESH_MS[state.data.state]) ?? false,
+  });
+  const one = query.data;
+  useReloadOnChange(one === undefined ? null : `${one.state} ${one.checkNo}`);
+  return (
+    <Page
+      title={one === undefined ? words.title : words.kinds[one.kind].action}
+      about={
+        one &&
+        [
+          one.fileName,
+          one.partnerName,
+          one.orderNo,
+          words.uploaded(one.createdBy, formats.time(one.createTime)),
+        ]
+          .filter((part) => part !== null)
+          .join(' · ')
+      }
+      actions={
+        one?.fileBytes == null ? undefined : (
+          <Button icon={<DownloadOutlined aria-hidden />} href={`/admin/api/v1/imports/${one.id}/file`}>
+            {words.original}
+          </Button>
+        )
+      }
+    >
+      <Loaded query={query}>
+        {(loaded) => (
+          <Loaded query={kinds}>
+            {({ items }) => (
+              <Parts key={loaded.id} one={loaded} kind={items.find(({ name }) => name === loaded.kind)!} />
+            )}
+          </Loaded>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
+  const { imports: words } = useTexts();
+  const check = useCheckAgain(one.id);
+  const hasRole = useMayDo(kind.role, words.kinds[kind.name].action);
+  const isOpen = one.startedBy === null && one.fileBytes !== null;
+  const mayCheck = hasRole && isOpen && one.state !== 'CHECKING' && !check.isPending;
+  const hasRows = one.state !== 'CHECKING' && Object.values(one.rows).some((count) => count > 0);
+  return (
+    <>
+      <PauseNotice
+        partnerOrgId={one.partnerOrgId ?? undefined}
+        stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
+      />
+      <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending} />
+      <Warnings one={one} />
+      <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
+      <Refusal error={check.error} />
+      {one.columns.length === 0 ? null : (
+        <Headings
+          one={one}
+          kind={kind}
+          isEditable={hasRole && isOpen}
+          isBusy={!mayCheck}
+          assign={(columns) => check.mutate({ columns })}
+        />
+      )}
+      {hasRows ? <Rows one={one} kind={kind} /> : null}
+    </>
+  );
+}

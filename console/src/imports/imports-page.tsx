@@ -1,0 +1,111 @@
+/** All imports, newest first. */
+import { UploadOutlined } from '@ant-design/icons';
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { Link } from 'react-router';
+import { IMPORT_KINDS } from '../../../src/domain/imports/import.ts';
+import { type Import, listImportsInfiniteOptions } from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
+import { importPath, newImportPath } from '../links.ts';
+import { Amount } from '../parts/amount.tsx';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { ChoiceField, PartnerField } from '../parts/filter-fields.tsx';
+import { LinkButton } from '../parts/link-button.tsx';
+import { Page } from '../parts/page.tsx';
+import { PauseNotice } from '../parts/pause-notice.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { StateTag, type Tone } from '../parts/state-tag.tsx';
+import { useTexts } from '../texts/language.ts';
+
+const REFRESH_MS = 5_000;
+
+const TONES: Readonly<Record<Import['state'], Tone>> = {
+  CHECKING: 'neutral',
+  REFUSED: 'bad',
+  CHECKED: 'warn',
+  RUNNING: 'neutral',
+  STOPPED: 'warn',
+  DONE: 'good',
+  FAILED: 'bad',
+};
+
+export function ImportsPage() {
+  const { imports: words, filters: labels } = useTexts();
+  const formats = useFormats();
+  const [chosen, change] = useFilters(['kind', 'partnerOrgId']);
+  const filters = { ...chosen, kind: IMPORT_KINDS.find((kind) => kind === chosen.kind) };
+  const query = useInfiniteQuery({
+    ...listImportsInfiniteOptions({ query: filters }),
+    ...PAGED,
+    staleTime: 0,
+    refetchInterval: REFRESH_MS,
+  });
+  const counted = (title: string, rowsOf: (rows: Import['rows']) => number) => ({
+    title,
+    align: 'right' as const,
+    render: (_: unknown, { rows }: Import) => formats.count(rowsOf(rows)),
+  });
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={
+        <LinkButton
+          type="primary"
+          icon={<UploadOutlined aria-hidden />}
+          to={newImportPath(filters.kind, filters)}
+        >
+          {words.importFile}
+        </LinkButton>
+      }
+    >
+      <PauseNotice partnerOrgId={filters.partnerOrgId} stages={['import', 'mapping-import']} />
+      <div className="filters">
+        <ChoiceField
+          label={words.kind}
+          choices={words.kindNames}
+          value={filters.kind}
+          onChange={(kind) => change({ kind })}
+        />
+        <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
+        <ExportButtons list="imports" filters={filters} isMain={false} />
+      </div>
+      <RecordTable<Import>
+        query={query}
+        label={words.earlier}
+        emptyText={words.noneYet}
+        rowKey="id"
+        columns={[
+          {
+            title: words.file,
+            render: (_, one) => (
+              <>
+                <Link to={importPath(one.id)}>{one.fileName ?? words.kindNames[one.kind]}</Link>
+                <div className="soft">{words.uploaded(one.createdBy, formats.time(one.createTime))}</div>
+              </>
+            ),
+          },
+          { title: words.kind, render: (_, { kind }) => words.kindNames[kind] },
+          {
+            title: labels.partner,
+            render: (_, one) => (
+              <>
+                {one.partnerName ?? one.partnerOrgId ?? '–'}
+                <div className="soft">{one.orderNo}</div>
+              </>
+            ),
+          },
+          {
+            title: labels.state,
+            render: (_, { state }) => <StateTag tone={TONES[state]}>{words.states[state]}</StateTag>,
+          },
+          counted(words.outcomes.CREATED, (rows) => rows.CREATED),
+          counted(words.outcomes.CHANGED, (rows) => rows.CHANGED),
+          counted(words.outcomes.REFUSED, (rows) => rows.REFUSED),
+          { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+        ]}
+      />
+    </Page>
+  );
+}

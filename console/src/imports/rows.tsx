@@ -1,0 +1,144 @@
+/** The receipt of each row: its values as they were read, and what changes or why it is refused. */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { ROW_OUTCOMES } from '../../../src/domain/imports/import.ts';
+import {
+  type Import,
+  type ImportKind,
+  type ImportRow,
+  listImportRowsInfiniteOptions,
+} from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { StateTag, type Tone } from '../parts/state-tag.tsx';
+import { useTexts } from '../texts/language.ts';
+
+const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
+  CREATED: 'good',
+  CHANGED: 'good',
+  UNCHANGED: 'neutral',
+  REFUSED: 'warn',
+};
+
+/** In the address: all rows, although some are refused. */
+const ALL = 'ALL';
+
+export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
+  const { imports: words } = useTexts();
+  const show = useShownValue(kind);
+  const [chosen, change] = useFilters(['outcome', 'stationSelection']);
+  // A few refused rows among thousands would not be seen, so they are shown first.
+  const wanted = chosen.outcome ?? (one.rows.REFUSED > 0 ? 'REFUSED' : ALL);
+  const filters = { ...chosen, outcome: ROW_OUTCOMES.find((outcome) => outcome === wanted) };
+  const path = { id: one.id };
+  const query = useInfiniteQuery({
+    ...listImportRowsInfiniteOptions({ path, query: filters }),
+    ...PAGED,
+    initialPageParam: { path },
+    // The rows of a former check must not be shown again.
+    gcTime: 0,
+  });
+  const loaded = query.data?.pages.flatMap(({ items }) => items) ?? [];
+  const filled = kind.columns.filter(({ name }) => loaded.some(({ values }) => values[name] != null));
+  // Imports whose file was not kept have no values.
+  const stationColumns = filled.length > 0 ? [] : [{ title: words.station, dataIndex: 'partnerStationNo' }];
+  return (
+    <>
+      <h2 className="subtitle">{words.rows}</h2>
+      <div className="filters">
+        <ChoiceField
+          label={words.result}
+          choices={{ [ALL]: words.allRows, ...words.outcomes }}
+          value={filters.outcome ?? ALL}
+          onChange={(outcome) => change({ outcome: outcome ?? ALL })}
+        />
+        <StationsField
+          value={filters.stationSelection}
+          onChange={(stationSelection) => change({ stationSelection })}
+        />
+        <ExportButtons list={`imports/${one.id}/rows`} filters={filters} isMain={false} />
+      </div>
+      <RecordTable<ImportRow>
+        query={query}
+        label={words.rows}
+        emptyText={words.noRows}
+        rowKey={({ sheet, rowNo }) => `${sheet} ${rowNo}`}
+        columns={[
+          {
+            title: words.row,
+            render: (_, { sheet, rowNo }) => (sheet === null ? rowNo : `${sheet} ${rowNo}`),
+          },
+          {
+            title: words.result,
+            render: (_, { outcome }) => <StateTag tone={TONES[outcome]}>{words.outcomes[outcome]}</StateTag>,
+          },
+          ...(loaded.some(hasDetails)
+            ? [
+                {
+                  title: words.details,
+                  render: (_: unknown, row: ImportRow) => <Details row={row} kind={kind} />,
+                },
+              ]
+            : []),
+          ...stationColumns,
+          ...filled.map(({ name, heading, kind: columnKind }) => ({
+            title: heading,
+            align: columnKind === 'amount' ? ('right' as const) : ('left' as const),
+            render: (_: unknown, { values }: ImportRow) => (
+              <span className={columnKind === 'text' ? undefined : 'figure'}>
+                {show(name, values[name] ?? null)}
+              </span>
+            ),
+          })),
+        ]}
+      />
+    </>
+  );
+}
+
+/** The values of a new row stand in its columns already. */
+function changesOf({ changes, values, outcome }: ImportRow) {
+  return Object.entries(changes ?? {}).filter(
+    ([name, [before, after]]) => outcome !== 'CREATED' || before !== null || after !== values[name],
+  );
+}
+
+const hasDetails = (row: ImportRow) => row.message !== null || changesOf(row).length > 0;
+
+function Details({ row, kind }: { row: ImportRow; kind: ImportKind }) {
+  const { imports: words } = useTexts();
+  const show = useShownValue(kind);
+  const labelOf = (name: string) =>
+    kind.columns.find((column) => column.name === name)?.heading ?? words.fields[name] ?? name;
+  return (
+    <ul className="changes" style={{ minWidth: 220 }}>
+      {row.message === null ? null : <li>{row.message}</li>}
+      {changesOf(row).map(([name, [before, after]]) => (
+        <li key={name}>
+          <span className="soft">{labelOf(name)}</span> {before === null ? '' : `${show(name, before)} → `}
+          {show(name, after)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function useShownValue(kind: ImportKind): (name: string, value: string | null) => string {
+  const { verifications, payments } = useTexts();
+  const formats = useFormats();
+  const codes: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+    partnerQueryStatus: verifications,
+    paymentResult: payments.order.outcomes,
+  };
+  return (name, value) => {
+    if (value === null) return '–';
+    const columnKind = kind.columns.find((column) => column.name === name)?.kind;
+    if (columnKind === 'amount') return formats.money(value);
+    if (columnKind === 'time') return formats.day(value);
+    const known = codes[name];
+    return known !== undefined && Object.hasOwn(known, value) ? known[value]! : value;
+  };
+}

@@ -1,0 +1,65 @@
+/** What only a person can say about a bank's file: that all its rows are paid, and that they belong to this order. */
+import { Card, Checkbox, Flex } from 'antd';
+import { checkImport, type Import, type ImportKind } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
+import { ActionButton } from '../parts/action-button.tsx';
+import { useTexts } from '../texts/language.ts';
+import type { CheckAgain } from './use-check-again.ts';
+
+interface StatementsProps {
+  readonly one: Import;
+  readonly kind: ImportKind;
+  readonly mayCheck: boolean;
+  readonly check: CheckAgain;
+}
+
+export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  const rowsWith = (code: string) =>
+    one.startedBy === null ? (one.refusals.find((refusal) => refusal.code === code)?.rows ?? 0) : 0;
+  const asksAllPaid = one.allPaid || rowsWith('ALL_PAID_NOT_STATED') > 0;
+  const mayBeOld = rowsWith('RESULT_MAY_BE_OLD');
+  if (!asksAllPaid && mayBeOld === 0 && one.resultsConfirmedBecause === null) return null;
+  return (
+    <Card size="small">
+      <Flex vertical gap={10} align="start">
+        {asksAllPaid ? (
+          <>
+            <span>{words.allPaidAbout}</span>
+            <Checkbox
+              checked={(check.isPending ? check.variables.allPaid : undefined) ?? one.allPaid}
+              disabled={!mayCheck}
+              onChange={({ target }) => check.mutate({ allPaid: target.checked })}
+            >
+              <strong>{words.allPaid}</strong>
+            </Checkbox>
+          </>
+        ) : null}
+        {mayBeOld === 0 ? null : (
+          <>
+            <span>{words.mayBeOld(formats.count(mayBeOld))}</span>
+            <ActionButton
+              role={kind.role}
+              label={words.confirmResults}
+              title={words.confirmResults}
+              about={words.confirmResultsAbout}
+              reason="required"
+              button={{ disabled: !mayCheck }}
+              run={(because) =>
+                checkImport({
+                  path: { id: one.id },
+                  body: { resultsConfirmedBecause: because },
+                  throwOnError: true,
+                })
+              }
+            />
+          </>
+        )}
+        {one.resultsConfirmedBecause === null ? null : (
+          <span>{words.resultsConfirmed(one.resultsConfirmedBecause)}</span>
+        )}
+      </Flex>
+    </Card>
+  );
+}

@@ -1,0 +1,211 @@
+/** The state of an import in a sentence, its totals, and what a person can do next. */
+import { DownloadOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Flex, Progress, Spin } from 'antd';
+import { type Import, type ImportKind, startImport } from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
+import { useFormats } from '../formats.ts';
+import { newImportPath, orderPath, pushPath, withQuery } from '../links.ts';
+import { ActionButton } from '../parts/action-button.tsx';
+import { LinkButton } from '../parts/link-button.tsx';
+import { useLanguage, useTexts } from '../texts/language.ts';
+import { downloadPath } from './download-path.ts';
+import { unreadMoneyOf } from './unread-money.ts';
+
+interface SummaryProps {
+  readonly one: Import;
+  readonly kind: ImportKind;
+  readonly hasRole: boolean;
+  /** A new check has been asked for, and `one` is still the former. */
+  readonly isChanging: boolean;
+}
+
+const rowsToWrite = ({ rows }: Import) => rows.CREATED + rows.CHANGED;
+
+export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
+  const { language, texts } = useLanguage();
+  const { imports: words } = texts;
+  const formats = useFormats();
+  const { state, rows } = one;
+  if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} />;
+  const isPreview = state === 'CHECKED';
+  const resultPath = state === 'DONE' ? resultPathOf(one) : null;
+  return (
+    <Card size="small">
+      <Flex vertical gap={14}>
+        <Verdict one={one} />
+        {state === 'REFUSED' || (one.startedBy === null && !isPreview) ? null : <Totals one={one} />}
+        <Flex gap={8} wrap>
+          {isPreview && hasRole && rowsToWrite(one) > 0 ? (
+            <Confirm one={one} kind={kind} disabled={isChanging} />
+          ) : null}
+          {resultPath === null ? null : (
+            <LinkButton type="primary" to={resultPath}>
+              {words.kinds[one.kind].see}
+            </LinkButton>
+          )}
+          {state === 'STOPPED' || state === 'FAILED' ? (
+            <LinkButton
+              to={withQuery('/tasks', {
+                stage: one.kind === 'mappings' && one.startedBy !== null ? 'mapping-import' : 'import',
+              })}
+            >
+              {words.seeTasks}
+            </LinkButton>
+          ) : null}
+          {rows.REFUSED === 0 || one.fileBytes === null ? null : (
+            <Button
+              icon={<DownloadOutlined aria-hidden />}
+              href={downloadPath(`imports/${one.id}/refused-rows`, language)}
+            >
+              {words.refusedRows}
+            </Button>
+          )}
+          {hasRole ? (
+            <LinkButton to={newImportPath(one.kind, one)}>
+              {state === 'REFUSED' || rows.REFUSED > 0 ? words.uploadCorrected : words.uploadAnother}
+            </LinkButton>
+          ) : null}
+        </Flex>
+        {one.startTime === null ? null : (
+          <span className="soft">
+            {words.started(one.startedBy ?? '', formats.time(one.startTime), one.reason)}
+          </span>
+        )}
+      </Flex>
+    </Card>
+  );
+}
+
+function Working({ one: { state, progress } }: { one: Import }) {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  const sentence = state === 'RUNNING' ? words.running : words.checking;
+  const text =
+    progress === null ? words.reading : sentence(formats.count(progress.done), formats.count(progress.total));
+  return (
+    <Card size="small">
+      <Flex gap={12} align="center">
+        <Spin size="small" />
+        <span role="status">{text}</span>
+      </Flex>
+      {progress === null ? null : (
+        <Progress
+          aria-label={text}
+          percent={Math.floor((100 * progress.done) / Math.max(1, progress.total))}
+        />
+      )}
+    </Card>
+  );
+}
+
+/** "300 rows, ¥45,000.00" */
+function useExtent(one: Import): string {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  return words.extent(
+    formats.count(rowsToWrite(one)),
+    one.amount === null ? null : formats.money(one.amount),
+  );
+}
+
+function Verdict({ one }: { one: Import }) {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  const extent = useExtent(one);
+  const { state, rows } = one;
+  if (state === 'STOPPED' || state === 'FAILED')
+    return <Alert type="error" showIcon title={state === 'FAILED' ? words.failed : words.stopped} />;
+  if (state === 'REFUSED') {
+    const needsHeadings = one.missingColumns.length > 0 && one.columns.length > 0;
+    const title = needsHeadings ? words.needsHeadings : words.refused;
+    return (
+      <Alert
+        type={needsHeadings ? 'warning' : 'error'}
+        showIcon
+        title={title}
+        description={one.refusal?.message}
+      />
+    );
+  }
+  const isEmpty = rowsToWrite(one) === 0;
+  const sentence = state === 'DONE' ? words.done : words.checked;
+  const withoutRefusals = state === 'DONE' ? 'success' : 'info';
+  return (
+    <Alert
+      type={rows.REFUSED > 0 ? 'warning' : withoutRefusals}
+      showIcon
+      title={isEmpty ? words.nothingToDo : sentence(extent)}
+      description={rows.REFUSED === 0 ? null : words.refusedToo(formats.count(rows.REFUSED))}
+    />
+  );
+}
+
+function Totals({ one }: { one: Import }) {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  const figures = [
+    ...Object.entries(one.rows).map(([outcome, count]) => [
+      words.outcomes[outcome as keyof Import['rows']],
+      formats.count(count),
+    ]),
+    ...(one.amount === null ? [] : [[words.kinds[one.kind].amount, formats.money(one.amount)]]),
+    ...(one.refusedAmount === null ? [] : [[words.refusedAmount, formats.money(one.refusedAmount)]]),
+  ];
+  return (
+    <dl className="figures">
+      {figures.map(([label, figure]) => (
+        <div key={label}>
+          <dt className="soft">{label}</dt>
+          <dd className="figure">{figure}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disabled: boolean }) {
+  const { imports: words } = useTexts();
+  const formats = useFormats();
+  const extent = useExtent(one);
+  const unread = unreadMoneyOf(one);
+  const { id, checkNo, rows } = one;
+  return (
+    <ActionButton
+      role={kind.role}
+      label={words.confirm}
+      title={words.confirmTitle(extent)}
+      about={
+        <Flex vertical gap={8}>
+          <span>{words.confirmAbout(formats.count(rows.CREATED), formats.count(rows.CHANGED))}</span>
+          {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
+          {rows.REFUSED === 0 ? null : <span>{words.refusedToo(formats.count(rows.REFUSED))}</span>}
+          {unread.length === 0 ? null : <strong>{words.unreadMoney(unread)}</strong>}
+          {one.sameFileAs === null ? null : <strong>{words.sameFile}</strong>}
+        </Flex>
+      }
+      reason={kind.needsReason ? 'required' : 'none'}
+      button={{ type: 'primary', disabled }}
+      run={(reason) =>
+        startImport({ path: { id }, body: { checkNo, ...optionalReason(reason) }, throwOnError: true })
+      }
+    />
+  );
+}
+
+/** The page that shows what was imported. */
+function resultPathOf({ kind, partnerOrgId, paymentOrderId, pushId }: Import): string | null {
+  switch (kind) {
+    case 'stations':
+      return '/own-stations';
+    case 'mappings':
+      return withQuery('/station-mappings', { partnerOrgId });
+    case 'own-bills':
+      return withQuery('/differences', { partnerOrgId });
+    case 'bills':
+      return pushId === null ? null : pushPath(pushId);
+    case 'earlier-payments':
+      return withQuery('/earlier-payments', { partnerOrgId });
+    case 'results':
+      return paymentOrderId === null ? null : orderPath(paymentOrderId);
+  }
+}

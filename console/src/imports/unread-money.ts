@@ -1,0 +1,21 @@
+/** Finds columns that are not read although they seem to hold money, such as a deduction under an unknown heading. */
+import type { Import } from '../api/client.ts';
+
+const NUMBER = /^[-+(]?[¥￥]?-?\d[\d,]*(\.\d+)?\)?元?$/;
+/** Whole numbers without these signs may be row numbers or accounts. */
+const WRITTEN_AS_MONEY = /[¥￥元,]|\.\d{1,2}\)?$/;
+const NAMED_AS_MONEY = /[金额费款租扣税元]|amount|rent|fee|deduct/i;
+const NAMED_AS_OTHER = /(号|码|日期|时间|月份)$/;
+
+/** @returns the headings */
+export function unreadMoneyOf({ columns }: Pick<Import, 'columns'>): string[] {
+  return columns
+    .filter(({ name, heading, samples }) => {
+      const numbers = samples
+        .map((sample) => sample.replace(/\s/g, ''))
+        .filter((sample) => NUMBER.test(sample));
+      if (name !== null || numbers.length === 0 || NAMED_AS_OTHER.test(heading)) return false;
+      return NAMED_AS_MONEY.test(heading) || numbers.some((sample) => WRITTEN_AS_MONEY.test(sample));
+    })
+    .map(({ heading }) => heading);
+}

@@ -1,0 +1,39 @@
+/** What a person should know about a file before confirming it. */
+import { Alert } from 'antd';
+import { Link } from 'react-router';
+import type { Import } from '../api/client.ts';
+import { importPath } from '../links.ts';
+import { useTexts } from '../texts/language.ts';
+import { unreadMoneyOf } from './unread-money.ts';
+
+export function Warnings({ one }: { one: Import }) {
+  const { imports: words } = useTexts();
+  const isPreview = one.state === 'CHECKED';
+  const unread = unreadMoneyOf(one);
+  return (
+    <>
+      {isPreview && unread.length > 0 ? (
+        <Alert
+          type="warning"
+          showIcon
+          title={words.unreadMoney(unread)}
+          description={words.unreadMoneyAbout}
+        />
+      ) : null}
+      {isPreview && one.sameFileAs !== null ? (
+        <Alert
+          type="warning"
+          showIcon
+          title={
+            <span className="facts">
+              {words.sameFile} <Link to={importPath(one.sameFileAs)}>{words.seeSameFile}</Link>
+            </span>
+          }
+        />
+      ) : null}
+      {one.notes.length === 0 ? null : (
+        <Alert type="info" showIcon title={one.notes.map((note) => <div key={note}>{note}</div>)} />
+      )}
+    </>
+  );
+}
