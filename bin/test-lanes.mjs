@@ -26,6 +26,7 @@ const FEWER_COLLECTIONS = [
 /** The files that take more than half a minute, the slowest first. Each lane prints its slowest files at its end. */
 const SLOW_FILES = [
   'test/console/console.test.ts',
+  'test/console/first-month.test.ts',
   'test/faults/outages.test.ts',
   'test/imports/first-month.test.ts',
   'test/console/payments.test.ts',

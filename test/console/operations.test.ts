@@ -345,7 +345,9 @@ describe('console: operations', function () {
     const { sessionId, orderId, importId } = await makeOpenWork(world.system);
     const pagesOfStages = {
       'payment-submit': ['/pay', `/payment-sessions/${sessionId}`],
-      'lock-release': [`/payment-orders/${orderId}`, `/payment-orders/${orderId}/results`],
+      'lock-release': [`/payment-orders/${orderId}`],
+      import: ['/imports', `/imports/${importId}`, `/payment-orders/${orderId}/results`],
+      // These addresses and that of an order's results lead to the import pages.
       'mapping-import': ['/station-mappings/imports', `/station-mappings/imports/${importId}`],
       'income-diff': ['/station-mappings'],
       'bulk-action': ['/bulk-actions'],

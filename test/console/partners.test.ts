@@ -41,10 +41,10 @@ const LANGUAGES = [
     retry: '重试这些账单',
     waiting: '2 张账单（¥240.00）在等待此映射。',
     retried: '2 张账单正在继续处理。',
-    checkFile: '检查文件',
-    willChange: '将新建 2 个映射，更改 0 个。',
-    startImport: '开始导入',
-    imported: '导入完成。',
+    importMappings: '导入电站映射',
+    willChange: '确认后将导入 2 行。',
+    startImport: '确认导入',
+    imported: '已导入 1 行。',
     refused: '拒绝',
     endOther: /终止于 2026年7月/,
     twoPaid: /可能会向两个合作方付款/,
@@ -73,10 +73,10 @@ const LANGUAGES = [
     retry: 'Retry these bills',
     waiting: '2 bills (¥240.00) wait for this mapping.',
     retried: '2 bills are being processed again.',
-    checkFile: 'Check the file',
-    willChange: '2 mappings will be created, and 0 changed.',
-    startImport: 'Start import',
-    imported: 'The import is done.',
+    importMappings: 'Import station mappings',
+    willChange: 'Confirm to import 2 rows.',
+    startImport: 'Confirm import',
+    imported: 'Imported 1 row.',
     refused: 'Refused',
     endOther: /End the mapping of .* with July 2026/,
     twoPaid: /Two partners could be paid/,
@@ -274,16 +274,21 @@ describe('console: partners', () => {
           'S-2,SID-2,NO-SUCH-STATION,77,Sunny project,2026-01',
           'S-3,SID-3,,77,Sunny project,2026-01',
         ];
-        await visit.open(`/station-mappings/imports?partnerOrgId=${partnerOrgId}`);
+        await visit.open(`/station-mappings?partnerOrgId=${partnerOrgId}`);
+        await page.getByRole('link', { name: words.importMappings }).click();
+        await page.locator('.drop').waitFor();
+        await expectAccessible();
         await page.locator('input[type=file]').setInputFiles({
           name: 'stations.csv',
           mimeType: 'text/csv',
           buffer: Buffer.from(lines.join('\n')),
         });
-        await expectAccessible();
-        await button(words.checkFile).click();
         await page.getByText(words.willChange).waitFor();
-        await page.getByText('NO-SUCH-STATION').waitFor();
+        await page
+          .getByRole('row')
+          .filter({ hasText: 'NO-SUCH-STATION' })
+          .getByText(words.refused, { exact: true })
+          .waitFor();
         await expectAccessible();
         // The import waits, so that the page loads its rows once more before the worker refuses one of them.
         await askControlOrThrow(world.system.url, 'POST', '/stages/mapping-import/pause', { reason: 'Test' });

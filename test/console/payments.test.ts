@@ -58,9 +58,10 @@ const LANGUAGES = [
     paid: '已付',
     stations: '按站号筛选',
     filter: '筛选',
-    file: '从文件录入付款结果',
-    record: '录入',
-    recorded: /已录入：4 张已付/,
+    file: '导入付款结果',
+    allPaid: '文件中的付款全部成功',
+    record: '确认导入',
+    recorded: /已导入 4 行，共 ¥/,
     one: /已选 1 张账单/,
     revise: '修改',
     void: '作废',
@@ -98,9 +99,10 @@ const LANGUAGES = [
     results: /Record payment results \(1\)/,
     stations: 'Filter by station numbers',
     filter: 'Filter',
-    file: 'Payment results from a file',
-    record: 'Record',
-    recorded: /Recorded: 4 bills paid/,
+    file: 'Import the bank’s results',
+    allPaid: 'All payments in this file succeeded',
+    record: 'Confirm import',
+    recorded: /Imported 4 rows with ¥/,
     one: /1 bill selected/,
     revise: 'Revise',
     void: 'Void',
@@ -264,11 +266,16 @@ describe('console: payments', () => {
       await page.locator('input[type=file]').setInputFiles({
         name: 'bank.csv',
         mimeType: 'text/csv',
-        // The headings are: partner's station number, bill month, amount. A row without a result counts as paid.
+        // The headings are: partner's station number, bill month, amount. The file has no results.
         buffer: Buffer.from(`合作方电站编码,账期,金额\n${file}\n`),
       });
+      const allPaid = page.getByRole('checkbox', { name: words.allPaid });
+      await allPaid.waitFor();
+      expect(await page.getByRole('button', { name: words.record }).count()).to.equal(0);
+      await allPaid.click();
       await confirm(page, words.record);
       await page.getByText(words.recorded).waitFor();
+      await settle(page);
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       const { paidAmount, amount } = await ask('GET', `/payment-orders/${orderId}`);
       expect(paidAmount).to.equal(amount);

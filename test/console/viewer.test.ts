@@ -29,13 +29,13 @@ const ROUTES_WITH_ACTIONS = [
   'double-payment-approvals',
   'earlier-payments',
   'bulk-actions/:actionId',
-  'station-mappings/imports/:importId',
+  'imports/:importId',
 ];
 const ROUTES = join(import.meta.dirname, '../../console/src/routes.tsx');
 
-/** Returns all routes of the browser's router. */
+/** Returns all routes of the browser's router that have a page of their own. */
 function listRoutes(): string[] {
-  return [...readFileSync(ROUTES, 'utf8').matchAll(/path: '([^'*]+)'/g)].map(([, route]) => route!);
+  return [...readFileSync(ROUTES, 'utf8').matchAll(/path: '([^'*]+)',\s+lazy/g)].map(([, route]) => route!);
 }
 
 function pathOf(route: string, work: OpenWork): string {
