@@ -59,7 +59,7 @@ export function adminOpenApiDocument(): Json {
   for (const [route, operation] of Object.entries(OPERATIONS)) {
     const [method, path] = route.split(' ') as [string, string];
     paths[`/admin/api/v1${path}`] ??= {};
-    paths[`/admin/api/v1${path}`]![method.toLowerCase()] = describe(path, operation);
+    paths[`/admin/api/v1${path}`]![method.toLowerCase()] = describe(method, path, operation);
   }
   return {
     openapi: '3.1.0',
@@ -112,7 +112,7 @@ function matchesRoute(route: string, method: string, path: string): boolean {
   return expected.every((segment, index) => segment === segments[index] || segment.startsWith('{'));
 }
 
-function describe(path: string, operation: Operation): Json {
+function describe(method: string, path: string, operation: Operation): Json {
   const { needsReason = false, id, summary, status, body, answer, exported: isExported = false } = operation;
   const parameters = parametersOf(path, operation);
   return {
@@ -121,7 +121,7 @@ function describe(path: string, operation: Operation): Json {
     description: `Needs the role \`${rolesOf(operation).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
-    ...(operation.takesFile === true || takesFile(path)
+    ...(operation.takesFile === true || (method === 'POST' && takesFile(path))
       ? { requestBody: { required: true, content: FILE_CONTENT } }
       : {}),
     ...(body === undefined

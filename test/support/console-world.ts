@@ -231,7 +231,7 @@ export async function settle(page: Page): Promise<void> {
   );
 }
 
-function collectBrowserErrors(page: Page): string[] {
+export function collectBrowserErrors(page: Page): string[] {
   const browserErrors: string[] = [];
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) browserErrors.push(message.text());

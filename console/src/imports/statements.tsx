@@ -28,7 +28,7 @@ export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
           <>
             <span>{words.allPaidAbout}</span>
             <Checkbox
-              checked={(check.isPending ? check.variables.allPaid : undefined) ?? one.allPaid}
+              checked={(check.isPending ? check.variables?.allPaid : undefined) ?? one.allPaid}
               disabled={!mayCheck}
               onChange={({ target }) => check.mutate({ allPaid: target.checked })}
             >
