@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PlaceName } from '../../src/domain/place.ts';
 import type { Text } from '../../src/domain/text.ts';
-import { EXAMPLES_FOLDER } from './load-example.ts';
+import { EXAMPLES_FOLDER } from './seeds.ts';
 
 export interface Share {
   readonly rows: number;
@@ -46,6 +46,8 @@ export interface ExpectedPush {
 
 export interface Expectation {
   readonly pushes: readonly ExpectedPush[];
+  /** The months whose missing snapshots the demo requests, after the pushed bills were compared. */
+  readonly openMonths: readonly string[];
   /** The station and month that a payment locks after the push was accepted, but before it is processed. */
   readonly lockedMeanwhile: {
     readonly file: string;

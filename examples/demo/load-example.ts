@@ -1,88 +1,115 @@
-/** Loads `examples/seed/` into the database. Existing rows are not changed, so it can be loaded again at any time. */
+/**
+ * Loads the example as a company would load its data: it creates the partners, imports the spreadsheets in
+ * `examples/files/`, and requests snapshots. Then it stages two accidents. A database that has the example already
+ * keeps its data, with all changes that people have made since.
+ */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
+import { basename, join } from 'node:path';
+import { importAtOnce } from '../../src/actions/imports/import-at-once.ts';
+import { KINDS } from '../../src/actions/imports/kinds.ts';
+import { addPartnerKey } from '../../src/actions/partners/add-partner-key.ts';
+import { createPartner } from '../../src/actions/partners/create-partner.ts';
+import { sha256Hex } from '../../src/domain/sha256.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/ledger/request-snapshots.ts';
+import { showImport } from '../../src/store/imports/import-lists.ts';
+import { countLivePartnerKeys } from '../../src/store/partners/partner-keys.ts';
+import { findPartner } from '../../src/store/partners/partners.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { cancelIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import { ensureSlots } from '../../src/tasks/ensure-slots.ts';
+import { type BillLockSeed, hasExampleSubmit, reserveExampleLock } from '../store/example-locks.ts';
+import { finishLedgerWork } from './finish-ledger-work.ts';
 import {
   type CancelledSnapshotSeed,
-  insertMissingPlatformAccounts,
-  insertPlatformBills,
-  insertSnapshots,
-  type PlatformAccountSeed,
-  type PlatformBillSeed,
-  type SnapshotSeed,
-  setMissingAccountTotals,
-} from '../store/example-bills.ts';
-import {
-  insertCredentials,
-  insertMappings,
-  insertPartners,
-  insertPlatformStations,
+  EXAMPLES_FOLDER,
   type PartnerSeed,
-  type PlatformStationSeed,
-  type StationMappingSeed,
-} from '../store/example-data.ts';
-import { type BillLockSeed, reserveExampleLock } from '../store/example-locks.ts';
+  readSeeds,
+  type SnapshotSeed,
+} from './seeds.ts';
 
-export const EXAMPLES_FOLDER = join(import.meta.dirname, '..');
+/** The name in the audit. */
+const ACTOR = 'example';
+const REASON = '示例数据';
 
 export interface LoadedExample {
   readonly partners: readonly PartnerSeed[];
   readonly stationCount: number;
   readonly platformBillCount: number;
-  readonly snapshotCount: number;
 }
 
 export async function loadExample(store: Store): Promise<LoadedExample> {
   const partners = readSeeds<PartnerSeed>('partners');
-  const mappings = readSeeds<StationMappingSeed>('station-mappings');
-  const bills = readSeeds<PlatformBillSeed>('platform-bills');
-  const snapshots = readSeeds<SnapshotSeed>('snapshots');
+  const locks = readSeeds<BillLockSeed>('bill-locks');
+  // The submit of the locks is written last. Without it, the steps before it are done or repeated.
+  const isLoaded = await hasExampleSubmit(store, locks[0]!);
+  if (!isLoaded) await loadCompany(store, partners);
   await store.transaction('prepare data', async (tx) => {
-    await insertPartners(tx, partners);
-    await insertCredentials(tx, partners);
-    await insertPlatformStations(tx, readSeeds<PlatformStationSeed>('platform-stations'));
-    await insertMappings(tx, mappings);
-    await insertMissingPlatformAccounts(tx, readSeeds<PlatformAccountSeed>('platform-accounts'));
-    await insertPlatformBills(tx, bills);
-    await setMissingAccountTotals(
-      tx,
-      partners.map((partner) => partner.partnerOrgId),
-    );
-    await insertSnapshots(tx, snapshots);
-    // With `{}`, a partner gets the default number of slots at every stage.
-    for (const partner of partners) await ensureSlots(tx, partner.partnerOrgId, {});
+    if (!isLoaded)
+      for (const seed of readSeeds<CancelledSnapshotSeed>('cancelled-snapshots'))
+        await cancelSnapshotTask(tx, seed);
+    for (const lock of locks) await reserveExampleLock(tx, lock);
   });
-  for (const cancelled of readSeeds<CancelledSnapshotSeed>('cancelled-snapshots')) {
-    await store.transaction('prepare data', (tx) => cancelSnapshotTask(tx, cancelled));
-  }
-  for (const lock of readSeeds<BillLockSeed>('bill-locks')) {
-    await store.transaction('prepare data', (tx) => reserveExampleLock(tx, lock));
-  }
-  return {
-    partners,
-    stationCount: mappings.length,
-    platformBillCount: bills.length,
-    snapshotCount: snapshots.reduce((sum, station) => sum + station.months.length, 0),
-  };
+  return { partners, stationCount: countRows('stations'), platformBillCount: countRows('own-bills') };
 }
 
-/** Creates the task and cancels it, as if an operator had cancelled it before it ran. */
-async function cancelSnapshotTask(tx: Transaction, seed: CancelledSnapshotSeed): Promise<void> {
-  const { partnerOrgId, platformStationId, reason } = seed;
-  await lockGuards(tx, [{ key: platformStationGuard(platformStationId) }]);
-  const station = { partnerOrgId, platformStationId };
-  if ((await findTaskByCode(tx, snapshotTaskCode(partnerOrgId, platformStationId))) !== null) return;
-  const request = { ...station, months: [], source: 'EXAMPLE' };
-  const [task] = await submitSnapshotRequests(tx, await planSnapshotRequests(tx, [request]));
+async function loadCompany(store: Store, partners: readonly PartnerSeed[]): Promise<void> {
+  const partnerOrgIds = partners.map(({ partnerOrgId }) => partnerOrgId);
+  for (const partner of partners) await ensurePartner(store, partner);
+  await importFile(store, 'stations');
+  await importFile(store, 'mappings', 'HEGUANG');
+  await importFile(store, 'own-bills');
+  // A snapshot is made from a difference, so the bills must have been compared.
+  await finishLedgerWork(store, partnerOrgIds);
+  await store.transaction('prepare data', (tx) => requestSnapshots(tx, readSeeds<SnapshotSeed>('snapshots')));
+  await finishLedgerWork(store, partnerOrgIds);
+}
+
+async function ensurePartner(store: Store, { demoKey, ...partner }: PartnerSeed): Promise<void> {
+  const { partnerOrgId } = partner;
+  if ((await findPartner(store, partnerOrgId)) === null)
+    await createPartner(store, { ...partner, caps: {} }, ACTOR);
+  if ((await countLivePartnerKeys(store, partnerOrgId)) > 0) return;
+  const key = { partnerOrgId, keyHash: sha256Hex(demoKey), label: 'demo key, public' };
+  await addPartnerKey(store, { ...key, signing: 'NONE', signingSecret: null }, ACTOR);
+}
+
+type ExampleKind = 'stations' | 'mappings' | 'own-bills';
+
+const pathOf = (kind: ExampleKind) => join(EXAMPLES_FOLDER, 'files', `${kind}.csv`);
+
+/** Each file has one line of headings, and one line for each row. */
+const countRows = (kind: ExampleKind) => readFileSync(pathOf(kind), 'utf8').trimEnd().split('\n').length - 1;
+
+async function importFile(store: Store, kind: ExampleKind, partner: string | null = null): Promise<void> {
+  const path = pathOf(kind);
+  const file = { fileName: basename(path), content: [readFileSync(path)] };
+  const importer = { name: ACTOR, isProgram: true };
+  const importId = await importAtOnce(
+    store,
+    { kind: KINDS[kind], partner, order: null, ...file, importer },
+    REASON,
+  );
+  const { groups } = (await showImport(store, importId))!;
+  const refused = groups.filter(({ outcome }) => outcome === 'REFUSED');
+  if (refused.length === 0) return;
+  const counts = refused.map(({ code, rows }) => `${rows} with ${code}`).join(', ');
+  throw new Error(`import ${importId} has refused rows of ${path}: ${counts}`);
+}
+
+async function requestSnapshots(tx: Transaction, seeds: readonly SnapshotSeed[]) {
+  await lockGuards(
+    tx,
+    seeds.map((seed) => ({ key: platformStationGuard(seed.platformStationId) })),
+  );
+  const requests = seeds.map((seed) => ({ ...seed, source: 'EXAMPLE', mode: 'CREATE' as const }));
+  return submitSnapshotRequests(tx, await planSnapshotRequests(tx, requests));
+}
+
+/** Requests a refresh and cancels its task, as if an operator had cancelled it before it ran. */
+async function cancelSnapshotTask(
+  tx: Transaction,
+  { reason, ...station }: CancelledSnapshotSeed,
+): Promise<void> {
+  const [task] = await requestSnapshots(tx, [{ ...station, months: [] }]);
   await cancelIfWaiting(tx, task!.taskId, reason);
-}
-
-function readSeeds<Seed>(name: string): Seed[] {
-  return JSON.parse(readFileSync(join(EXAMPLES_FOLDER, 'seed', `${name}.json`), 'utf8'));
 }

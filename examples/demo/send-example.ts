@@ -9,7 +9,7 @@ import type { WatchedPush } from '../../src/cli/watch-pushes.ts';
 import type { Share } from '../../src/domain/funnel.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
 import type { ExpectedPush } from './expectation.ts';
-import { EXAMPLES_FOLDER } from './load-example.ts';
+import { EXAMPLES_FOLDER } from './seeds.ts';
 import type { World } from './world.ts';
 
 export interface SentPush extends WatchedPush {

@@ -2,9 +2,9 @@
  * The story of the demo, in order. All steps use HTTP, except one: the lock that a payment takes is written into the
  * database, because no payment runs at this point.
  *
- *   pause two stages ─ push the month's files ─ a payment locks a month ─ resume the stations' stage ─ push a
- *   correction and a late export ─ resume the stage of differences ─ wait until nothing is in progress ─ release
- *   the lock and run the failed task again
+ *   pause three stages ─ push the month's files ─ a payment locks a month ─ resume the stations' stage ─ push a
+ *   correction and a late export ─ resume the stage of differences ─ request snapshots and resume their stage ─ wait
+ *   until nothing is in progress ─ release the lock and run the failed task again
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { type PushReport, rowsAt } from '../../src/cli/push-report.ts';
@@ -25,7 +25,7 @@ import type { World } from './world.ts';
 const PAUSE_EFFECTIVE_MS = 2_000;
 const STATIONS_DEADLINE_MS = 60_000;
 const END_DEADLINE_MS = 180_000;
-const PAUSED_STAGES = ['bill-station', 'income-diff'] as const;
+const PAUSED_STAGES = ['bill-station', 'income-diff', 'bill-snapshot'] as const;
 
 export interface StoryResult {
   readonly sent: readonly SentPush[];
@@ -49,8 +49,13 @@ export async function tellStory(context: DemoContext): Promise<StoryResult> {
     const sent = [...mainPushes, ...(await pushAll(context, expectation, ['correction', 'late']))];
     await waitForStations(context, sent);
     await resumeStage(context, 'income-diff', {
-      en: 'Resuming income-diff: differences are calculated, then accounts and snapshots are refreshed.',
-      zh: '恢复差异比对，然后是账户和快照。',
+      en: 'Resuming income-diff: differences are calculated, then accounts are refreshed.',
+      zh: '恢复差异比对，然后刷新账户。',
+    });
+    await requestSnapshots(context, expectation, sent);
+    await resumeStage(context, 'bill-snapshot', {
+      en: 'Resuming bill-snapshot: snapshots are created and refreshed.',
+      zh: '恢复快照处理：生成并刷新快照。',
     });
     context.say({
       en: 'In this example one account cannot be refreshed. It is tried three times (about 12 seconds) and then skipped.',
@@ -64,12 +69,12 @@ export async function tellStory(context: DemoContext): Promise<StoryResult> {
   }
 }
 
-/** Creates the same conditions for every run: releases the lock of an earlier run, and pauses the two stages. */
+/** Creates the same conditions for every run: releases the lock of an earlier run, and pauses the stages. */
 async function prepareStory({ world, say }: DemoContext, expectation: Expectation): Promise<void> {
   await world.store.transaction('prepare data', (tx) => releaseExampleLock(tx, expectation.lockedMeanwhile));
   say({
-    en: 'Pausing the stages bill-station and income-diff, to show what can happen between accepting and processing a push.',
-    zh: '暂停处理阶段 bill-station 和 income-diff，以便在接收与处理之间发生一些事情。',
+    en: 'Pausing the stages bill-station, income-diff and bill-snapshot, to show what can happen between accepting and processing a push.',
+    zh: '暂停处理阶段 bill-station、income-diff 和 bill-snapshot，以便在接收与处理之间发生一些事情。',
   });
   for (const stage of PAUSED_STAGES) await world.admin.post(`/admin/api/v1/stages/${stage}/pause`);
   await pause(PAUSE_EFFECTIVE_MS);
@@ -100,6 +105,28 @@ async function lockMonth({ world, say }: DemoContext, expectation: Expectation):
     en: `\nMeanwhile a payment locks ${billYearMonth} of ${partnerStationNo} (platform station ${platformStationId}).`,
     zh: `\n与此同时，一笔付款占用了 ${partnerStationNo} 的 ${billYearMonth} 账期（平台电站 ${platformStationId}）。`,
   });
+}
+
+/** A month for which only the partner has a bill can get its snapshot only after that bill was compared (SNP-3). */
+async function requestSnapshots(
+  { world, say, lines }: DemoContext,
+  { openMonths: months }: Expectation,
+  sent: readonly SentPush[],
+): Promise<void> {
+  await watchPushes({
+    pushes: sent,
+    until: (reports) => reports.every((report) => rowsAt(report, 'DIFF_PENDING') === 0),
+    what: 'the bills to be compared',
+    deadlineMs: END_DEADLINE_MS,
+    lines,
+  });
+  say({
+    en: `\nA clerk requests the missing snapshots up to ${months.at(-1)}: POST /admin/api/v1/snapshots`,
+    zh: `\n财务人员申请生成 ${months.at(-1)} 及以前缺少的快照：POST /admin/api/v1/snapshots`,
+  });
+  for (const { partnerOrgId, paymentFlow } of world.example.partners)
+    if (paymentFlow === 'ENABLED')
+      await world.admin.post('/admin/api/v1/snapshots', { partnerOrgId, months, mode: 'CREATE' });
 }
 
 async function resumeStage({ world, say }: DemoContext, stage: string, what: Text): Promise<void> {

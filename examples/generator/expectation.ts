@@ -6,12 +6,15 @@
  */
 
 import type { Expectation, ExpectedPush, RefusedRow, Share } from '../demo/expectation.ts';
+import { MONTHS } from './bills.ts';
 import { type Fen, yuan } from './fen.ts';
+import { hasPlatformAccount, platformBillsOf } from './platform-side.ts';
 import { countedRent, type ExamplePush, examplePushes, type PushedStation } from './pushes.ts';
 import {
   BAD_MONTH_TEXT,
   CORRECTED,
   isOneOf,
+  LAST_OPEN_MONTH,
   LOCKED_BEFORE,
   LOCKED_MEANWHILE,
   NEGATIVE_RENT,
@@ -27,6 +30,7 @@ export function expectation(): Expectation {
   const pushes = examplePushes();
   return {
     pushes: pushes.map(expectedPush),
+    openMonths: MONTHS.filter((month) => month <= LAST_OPEN_MONTH),
     lockedMeanwhile: {
       file: mainPushOf(pushes, LOCKED_MEANWHILE).file,
       partnerStationNo: findStation(LOCKED_MEANWHILE).partnerStationNo,
@@ -93,8 +97,16 @@ function placeOf(push: ExamplePush, row: Row, repaired: boolean): string {
   if (push.partner.paymentFlow === 'DISABLED') return 'PAYMENT_DISABLED';
   // An account cannot be refreshed while its snapshot task is cancelled, so the account stage skips it.
   if (isStation(SNAPSHOT_CANCELLED, push, row)) return 'SKIPPED';
-  const station = stationNumber(row);
-  return isOneOf(NO_SNAPSHOT, push.partner.orgCode, station, row.billYearMonth) ? 'NO_SNAPSHOT' : 'CURRENT';
+  return hasSnapshot(push, row) ? 'CURRENT' : 'NO_SNAPSHOT';
+}
+
+/** The snapshots of the later months are requested before the pushes, when only our own bills exist. */
+function hasSnapshot({ partner }: ExamplePush, row: Row): boolean {
+  const month = row.billYearMonth;
+  if (month <= LAST_OPEN_MONTH) return true;
+  const station = findStation({ partner, station: stationNumber(row) });
+  if (isOneOf(NO_SNAPSHOT, partner.orgCode, station.number, month)) return false;
+  return hasPlatformAccount(station) && platformBillsOf(station).some((bill) => bill.billYearMonth === month);
 }
 
 function isCorrected(push: ExamplePush, row: Row): boolean {

@@ -3,21 +3,19 @@
 import { expectation } from './expectation.ts';
 import { examplePushes, type PushBody } from './pushes.ts';
 import { exampleSeeds } from './seeds.ts';
+import { exampleSpreadsheets } from './spreadsheets.ts';
 
 /** @returns the text of each file, by its path within `examples/` */
 export function exampleFiles(): Map<string, string> {
   const seeds = exampleSeeds();
   const files = new Map<string, string>([
     ['seed/partners.json', list(seeds.partners)],
-    ['seed/platform-stations.json', list(seeds.platformStations)],
-    ['seed/station-mappings.json', list(seeds.stationMappings)],
-    ['seed/platform-accounts.json', list(seeds.platformAccounts)],
-    ['seed/platform-bills.json', list(seeds.platformBills)],
     ['seed/snapshots.json', list(seeds.snapshots)],
     ['seed/bill-locks.json', list(seeds.billLocks)],
     ['seed/cancelled-snapshots.json', list(seeds.cancelledSnapshots)],
     ['expected.json', `${JSON.stringify(expectation(), null, 2)}\n`],
   ]);
+  for (const [name, text] of exampleSpreadsheets()) files.set(`files/${name}`, text);
   for (const push of examplePushes()) files.set(`pushes/${push.file}`, pushText(push.body));
   return files;
 }

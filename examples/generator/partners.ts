@@ -2,7 +2,7 @@
  * The three partners of the example. Companies, codes and keys are invented. The keys only work in a demo on your own
  * machine.
  */
-import type { PartnerSeed } from '../store/example-data.ts';
+import type { PartnerSeed } from '../demo/seeds.ts';
 import { type County, HENAN_ANHUI, JIANGSU, SHANDONG_HEBEI } from './counties.ts';
 
 export interface ExamplePartner extends PartnerSeed {

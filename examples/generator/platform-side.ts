@@ -1,11 +1,19 @@
-/** Our own accounts and bills for the same stations. Most are equal to the partner's, some differ, some are missing. */
-import type { PlatformAccountSeed, PlatformBillSeed } from '../store/example-bills.ts';
+/** Our own bills for the same stations. Most are equal to the partner's, some differ, some are missing. */
 import { billsOf, type ExampleBill } from './bills.ts';
 import { type Fen, yuan } from './fen.ts';
 import { correctedBill } from './pushes.ts';
 import { Random } from './random.ts';
 import { BOOKED_TWICE, CORRECTED, isOneOf, NO_PLATFORM_ACCOUNT, NO_PLATFORM_STATION } from './scenes.ts';
 import type { ExampleStation } from './stations.ts';
+
+export interface PlatformBill {
+  readonly billYearMonth: string;
+  readonly settlementAmount: string;
+  readonly rent: string;
+  readonly preRent: string;
+  readonly freezeAmount: string;
+  readonly deductionAmount: string;
+}
 
 /** How likely it is that our bill is missing, is a few fen higher, or is up to 3.20 yuan lower. */
 const MISSING_CHANCE = 0.03;
@@ -17,15 +25,7 @@ export function hasPlatformAccount(station: ExampleStation): boolean {
   return [NO_PLATFORM_ACCOUNT, NO_PLATFORM_STATION].every((scene) => !isStation(station, scene));
 }
 
-export function platformAccountOf(station: ExampleStation): PlatformAccountSeed {
-  return {
-    partnerOrgId: station.partner.partnerOrgId,
-    platformStationId: station.platformStationId,
-    platformStationNo: station.platformStationNo,
-  };
-}
-
-export function platformBillsOf(station: ExampleStation): PlatformBillSeed[] {
+export function platformBillsOf(station: ExampleStation): PlatformBill[] {
   const random = new Random(`platform bills of ${station.partnerStationNo}`);
   return billsOf(station).flatMap((bill) => {
     // All three numbers are drawn for every bill, so that a special case does not change the bills after it.
@@ -42,10 +42,8 @@ export function platformBillsOf(station: ExampleStation): PlatformBillSeed[] {
   });
 }
 
-function platformBill(bill: ExampleBill, rent: Fen = bill.rent): PlatformBillSeed {
+function platformBill(bill: ExampleBill, rent: Fen = bill.rent): PlatformBill {
   return {
-    partnerOrgId: bill.station.partner.partnerOrgId,
-    platformStationId: bill.station.platformStationId,
     billYearMonth: bill.month,
     settlementAmount: yuan(bill.settlement),
     rent: yuan(rent),

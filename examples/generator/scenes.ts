@@ -58,7 +58,10 @@ export const CORRECTED_REMARK = '电表倍率更正';
 export const LATE = { partner: HEGUANG, stations: [3, 12], months: ['2026-08', '2026-09'] };
 export const DATA_VERSION = { main: 20261031, late: 20260930 };
 
-/** These months are not open for payment yet, so they have no snapshot (SNP-3). */
+/** The demo requests the snapshots up to this month for all bills, also for those that only the partner has. */
+export const LAST_OPEN_MONTH = '2026-08';
+
+/** These later months are not open for payment yet, so they have no snapshot (SNP-3). */
 export const NO_SNAPSHOT: readonly StationMonth[] = [
   { partner: QINGGENG, station: 2, month: '2026-10' },
   { partner: QINGGENG, station: 23, month: '2026-10' },

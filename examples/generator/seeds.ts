@@ -1,16 +1,9 @@
-/** The data in the database before the first push. `scenes.ts` names the stations that have a deliberate problem. */
+/** The records in `examples/seed/`. `scenes.ts` names the stations that have a deliberate problem. */
 
-import type {
-  CancelledSnapshotSeed,
-  PlatformAccountSeed,
-  PlatformBillSeed,
-  SnapshotSeed,
-} from '../store/example-bills.ts';
-import type { PartnerSeed, PlatformStationSeed, StationMappingSeed } from '../store/example-data.ts';
+import type { CancelledSnapshotSeed, PartnerSeed, SnapshotSeed } from '../demo/seeds.ts';
 import type { BillLockSeed } from '../store/example-locks.ts';
 import { MONTHS } from './bills.ts';
 import { PARTNERS } from './partners.ts';
-import { hasPlatformAccount, platformAccountOf, platformBillsOf } from './platform-side.ts';
 import {
   isOneOf,
   LOCKED_BEFORE,
@@ -24,10 +17,6 @@ import { type ExampleStation, stationsOf } from './stations.ts';
 
 export interface Seeds {
   readonly partners: readonly PartnerSeed[];
-  readonly platformStations: readonly PlatformStationSeed[];
-  readonly stationMappings: readonly StationMappingSeed[];
-  readonly platformAccounts: readonly PlatformAccountSeed[];
-  readonly platformBills: readonly PlatformBillSeed[];
   readonly snapshots: readonly SnapshotSeed[];
   readonly billLocks: readonly BillLockSeed[];
   readonly cancelledSnapshots: readonly CancelledSnapshotSeed[];
@@ -36,16 +25,11 @@ export interface Seeds {
 export function exampleSeeds(): Seeds {
   const stations = PARTNERS.flatMap(stationsOf);
   const mapped = stations.filter((station) => platformStationIdOf(station) !== null);
-  const withOwnAccount = stations.filter(hasPlatformAccount);
   return {
     // Leaves out the fields that only the generator needs.
     partners: PARTNERS.map(
       ({ prefix, counties, stationCount, firstPlatformStationId, ...partner }) => partner,
     ),
-    platformStations: stations.map(platformStation),
-    stationMappings: stations.map(stationMapping),
-    platformAccounts: withOwnAccount.map(platformAccountOf),
-    platformBills: withOwnAccount.flatMap(platformBillsOf),
     snapshots: mapped.map(snapshots),
     billLocks: [billLock(LOCKED_BEFORE)],
     cancelledSnapshots: [cancelledSnapshot()],
@@ -67,27 +51,6 @@ export function billLock(scene: StationMonth): BillLockSeed {
     partnerOrgId: scene.partner.partnerOrgId,
     platformStationId: findStation(scene).platformStationId,
     billYearMonth: scene.month,
-  };
-}
-
-function platformStation(station: ExampleStation): PlatformStationSeed {
-  return {
-    id: station.platformStationId,
-    stationNo: station.platformStationNo,
-    name: station.platformStationName,
-  };
-}
-
-function stationMapping(station: ExampleStation): StationMappingSeed {
-  return {
-    partnerOrgId: station.partner.partnerOrgId,
-    partnerStationNo: station.partnerStationNo,
-    partnerStationId: station.partnerStationId,
-    platformStationId: platformStationIdOf(station),
-    projectCompanyId: station.projectCompanyId,
-    projectCompanyName: station.projectCompanyName,
-    activeFromMonth: station.activeFromMonth,
-    activeToMonth: null,
   };
 }
 

@@ -84,6 +84,13 @@ export async function reserveExampleLock(tx: Transaction, seed: BillLockSeed): P
   );
 }
 
+export async function hasExampleSubmit(sql: Sql, seed: BillLockSeed): Promise<boolean> {
+  const found = await sql.maybeOne(`SELECT ${orders.id} FROM ${orders} WHERE ${orders.orderNo} = ?`, [
+    exampleName(seed),
+  ]);
+  return found !== null;
+}
+
 interface ExampleSubmit {
   readonly orderId: string;
   readonly versionId: string;

@@ -86,7 +86,7 @@ describe('texts for the terminal', () => {
 
   it('the demo only lists pages that the server has', () => {
     const partner = { orgCode: 'O', demoKey: 'demo-key-o' };
-    const example = { partners: [partner], stationCount: 1, platformBillCount: 1, snapshotCount: 1 };
+    const example = { partners: [partner], stationCount: 1, platformBillCount: 1 };
     const open = { url: 'http://127.0.0.1:1', adminToken: 'the-token', example } as unknown as Parameters<
       typeof invitation
     >[0];

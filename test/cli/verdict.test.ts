@@ -77,7 +77,7 @@ describe('checking the demo’s results', () => {
       run: butFor(({ expected }) => ({
         afterRepair: reportOf({ ...expected.placesAfterRepair, CURRENT: { rows: 1, amount: '1.00' } }),
       })),
-      says: /1-qinggeng\.json, after the repair: 1 rows, 1\.00 CNY at CURRENT, must be 703 rows/,
+      says: /1-qinggeng\.json, after the repair: 1 rows, 1\.00 CNY at CURRENT, must be 698 rows/,
     },
     {
       name: 'an exception that did not occur',

@@ -12,9 +12,11 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { askEveryGet, type ListableRouter, listHandlers, walkRoutes } from '../support/routes.ts';
-import { BulkActionItems, BulkActions, Imports, Pushes } from '../support/tables.ts';
+import { BulkActionItems, BulkActions, Pushes } from '../support/tables.ts';
 
 const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
+/** The loader imports the stations first, and then the mappings. */
+const MAPPINGS_IMPORT_ID = 2;
 /** Columns that may contain codes: users quote an error code to support, and choose organisation codes themselves. */
 const CODE_COLUMNS: readonly string[] = ['errorCode', 'orgCode'];
 /** Matches codes such as `NOT_VERIFIED` and `PAYABLE`, but not numbers of stations and orders, which have digits. */
@@ -38,7 +40,7 @@ describe('the operators’ API on the example data', () => {
       inspection: { rules, inspectByHand },
     };
     plane = await startControlPlane(dependencies);
-    // A bulk action and an import with the id 1, so that their lists can be requested below.
+    // A bulk action with the id 1, so that its list can be requested below.
     const action = { id: 1, kind: 'VERIFY', chosen_by: '{}', is_complete: 1, created_by: 'lin' };
     await insertRow(database.store, BulkActions, action);
     const item = {
@@ -49,13 +51,6 @@ describe('the operators’ API on the example data', () => {
       difference_status: 'MISMATCHED',
     };
     await insertRow(database.store, BulkActionItems, { ...item, partner_org_id: 860101, amount: '1.00' });
-    await insertRow(database.store, Imports, {
-      id: 1,
-      partner_org_id: 860101,
-      is_complete: 1,
-      ignored_headings: '[]',
-      created_by: 'Lin',
-    });
   });
   after(async () => {
     await plane.close();
@@ -85,7 +80,8 @@ describe('the operators’ API on the example data', () => {
       const isCode = (cell: string, at: number) => CODE.test(cell) && !CODE_COLUMNS.includes(columns[at]!);
       const listPath = path
         .replace('/api/v1', '')
-        .replace(/(payment-orders|payment-sessions|bulk-actions|station-mapping-imports)\/:id/, '$1/1');
+        .replace('station-mapping-imports/:id', `station-mapping-imports/${MAPPINGS_IMPORT_ID}`)
+        .replace(/(payment-orders|payment-sessions|bulk-actions|imports)\/:id/, '$1/1');
       const pushes = listPath.includes(':pushId')
         ? await database.store.many<{ id: string }>(PUSHES)
         : [{ id: '' }];

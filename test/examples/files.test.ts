@@ -20,7 +20,7 @@ describe('the example files', () => {
   }
 
   it('there are no other files from an older generator', () => {
-    const found = ['seed', 'pushes'].flatMap((folder) =>
+    const found = ['seed', 'files', 'pushes'].flatMap((folder) =>
       readdirSync(join(FOLDER, folder)).map((name) => `${folder}/${name}`),
     );
     expect(found.filter((path) => !files.has(path))).to.deep.equal([]);

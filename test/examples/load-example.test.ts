@@ -1,11 +1,17 @@
 /** Loads the example's partners, stations and own bills into an empty database, as the demo does. */
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { loadExample } from '../../examples/demo/load-example.ts';
+import { EXAMPLES_FOLDER } from '../../examples/demo/seeds.ts';
+import { checkAtOnce } from '../../src/actions/imports/import-at-once.ts';
+import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { cancelPaymentSession } from '../../src/payment/cancel-session.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
+import { showImport } from '../../src/store/imports/import-lists.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -88,15 +94,31 @@ describe('loading the example', () => {
   });
 
   it('SNP-1 one snapshot task is cancelled', async () => {
-    const task = await getTask(database.store, { stage: 'bill-snapshot' });
+    const task = await getTask(database.store, { status: TaskStatus.CANCELLED });
     // The code names the partner and the platform station of the scene `SNAPSHOT_CANCELLED`.
     expect(task).to.include({ taskCode: 'BDS:860102:32000031', status: TaskStatus.CANCELLED });
   });
 
   it('INV-1 the build of one payment submit is stopped: it locks a month, and no worker processes it', async () => {
-    const tasks = (await listTasks(database.store)).filter(({ stage }) => stage !== 'bill-snapshot');
+    const tasks = (await listTasks(database.store)).filter(
+      ({ status }) => status !== TaskStatus.SUCCESS && status !== TaskStatus.CANCELLED,
+    );
     expect(tasks).to.have.length(1);
     expect(tasks[0]).to.include({ stage: 'payment-submit', status: TaskStatus.PENDING, claimable: null });
+  });
+
+  it('the file with a month of a partner’s bills passes its check', async () => {
+    const fileName = 'nuanyan-2026-10.csv';
+    const importId = await checkAtOnce(database.store, {
+      kind: KINDS.bills,
+      partner: 'NUANYAN',
+      order: null,
+      fileName,
+      content: [readFileSync(join(EXAMPLES_FOLDER, 'files', fileName))],
+      importer: { name: 'test', isProgram: true },
+    });
+    const { groups } = (await showImport(database.store, importId))!;
+    expect(groups.map(({ outcome, rows }) => [outcome, rows])).to.deep.equal([['CREATED', 20]]);
   });
 
   it('loading the data twice adds and changes nothing', async () => {
@@ -109,16 +131,18 @@ describe('loading the example', () => {
     await database.store.change(
       `UPDATE ${Partners} SET ${Partners.tolerance} = '1.00' WHERE ${Partners.partnerOrgId} = 860101`,
     );
-    await database.store.change(`DELETE FROM ${PropStations} WHERE ${PropStations.id} = 31000005`);
+    await database.store.change(
+      `UPDATE ${PropStations} SET ${PropStations.name} = 'renamed' WHERE ${PropStations.id} = 31000005`,
+    );
     await loadExample(database.store);
     const { tolerance } = await database.store.one<{ tolerance: string }>(
       `SELECT ${Partners.tolerance} FROM ${Partners} WHERE ${Partners.partnerOrgId} = 860101`,
     );
     expect(tolerance, 'kept').to.equal('1.00');
-    // The deleted station was loaded again: `one` throws if there is no row.
-    await database.store.one(
-      `SELECT ${PropStations.id} FROM ${PropStations} WHERE ${PropStations.id} = 31000005`,
+    const { name } = await database.store.one<{ name: string }>(
+      `SELECT ${PropStations.name} FROM ${PropStations} WHERE ${PropStations.id} = 31000005`,
     );
+    expect(name, 'kept').to.equal('renamed');
   });
 
   it('PAY-7 the payment submit can be cancelled, which releases its month', async () => {

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { parse } from 'csv-parse/sync';
 import type { Expectation } from '../../examples/demo/expectation.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
 import { isMonth, shanghaiMonth } from '../../src/domain/month.ts';
@@ -37,15 +38,21 @@ function invalidFieldsOf(bill: Bill): string[] {
   return faults;
 }
 
+const stationRows = ['stations.csv', 'mappings.csv'].flatMap((name) =>
+  parse<Record<string, string>>(readFileSync(join(import.meta.dirname, '../../examples/files', name)), {
+    bom: true,
+    columns: true,
+  }),
+);
+/** The partners' station ids, by their station numbers. */
+const mappedIds = new Map(stationRows.map((row) => [row.合作方站号, row.合作方电站编号]));
+
 for (const push of expected.pushes) {
   describe(`examples/pushes/${push.file}`, () => {
     const body = read(`pushes/${push.file}`);
     const stations: Station[] = body.stations;
     const rows = stations.flatMap((station) => station.bills.map((bill) => ({ station, bill })));
     const refused = new Map(push.refused.map((row) => [row.index, row.reason]));
-    const mappings = new Map<string, { partnerStationId: string }>(
-      read('seed/station-mappings.json').map((mapping: Station) => [mapping.partnerStationNo, mapping]),
-    );
 
     it('ING-9 the control totals match the rows', () => {
       expect(body.totalCount).to.equal(rows.length);
@@ -70,9 +77,9 @@ for (const push of expected.pushes) {
 
     it('DEC-3 stations have the ids of their mappings, except for the one that is expected to be unknown', () => {
       for (const [index, { station }] of rows.entries()) {
-        const mapping = mappings.get(station.partnerStationNo);
-        if (mapping === undefined) expect(refused.get(index)).to.equal('UNKNOWN_STATION');
-        else expect(station.partnerStationId).to.equal(mapping.partnerStationId);
+        const mappedId = mappedIds.get(station.partnerStationNo);
+        if (mappedId === undefined) expect(refused.get(index)).to.equal('UNKNOWN_STATION');
+        else expect(station.partnerStationId).to.equal(mappedId);
       }
     });
 
