@@ -9,11 +9,12 @@ import type { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { RefusedError } from '../errors.ts';
 import type { ReadOptions } from './table.ts';
-import { tooMany, unreadable } from './table-refusals.ts';
+import { tooMany, unreadable, xlsNeedsTooMuchMemory } from './table-refusals.ts';
 import type { WorkerInput, WorkerMessage } from './table-worker.ts';
 
 const SCRIPT = new URL('./table-worker.ts', import.meta.url);
 const HEAP_MAX_MB = 192;
+const XLS_HEAP_MAX_MB = 256;
 const YOUNG_HEAP_MAX_MB = 12;
 const SILENCE_MAX_S = 60;
 
@@ -74,8 +75,8 @@ function startThread(input: WorkerInput, fail: (error: Error) => void): StartedW
 }
 
 function startProcess(input: WorkerInput, fail: (error: Error) => void): StartedWorker {
-  // With a small heap, a small damaged file fails soon.
-  const heapMb = Math.min(HEAP_MAX_MB, 48 + 24 * Math.floor(input.size / 2 ** 19));
+  // The library needs 500 bytes for a cell of 6 bytes or more. With a small heap, a small damaged file fails soon.
+  const heapMb = Math.min(XLS_HEAP_MAX_MB, Math.ceil(48 + (100 * input.size) / 2 ** 20));
   const child = fork(SCRIPT, {
     execArgv: [`--max-old-space-size=${heapMb}`, '--max-semi-space-size=4'],
     // The library prints parts of a damaged file, which must not reach the log.
@@ -87,7 +88,7 @@ function startProcess(input: WorkerInput, fail: (error: Error) => void): Started
     const hasAborted = signal === 'SIGABRT' || signal === 'SIGTRAP' || code === 134;
     if (!hasAborted)
       fail(new Error(`The process that reads a table ended without an answer: ${signal ?? code}`));
-    else fail(heapMb === HEAP_MAX_MB ? outOfMemory() : unreadable());
+    else fail(heapMb === XLS_HEAP_MAX_MB ? xlsNeedsTooMuchMemory(heapMb) : unreadable());
   });
   child.on('spawn', () => child.send({ ...input, fileFd: 3, rowsFd: 4 }));
   return {

@@ -55,6 +55,15 @@ export function xlsTooLarge(bytesMax: number): RefusedError {
   );
 }
 
+export function xlsNeedsTooMuchMemory(heapMb: number): RefusedError {
+  return tooLarge(
+    'xlsMemoryMibMax',
+    heapMb,
+    `The file has the old XLS format, and needs more memory than the limit of ${heapMb} MiB. Save it as XLSX or CSV.`,
+    `文件是旧版 XLS 格式，读取所需的内存超过 ${heapMb} MiB 的上限。请另存为 XLSX 或 CSV 文件。`,
+  );
+}
+
 export function tooLargeUnzipped(bytesMax: number): RefusedError {
   return tooLarge(
     'unzippedBytesMax',

@@ -7,9 +7,9 @@ import { unreadable, xlsTooLarge } from '../table-refusals.ts';
 import { MergedCells } from './merged-cells.ts';
 import { BUILT_IN, builtInPattern, type NumberFormat, numberFormats } from './number-formats.ts';
 
-const BYTES_MAX = 16 * 2 ** 20;
+const BYTES_MAX = 8 * 2 ** 20;
 const TIME_MAX_MS = 8_000;
-const TIME_PER_MIB_MS = 3_000;
+const TIME_PER_MIB_MS = 6_000;
 const ERRORS: Readonly<Record<number, string>> = {
   0: '#NULL!',
   7: '#DIV/0!',
