@@ -169,6 +169,18 @@ describe('imports: the machine', () => {
     });
   });
 
+  it('IMP-5 an amount that its comma has split is still refused when the download is uploaded unchanged', async () => {
+    const { partnerOrgId } = await makePartner(testStore.store);
+    await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+    const query = `kind=bills&partner=${partnerOrgId}`;
+    const { id } = await imports.check(
+      query,
+      '合作方站号,账期,租金\nS-1,2026-01,2,086.07\nS-1,2026-02,1.00\n',
+    );
+    const again = await imports.check(query, await download(`/imports/${id}/refused-rows`));
+    expect(again.rows).to.include({ CREATED: 0, REFUSED: 1 });
+  });
+
   it('IMP-5 every heading of every template is recognised, in both languages', async () => {
     for (const kind of IMPORT_KINDS)
       for (const language of ['en', 'zh']) {

@@ -69,7 +69,7 @@ async function checkTable(run: LongWork, stored: StoredImport, table: Table, wri
   const kind = KINDS[stored.kind];
   await write((tx) => recordLayoutIfChecking(tx, stored, table.layout, table.rowCount));
   requireColumns(table, kind.columns);
-  const toRow = rowNumbering();
+  const toRow = rowNumbering(stored, table);
   let checkedCount = 0;
   for await (const checked of kind.check(run.store, contextOf(stored), table)) {
     const rows = checked.map(toRow);

@@ -31,7 +31,12 @@ export async function readImportTable(db: Sql, stored: StoredImport, options: Re
 }
 
 /** Returns a function for the rows of one file, in their order. It gives them ascending numbers across sheets. */
-export function rowNumbering(): (checked: CheckedRow<string, unknown>) => NewImportRow {
+export function rowNumbering(
+  stored: StoredImport,
+  { layout }: Table,
+): (checked: CheckedRow<string, unknown>) => NewImportRow {
+  const { columns } = KINDS[stored.kind];
+  const isAmount = layout.columns.map(({ name }) => name !== null && columns[name]!.kind === 'amount');
   let rowNo = 0;
   return ({ row, verdict }) => {
     rowNo = Math.max(rowNo + 1, row.rowNo);
@@ -41,7 +46,9 @@ export function rowNumbering(): (checked: CheckedRow<string, unknown>) => NewImp
       sheet: row.sheet,
       sheetRowNo: row.rowNo === rowNo ? null : row.rowNo,
       cells: Object.fromEntries(filled),
-      written: row.written,
+      written: row.faults.some(({ column }) => column === null)
+        ? withDoubtfulAmounts(row.written, isAmount)
+        : row.written,
       amount: verdict.amount ?? null,
       outcome: verdict.outcome,
       requested: 'request' in verdict ? verdict.request : null,
@@ -49,4 +56,15 @@ export function rowNumbering(): (checked: CheckedRow<string, unknown>) => NewImp
       changes: 'changes' in verdict ? (verdict.changes ?? null) : null,
     };
   };
+}
+
+/**
+ * In a row whose cells have shifted, `2,086.07` stands as `2`. The download of refused rows would make this a valid
+ * amount, so a question mark keeps it unreadable until a person corrects it (IMP-5).
+ */
+function withDoubtfulAmounts(
+  written: readonly (string | null)[],
+  isAmount: readonly boolean[],
+): (string | null)[] {
+  return written.map((cell, at) => (cell !== null && isAmount[at] ? `${cell} ?` : cell));
 }

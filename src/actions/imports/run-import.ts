@@ -70,10 +70,10 @@ async function writeInHalves(
 /** Turns the whole file into a push, and ends the import. After a crash it can be called again. */
 export async function pushImport(run: LongWork, stored: StoredImport, kind: PushKind): Promise<void> {
   const write = <T>(work: (tx: Transaction) => Promise<T>) => run.transaction('push import', work);
-  const toRow = rowNumbering();
   let recordedCount = 0;
   try {
     await using table = await readImportTable(run.store, stored, { signal: run.signal });
+    const toRow = rowNumbering(stored, table);
     const { pushId } = await kind.push(run.store, contextOf(stored), table, async (checked) => {
       const rows = checked.map(toRow);
       const rowNos = rows.map(({ rowNo }) => rowNo);
