@@ -54,6 +54,7 @@ const FULL_ALONE = [
   'test/bulk/large.test.ts',
   'test/control/{exports,large-*}.test.ts',
   'test/fairness/*.test.ts',
+  'test/imports/large.test.ts',
   'test/ingest/{large-push,ndjson-station-source}.test.ts',
   'test/lock-release/large.test.ts',
 ];

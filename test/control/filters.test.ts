@@ -1144,12 +1144,12 @@ describe('control: filters', () => {
     it('CON-42 an import has the state of its task, and an incomplete one takes no room in a page', async () => {
       await expectCases(
         test.store,
-        { upload: {}, task: { task_code: mappingImportTaskCode('1') } },
+        { upload: { start_time: '2026-01-01' }, task: { task_code: mappingImportTaskCode('1') } },
         async (db) =>
           (await listImports(db, { kind: null, partnerOrgId: null }, { beforeId: null, limit: 1 })).items[0]
             ?.state,
         [
-          [{ task: [], upload: [{}, { id: 2, is_complete: 0 }] }, 'CHECKED'],
+          [{ task: [], upload: [{ start_time: null }, { id: 2, is_complete: 0 }] }, 'CHECKED'],
           // The task has three attempts.
           [{ task: { status: TaskStatus.FAILED, retry_count: 2 } }, 'RUNNING'],
           [{ task: { status: TaskStatus.FAILED, retry_count: 3 } }, 'FAILED'],

@@ -27,13 +27,15 @@ import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/relate
 import { Audits, InspectionFindings } from '../support/tables.ts';
 
 /**
- * These lists cannot be filtered by station. They show users, processes, or whole partners; or bulk actions and
+ * These lists cannot be filtered by station. They show users, processes, whole partners or companies; or bulk actions and
  * imports, whose items have their own lists.
  */
 const WITHOUT_STATIONS = [
   '/bulk-actions',
+  '/imports',
   '/station-mapping-imports',
   '/partners',
+  '/project-companies',
   '/slots',
   '/leases',
   '/users',

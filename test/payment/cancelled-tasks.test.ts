@@ -16,6 +16,7 @@ import { STAGES, type StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
+import { importsOn } from '../support/imports.ts';
 import {
   ask,
   JANUARY,
@@ -191,6 +192,19 @@ describe('tasks of every stage that an operator cancels', () => {
         const slot = { stage: 'mapping-import', partnerOrgId: NO_PARTNER, slotNo: 1 } as const;
         await takeTurn(world.engine, importActor('mapping-import'), slot, { contended: false });
         expect((await world.plane.ask('GET', `/station-mapping-imports/${id}`)).body.state).to.equal('DONE');
+      },
+    },
+    {
+      stage: 'import',
+      what: 'the check of a file',
+      arrange: async () =>
+        void (await importsOn(world.plane, world.engine).upload('kind=stations', '站号\nNEW')),
+      afterwards: async () => {
+        const [cancelled] = (await world.plane.ask('GET', '/imports?kind=stations')).body.items;
+        expect(cancelled.state).to.equal('STOPPED');
+        expect((await importsOn(world.plane, world.engine).checkAgain(cancelled.id, {})).state).to.equal(
+          'CHECKED',
+        );
       },
     },
   ];
