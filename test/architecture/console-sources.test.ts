@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from '@typescript/typescript6';
 import { expect } from 'chai';
+import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { OPERATIONS } from '../../src/control/openapi.ts';
 
 const FOLDER = join(import.meta.dirname, '../../console/src');
@@ -55,7 +56,12 @@ describe('architecture: the sources of the console', () => {
         ),
     );
     expect(needingReason).to.have.length.of.at.least(10);
-    for (const { file, attributes } of needingReason) expect(attributes.reason, file).to.equal('"required"');
+    for (const { file, attributes } of needingReason)
+      expect(attributes.reason, file).to.equal(
+        // One dialog starts all kinds of import, and the API says which of them need a reason.
+        file === 'imports/summary.tsx' ? "{kind.needsReason ? 'required' : 'none'}" : '"required"',
+      );
+    expect(KINDS.mappings.needsReason).to.equal(true);
   });
 
   it('CON-12 no page uses the date or the time zone of the browser', () => {
