@@ -7,6 +7,8 @@ import { checkTaskOf } from '../../src/domain/imports/import-state.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { FencedOutError } from '../../src/errors.ts';
 import { readTable } from '../../src/files/read-table.ts';
+import { upsertPartnerAccounts } from '../../src/store/bills/partner-accounts.ts';
+import { upsertPartnerBills } from '../../src/store/bills/partner-bills.ts';
 import { removeOldImports } from '../../src/store/imports/old-imports.ts';
 import type { StageHandler } from '../../src/tasks/stage-handler.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -148,6 +150,34 @@ describe('imports: the machine', () => {
       columns: [{ heading: 'a', name: 'b' }],
     });
     expect(unknown.body.code).to.equal('NO_SUCH_COLUMN');
+  });
+
+  it('ING-13 a start does not write a bill that its check has shown as refused', async () => {
+    const { partnerOrgId } = await makePartner(testStore.store);
+    await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+    const query = `kind=bills&partner=${partnerOrgId}`;
+    const file = '合作方站号,账期,租金\nS-1,2026-01,10\nS-2,2026-01,9000\n';
+    const { id, amount } = await imports.check(query, file);
+    expect(amount).to.equal('10.00');
+    await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-2' });
+    const { refusal, pushId } = await imports.start(id);
+    expect([refusal?.code, pushId]).to.deep.equal(['CHANGED_MEANWHILE', null]);
+    expect(await imports.run(query, file)).to.include({ state: 'DONE', amount: '9010.00' });
+  });
+
+  it('ING-13 a start does not replace a bill that has arrived since its check', async () => {
+    const { partnerOrgId } = await makePartner(testStore.store);
+    await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+    const query = `kind=bills&partner=${partnerOrgId}`;
+    const file = (rent: string) => `合作方站号,账期,租金\nS-1,2026-01,${rent}\n`;
+    const [stale, same] = [await imports.check(query, file('100')), await imports.check(query, file('10'))];
+    const { pushId } = await imports.run(query, file('10'));
+    const ranges = [{ pushId: pushId!, firstRowNo: 1, lastRowNo: 1 }];
+    await upsertPartnerAccounts(testStore.store, ranges);
+    await upsertPartnerBills(testStore.store, ranges);
+    expect((await imports.start(stale.id)).refusal?.code).to.equal('CHANGED_MEANWHILE');
+    expect((await imports.start(same.id)).state).to.equal('DONE');
+    expect((await imports.run(query, file('100'))).rows.CHANGED).to.equal(1);
   });
 
   it('IMP-5 the refused rows come with their own headings and reasons, and can be corrected and uploaded', async () => {

@@ -29,6 +29,13 @@ export function checkedAgain(): RefusedError {
   });
 }
 
+export function changedSinceCheck(rowNo: number): RefusedError {
+  return new RefusedError('conflict', 'CHANGED_MEANWHILE', {
+    en: `Nothing was imported: the data has changed since the check, and row ${rowNo} would now have another effect than was shown. Upload the file again.`,
+    zh: `未导入任何内容：检查之后数据已有变化，第 ${rowNo} 行的导入结果将与预览不同。请重新上传文件。`,
+  });
+}
+
 export function fileNotKept(): RefusedError {
   return new RefusedError('not-found', 'FILE_NOT_KEPT', {
     en: 'The file of this import was not kept. Upload it again.',

@@ -1,5 +1,6 @@
 /** Writes the rows of an import that was started: step by step, or all as one push (IMP-4). */
-import type { RowRefusal } from '../../domain/imports/import.ts';
+import { type RowRefusal, type ShownChanges, WRITING_OUTCOMES } from '../../domain/imports/import.ts';
+import { BILL_AMOUNTS } from '../../domain/money.ts';
 import { assert, RefusedError, toFailure } from '../../errors.ts';
 import {
   countImportRows,
@@ -9,12 +10,15 @@ import {
   endPendingRows,
   insertImportRows,
   listPendingRows,
+  listVerdicts,
+  type NewImportRow,
 } from '../../store/imports/import-rows.ts';
 import { endIfRunning, recordProgress, type StoredImport } from '../../store/imports/imports.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { LongWork } from '../../tasks/stage-handler.ts';
 import type { ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
+import { changedSinceCheck } from './refusals.ts';
 
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
 const ROWS_PER_STEP = 100;
@@ -79,6 +83,7 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
       const rowNos = rows.map(({ rowNo }) => rowNo);
       recordedCount += rows.filter(({ outcome }) => outcome !== 'REFUSED').length;
       await write(async (tx) => {
+        await requireAsChecked(tx, stored.id, rows);
         await deleteImportRows(tx, stored.id, rowNos);
         await insertImportRows(tx, stored.id, rows);
         await recordProgress(tx, stored.id, recordedCount);
@@ -93,4 +98,28 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
     while (await write((tx) => deleteSomeImportRows(tx, stored.id)));
     await write((tx) => endIfRunning(tx, stored.id, { totals: [], refusal }, null));
   }
+}
+
+/**
+ * A push judges its rows again. It must not write a bill, or replace an amount, that the person has not confirmed (ING-13).
+ * @throws RefusedError
+ */
+async function requireAsChecked(
+  tx: Transaction,
+  importId: string,
+  rows: readonly NewImportRow[],
+): Promise<void> {
+  const writing = new Map(rows.filter(isWriting).map((row) => [row.rowNo, row]));
+  if (writing.size === 0) return;
+  const replaced = (changes: ShownChanges | null) =>
+    JSON.stringify(BILL_AMOUNTS.map((name) => changes?.[name]));
+  for (const shown of await listVerdicts(tx, importId, [...writing.keys()])) {
+    const row = writing.get(shown.rowNo)!;
+    if (!isWriting(shown) || replaced(shown.changes as ShownChanges | null) !== replaced(row.changes))
+      throw changedSinceCheck(row.sheetRowNo ?? row.rowNo);
+  }
+}
+
+function isWriting({ outcome }: { readonly outcome: string }): boolean {
+  return WRITING_OUTCOMES.some((one) => one === outcome);
 }

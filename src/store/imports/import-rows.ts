@@ -80,6 +80,14 @@ export async function deleteImportRows(db: Sql, importId: string, rowNos: readon
   await db.change(text, values);
 }
 
+/** What the check has shown for these rows. */
+export function listVerdicts(db: Sql, importId: string, rowNos: readonly number[]) {
+  return db.many(
+    sql`SELECT ${pick(r, 'rowNo', 'outcome', 'changes')} FROM ${r} FORCE INDEX (PRIMARY)
+         WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${rowNos})`,
+  );
+}
+
 export async function countImportRows(db: Sql, importId: string): Promise<RowGroup[]> {
   const groups = await db.many(
     sql`SELECT ${pick(r, 'outcome', 'code', 'isDone')}, COUNT(*) ${AS.text('count')},
