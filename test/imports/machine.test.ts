@@ -12,6 +12,7 @@ import { upsertPartnerBills } from '../../src/store/bills/partner-bills.ts';
 import { removeOldImports } from '../../src/store/imports/old-imports.ts';
 import type { StageHandler } from '../../src/tasks/stage-handler.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
+import { xlsxOf } from '../files/write-files.ts';
 import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
@@ -178,6 +179,24 @@ describe('imports: the machine', () => {
     expect((await imports.start(stale.id)).refusal?.code).to.equal('CHANGED_MEANWHILE');
     expect((await imports.start(same.id)).state).to.equal('DONE');
     expect((await imports.run(query, file('100'))).rows.CHANGED).to.equal(1);
+  });
+
+  it('IMP-5 the refused rows keep the cents that a format hides, and a doubtful amount stays refused', async () => {
+    const { partnerOrgId } = await makePartner(testStore.store);
+    const query = `kind=bills&partner=${partnerOrgId}`;
+    const headings = ['合作方站号', '账期', '租金'];
+    const rows = [
+      headings,
+      ['S-1', '2026-01', { number: 131.88, format: '0' }],
+      ['S-1', '2026-02', 200],
+      ['S-1', '2026-03', null],
+    ];
+    const inOtherUnit = [['单位：万元'], headings, ['S-1', '2026-04', 0.02]];
+    const file = await xlsxOf([{ rows, merges: ['C3:C4'] }, { rows: inOtherUnit }]);
+    const { id } = await imports.check(query, file);
+    await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+    const again = await imports.check(query, await download(`/imports/${id}/refused-rows`));
+    expect([again.amount, again.rows.REFUSED]).to.deep.equal(['131.88', 3]);
   });
 
   it('IMP-5 the refused rows come with their own headings and reasons, and can be corrected and uploaded', async () => {

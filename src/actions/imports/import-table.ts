@@ -1,5 +1,6 @@
 /** Translates between a stored import and its kind: the table of its file, and the rows that are kept. */
 import { NO_PARTNER } from '../../domain/ids.ts';
+import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readTable } from '../../files/read-table.ts';
 import type { ReadOptions, Table } from '../../files/table.ts';
@@ -36,7 +37,9 @@ export function rowNumbering(
   { layout }: Table,
 ): (checked: CheckedRow<string, unknown>) => NewImportRow {
   const { columns } = KINDS[stored.kind];
-  const isAmount = layout.columns.map(({ name }) => name !== null && columns[name]!.kind === 'amount');
+  const amountNames = layout.columns.map(({ name }) =>
+    name && columns[name]!.kind === 'amount' ? name : null,
+  );
   let rowNo = 0;
   return ({ row, verdict }) => {
     rowNo = Math.max(rowNo + 1, row.rowNo);
@@ -46,9 +49,10 @@ export function rowNumbering(
       sheet: row.sheet,
       sheetRowNo: row.rowNo === rowNo ? null : row.rowNo,
       cells: Object.fromEntries(filled),
-      written: row.faults.some(({ column }) => column === null)
-        ? withDoubtfulAmounts(row.written, isAmount)
-        : row.written,
+      written: row.written.map((cell, at) => {
+        const name = amountNames[at];
+        return cell !== null && name ? amountToKeep(cell, row.cells[name] ?? null) : cell;
+      }),
       amount: verdict.amount ?? null,
       outcome: verdict.outcome,
       requested: 'request' in verdict ? verdict.request : null,
@@ -59,12 +63,14 @@ export function rowNumbering(
 }
 
 /**
- * In a row whose cells have shifted, `2,086.07` stands as `2`. The download of refused rows would make this a valid
- * amount, so a question mark keeps it unreadable until a person corrects it (IMP-5).
+ * The download of refused rows has only the text of a cell, which must not become another amount (IMP-5). A format may
+ * show 131.88 as `132`. A shifted `2,086.07` stands as `2`, and a merged amount or one in another unit looks valid too;
+ * a question mark keeps these unreadable until a person corrects them.
+ * @param value null if the cell was not read
  */
-function withDoubtfulAmounts(
-  written: readonly (string | null)[],
-  isAmount: readonly boolean[],
-): (string | null)[] {
-  return written.map((cell, at) => (cell !== null && isAmount[at] ? `${cell} ?` : cell));
+function amountToKeep(shown: string, value: string | null): string {
+  if (shown === value) return shown;
+  const reading = readCell(shown, 'amount');
+  if (!('value' in reading)) return value ?? shown;
+  return reading.value === (value ?? '') ? shown : (value ?? `${shown} ?`);
 }
