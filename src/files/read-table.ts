@@ -140,6 +140,7 @@ function tableOf<Name extends string>(
   return {
     layout: index.layout as TableLayout<Name>,
     headingRow: index.headingRow,
+    titles: index.titles,
     rowCount: index.rowCount,
     async *rows() {
       for (const { no, sheet, positions } of index.groups) {

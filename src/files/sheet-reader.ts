@@ -57,6 +57,8 @@ export class SheetReader {
   /** Empty if the sheet is. If the first has incomplete headings, they are a guess and no row was read. */
   readonly parts: TablePart[] = [];
   readonly totals = new Map<string, ControlTotals>();
+  /** Its name, and the rows above its headings. */
+  readonly titles: string[];
   rowCount = 0;
   wantsRows = true;
   readonly #context: SheetContext;
@@ -75,6 +77,7 @@ export class SheetReader {
 
   constructor(name: string, delimiter: string | undefined, context: SheetContext) {
     this.name = name;
+    this.titles = [name];
     this.#delimiter = delimiter;
     this.#context = context;
   }
@@ -94,6 +97,7 @@ export class SheetReader {
     const above = rows.slice(0, rows.indexOf(headings.rows[0]!));
     const below = rows.slice(above.length + headings.rows.length);
     for (const row of above) this.#declaredUnit ??= findDeclaredUnit(ownTexts(row).join(' '));
+    this.titles.push(...above.map((row) => shortened(ownTexts(row).join(' '), 100)));
     this.#beginPart(headings, below);
     for (const row of above) {
       if (hasTypedValue(this.#columns, this.#reader.read(row).values)) this.#skipped.add(row);

@@ -27,6 +27,7 @@ const NOTES_MAX = 30;
 export interface TableIndex {
   readonly layout: TableLayout;
   readonly headingRow: FileTable['headingRow'];
+  readonly titles: FileTable['titles'];
   readonly rowCount: number;
   readonly groups: readonly RowGroup[];
 }
@@ -122,8 +123,15 @@ export class TableBuilder implements SheetSink {
       sheet: isSeveral ? chosen[0]!.name : null,
       rowNo: headingsOfSheet(chosen[0]!).rows[0]!.rowNo,
     };
+    const { titles } = chosen[0]!;
     if (missing.length > 0 || !isComplete(headingsOfSheet(chosen[0]!)))
-      return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, headingRow, rowCount: 0, groups: [] };
+      return {
+        layout: { ...layout, notes: notes.slice(0, NOTES_MAX) },
+        headingRow,
+        titles,
+        rowCount: 0,
+        groups: [],
+      };
 
     const centsOf = (name: string) =>
       chosen.reduce((sum, sheet) => sum + (sheet.totals.get(name)?.cents ?? 0n), 0n);
@@ -138,7 +146,7 @@ export class TableBuilder implements SheetSink {
         ? [{ no, sheet: sheetNames.get(part) ?? null, positions: positions.get(part)! }]
         : [],
     );
-    return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, headingRow, rowCount, groups };
+    return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, headingRow, titles, rowCount, groups };
   }
 
   #store(part: TablePart, row: StoredRow): void {

@@ -115,4 +115,6 @@ export interface Table<Name extends string = string> extends AsyncDisposable {
 export interface FileTable<Name extends string = string> extends Table<Name> {
   /** Where the first headings stand. */
   readonly headingRow: Pick<TableRow, 'sheet' | 'rowNo'>;
+  /** The name of that sheet, and the rows above the headings. */
+  readonly titles: readonly string[];
 }

@@ -181,6 +181,17 @@ describe('imports: the machine', () => {
     expect((await imports.run(query, file('100'))).rows.CHANGED).to.equal(1);
   });
 
+  it('PAY-13 a row that says that its payment failed, is not made yet or was reversed records nothing', async () => {
+    const { partnerOrgId } = await makePartner(testStore.store);
+    await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+    const ends = ['成功,', '失败,', '未付,', '已冲销,', ',退票：户名不符', ',上月退票重发'];
+    const lines = ends.map((end, at) => `S-1,2026-0${at + 1},10,${end}`);
+    const file = ['合作方站号,账期,付款金额,交易状态,备注', ...lines].join('\n');
+    const { id } = await imports.check(`kind=earlier-payments&partner=${partnerOrgId}`, file);
+    const codes = (await imports.rowsOf(id)).map(({ code }: { code: string | null }) => code);
+    expect(codes).to.deep.equal([null, ...Array(4).fill('RESULT_UNCLEAR'), null]);
+  });
+
   it('IMP-5 the refused rows keep the cents that a format hides, and a doubtful amount stays refused', async () => {
     const { partnerOrgId } = await makePartner(testStore.store);
     const query = `kind=bills&partner=${partnerOrgId}`;

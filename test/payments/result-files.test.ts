@@ -247,6 +247,13 @@ describe('payment: results from a file', () => {
     }
   });
 
+  it('PAY-17 a list whose title speaks of failures does not count as paid', async () => {
+    const check = async (title: string) =>
+      codesOf(await upload('import-checks', `${title}\n合作方站号,账期,金额\n${line(0, '110.00')}`))[0];
+    expect(await check('代发失败明细')).to.equal('ALL_PAID_NOT_STATED');
+    expect(await check('代发明细')).to.equal('PAID');
+  });
+
   it('PAY-17 PAY-16 a result that may be old is confirmed in the query, and its reason is audited', async () => {
     const file = [HEADINGS, line(0, '', '失败', '')].join('\n');
     await upload('imports', file);

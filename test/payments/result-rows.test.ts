@@ -85,6 +85,20 @@ describe('payments: a row in a file of payment results', () => {
     for (const failureReason of ['-', '无', '交易成功']) expect(judge({ failureReason })).to.equal('PAID');
   });
 
+  it('PAY-14 a payment is refused if a further column says that it came back or has not arrived', () => {
+    for (const cell of [
+      '退票：户名不符',
+      '8月租金，已退汇',
+      '已冲正',
+      '已退回',
+      '未到账',
+      'Returned (closed)',
+    ])
+      expect(judge({}, {}, {}, [cell]), cell).to.equal('RESULT_UNCLEAR');
+    for (const cell of ['未退票', '上月退票重发', '已受理', '待付款'])
+      expect(judge({}, {}, {}, [cell]), cell).to.equal('PAID');
+  });
+
   it('PAY-14 “all paid” applies only where nothing else may be a result', () => {
     const stated = { hasResultColumn: false, isAllPaidStated: true };
     const empty = (file: Partial<ResultFile>, cells: Cells = {}) =>

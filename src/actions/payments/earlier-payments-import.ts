@@ -7,8 +7,10 @@ import {
   type NewEarlierPayment,
   withoutOurStation,
 } from '../../domain/payments/earlier-payment.ts';
+import { paidButFailed } from '../../domain/payments/result-refusals.ts';
+import { deniesPayment, findResultMeaning } from '../../domain/payments/result-words.ts';
 import { monthNotMapped } from '../../domain/stations/naming-faults.ts';
-import type { Table, TableColumns, TableRow } from '../../files/table.ts';
+import type { Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Sql } from '../../store/sql.ts';
 import type { NamedMapping } from '../../store/stations/named.ts';
@@ -77,7 +79,9 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
     const rowCounts = await countRowsByMonth(store, partnerOrgId, table);
     for await (const rows of table.rows()) {
       const mappings = await findMappingsOf(store, partnerOrgId, rows);
-      const read = rows.map((row, at) => readRow(row, mappings[at]!, { nowMs, rowCounts }));
+      const read = rows.map((row, at) =>
+        readRow(row, mappings[at]!, { nowMs, rowCounts, layout: table.layout }),
+      );
       yield await checkRows(store, read);
     }
   },
@@ -123,13 +127,32 @@ interface ReadRow {
   readonly faults: readonly RowRefusal[];
 }
 
+interface FileState {
+  readonly nowMs: number;
+  readonly rowCounts: ReadonlyMap<string, number>;
+  readonly layout: TableLayout<Name>;
+}
+
+/** A bank's or a clerk's list of payments also has those that failed or are still to be made. */
+function faultsOfResult({ cells, written }: TableRow<Name>, { columns }: TableLayout<Name>): RowRefusal[] {
+  const denial = [cells.remark, ...written.filter((_, at) => columns[at]?.name === null)].find(
+    (cell) => cell !== null && (deniesPayment(cell) || findResultMeaning(cell) === 'PENDING'),
+  );
+  return denial == null ? [] : [paidButFailed(denial)];
+}
+
 function readRow(
   row: TableRow<Name>,
   { found: mapping, faults: namingFaults }: Named<NamedMapping>,
-  { nowMs, rowCounts }: { readonly nowMs: number; readonly rowCounts: ReadonlyMap<string, number> },
+  { nowMs, rowCounts, layout }: FileState,
 ): ReadRow {
   const { billYearMonth, amount, paidTime, remark } = row.cells;
-  const faults = [...cellFaultsOf(row), ...faultsOfValues(row.cells, nowMs), ...namingFaults];
+  const faults = [
+    ...cellFaultsOf(row),
+    ...faultsOfValues(row.cells, nowMs),
+    ...faultsOfResult(row, layout),
+    ...namingFaults,
+  ];
   const incomplete = { row, mapping, payment: null, faults };
   if (mapping === null) return incomplete;
   const { partnerOrgId, partnerStationNo, platformStationId } = mapping;

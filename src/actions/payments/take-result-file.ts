@@ -5,8 +5,9 @@
 import { createHash } from 'node:crypto';
 import type { ImportStatements } from '../../domain/imports/import.ts';
 import type { ResultColumn } from '../../domain/payments/result-claim.ts';
+import { isTitleOfUnpaid } from '../../domain/payments/result-words.ts';
 import { readTable, requireColumns } from '../../files/read-table.ts';
-import type { TableLayout } from '../../files/table.ts';
+import type { FileTable, TableLayout } from '../../files/table.ts';
 import type { Requester } from '../../payment/second-person.ts';
 import type { Store } from '../../store/transaction.ts';
 import { type CheckedResult, checkResults } from './check-results.ts';
@@ -34,7 +35,7 @@ export async function takeResultFile(
   requireColumns(table, RESULT_COLUMNS);
   const { layout } = table;
   const fileDigest = createHash('sha256').update(bytes).digest('hex');
-  const allPaid = statements.allPaid ?? isPlainList(layout);
+  const allPaid = statements.allPaid ?? isPlainList(table);
   const checked = checkResults(store, order, { fileDigest, statements: { ...statements, allPaid } }, table);
   const confirmedBecause = statements.resultsConfirmedBecause ?? null;
   const source = { paymentOrderId: order.paymentOrderId, fileDigest, requester, confirmedBecause };
@@ -48,9 +49,9 @@ export async function takeResultFile(
  * Programs send such a list to report payments. It can hide no result, because every column was read, and the
  * reader has met nothing unusual, such as hidden rows. An order's downloaded list only says what is to be paid.
  */
-function isPlainList(layout: TableLayout<ResultColumn>): boolean {
+function isPlainList({ layout, titles }: FileTable<ResultColumn>): boolean {
   const isAllRead = layout.columns.every(({ name }) => name !== null) && layout.notes.length === 0;
-  return isAllRead && !describeHeadings(layout).isOwnDownload;
+  return isAllRead && !titles.some(isTitleOfUnpaid) && !describeHeadings(layout).isOwnDownload;
 }
 
 /** Returns the rows with their final verdicts. */

@@ -6,7 +6,7 @@ import type { RowRefusal } from '../imports/import.ts';
 import { amount } from '../money.ts';
 import type { Text } from '../text.ts';
 import * as why from './result-refusals.ts';
-import { findResultMeaning, isFailureReason } from './result-words.ts';
+import { deniesPayment, findResultMeaning, isFailureReason } from './result-words.ts';
 
 export type ResultColumn =
   | 'orderBillId'
@@ -83,9 +83,7 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
   if (meaning === 'PENDING') return ['NONE', why.resultPending(word)];
   if (meaning === 'FAILED') return ['FAILED'];
   // A payment that the bank has made and then taken back often shows this in a further column.
-  const failure = isFailureReason(failureReason)
-    ? failureReason
-    : row.unread.find((cell) => findResultMeaning(cell) === 'FAILED');
+  const failure = isFailureReason(failureReason) ? failureReason : row.unread.find(deniesPayment);
   return failure === undefined ? ['PAID'] : ['UNCLEAR', why.paidButFailed(failure)];
 }
 

@@ -46,12 +46,29 @@ export function findResultMeaning(text: string): ResultMeaning | null {
   return MEANINGS.get(normalise(text)) ?? null;
 }
 
+const TAKEN_BACK = /^(已?(冲正|冲销|撤销|作废|退回|退款)|未(到账|入账)|reversed|refunded|cancell?ed)$/u;
+
+/** `8月租金，已退票` has two parts. */
+function partsOf(text: string): string[] {
+  return normalise(text).split(/[:,;。()[\]【】-]/u);
+}
+
+/** Whether a remark or a further column says that a payment has not arrived or has come back. */
+export function deniesPayment(text: string): boolean {
+  return partsOf(text).some((part) => MEANINGS.get(part) === 'FAILED' || TAKEN_BACK.test(part));
+}
+
+/** Whether the title of a list or the name of its sheet may mean that its rows were not paid. */
+export function isTitleOfUnpaid(title: string): boolean {
+  return /失败|退票|退汇|退回|未成功|[未待]支?付|fail|reject|return|unpaid/iu.test(title);
+}
+
 const PART_OF_RESULT =
   /成功|失败|退票|退汇|退回|拒绝|冲正|撤销|不符|有误|错误|异常|不足|销户|\b(fail|succe|reject|error|invalid)/iu;
 
 /** Whether a cell may say something about the result, in whatever words. */
 export function looksLikeResult(text: string): boolean {
-  return findResultMeaning(text) !== null || PART_OF_RESULT.test(text);
+  return findResultMeaning(text) !== null || deniesPayment(text) || PART_OF_RESULT.test(text);
 }
 
 /** Whether a column may have results, perhaps as codes such as `S` and `F`. */
