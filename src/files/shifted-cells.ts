@@ -69,7 +69,8 @@ export class ShiftFinder {
     });
     if (cells.length > this.#widthMax || (isLong && cells.findLastIndex((cell) => cell !== null) >= width))
       return wrongCellCount(cells.length, width);
-    if (split !== undefined) return splitAmount(textAt(row, split.position), textAt(row, split.position + 1));
+    const splitAt = split?.position ?? this.#findSplitBeforeAmount(row);
+    if (splitAt !== -1) return splitAmount(textAt(row, splitAt), textAt(row, splitAt + 1));
     if (refuseShortRows && cells.length < this.#shape.writtenWidth)
       return wrongCellCount(cells.length, width);
     const holdsRow = (text: string) =>
@@ -77,6 +78,19 @@ export class ShiftFinder {
     return width > 2 && cells.some((cell) => typeof cell === 'string' && holdsRow(cell))
       ? ROWS_IN_CELL
       : null;
+  }
+
+  /** A split number further left moves an amount into the text column beside it. @returns -1 if there is none */
+  #findSplitBeforeAmount(row: SheetRow): number {
+    const { kinds, refuseShortRows, width } = this.#shape;
+    if (refuseShortRows && row.cells.length <= width) return -1;
+    const moved = this.#amounts.find(
+      ({ position }) =>
+        kinds[position + 1] === 'text' && /^[0-9]+\.[0-9]{2}$/.test(textAt(row, position + 1)),
+    );
+    return kinds
+      .slice(0, moved?.position ?? 0)
+      .findIndex((kind, at) => (kind === null || kind === 'decimal') && looksSplit(row, at));
   }
 }
 
@@ -93,9 +107,13 @@ function isRestLikely(position: number, rows: readonly SheetRow[], { kinds }: Cs
   const others = rows.filter((row) => !looksSplit(row, position));
   const nextKind = kinds[position + 1] ?? null;
   if (others.some((row) => /^-?[0-9.,]+$/.test(textAt(row, position + 1)))) return false;
+  // Hardly any file has only whole amounts below 10, each beside hundreds with cents.
+  const isTiny = (row: SheetRow) =>
+    textAt(row, position).length === 1 && /\.[0-9]{2}/.test(textAt(row, position + 1));
   if (others.length === 0)
     return (
       nextKind === 'text' ||
+      (rows.length > 0 && rows.every(isTiny)) ||
       (nextKind === null && rows.length === 1 && textAt(rows[0]!, position + 1).includes('.'))
     );
   if (nextKind !== 'amount' && nextKind !== 'decimal' && nextKind !== 'code') return true;

@@ -171,6 +171,21 @@ describe('files: rows', () => {
     expect(rows[0]!.cells).to.include({ month: null, time: '2026-10-30T16:00:00.000Z' });
   });
 
+  it('FIL-6 a split number is found if all rows have one, and if it stands before the amount', async () => {
+    const faultsOf = async (headings: string, ...ends: string[]) => {
+      const lines = [`站号,账期,${headings}`, ...ends.map((end) => `A-1,2026-08,${end}`)];
+      return (await read(lines.join('\n'))).rows.map(({ faults }) => faults.length);
+    };
+    for (const next of ['扣款', '手续费']) {
+      expect(await faultsOf(`金额,${next}`, '1,234.50', '2,134.50')).to.deep.equal([1, 1]);
+      expect(await faultsOf(`金额,${next}`, '300,234.50', '200,134.50')).to.deep.equal([0, 0]);
+    }
+    const headings = '电费,金额,备注';
+    expect(await faultsOf(headings, '1,234.50,131.88,', '2,234.50,141.88,')).to.deep.equal([1, 1]);
+    expect(await faultsOf(headings, '1,234.50,131.88', '934.50,141.88')).to.deep.equal([1, 0]);
+    expect(await faultsOf(headings, '20,131.88,补发,', '30,141.88,,')).to.deep.equal([0, 0]);
+  });
+
   it('FIL-6 an amount that its comma has split is never read', async () => {
     for (const [head, other, split] of [
       ['金额', 'A0,2026-08,5.00\n', '2,086.07'],
