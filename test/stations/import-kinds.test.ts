@@ -12,15 +12,19 @@ import { type ControlPlane, startControlPlane } from '../support/control-plane.t
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
 import { makeBillLock, makePropStation } from '../support/factory.ts';
+import { importsOn } from '../support/imports.ts';
 
 describe('stations: kinds of import', () => {
   let testStore: TestStore;
   let plane: ControlPlane;
+  let imports: ReturnType<typeof importsOn>;
   const partners = { EAST: '', WEST: '' };
 
   before(async () => {
     testStore = await openToyStore();
-    plane = await startControlPlane({ engine: makeEngine(testStore.store).engine });
+    const { engine } = makeEngine(testStore.store);
+    plane = await startControlPlane({ engine });
+    imports = importsOn(plane, engine);
     for (const orgCode of ['EAST', 'WEST'] as const)
       partners[orgCode] = (
         await plane.ask('POST', '/partners', { orgCode, name: `${orgCode}能源` })
@@ -191,6 +195,24 @@ describe('stations: kinds of import', () => {
       platformStationNo: 'M-2',
       projectCompanyName: 'Mu',
     });
+  });
+
+  it('STN-2 STN-5 STN-6 stations without any id get our bills and a partner’s bill that carries an id', async () => {
+    const numbers = Array.from({ length: 120 }, (_, at) => `Z-${at}`);
+    const file = (headings: string, cells: string) =>
+      [headings, ...numbers.map((no) => `${no},${cells}`)].join('\n');
+    for (const [query, headings, cells] of [
+      ['kind=stations&partner=WEST', '电站编码,项目公司', 'Zeta'],
+      ['kind=own-bills', '电站编码,账期,租金', '2026-01,12.5'],
+      ['kind=bills&partner=WEST', '合作方站号,合作方电站编号,账期,租金', 'ANY,2026-01,12.5'],
+    ] as const) {
+      const { state, rows } = await imports.run(query, file(headings, cells));
+      expect([state, rows], query).to.deep.equal([
+        'DONE',
+        { CREATED: 120, CHANGED: 0, UNCHANGED: 0, REFUSED: 0 },
+      ]);
+    }
+    expect(await items('/project-companies?search=Zeta')).to.have.length(1);
   });
 
   it('STN-6 STN-4 a bill names its station by either number, and the month decides the partner', async () => {

@@ -62,6 +62,8 @@ const ID_QUERIES: readonly (readonly [route: RegExp, statement: string])[] = [
   [/\/bulk-actions\/\{id\}/, `SELECT ${BulkActions.id} value FROM ${BulkActions}`],
   [/\/inspections\/\{runId\}/, `SELECT ${InspectionRuns.id} value FROM ${InspectionRuns}`],
   [/\/stations\/\{stationId\}/, `SELECT ${Mappings.id} value FROM ${Mappings} LIMIT 30`],
+  [/\/own-stations\/\{id\}/, `SELECT ${PropStations.id} value FROM ${PropStations} LIMIT 30`],
+  [/\/project-companies\/\{id\}/, `SELECT ${ProjectCompanies.id} value FROM ${ProjectCompanies}`],
   [/\/station-mappings\/\{id\}/, `SELECT ${Mappings.id} value FROM ${Mappings} LIMIT 30`],
   [/\/own-stations\/\{id\}/, `SELECT ${PropStations.id} value FROM ${PropStations} LIMIT 30`],
   [/\/project-companies\/\{id\}/, `SELECT ${ProjectCompanies.id} value FROM ${ProjectCompanies}`],

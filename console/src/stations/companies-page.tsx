@@ -1,26 +1,18 @@
-/** The project companies, with the dialogs that create and rename one. */
+/** The project companies, with the numbers of their stations and mappings. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Flex, Input } from 'antd';
+import { Input } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { NAME_LENGTH_MAX } from '../../../src/domain/stations/station.ts';
-import {
-  createProjectCompany,
-  listProjectCompaniesInfiniteOptions,
-  type ProjectCompany,
-  renameProjectCompany,
-} from '../api/client.ts';
-import { optionalReason } from '../api/optional-reason.ts';
+import { listProjectCompaniesInfiniteOptions, type ProjectCompany } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
-import { ActionButton } from '../parts/action-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { WithRole } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
-import { TextField } from './text-field.tsx';
+import { CreateCompany, RenameCompany } from './company-dialogs.tsx';
 
 export function ProjectCompaniesPage() {
   const { ownStations } = useTexts();
@@ -81,75 +73,5 @@ export function ProjectCompaniesPage() {
         ]}
       />
     </Page>
-  );
-}
-
-function CreateCompany() {
-  const { companies: words, idHint } = useTexts().ownStations;
-  const [name, setName] = useState('');
-  const [id, setId] = useState('');
-  const given = id.trim() === '' ? {} : { projectCompanyId: id.trim() };
-  return (
-    <ActionButton
-      role="operator"
-      label={words.create}
-      title={words.create}
-      about={
-        <Flex vertical gap={12}>
-          <TextField
-            autoFocus
-            label={words.name}
-            lengthMax={NAME_LENGTH_MAX}
-            value={name}
-            onChange={setName}
-          />
-          <TextField label={words.id} hint={idHint} lengthMax={20} value={id} onChange={setId} />
-        </Flex>
-      }
-      reason="none"
-      ready={name.trim() !== ''}
-      successMessage={words.created}
-      onOpen={() => {
-        setName('');
-        setId('');
-      }}
-      run={() => createProjectCompany({ body: { projectCompanyName: name, ...given }, throwOnError: true })}
-    />
-  );
-}
-
-function RenameCompany({
-  company: { projectCompanyId: id, projectCompanyName },
-}: {
-  company: ProjectCompany;
-}) {
-  const { companies: words } = useTexts().ownStations;
-  const [name, setName] = useState(projectCompanyName);
-  return (
-    <ActionButton
-      role="operator"
-      label={words.rename}
-      title={words.renameTitle(projectCompanyName)}
-      about={
-        <TextField
-          label={words.name}
-          hint={words.renameAbout}
-          lengthMax={NAME_LENGTH_MAX}
-          value={name}
-          onChange={setName}
-        />
-      }
-      reason="optional"
-      ready={name.trim() !== ''}
-      button={{ size: 'small' }}
-      onOpen={() => setName(projectCompanyName)}
-      run={(reason) =>
-        renameProjectCompany({
-          path: { id },
-          body: { projectCompanyName: name, ...optionalReason(reason) },
-          throwOnError: true,
-        })
-      }
-    />
   );
 }

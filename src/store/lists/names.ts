@@ -44,16 +44,16 @@ export function householdOfStation(mapped: Columns<'platformStationId'>): Statem
 export function householdNameOf(
   mapped: Columns<'householdName' | 'platformStationId'>,
   pushed: Columns<'householdName'>,
+  ofStation = householdOfStation(mapped),
 ): Statement<{ readonly householdName: string | null }> {
   return verbatim(
-    typed`COALESCE(${mapped.householdName}, ${pushed.householdName}, ${householdOfStation(mapped)})
-            ${AS.textOrNull('householdName')}`,
+    typed`COALESCE(${mapped.householdName}, ${pushed.householdName}, ${ofStation}) ${AS.textOrNull('householdName')}`,
   );
 }
 
 export const stationNames = sql`
   ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${mapping.partnerStationNo.as('partnerStationNo')},
-  ${householdNameOf(mapping, account)},
+  ${householdNameOf(mapping, account, station.householdName)},
   ${station.stationNo.as('platformStationNo')}, ${station.name.as('platformStationName')}`;
 
 export function joinPartner(partnerOrgId: Statement): Statement {

@@ -1,10 +1,22 @@
-/** Finds partners, our stations and mappings by what people write into files. Pass at most a few hundred at a time. */
+/**
+ * Finds partners, our stations and mappings by what people write into files. Pass at most a few hundred at a time. The
+ * indexes are named, because the statistics lag behind while an import fills the tables.
+ */
 import { isPositiveId } from '../../domain/ids.ts';
 import type { ProjectCompany } from '../../domain/stations/station.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { joinByStationNo, stationNames } from '../lists/names.ts';
 import type { Sql } from '../sql.ts';
-import { alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import {
+  alias,
+  narrowed,
+  outerAlias,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+  verbatim,
+} from '../statement.ts';
 
 const partner = alias(PartnerTable, 'p');
 const station = alias(PropStation, 's');
@@ -26,9 +38,8 @@ export async function listPartnersNamed(db: Sql, texts: readonly string[]): Prom
 }
 
 export type StoredStation = RowOf<typeof STATION>;
-const STATION = sql`SELECT ${pick(station, 'id', 'stationNo', 'name', 'householdName', 'projectCompanyId')},
-         ${company.name.as('projectCompanyName')}
-    FROM ${station} LEFT JOIN ${company} ON ${company.id} = ${station.projectCompanyId}`;
+const STATION = sql`${pick(station, 'id', 'stationNo', 'name', 'householdName', 'projectCompanyId')},
+  ${company.name.as('projectCompanyName')}`;
 
 export function defaultCompanyOf(stored: StoredStation | null | undefined): ProjectCompany | null {
   const { projectCompanyId: id = null, projectCompanyName: name = null } = stored ?? {};
@@ -42,9 +53,12 @@ export async function listStationsNamed(
   ids: readonly string[],
 ): Promise<StoredStation[]> {
   if (stationNos.length + ids.length === 0) return [];
+  const select = (index: string, condition: Statement) =>
+    sql`SELECT ${STATION} FROM ${station} FORCE INDEX (${verbatim(index)})
+          LEFT JOIN ${company} ON ${company.id} = ${station.projectCompanyId} WHERE ${condition}`;
   return db.many(
-    sql`${STATION} WHERE ${station.stationNo} IN (${stationNos})
-        UNION ${STATION} WHERE ${station.id} IN (${ids})`,
+    sql`${select('idx_station_no', sql`${station.stationNo} IN (${stationNos})`)}
+        UNION ${select('PRIMARY', sql`${station.id} IN (${ids})`)}`,
   );
 }
 
@@ -64,11 +78,12 @@ export async function listMappingsNamed(
   partnerStationNos: readonly string[],
 ): Promise<NamedMapping[]> {
   if (platformStationIds.length + partnerStationNos.length === 0) return [];
-  const select = (condition: Statement) =>
-    sql`SELECT ${MAPPING} FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+  const select = (index: string, condition: Statement) =>
+    sql`SELECT ${MAPPING} FROM ${mapping} FORCE INDEX (${verbatim(index)})
+           ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
          WHERE ${condition}`;
   return db.many(
-    narrowed<NamedMapping>(sql`${select(sql`${mapping.platformStationId} IN (${platformStationIds})`)}
-      UNION ${select(sql`${mapping.partnerStationNo} IN (${partnerStationNos})`)}`),
+    narrowed<NamedMapping>(sql`${select('idx_mapping_platform', sql`${mapping.platformStationId} IN (${platformStationIds})`)}
+      UNION ${select('idx_mapping_station_no', sql`${mapping.partnerStationNo} IN (${partnerStationNos})`)}`),
   );
 }
