@@ -58,6 +58,8 @@ describe('control: number of rows that lists read', () => {
   };
 
   const readsOf = async (path: string) => {
+    // When MySQL opens a table for the first time, it counts the reads of the table's definition too.
+    await plane.ask('GET', path);
     await testStore.store.change('FLUSH STATUS');
     const before = await countRowsRead(testStore.store);
     const { status, body } = await plane.ask('GET', path);
