@@ -37,7 +37,8 @@ import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 
-const REFRESH_MS = 1_000;
+const VOID_REFRESH_MS = 1_000;
+const APPROVED_REFRESH_MS = 5_000;
 
 type Version = PaymentOrderDetail['versions'][number];
 
@@ -52,8 +53,7 @@ export function OrderPage() {
   const { orderId = '' } = useParams();
   const query = useQuery({
     ...showOrderOptions({ path: { id: orderId } }),
-    refetchInterval: ({ state }) =>
-      state.data !== undefined && isReleasing(state.data) ? REFRESH_MS : false,
+    refetchInterval: ({ state }) => refreshMsOf(state.data),
   });
   const order = query.data;
   // Reloads the list of bills whenever the status or the number of locks changes.
@@ -69,9 +69,11 @@ export function OrderPage() {
   );
 }
 
-/** The locks of a void order are released in the background. */
-function isReleasing({ orderStatus, locks }: PaymentOrderDetail): boolean {
-  return orderStatus === 'VOID' && locks.held > 0;
+/** Locks are released in the background: all of a void order, and that of each bill after its result. */
+function refreshMsOf(order: PaymentOrderDetail | undefined): number | false {
+  if (order === undefined || order.locks.held === 0) return false;
+  if (order.orderStatus === 'VOID') return VOID_REFRESH_MS;
+  return order.auditStatus === 'APPROVED' ? APPROVED_REFRESH_MS : false;
 }
 
 function Order({ order }: { order: PaymentOrderDetail }) {

@@ -22,7 +22,7 @@ export const imports = {
     stations: {
       action: '导入平台电站',
       about: '我方的电站、户主和项目公司，每个电站一行。指明合作方后，会同时建立电站映射。',
-      see: '查看平台电站',
+      see: '查看我方电站',
       amount: '金额合计',
     },
     mappings: {
