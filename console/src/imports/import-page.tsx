@@ -87,9 +87,9 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         partnerOrgId={one.partnerOrgId ?? undefined}
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
+      <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending} />
       <Warnings one={one} />
-      <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       <Refusal error={check.error} />
       {one.columns.length === 0 ? null : (
         <Headings
