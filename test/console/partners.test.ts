@@ -355,6 +355,44 @@ describe('console: partners', () => {
     await page.getByText('2 bills (¥240.00) were refused because the station was not registered.').waitFor();
     await context.close();
   });
+
+  it('IMP-3 CON-8 a file with an unknown and a doubled heading is read once they are assigned, and is known when it comes again', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const { partnerOrgId } = await makePartner(world.system.store);
+    const { page, context, open } = await world.visit({ locale: 'en-GB', colorScheme: 'dark' });
+    const upload = async () => {
+      await open(`/imports/new?kind=stations&partner=${partnerOrgId}`);
+      const buffer = Buffer.from('Roof,户主,农户,Project company\nDOUBLED-1,Wang,Li,Doubled project');
+      await page
+        .locator('input[type=file]')
+        .setInputFiles({ name: 'roofs.csv', mimeType: 'text/csv', buffer });
+    };
+    const assign = async (heading: string, column: string) => {
+      await page.getByRole('combobox', { name: `Read “${heading}” as` }).fill(column);
+      const checked = page.waitForResponse(/\/checks$/);
+      await page.locator('.ant-select-item-option:visible').getByText(column, { exact: true }).click();
+      await checked;
+    };
+    await upload();
+    await page.getByText('Say below what the columns mean.').waitFor();
+    await page.getByRole('row').filter({ hasText: 'Roof' }).getByText('DOUBLED-1').waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await assign('Roof', 'Our station number (required)');
+    await assign('农户', 'Household');
+    await page.getByRole('button', { name: 'Confirm import' }).click();
+    await page.getByRole('dialog').getByRole('textbox').fill('New roofs');
+    await page.getByRole('dialog').getByRole('button', { name: 'Confirm import' }).press('Enter');
+    await page.getByText('Imported 1 row.').waitFor();
+    await page.getByRole('region', { name: 'Result of each row' }).getByText('Li', { exact: true }).waitFor();
+
+    await upload();
+    await page.getByText('This file was imported before.').waitFor();
+    await page.getByText('There is nothing new to import.').waitFor();
+    await assign('Roof', 'Not read');
+    await page.getByText('Say below what the columns mean.').waitFor();
+    await context.close();
+  });
 });
 
 /** Creates a partner through the API, which also creates its slots, so that its pushes are processed immediately. */
