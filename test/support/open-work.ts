@@ -45,6 +45,7 @@ export async function makeOpenWork(system: TestSystem): Promise<OpenWork> {
   const { pushId } = (await push(url, key, [...roofs.pushOf(), unmapped])).body;
   await untilDone(url, key, pushId);
   await holdBackBill(system, partnerOrgId);
+  await importEarlierPayment(system);
   const order = await makePublishedOrder(store, partnerOrgId);
   await makeBillWithLock(store, order, { lock: { lock_status: 'ACTIVE' } });
   const mappings = await askControlOrThrow(
@@ -96,6 +97,29 @@ async function makePublishedOrder(store: Store, partnerOrgId: string) {
   });
   await finishPublishedBatches(store, submit.orderId);
   return submit;
+}
+
+/** A payment that a clerk can reverse. It has a partner of its own, so it changes no other bill. */
+async function importEarlierPayment({ store, url }: TestSystem): Promise<void> {
+  const roofs = await makeRoofs(store, { stations: 1, months: [MONTH] });
+  const query = `kind=earlier-payments&partner=${roofs.partner.partnerOrgId}`;
+  const response = await fetch(`${url}/admin/api/v1/imports?${query}`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' },
+    body: `partnerStationNo,billYearMonth,amount\n${roofs.pushOf()[0]!.partnerStationNo},${MONTH},10.00`,
+  });
+  const text = await response.text();
+  expect(response.ok, text).to.equal(true);
+  const path = `/imports/${JSON.parse(text).id}`;
+  const untilState = (state: string) =>
+    until(
+      `the import to be ${state}`,
+      DEADLINE_MS,
+      async () => (await askControlOrThrow(url, 'GET', path)).state === state || null,
+    );
+  await untilState('CHECKED');
+  await askControlOrThrow(url, 'POST', `${path}/start`, {});
+  await untilState('DONE');
 }
 
 /** @returns the id of the import */
