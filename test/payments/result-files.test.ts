@@ -201,6 +201,12 @@ describe('payment: results from a file', () => {
     expect(items[1]).to.include({ paidAmount: '0.00', paymentResult: null });
   });
 
+  it('PAY-14 a success beside a flag that says it came back is not recorded', async () => {
+    const rows = [line(0, '110.00', '成功', '', '是'), line(1, '110.00', '成功', '', '否')];
+    const file = [`${HEADINGS},退票标志`, ...rows].join('\n');
+    expect(codesOf(await upload('import-checks', file))).to.deep.equal(['RESULT_UNCLEAR', 'PAID']);
+  });
+
   it('PAY-14 a row without a clear result counts neither as paid nor as failed', async () => {
     const file = [
       `${HEADINGS},付款失败原因`,

@@ -97,6 +97,15 @@ export function resultRowOf(
   { cells, written, faults }: TableRow<ResultColumn>,
   { columns }: Layout,
 ): ResultRow {
-  const unread = written.flatMap((cell, at) => (cell !== null && columns[at]?.name === null ? cell : []));
+  const unread = written.flatMap((cell, at) =>
+    cell !== null && columns[at]?.name === null ? meaningOfFlag(columns[at].heading, cell) : [],
+  );
   return { cells, unread, faults };
+}
+
+/** `是` under `退票标志` says the same as `退票` in a remark. */
+function meaningOfFlag(heading: string, cell: string): string {
+  const isReturned =
+    /^(是|y|yes|true|1)$/i.test(cell) && /退票|退汇|冲正|冲销|returned|reversed/i.test(heading);
+  return isReturned ? '退票' : cell;
 }
