@@ -54,16 +54,20 @@ export function placeColumns(
 const EMPTY = { value: '' };
 const REQUIRED = { en: 'must not be empty', zh: '不能为空' };
 const CURRENCY_HEADING = /^(交易|付款|结算)?(币种|币别|货币|currency)$|^金额单位$/;
+/** Such a column may also name a company, so only a cell that is nothing but a unit counts. */
+const UNIT_HEADING = /^(计量)?单位$|^unit$/;
 
 export class RowReader {
   readonly #columns: readonly PlacedColumn[];
   readonly #shifts: ShiftFinder | null;
   readonly #currencyPosition: number;
+  readonly #unitPosition: number;
 
   /** @param shifts only a CSV file has cells that can shift */
   constructor(columns: readonly PlacedColumn[], headings: Headings, shifts: ShiftFinder | null) {
     this.#columns = columns;
     this.#shifts = shifts;
+    this.#unitPosition = headings.columns.findIndex(({ text }) => UNIT_HEADING.test(normaliseHeading(text)));
     this.#currencyPosition = headings.columns.findIndex(({ text }) =>
       CURRENCY_HEADING.test(normaliseHeading(text)),
     );
@@ -73,7 +77,8 @@ export class RowReader {
     const shift = this.#shifts?.find(row) ?? null;
     const faults: RowFault[] = shift === null ? [] : [{ column: null, message: shift }];
     const currency = this.#currencyPosition === -1 ? null : shownText(row.cells[this.#currencyPosition]);
-    const rowUnit = currency === null ? null : findOtherUnit(currency);
+    const unit = this.#unitPosition === -1 ? null : shownText(row.cells[this.#unitPosition]);
+    const rowUnit = findOtherUnit(currency ?? '') ?? (findOtherUnit(unit ?? '') === unit ? unit : null);
     const values = this.#columns.map((column) => {
       // No number of a shifted row can be trusted. Its other values only help to find it.
       if (shift !== null && (column.kind === 'amount' || column.kind === 'decimal')) return null;

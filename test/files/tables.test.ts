@@ -147,11 +147,13 @@ describe('files: headings', () => {
       [`填报单位：万元村,,单位：千元\n${HEAD}A1,2026-08,1.5`, '千元'],
       [`币种,美元\n${HEAD}A1,2026-08,1.5`, '美元'],
       ['站号,账期,金额,币种\nA1,2026-08,1.5,HKD', 'HKD'],
+      ['站号,账期,金额,单位\nA1,2026-08,1.5,万元', '万元'],
     ] as const) {
       const { lines, rows } = await read(file, { assignments: { 实付万元: 'amount' } });
       expect(lines, file).to.deep.equal(['A1 2026-08 !amount']);
       expect(rows[0]!.faults[0]!.message.en).to.contain(`is given in ${unit}.`);
     }
+    expect(await linesOf('站号,账期,金额,单位\nA1,2026-08,1.5,万达公司')).to.deep.equal(['A1 2026-08 1.50']);
     expect(await linesOf(`单位：万元村分公司 币种：人民币\n${HEAD}${BODY}`)).to.deep.equal(LINES);
     expect(await linesOf('站号,账期,比例(%)\nA1,2026-08,35\nA2,2026-08,35%')).to.deep.equal([
       'A1 2026-08 0.35',
