@@ -34,9 +34,12 @@ const OTHER_MONEY =
 export class HeadingMatcher {
   readonly columns: TableColumns;
   readonly #known = new Map<string, string>();
-  readonly #assigned = new Map<string, string | null>();
+  readonly #assigned = new Map<string, HeadingMeaning>();
 
-  constructor(columns: TableColumns, assignments: ReadOptions['assignments'] = {}) {
+  constructor(
+    columns: TableColumns,
+    { assignments = {}, remembered = {} }: Pick<ReadOptions, 'assignments' | 'remembered'> = {},
+  ) {
     this.columns = columns;
     const entries = Object.entries(columns);
     // A column's own headings are set last, so that they win over the further headings of another column.
@@ -44,8 +47,14 @@ export class HeadingMatcher {
       for (const heading of otherHeadings) this.#known.set(normaliseHeading(heading), name);
     for (const [name, { heading }] of entries)
       for (const text of [name, heading.en, heading.zh]) this.#known.set(normaliseHeading(text), name);
-    for (const [heading, name] of Object.entries(assignments))
-      if (name === null || Object.hasOwn(columns, name)) this.#assigned.set(normaliseHeading(heading), name);
+    const assign = (heading: string, name: string | null, isAssigned: boolean) => {
+      if (name === null || Object.hasOwn(columns, name))
+        this.#assigned.set(normaliseHeading(heading), { name, isAssigned });
+    };
+    // A choice between two known headings stays valid. Any other earlier choice must not silently beat a known heading.
+    for (const [heading, name] of Object.entries(remembered))
+      assign(heading, name, this.findKnown(heading) === name);
+    for (const [heading, name] of Object.entries(assignments)) assign(heading, name, true);
   }
 
   /**
@@ -54,7 +63,7 @@ export class HeadingMatcher {
    */
   meaningOf(heading: string, parts?: { readonly upper: string; readonly lower: string }): HeadingMeaning {
     const assigned = this.#assigned.get(normaliseHeading(heading.slice(0, HEADING_LENGTH_MAX + 10)));
-    if (assigned !== undefined) return { name: assigned, isAssigned: true };
+    if (assigned !== undefined) return assigned;
     if (parts === undefined) return { name: this.findKnown(heading), isAssigned: false };
     const { upper, lower } = parts;
     const whole = this.findKnown(upper + lower) ?? this.findKnown(`${upper}(${lower})`);

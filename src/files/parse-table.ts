@@ -11,7 +11,7 @@ import { unreadable } from './table-refusals.ts';
 /** What is to be read. It can be sent to a thread. */
 export interface ParseRequest {
   readonly columns: TableColumns;
-  readonly assignments: ReadOptions['assignments'];
+  readonly assigned: Pick<ReadOptions, 'assignments' | 'remembered'>;
   readonly charset: string | undefined;
   readonly refuseShortRows: boolean;
   readonly acceptNoRows: boolean;
@@ -55,7 +55,7 @@ export async function parseTable(
   output: ParseOutput,
 ): Promise<TableIndex> {
   const { limits, refuseShortRows, acceptNoRows } = request;
-  const matcher = new HeadingMatcher(request.columns, request.assignments);
+  const matcher = new HeadingMatcher(request.columns, request.assigned);
   const textLengthMax = Math.min(200_000_000, 20_000_000 + 50 * file.size);
   const builder = new TableBuilder({
     matcher,

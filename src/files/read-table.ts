@@ -48,10 +48,16 @@ export async function readTable<Name extends string>(
   options: ReadOptions = {},
 ): Promise<FileTable<Name>> {
   options.signal?.throwIfAborted();
-  const { assignments, charset, refuseShortRows = false, acceptNoRows = false } = options;
+  const {
+    assignments = {},
+    remembered = {},
+    charset,
+    refuseShortRows = false,
+    acceptNoRows = false,
+  } = options;
   const request = {
     columns,
-    assignments,
+    assigned: { assignments, remembered },
     charset,
     refuseShortRows,
     acceptNoRows,

@@ -40,6 +40,8 @@ export interface TableLimits {
 export interface ReadOptions {
   /** A person's choices, by heading: the name of a column, or null to leave it unread. They override known headings. */
   readonly assignments?: Readonly<Record<string, string | null>>;
+  /** Choices for earlier files. If a known heading means the same column, the column is ambiguous. */
+  readonly remembered?: Readonly<Record<string, string | null>>;
   /** The encoding of a text file, if the sender has named it. */
   readonly charset?: string;
   /** For files that programs write: a line of a CSV file with fewer cells than headings is a fault of its row. */

@@ -238,7 +238,9 @@ describe('bulk: retry', () => {
     await runBulkActions();
     await removeTasks(store, { taskType: 'TOY' });
     expect(world.wake.woken.filter((wake) => wake.endsWith(`/${partnerOrgId}`))).to.have.members(
-      ['lock-release', 'session-cleanup', 'mapping-import', 'import'].map((stage) => `${stage}/${partnerOrgId}`),
+      ['lock-release', 'session-cleanup', 'mapping-import', 'import'].map(
+        (stage) => `${stage}/${partnerOrgId}`,
+      ),
     );
     expect((await world.plane.ask('GET', `/bulk-actions/${id}`)).body.leftOutReasons).to.deep.equal([
       { reason: 'TASK_STOPPED', items: 1, amount: '0.00' },

@@ -142,6 +142,8 @@ describe('imports: the machine', () => {
 
     const second = await imports.check(ofOwn, file('2026-02'));
     expect(second.state).to.equal('CHECKED');
+    const both = await imports.check(ofOwn, '合作方站号,账期,本月到手,租金\nS-1,2026-03,10.00,12.50\n');
+    expect(both.refusal?.code).to.equal('HEADING_TWICE');
     expect((await imports.check(`kind=bills&partner=${other.partnerOrgId}`, file('2026-02'))).state).to.equal(
       'REFUSED',
     );

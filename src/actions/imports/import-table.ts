@@ -27,8 +27,8 @@ export function contextOf(stored: StoredImport): ImportContext {
 export async function readImportTable(db: Sql, stored: StoredImport, options: ReadOptions): Promise<Table> {
   await using file = await openTemporaryFile();
   for await (const piece of readPieces(db, stored.id)) await file.appendFile(piece);
-  const assignments = stored.choices?.assignments ?? {};
-  return await readTable({ file }, KINDS[stored.kind].columns, { ...options, assignments });
+  const { assignments = {}, remembered = {} } = stored.choices ?? {};
+  return await readTable({ file }, KINDS[stored.kind].columns, { ...options, assignments, remembered });
 }
 
 /** Returns a function for the rows of one file, in their order. It gives them ascending numbers across sheets. */

@@ -64,13 +64,14 @@ export async function mergeChoices(
   const given = Object.entries(assignments).map(
     ([heading, name]) => [normaliseHeading(heading), name] as const,
   );
-  const before = stored.choices?.assignments ?? (await listAssignments(db, stored));
+  const remembered = stored.choices?.remembered ?? (await listAssignments(db, stored));
   const lasting = given.filter(
     ([heading]) => heading.length <= HEADING_LENGTH_MAX && !isMadeUp(heading, stored),
   );
   await rememberAssignments(db, stored, Object.fromEntries(lasting));
   return {
-    assignments: { ...before, ...Object.fromEntries(given) },
+    remembered,
+    assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },
     statements: { ...stored.choices?.statements, ...statements },
   };
 }

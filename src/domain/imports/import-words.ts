@@ -4,7 +4,7 @@ import type { ImportKindName, RowOutcome } from './import.ts';
 import type { ImportState } from './import-state.ts';
 
 export const IMPORT_KIND_WORDS: Words<ImportKindName> = {
-  stations: { en: 'Our stations', zh: '平台电站' },
+  stations: { en: 'Our stations', zh: '我方电站' },
   mappings: { en: 'Station mappings', zh: '电站映射' },
   'own-bills': { en: 'Our bills', zh: '我方账单' },
   bills: { en: 'Partner’s bills', zh: '合作方账单' },

@@ -38,6 +38,8 @@ export interface ImportStatements {
 export interface ImportChoices {
   /** By heading: the name of a column, or null to leave it unread. */
   readonly assignments: Readonly<Record<string, string | null>>;
+  /** The assignments for earlier files of the partner and kind, as they were at the upload. */
+  readonly remembered: Readonly<Record<string, string | null>>;
   readonly statements: ImportStatements;
 }
 
