@@ -6,7 +6,7 @@
  * duplicates follow each other. `shownStationNo` is the station number as it was sent; a valid station always has one.
  */
 import type { MappedStation } from '../domain/judge-row.ts';
-import { isActive } from '../domain/mapping-period.ts';
+import { isActive, type MappingPeriod } from '../domain/mapping-period.ts';
 import { listStationMappings } from '../store/partners/station-mappings.ts';
 import type { StationMonth } from '../store/payments/bill-locks.ts';
 import type { Sql } from '../store/sql.ts';
@@ -29,9 +29,7 @@ export async function checkAcceptance(
   order: RowOrder,
   lookups: Lookups,
 ): Promise<AcceptanceResults> {
-  const mappings = await loadMappings(push, lookups);
-  const mappingOf: MappingOf = (stationIndex) =>
-    mappings.get(push.stations.shownStationNo(stationIndex)!) ?? null;
+  const mappingOf = await loadMappings(push, lookups);
   const rowResults = new AcceptanceResults(push, mappingOf);
   for (let from = 0; from < order.length; from += ROWS_AT_ONCE_MAX) {
     const indexes = order.subarray(from, from + ROWS_AT_ONCE_MAX);
@@ -41,23 +39,40 @@ export async function checkAcceptance(
   return rowResults;
 }
 
-async function loadMappings(
-  push: ReadPush,
-  { sql, partnerOrgId }: Lookups,
-): Promise<ReadonlyMap<string, MappedStation>> {
-  const stationNos = new Set<string>();
-  for (let index = 0; index < push.stations.length; index++) {
-    const stationNo = push.stations.shownStationNo(index);
-    if (stationNo !== null) stationNos.add(stationNo);
+/** The mappings of all stations stay in memory. So they are kept as columns, and share their periods. */
+async function loadMappings({ stations }: ReadPush, { sql, partnerOrgId }: Lookups): Promise<MappingOf> {
+  const periods: (MappingPeriod | null)[] = [];
+  const partnerStationIds: string[] = [];
+  const platformStationIds: (string | null)[] = [];
+  const sharedPeriods = new Map<string, MappingPeriod>();
+  const periodOf = ({ activeFromMonth, activeToMonth }: MappingPeriod) => {
+    const key = `${activeFromMonth} ${activeToMonth}`;
+    if (!sharedPeriods.has(key)) sharedPeriods.set(key, { activeFromMonth, activeToMonth });
+    return sharedPeriods.get(key)!;
+  };
+  for (let from = 0; from < stations.contentCount; from += MAPPINGS_AT_ONCE_MAX) {
+    const length = Math.min(MAPPINGS_AT_ONCE_MAX, stations.contentCount - from);
+    const stationNos = Array.from({ length }, (_, at) => stations.shownStationNoOf(from + at));
+    const wanted = [...new Set(stationNos)].filter((stationNo) => stationNo !== null).sort();
+    const rows = await listStationMappings(sql, partnerOrgId, wanted);
+    const found = new Map<string | null, MappedStation>(rows.map((row) => [row.partnerStationNo, row]));
+    for (const stationNo of stationNos) {
+      const mapping = found.get(stationNo);
+      periods.push(mapping === undefined ? null : periodOf(mapping));
+      partnerStationIds.push(mapping?.partnerStationId ?? '');
+      platformStationIds.push(mapping?.platformStationId ?? null);
+    }
   }
-  const sorted = [...stationNos].sort();
-  const mappings = new Map<string, MappedStation>();
-  for (let from = 0; from < sorted.length; from += MAPPINGS_AT_ONCE_MAX) {
-    const chunk = sorted.slice(from, from + MAPPINGS_AT_ONCE_MAX);
-    for (const row of await listStationMappings(sql, partnerOrgId, chunk))
-      mappings.set(row.partnerStationNo, row);
-  }
-  return mappings;
+  return (stationIndex) => {
+    const at = stations.contentIndex(stationIndex);
+    const period = periods[at] ?? null;
+    if (period === null) return null;
+    return {
+      ...period,
+      partnerStationId: partnerStationIds[at]!,
+      platformStationId: platformStationIds[at] ?? null,
+    };
+  };
 }
 
 /** Asks for payment locks only where they matter: the row could be accepted, and its station has a platform station. */

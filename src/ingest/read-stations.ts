@@ -12,21 +12,22 @@ import { GrowingColumn } from './columns.ts';
 import type { LineRef } from './line-spool.ts';
 import type { PointerScheme } from './station-source.ts';
 
-interface StationContent {
-  /** As it was sent, even if invalid; null if it cannot be shown in a receipt. */
-  readonly shownStationNo: string | null;
-  readonly partnerStationId: string | null;
-  /** The refusal's pointer is relative to the station. */
-  readonly refusal: Refusal | null;
-  /** The line in the spool file that has the station's values as JSON. */
-  readonly line: LineRef;
-}
+/** If every row is another station, as at a month-end, looking for equal ones would only cost memory. */
+const SHARED_CONTENTS_MAX = 20_000;
 
 export class ReadStations {
   readonly #pointers: PointerScheme;
   readonly #step = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #contentIndex = new GrowingColumn((capacity) => new Uint32Array(capacity));
-  readonly #contents: StationContent[] = [];
+  // The contents, as columns: 200,000 small objects would need twice the memory.
+  /** As it was sent, even if invalid; null if it cannot be shown in a receipt. */
+  readonly #shownStationNos: (string | null)[] = [];
+  readonly #partnerStationIds: (string | null)[] = [];
+  /** A refusal's pointer is relative to the station. */
+  readonly #refusals = new Map<number, Refusal>();
+  /** The line in the spool file that has the station's values as JSON. */
+  readonly #lineOffset = new GrowingColumn((capacity) => new Float64Array(capacity));
+  readonly #lineLength = new GrowingColumn((capacity) => new Uint32Array(capacity));
   /** The key is `station.content`, the station's fields as one text. */
   readonly #indexByContent = new Map<string, number>();
 
@@ -39,7 +40,7 @@ export class ReadStations {
   }
 
   get contentCount(): number {
-    return this.#contents.length;
+    return this.#shownStationNos.length;
   }
 
   /**
@@ -52,45 +53,45 @@ export class ReadStations {
   }
 
   #add(station: CheckedStation, line: LineRef): number {
-    const index = this.#contents.length;
-    this.#contents.push({
-      shownStationNo: detached(station.shownStationNo),
-      partnerStationId: detached(station.values.partnerStationId as string | null),
-      refusal: station.refusal,
-      line,
-    });
+    const index = this.contentCount;
+    this.#shownStationNos.push(detached(station.shownStationNo));
+    this.#partnerStationIds.push(detached(station.values.partnerStationId as string | null));
+    if (station.refusal !== null) this.#refusals.set(index, station.refusal);
+    this.#lineOffset.push(line.offset);
+    this.#lineLength.push(line.length);
+    if (this.#indexByContent.size === SHARED_CONTENTS_MAX) this.#indexByContent.clear();
     this.#indexByContent.set(station.content, index);
     return index;
   }
 
-  /** Entries with equal fields have the same content index. */
+  /** Entries with the same content index have equal fields. */
   contentIndex(index: number): number {
     return this.#contentIndex.at(index);
   }
 
   line(contentIndex: number): LineRef {
-    return this.#contents[contentIndex]!.line;
+    return { offset: this.#lineOffset.at(contentIndex), length: this.#lineLength.at(contentIndex) };
   }
 
   /** Like `shownStationNo`, but takes the index of a content instead of that of an entry. */
   shownStationNoOf(contentIndex: number): string | null {
-    return this.#contents[contentIndex]!.shownStationNo;
+    return this.#shownStationNos[contentIndex] ?? null;
   }
 
   shownStationNo(index: number): string | null {
-    return this.#content(index).shownStationNo;
+    return this.shownStationNoOf(this.contentIndex(index));
   }
 
   partnerStationId(index: number): string | null {
-    return this.#content(index).partnerStationId;
+    return this.#partnerStationIds[this.contentIndex(index)] ?? null;
   }
 
   isRefused(index: number): boolean {
-    return this.#content(index).refusal !== null;
+    return this.#refusals.has(this.contentIndex(index));
   }
 
   refusal(index: number): Refusal | null {
-    const found = this.#content(index).refusal;
+    const found = this.#refusals.get(this.contentIndex(index)) ?? null;
     return found && refusal(found.reason, this.pointer(index) + found.pointer, found.message);
   }
 
@@ -100,10 +101,6 @@ export class ReadStations {
 
   billPointer(index: number, billStep: number): string {
     return this.#pointers.bill(this.#step.at(index), billStep);
-  }
-
-  #content(index: number): StationContent {
-    return this.#contents[this.#contentIndex.at(index)]!;
   }
 }
 

@@ -35,7 +35,8 @@ export async function acceptTasks(tx: Transaction, seeds: readonly TaskSeed[]): 
     for (const task of await listTaskIdentities(tx, chunk)) found.set(task.taskCode, task);
   }
   const tasks = seeds.map((seed) => requireSameIdentity(seed, found.get(seed.taskCode)));
-  for (const { stage, partnerOrgId } of seeds) tx.wake(stage, partnerOrgId);
+  const lanes = new Map(seeds.map((seed) => [`${seed.stage}/${seed.partnerOrgId}`, seed]));
+  for (const { stage, partnerOrgId } of lanes.values()) tx.wake(stage, partnerOrgId);
   return tasks;
 }
 

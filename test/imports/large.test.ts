@@ -8,7 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import { expect } from 'chai';
 import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { writeXlsx } from '../../src/control/export/xlsx.ts';
-import { makePartner } from '../support/factory.ts';
+import { makeMappings, makePartner } from '../support/factory.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import {
@@ -24,6 +24,7 @@ import { startWorkerProcess, type WorkerProcess } from '../support/worker-proces
 
 const ROWS = sizeOf({ short: 600, full: 200_000 });
 const DEADLINE_MS = sizeOf({ short: 180_000, full: 1_800_000 });
+const MADE_AT_ONCE = sizeOf({ short: 600, full: 2_000 });
 const MEMORY_MAX_MB = 400;
 
 describe('imports: large files', function () {
@@ -99,13 +100,6 @@ describe('imports: large files', function () {
     return id;
   };
   const rowsOf = (cells: (no: number) => string[]) => Array.from({ length: ROWS }, (_, at) => cells(at));
-  const billsFile = (heading: string, prefix: string) =>
-    Buffer.from(
-      [
-        `${heading},账期,结算金额,租金`,
-        ...rowsOf((no) => [`${prefix}-${no}`, '2026-01', '800', '100.01']),
-      ].join('\n'),
-    );
 
   it('IMP-2 IMP-4 ENG-21 after kills during its check and its import, each station is there once', async () => {
     const output = new PassThrough();
@@ -121,17 +115,22 @@ describe('imports: large files', function () {
     const done = await untilSeen(id, ({ state }) => state === 'DONE');
     expect(done.rows).to.deep.equal({ CREATED: ROWS, CHANGED: 0, UNCHANGED: 0, REFUSED: 0 });
     expect(await count(Mappings)).to.equal(ROWS);
+  });
 
-    // The bills need these stations.
-    for (const [kind, bills, table, rowCount] of [
-      ['bills', billsFile('合作方站号', 'THEIRS'), Pushes, 1],
-      ['own-bills', billsFile('电站编号', 'OURS'), PlatformBills, ROWS],
-    ] as const) {
+  for (const [kind, table, rowCount] of [
+    ['bills', Pushes, 1],
+    ['own-bills', PlatformBills, ROWS],
+  ] as const)
+    it(`IMP-4 a large file of ${kind} is imported whole`, async () => {
+      ({ partnerOrgId } = await makePartner(system.store));
+      const lines = ['合作方站号,账期,结算金额,租金'];
+      for (let made = 0; made < ROWS; made += MADE_AT_ONCE)
+        for (const { partnerStationNo } of await makeMappings(system.store, partnerOrgId, MADE_AT_ONCE))
+          lines.push(`${partnerStationNo},2026-01,800,100.01`);
       const fromMs = performance.now();
-      const imported = await carryOut(await upload(kind, bills));
+      const imported = await carryOut(await upload(kind, Buffer.from(lines.join('\n'))));
       expect([imported.rows.CREATED, imported.amount]).to.deep.equal([ROWS, `${ROWS * 100 + ROWS / 100}.00`]);
       expect(await count(table)).to.equal(rowCount);
       measure(`check and import of ${ROWS} ${kind} (CSV)`, fromMs);
-    }
-  });
+    });
 });
