@@ -16,10 +16,10 @@ import { xlsxOf } from '../files/write-files.ts';
 import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
-import { changeRow, makeMapping, makePartner } from '../support/factory.ts';
+import { changeRow, insertNumberedRow, insertRow, makeMapping, makePartner } from '../support/factory.ts';
 import { importsOn } from '../support/imports.ts';
 import { until } from '../support/rooftally.ts';
-import { Imports, Slots } from '../support/tables.ts';
+import { ImportRows, Imports, Slots } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
 import { addUser, signedInAs } from '../support/users.ts';
 
@@ -297,6 +297,40 @@ describe('imports: the machine', () => {
     );
     expect([outcome, lost instanceof FencedOutError]).to.deep.equal(['FENCED', true]);
     expect((await imports.settle(uploaded)).state).to.equal('CHECKED');
+  });
+
+  it('IMP-4 an import that an earlier release has checked opens, and can be carried out', async () => {
+    const { store } = testStore;
+    const { partnerOrgId } = await makePartner(store);
+    // Only the columns of that release.
+    const head = { partner_org_id: partnerOrgId, is_complete: 1, ignored_headings: '[]', created_by: 'Li' };
+    const id = await insertNumberedRow(store, Imports, head);
+    const company = { projectCompanyId: '77', projectCompanyName: 'Sunny project' };
+    const requested = {
+      partnerStationNo: 'A',
+      partnerStationId: 'SID',
+      ...company,
+      activeFromMonth: '2026-01',
+      seenTime: null,
+    };
+    const row = { import_id: id, partner_station_no: 'A' };
+    await insertRow(store, ImportRows, {
+      ...row,
+      row_no: 2,
+      outcome: 'CREATED',
+      requested: JSON.stringify(requested),
+    });
+    await insertRow(store, ImportRows, { ...row, row_no: 3, outcome: 'REFUSED', code: 'REPEATED_IN_FILE' });
+    const rows = { CREATED: 1, CHANGED: 0, UNCHANGED: 0, REFUSED: 1 };
+    expect(await imports.show(id)).to.deep.include({
+      kind: 'mappings',
+      state: 'CHECKED',
+      rows,
+      fileBytes: null,
+    });
+    expect(await imports.start(id)).to.deep.include({ state: 'DONE', rows, pendingRows: 0 });
+    const { items } = (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).body;
+    expect(items[0]).to.include({ partnerStationNo: 'A', ...company });
   });
 
   it('RET-1 IMP-1 after 90 days an import that was started keeps its file and totals, and another one is removed', async () => {
