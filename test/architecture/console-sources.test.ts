@@ -42,6 +42,14 @@ describe('architecture: the sources of the console', () => {
     );
     expect(withButtons).to.have.length.above(15);
     for (const { file, text } of withButtons) {
+      // The role of an import depends on its kind, and the API names it.
+      if (changesIn(text).every(({ orRole }) => orRole !== undefined)) {
+        const roles = listButtons().flatMap((button) =>
+          button.file === file ? [button.attributes.role] : [],
+        );
+        expect(new Set(roles), file).to.deep.equal(new Set(['{kind.role}']));
+        continue;
+      }
       const shownTo = text.match(/(?<=role="|role: '|useHasRole\(')(viewer|clerk|operator|admin)/g);
       expect(new Set(shownTo), file).to.deep.equal(new Set(changesIn(text).map(({ role }) => role)));
     }

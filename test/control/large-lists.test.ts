@@ -10,10 +10,12 @@ import { inspect } from '../../src/invariants/inspect.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
+import { insertRow } from '../support/factory.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { type LargeWorld, makeLargeWorld } from '../support/large-world.ts';
 import { countRowsRead } from '../support/rows-read.ts';
+import { ProjectCompanies } from '../support/tables.ts';
 
 const BILLS = sizeOf({ short: 6_000, full: 500_000 });
 /**
@@ -49,7 +51,9 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   partnerBillId: ['1'],
   partnerOrgId: ['1', '2'],
   partnerStationNo: ['S1'],
+  paymentOrderId: ['1'],
   paymentOrderVersionId: ['1'],
+  projectCompanyId: ['1'],
   platformStationId: ['2'],
   pushId: ['1'],
   reason: ['NO_PLATFORM_STATION'],
@@ -67,6 +71,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
 const IN_PATHS: Readonly<Record<string, string>> = {
   '/tasks/{code}': 'PSB:1:S0',
   '/station-selections/{id}': '1',
+  '/import-kinds/{kind}/template': 'bills',
 };
 
 interface Parameter {
@@ -84,6 +89,7 @@ describe('control: lists of a large company', function () {
   before(async () => {
     testStore = await openTestStore();
     world = await makeLargeWorld(testStore.store, BILLS);
+    await insertRow(testStore.store, ProjectCompanies, { id: 1, name: 'Project company 1' });
     const inspectByHand = () => inspect(testStore.store, [], { trigger: 'HAND' });
     await inspectByHand();
     plane = await startControlPlane({
@@ -125,7 +131,7 @@ describe('control: lists of a large company', function () {
     const { status, text, body } = await plane.ask('GET', path);
     const ms = performance.now() - from;
     expect(status, `${path} ${text.slice(0, 300)}`).to.equal(200);
-    const isList = Array.isArray(body.items);
+    const isList = Array.isArray(body?.items);
     if (isList && body.nextCursor) expect(body.items.length, `rows of ${path}`).to.be.at.least(PAGE_ROWS);
     return { ms, isList, reads: (await countRowsRead(testStore.store)) - before };
   };
@@ -140,7 +146,7 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
     const under = path.replace('/admin/api/v1', '');
     // Leases are in Redis, and the test data contains no bulk actions and no imports.
     if (get === undefined || under === '/leases') return [];
-    if (/^\/(bulk-actions|station-mapping-imports)\/\{id\}/.test(under)) return [];
+    if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
     const value = IN_PATHS[under] ?? '1';
     return [[under.replace(/\{\w+\}/, encodeURIComponent(value)), get.parameters ?? []]];
   });

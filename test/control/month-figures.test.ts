@@ -498,6 +498,7 @@ describe('control: a month with bills in every state', () => {
           since: day(3),
         },
         payments: [{ ...order, eventId: 'E1', amount: '3.00', paidTime: day(4) }],
+        earlierPayments: [],
         failedPayments: [
           { ...order, eventId: 'E1', orderBillId: '1', reason: 'closed', failedTime: day(1), isLast: false },
         ],

@@ -140,10 +140,8 @@ describe('lock release: no other effects', () => {
     for (const { name } of tables) {
       if (CHANGEABLE_TABLES.includes(name)) continue;
       const own = name === Tasks.text ? `WHERE ${Tasks.taskCode} <> ?` : '';
-      rows[name] = await world.store.many(
-        `SELECT * FROM ${name} ${own} ORDER BY 1, 2`,
-        own === '' ? [] : [taskCode],
-      );
+      const found = await world.store.many(`SELECT * FROM ${name} ${own}`, own === '' ? [] : [taskCode]);
+      rows[name] = found.toSorted((one, other) => (JSON.stringify(one) < JSON.stringify(other) ? -1 : 1));
     }
     return rows;
   }
