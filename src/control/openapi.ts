@@ -20,7 +20,6 @@ import { overviewOperations } from './operations/overview.ts';
 import { partnersOperations } from './operations/partners.ts';
 import { paymentsOperations } from './operations/payments.ts';
 import { peopleOperations } from './operations/people.ts';
-import { takesFile } from './read-body.ts';
 import { COOKIE_NAME } from './session.ts';
 
 /** The document lists the operations in this order. */
@@ -59,7 +58,7 @@ export function adminOpenApiDocument(): Json {
   for (const [route, operation] of Object.entries(OPERATIONS)) {
     const [method, path] = route.split(' ') as [string, string];
     paths[`/admin/api/v1${path}`] ??= {};
-    paths[`/admin/api/v1${path}`]![method.toLowerCase()] = describe(method, path, operation);
+    paths[`/admin/api/v1${path}`]![method.toLowerCase()] = describe(path, operation);
   }
   return {
     openapi: '3.1.0',
@@ -112,7 +111,7 @@ function matchesRoute(route: string, method: string, path: string): boolean {
   return expected.every((segment, index) => segment === segments[index] || segment.startsWith('{'));
 }
 
-function describe(method: string, path: string, operation: Operation): Json {
+function describe(path: string, operation: Operation): Json {
   const { needsReason = false, id, summary, status, body, answer, exported: isExported = false } = operation;
   const parameters = parametersOf(path, operation);
   return {
@@ -121,9 +120,7 @@ function describe(method: string, path: string, operation: Operation): Json {
     description: `Needs the role \`${rolesOf(operation).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
-    ...(operation.takesFile === true || (method === 'POST' && takesFile(path))
-      ? { requestBody: { required: true, content: FILE_CONTENT } }
-      : {}),
+    ...(operation.takesFile === true ? { requestBody: { required: true, content: FILE_CONTENT } } : {}),
     ...(body === undefined
       ? {}
       : { requestBody: { content: { 'application/json': { schema: jsonSchema(body) } } } }),

@@ -20,15 +20,13 @@ interface Fault {
 }
 
 /**
- * Parses the body as JSON, or keeps it as a file if the path ends in `/imports` or `/import-checks`.
+ * Parses the body as JSON.
  *
  * The content type does not matter, because a body that is not parsed would be ignored without an error. Compressed
  * bodies are refused, because the parser silently drops everything after the first compressed part.
  */
 export function parseBodies(): RequestHandler {
-  const json = express.json({ ...PARSER_OPTIONS, limit: BODY_BYTES_MAX, reviver: keepAmount });
-  return (request, response, next) =>
-    takesFile(request.path) ? readFileBody(request).then(() => next()) : json(request, response, next);
+  return express.json({ ...PARSER_OPTIONS, limit: BODY_BYTES_MAX, reviver: keepAmount });
 }
 
 const parseFile = express.raw({ ...PARSER_OPTIONS, limit: FILE_MIB_MAX * 2 ** 20 });
@@ -51,10 +49,6 @@ function fileTooLarge(): Problem {
     en: `The file is larger than ${FILE_MIB_MAX} MiB, the limit of this request. Divide it, or upload it as an import.`,
     zh: `文件超过了此请求的上限 ${FILE_MIB_MAX} MiB。请拆分文件，或通过导入功能上传。`,
   });
-}
-
-export function takesFile(path: string): boolean {
-  return /\/(imports|import-checks)$/.test(path);
 }
 
 /** The names of members that contain amounts and may be JSON numbers. */

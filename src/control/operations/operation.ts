@@ -53,11 +53,5 @@ export const commandWithReason = (parts: JsonCommand): Operation => ({
   needsReason: true,
 });
 
-/**
- * A command that takes an XLSX or CSV file. Its path must end in `/imports` or `/import-checks`, because
- * `../read-body.ts` recognises uploads by these endings.
- */
-export const fileCommand = (parts: Command): Operation => ({ status: 200, ...parts });
-
 /** Operations by `METHOD /path`, below `/admin/api/v1`. OpenAPI groups them by the first part of the path. */
 export type Operations = Readonly<Record<string, Operation>>;
