@@ -1,5 +1,4 @@
 /** Does an import's work in the caller's own process, for callers that wait for the result. */
-import type { ImportChoices } from '../../domain/imports/import.ts';
 import { beginCheck, lockImport, type StoredImport } from '../../store/imports/imports.ts';
 import { deleteImport, removeOldImports } from '../../store/imports/old-imports.ts';
 import type { Store } from '../../store/transaction.ts';
@@ -17,11 +16,10 @@ import { pushImport, writeNextRows } from './run-import.ts';
 export async function checkAtOnce(
   store: Store,
   upload: Upload,
-  { rowsMax, ...choices }: Partial<ImportChoices> & { readonly rowsMax?: number } = {},
+  limits: { readonly rowsMax?: number } = {},
 ): Promise<string> {
   const importId = await receiveImport(store, upload);
-  await beginCheck(store, importId, 0, await mergeChoices(store, await getImport(store, importId), choices));
-  const limits = rowsMax === undefined ? {} : { rowsMax };
+  await beginCheck(store, importId, 0, await mergeChoices(store, await getImport(store, importId), {}));
   const refused = await checkImport(withoutTask(store), await getImport(store, importId), limits);
   if (refused !== null) {
     await deleteImport(store, importId);
