@@ -1,4 +1,4 @@
-/** What only a person can say about a bank's file: that all its rows are paid, and that they belong to this order. */
+/** A person's statements about a bank's file: that all its rows are paid, and that they belong to this order. */
 import { Card, Checkbox, Flex } from 'antd';
 import { checkImport, type Import, type ImportKind } from '../api/client.ts';
 import { useFormats } from '../formats.ts';

@@ -1,4 +1,4 @@
-/** What a person should know about a file before confirming it. */
+/** Warnings about a file, shown before its import is confirmed. */
 import { Alert } from 'antd';
 import { Link } from 'react-router';
 import type { Import } from '../api/client.ts';

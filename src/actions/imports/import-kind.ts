@@ -22,7 +22,7 @@ export interface Importer {
   readonly isProgram: boolean;
 }
 
-/** What an import is for, and who asks for it. */
+/** The partner or payment order of an import, and its importer. */
 export interface ImportSubject {
   /** For a payment order, this is the order's partner. */
   readonly partnerOrgId: string | null;
@@ -40,7 +40,7 @@ export interface ImportContext extends ImportSubject {
   readonly reason: string | null;
 }
 
-/** What would become of a row. Only a row that is written has a `request`, which must be plain JSON. */
+/** The expected outcome of a row. Only a row that is written has a `request`, which must be plain JSON. */
 export type RowVerdict<Request> = (
   | { readonly outcome: 'CREATED' | 'CHANGED'; readonly request: Request; readonly changes?: ShownChanges }
   | { readonly outcome: 'UNCHANGED' }
@@ -64,7 +64,7 @@ export type RowEnd =
 interface KindBase<Name extends string, Request> {
   readonly name: ImportKindName;
   readonly role: UserRole;
-  /** What must be named beside the file. With `partner-or-column`, the rows may name their partners instead. */
+  /** The upload must name this. With `partner-or-column`, the rows may name their partners instead. */
   readonly needs: 'partner' | 'partner-or-column' | 'order';
   readonly columns: TableColumns<Name>;
   /** A sentence for people about each column that needs one. */

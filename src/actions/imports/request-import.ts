@@ -1,4 +1,4 @@
-/** What a person asks of an import: to check its file, perhaps again with other choices, and to start it (IMP-2). */
+/** Requests the check of an import's file, and starts the import (IMP-2). */
 import { routeOf } from '../../../queues/route.ts';
 import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';

@@ -39,7 +39,7 @@ import type { ResultRequest } from './write-results.ts';
 
 export type CheckedResult = CheckedRow<ResultColumn, ResultRequest>;
 
-/** What the check of every row needs. */
+/** The data that the checks of all rows share. */
 interface Check {
   readonly order: PublishedOrder;
   readonly file: ResultFile;

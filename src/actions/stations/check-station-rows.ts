@@ -37,7 +37,7 @@ import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest }
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
 type Company = WantedCompany & { readonly isNew?: true };
 
-/** What the check remembers of the earlier rows. */
+/** Facts from the earlier rows of the file. */
 interface Memory {
   readonly firstRows: FirstRows;
   /** The numbers that stand in several rows. Only their stations are kept in `accepted`. */
