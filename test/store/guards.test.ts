@@ -212,6 +212,14 @@ describe('store: guards', () => {
     expect(await readFences(store, [key])).to.deep.equal(new Map([['partner:9:S1', '7']]));
   });
 
+  it('ENG-18 a lower fence is also noticed if the guard was last locked long ago', async () => {
+    const key = partnerStationGuard('9', 'S1');
+    await whileLocked(store, [{ key, fence: '7' }], nothing);
+    await store.change(sql`UPDATE ${Guards} SET ${Guards.lastPeriod} = 1`);
+    const outcome = await whileLocked(store, [{ key, fence: '6' }], nothing).catch((error: Error) => error);
+    expect(outcome).to.be.instanceOf(BusyError);
+  });
+
   it('ENG-18 if one call has two fences for a guard, the lower one is outdated, and the result is "busy"', async () => {
     const key = platformStationGuard('8');
     const outcome = await whileLocked(

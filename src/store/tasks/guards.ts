@@ -89,13 +89,24 @@ export async function lockGuards(db: Db, guards: readonly GuardWithFence[]): Pro
     ({ key, fence }) => (locked.get(guardText(key)) ?? -1n) < BigInt(fence ?? NO_FENCE),
   );
   const sorted = distinct(wanted);
+  let affected = 0;
   for (let from = 0; from < sorted.length; from += CHUNK_SIZE_MAX)
-    await lockChunk(db, sorted.slice(from, from + CHUNK_SIZE_MAX));
-  await rejectStaleFences(db, wanted);
+    affected += await lockChunk(db, sorted.slice(from, from + CHUNK_SIZE_MAX));
+  // An updated row counts twice, and an outdated lease updates nothing. So the fences are normally not read.
+  const isEachFenceWritten = affected === 2 * sorted.length && sorted.length === wanted.length;
+  if (!isEachFenceWritten) await rejectStaleFences(db, wanted);
   for (const { key, fence } of sorted) locked.set(guardText(key), BigInt(fence ?? NO_FENCE));
 }
 
-async function lockChunk(db: Db, chunk: readonly GuardWithFence[]): Promise<void> {
+/** Whether this transaction has locked all these guards already. */
+export function holdsGuards(tx: Transaction, guards: readonly GuardWithFence[]): boolean {
+  return guards.every(({ key }) => tx.lockedGuards.has(guardText(key)));
+}
+
+const IS_LEASE_OUTDATED = sql`VALUES(${g.fence}) > 0 AND VALUES(${g.fence}) < ${g.fence}`;
+
+/** @returns the affected rows, as the database counts them for an upsert */
+async function lockChunk(db: Db, chunk: readonly GuardWithFence[]): Promise<number> {
   const lastPeriod = periodOf(sql`NOW()`);
   const rows = chunk.map(({ key: { kind, partnerOrgId, platformStationId, partnerStationNo }, fence }) => ({
     kind,
@@ -106,11 +117,11 @@ async function lockChunk(db: Db, chunk: readonly GuardWithFence[]): Promise<void
     lastPeriod,
   }));
   try {
-    await db.change(
+    return await db.change(
       sql`${insertInto(StationGuard, rows)}
        ON DUPLICATE KEY UPDATE
-         ${g.fence} = IF(${g.fence} <= VALUES(${g.fence}), VALUES(${g.fence}), ${g.fence}),
-         ${g.lastPeriod} = VALUES(${g.lastPeriod})`,
+         ${g.lastPeriod} = IF(${IS_LEASE_OUTDATED}, ${g.lastPeriod}, VALUES(${g.lastPeriod})),
+         ${g.fence} = IF(${g.fence} <= VALUES(${g.fence}), VALUES(${g.fence}), ${g.fence})`,
     );
   } catch (error) {
     if (isLockWait(error))
