@@ -83,8 +83,8 @@ export function stationActor(needs: StationActorNeeds): StageHandler {
 class StationActor implements StageHandler {
   readonly stage: StageName = 'bill-station';
   readonly #needs: StationActorNeeds;
-  /** The leases under which a task's transaction runs. They are forgotten together with the task object. */
-  readonly #leasesOf = new WeakMap<ClaimedTask, HeldLeases>();
+  /** The leases under which a task's transaction runs, and the mapping for which they were taken. */
+  readonly #leased = new WeakMap<ClaimedTask, { readonly leases: HeldLeases; readonly unit: StationUnit }>();
 
   constructor(needs: StationActorNeeds) {
     this.#needs = needs;
@@ -143,7 +143,7 @@ class StationActor implements StageHandler {
       await leases?.release();
       return { busy: tasks, release: async () => {} };
     }
-    for (const { task } of leased) this.#leasesOf.set(task, leases);
+    for (const unit of leased) this.#leased.set(unit.task, { leases, unit });
     const busy = units.filter((unit) => !leased.includes(unit)).map((unit) => unit.task);
     return { busy, release: () => leases.release() };
   }
@@ -187,7 +187,8 @@ class StationActor implements StageHandler {
    * again afterwards (ENG-16, ENG-17).
    */
   async #lockUnits(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<readonly StationUnit[]> {
-    const units = await readUnits(tx, tasks);
+    const leased = tasks.flatMap((task) => this.#leased.get(task)?.unit ?? []);
+    const units = leased.length === tasks.length ? leased : await readUnits(tx, tasks);
     await lockGuards(
       tx,
       units.flatMap((unit) => this.#guardsOf(unit)),
@@ -198,12 +199,12 @@ class StationActor implements StageHandler {
     );
     if (remapped.length > 0)
       throw new BusyError(`the mapping of ${remapped.map((unit) => unit.data.partnerStationNo).join(', ')}`);
-    return units;
+    return afterLock;
   }
 
   /** Each guard gets the fence of its lease, so that it can refuse a worker whose lease has passed to another one. */
   #guardsOf(unit: StationUnit): GuardWithFence[] {
-    const leases = this.#leasesOf.get(unit.task);
+    const leases = this.#leased.get(unit.task)?.leases;
     return guardKeysOf(unit).map((key) => {
       const fence = leases?.fenceOf(guardText(key));
       return fence === undefined ? { key } : { key, fence };

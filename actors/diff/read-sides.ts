@@ -21,7 +21,7 @@ import {
   type MappedStation,
   unmappedStation,
 } from '../../src/store/pushes/station-units.ts';
-import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import { holdsGuards, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
 /** How often the mapping may change while its guards are being locked, before the request fails and is retried. */
@@ -37,7 +37,7 @@ export interface StationWithMapping<Station = AnyStation> {
 
 /**
  * The mapping says which guards to lock. Once they are locked, it is read again. If it has changed, this is repeated
- * (DIF-5).
+ * (DIF-5). After the station stage of the same transaction, they are locked already.
  */
 export async function lockStations(
   tx: Transaction,
@@ -47,8 +47,9 @@ export async function lockStations(
   const stationNos = request.requestparams.stations.map((station) => station.partnerStationNo);
   let mappings = await listMappedStations(tx, partnerOrgId, stationNos);
   for (let reads = 0; reads < MAPPING_READS_MAX; reads++) {
+    const wasReadUnderGuards = holdsGuards(tx, guardsOf(mappings));
     await lockGuards(tx, guardsOf(mappings));
-    const afterLock = await listMappedStations(tx, partnerOrgId, stationNos);
+    const afterLock = wasReadUnderGuards ? mappings : await listMappedStations(tx, partnerOrgId, stationNos);
     const changed = stationNos.some(
       (number) => platformStationOf(afterLock, number) !== platformStationOf(mappings, number),
     );
