@@ -11,8 +11,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { count, namedSchema, text } from '../fields.ts';
 import { authorOf, reasonForAudit } from '../reason-body.ts';
 import { ROUTED_STAGES } from '../refusals.ts';
-import type { Context } from '../route.ts';
-import { type Call, command } from '../route.ts';
+import { type Call, type Context, command } from '../route.ts';
 import { IS_BLANK, message } from '../schema-texts.ts';
 
 const SELECTORS_MAX = 1_000;
@@ -62,7 +61,7 @@ const runNow = command('POST /tasks/run', {
   body: runOfStage,
   unwrap: (sent) => requireParameters(readParameters(sent)),
   answer: manualRun,
-  run: (context, body, call) => run(context, body, call),
+  run,
 });
 
 /** The path ends with the name of the XXL-Job handler that this route replaces. */
