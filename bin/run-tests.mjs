@@ -43,27 +43,32 @@ const ONLY_IN_FULL_RUN = [
 /** Three lanes keep two cores busy. A fourth only makes each test slower, and waiting tests then poll for longer. */
 const LANES = 3;
 const FULL = '--full';
-/** The tests of the first lane mostly wait for alerts. */
-const FULL_LANES = [
-  ['test/monitoring/*.test.ts', 'test/tasks/state-machine.test.ts', 'test/chain/combined-stages.test.ts'],
-  [
-    'test/faults/*.test.ts',
-    'test/chain/any-order.test.ts',
-    'test/payments/bank.property.test.ts',
-    'test/start/redis-forms.test.ts',
-    'test/examples/story.test.ts',
-  ],
-  ['test/console/*.test.ts', 'test/stations/mapping-imports.test.ts', 'test/pushes/formats.property.test.ts'],
+/** The slowest come first, so that the lanes end together. */
+const FULL_IN_LANES = [
+  'test/imports/large.test.ts',
+  'test/monitoring/*.test.ts',
+  'test/start/package-install.test.ts',
+  'test/bulk/whole-month.test.ts',
+  'test/payments/{bank.property,large-results}.test.ts',
+  'test/faults/*.test.ts',
+  'test/console/*.test.ts',
+  'test/chain/{any-order,combined-stages}.test.ts',
+  'test/tasks/state-machine.test.ts',
+  'test/start/redis-forms.test.ts',
+  'test/examples/story.test.ts',
+  'test/stations/mapping-imports.test.ts',
+  'test/pushes/formats.property.test.ts',
+  'test/queues/stalled-start.test.ts',
 ];
+/** These measure time, or the memory of the tests' own process. */
 const FULL_ALONE = [
   'test/bulk/large.test.ts',
   'test/api/{exports,large-lists}.test.ts',
   'test/stations/large-imports.test.ts',
   'test/fairness/*.test.ts',
-  'test/imports/large.test.ts',
+  'test/files/limits.test.ts',
   'test/pushes/{large-push,ndjson-station-source}.test.ts',
   'test/payments/lock-release/large.test.ts',
-  'test/start/package-install.test.ts',
 ];
 const QUICK = '--quick';
 const QUICK_LANES = 2;
@@ -102,9 +107,10 @@ async function runFull(mochaArgs) {
   // A run of only some tests, or on other servers, must not replace the report.
   if (namesFiles(mochaArgs)) return runAll(mochaArgs);
   if (mochaArgs.length > 0 || areServersGiven())
-    return runAll([...filesOf([...FULL_LANES.flat(), ...FULL_ALONE]), ...mochaArgs]);
+    return runAll([...filesOf([...FULL_IN_LANES, ...FULL_ALONE]), ...mochaArgs]);
   const startedMs = Date.now();
-  const run = await runInLanes({ lanes: FULL_LANES.map(filesOf), alone: filesOf(FULL_ALONE) });
+  const lanes = Array(LANES).fill(FULL_IN_LANES.flatMap((pattern) => filesOf(pattern)));
+  const run = await runInLanes({ lanes, alone: filesOf(FULL_ALONE) });
   writeFileSync(join(PROJECT_FOLDER, FULL_REPORT), reportOf(run, Date.now() - startedMs));
   return run.code;
 }
