@@ -11,11 +11,13 @@
  * Protected by: slot, task row, guards of the platform stations.
  */
 
+import type { AccountToRefresh } from '../src/actions/ledger/read-accounts.ts';
 import {
   planSnapshotRequests,
   type RequestedSnapshot,
   submitSnapshotRequests,
 } from '../src/actions/ledger/request-snapshots.ts';
+import { writeAccountTotals, writePayable } from '../src/actions/ledger/write-payable.ts';
 import {
   ACCOUNTS_PER_TASK_MAX,
   type AccountUnit,
@@ -45,9 +47,8 @@ import type { Transaction } from '../src/store/transaction.ts';
 import { monotonicMs } from '../src/telemetry/clock.ts';
 import { namedDifferences } from './account-shard/named-differences.ts';
 import { withOutdatedChecks } from './account-shard/pre-rent-checks.ts';
-import type { AccountToRefresh, NextAccounts, RefreshStrategy } from './account-shard/strategy.ts';
+import type { NextAccounts, RefreshStrategy } from './account-shard/strategy.ts';
 import { upToCutOff } from './account-shard/up-to-cut-off.ts';
-import { writeAccountTotals, writePayable } from './account-shard/write-payable.ts';
 import { requireTerms } from './partner-terms.ts';
 
 /** After this many failures, an account is skipped (ACC-10). */

@@ -287,6 +287,7 @@ async function openParts(
   });
   cleanups.push({ what: 'queues', step: () => waker.close() });
   store.waker = waker;
+  store.combining = config.tasks.combineStages ? observer : null;
   const engine: Engine = {
     store,
     wake: waker,

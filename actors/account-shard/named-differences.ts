@@ -11,6 +11,7 @@
  * a pushed bill ends here, `'refreshed'` names the step of the funnel that it did not reach.
  */
 
+import { type AccountToRefresh, readNamedDifferences } from '../../src/actions/ledger/read-accounts.ts';
 import type { RequestedSnapshot } from '../../src/actions/ledger/request-snapshots.ts';
 import { NO_PUSH } from '../../src/domain/ids.ts';
 import {
@@ -28,11 +29,7 @@ import { WAITING_FOR_ACCOUNT } from '../../src/domain/pushes/place.ts';
 import type { StatusChange } from '../../src/engine/stage-handler.ts';
 import { unreadableTask } from '../../src/engine/unreadable-task.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
-import {
-  type DifferenceWithBill,
-  listDifferencesWithBills,
-  listExistingAccounts,
-} from '../../src/store/ledger/account-scopes.ts';
+import { listExistingAccounts } from '../../src/store/ledger/account-scopes.ts';
 import type { PartnerTerms } from '../../src/store/ledger/difference-inputs.ts';
 import { clearPaymentConclusions } from '../../src/store/ledger/differences.ts';
 import {
@@ -45,8 +42,7 @@ import {
 } from '../../src/store/pushes/places.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import { checkMonths } from './check-months.ts';
-import type { AccountToRefresh, RefreshStrategy } from './strategy.ts';
+import type { RefreshStrategy } from './strategy.ts';
 
 type NamedAccount = AccountScope & AccountUnit;
 
@@ -107,7 +103,8 @@ async function read(
   accounts: readonly NamedAccount[],
 ): Promise<AccountToRefresh[]> {
   await requireAccounts(tx, accounts);
-  return readDifferences(tx, task, accounts);
+  const { pushId, acceptNo } = refreshOf(task);
+  return readNamedDifferences(tx, task.partnerOrgId, accounts, pushId === NO_PUSH ? null : acceptNo);
 }
 
 /** @throws Failure `ACCOUNT_MISSING` if an account no longer exists (ACC-4) */
@@ -127,47 +124,6 @@ async function requireAccounts(tx: Transaction, accounts: readonly AccountScope[
       });
     }
   }
-}
-
-/**
- * Reads the differences that the task names for each account. If one is missing, the account fails. It never falls back
- * to all months (ACC-5).
- */
-async function readDifferences(
-  tx: Transaction,
-  task: TaskRow,
-  accounts: readonly NamedAccount[],
-): Promise<AccountToRefresh[]> {
-  const { pushId, acceptNo } = refreshOf(task);
-  const stored = await listDifferencesWithBills(
-    tx,
-    task.partnerOrgId,
-    accounts.map((account) => account.platformStationId),
-    accounts.flatMap((account) => account.factIds),
-  );
-  const byStation = Map.groupBy(stored, (difference) => difference.stationId);
-  return accounts.map((account) => {
-    const { platformStationId, partnerAccountId, platformAccountId } = account;
-    const requestedIds = new Set(account.factIds);
-    const differences = (byStation.get(platformStationId) ?? []).filter((difference) =>
-      requestedIds.has(difference.diffId),
-    );
-    requireAllFound(account, differences);
-    // Throws if a difference has an invalid bill month.
-    checkMonths(differences);
-    const push = pushId === NO_PUSH ? null : { acceptNo, deduction: account.batchDeduction };
-    return { platformStationId, partnerAccountId, platformAccountId, push, differences };
-  });
-}
-
-function requireAllFound(account: AccountScope, differences: readonly DifferenceWithBill[]): void {
-  const { platformStationId, factIds } = account;
-  if (differences.length === factIds.length && differences.length > 0) return;
-  throw new TaskFailure('FACTS_MISSING', {
-    platformStationId,
-    found: differences.length,
-    expected: factIds.length,
-  });
 }
 
 /**

@@ -7,33 +7,14 @@
  * least its platform station and the number of its differences.
  */
 
+import type { AccountToRefresh } from '../../src/actions/ledger/read-accounts.ts';
 import type { RequestedSnapshot } from '../../src/actions/ledger/request-snapshots.ts';
 import type { AccountUnit, RefreshProgress } from '../../src/domain/ledger/account-refresh.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import type { StatusChange } from '../../src/engine/stage-handler.ts';
-import type { DifferenceWithBill } from '../../src/store/ledger/account-scopes.ts';
 import type { PartnerTerms } from '../../src/store/ledger/difference-inputs.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-
-/** The push that a refresh follows. */
-export interface SourcePush {
-  /** The position of the push among the pushes of its partner. */
-  readonly acceptNo: string;
-  /** The station's total deduction after the push; null if it had no platform station then (STA-13). */
-  readonly deduction: string | null;
-}
-
-/** An account with everything that its refresh needs, read under its guard. */
-export interface AccountToRefresh {
-  readonly platformStationId: string;
-  readonly partnerAccountId: string | null;
-  readonly platformAccountId: string | null;
-  /** The push that the refresh follows; null if there is none. */
-  readonly push: SourcePush | null;
-  /** The differences to refresh, with the amounts of their bills. */
-  readonly differences: readonly DifferenceWithBill[];
-}
 
 export interface NextAccounts<Unit extends AccountUnit> {
   /** In ascending order of platform station, and not more than requested. */

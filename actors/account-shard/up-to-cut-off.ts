@@ -3,6 +3,8 @@
  * month (ACC-14). `strategy.ts` says when each function is called. The last four do nothing here: no pushed bill waits
  * for a full refresh, and it changes no verification (DEC-20).
  */
+
+import { type AccountToRefresh, checkMonths } from '../../src/actions/ledger/read-accounts.ts';
 import type { AccountUnit, RefreshProgress } from '../../src/domain/ledger/account-refresh.ts';
 import type { FullRefresh } from '../../src/domain/ledger/full-refresh.ts';
 import { isMonth } from '../../src/domain/month.ts';
@@ -12,8 +14,7 @@ import { listPlatformAccounts } from '../../src/store/ledger/difference-inputs.t
 import { listAccountStations, listPartnerAccountsOfStations } from '../../src/store/ledger/partner-walk.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import { checkMonths } from './check-months.ts';
-import type { AccountToRefresh, RefreshStrategy } from './strategy.ts';
+import type { RefreshStrategy } from './strategy.ts';
 
 export const upToCutOff: RefreshStrategy = {
   stage: 'account-full',

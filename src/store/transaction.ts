@@ -49,12 +49,19 @@ export interface StageWaker {
   wakeStage(stage: StageName, partnerOrgId: string): void;
 }
 
+/** Present if a transaction may do the work of later stages in place of their tasks (ACC-17). */
+export interface StageCombining {
+  /** Reports an unexpected error, after which the work was left to tasks. */
+  warn(what: string, error: unknown): void;
+}
+
 /** State that an outermost transaction shares with its savepoints. */
 interface Outermost {
   /** The error that has ended the transaction in the database, even if the work caught it. Null while it is open. */
   abortedBy: Error | null;
   /** Checks that new ids were not assigned before a restore. Null in the transaction that raises the id counters. */
   readonly ids: IdWatch | null;
+  readonly combining?: StageCombining | null;
   /** Set while the transaction defers its writes. */
   deferred?: DeferredWrites | undefined;
 }
@@ -86,6 +93,10 @@ export class Transaction extends SqlRunner implements Db {
     this.#afterCommit = afterCommit;
     this.#outermost = outermost;
     this.lockedGuards = new Map(lockedGuards);
+  }
+
+  get combining(): StageCombining | null {
+    return this.#outermost.combining ?? null;
   }
 
   /**
@@ -290,6 +301,8 @@ export class Store extends SqlRunner implements Db {
   readonly #hooks: StoreHooks;
   readonly #ids: UniqueIds;
   #waker: StageWaker | null = null;
+  /** Null: verdicts and payments leave the refresh of their accounts to tasks. */
+  combining: StageCombining | null = null;
 
   constructor(orm: MikroORM, hooks: StoreHooks = {}) {
     super(orm.em.fork());
@@ -341,7 +354,7 @@ export class Store extends SqlRunner implements Db {
   ): Promise<T> {
     for (let attempt = 0; ; attempt++) {
       const followUps: (AfterCommit | NewWork)[] = [];
-      const outermost: Outermost = { abortedBy: null, ids: watchIds() };
+      const outermost: Outermost = { abortedBy: null, ids: watchIds(), combining: this.combining };
       try {
         const result = await traceTransaction(name, () => this.#runOnce(work, followUps, outermost));
         await this.#runAfterCommit(followUps);

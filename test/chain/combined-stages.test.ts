@@ -1,19 +1,22 @@
 /**
- * Compares processing in one transaction with separate stages (ENG-20): two databases get the same random pushes,
- * pauses, crashes and failures. In one of them a transaction continues with the tasks that it has created; in the
- * other each stage processes its own tasks. In the end both must contain the same rows.
+ * Compares processing in one transaction with separate stages (ENG-20, ACC-17): two databases get the same random
+ * pushes, verdicts, pauses, crashes and failures. In one of them a transaction also does the work of the next stages;
+ * in the other each stage processes its own tasks. In the end both must contain the same rows.
  *
  * The last test is the random one. The tests before it check fixed cases; some use triggers to record or refuse writes.
  */
 
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { verifyBills } from '../../src/actions/ledger/verify-bills.ts';
+import { NO_PUSH } from '../../src/domain/ids.ts';
+import { VERDICTS, type Verdict } from '../../src/domain/ledger/verification.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
-import { AS, row, sql } from '../../src/store/statement.ts';
+import { AS, pick, row, sql } from '../../src/store/statement.ts';
 import { DyingStore } from '../support/dying-store.ts';
 import {
   type MadeMapping,
@@ -34,6 +37,7 @@ import {
   Outcomes,
   PartnerAccounts,
   PartnerBills,
+  Partners,
   Places,
   PlatformAccounts,
   PlatformBills,
@@ -51,6 +55,7 @@ const MONTHS = ['2026-01', '2026-02', '2026-03'];
 /** The last station is mapped to no platform station. */
 const STATIONS = 5;
 const UNMAPPED = STATIONS - 1;
+const THREE = [0, 1, 2];
 const ROUNDS_MAX = 40;
 /** A third crash could end a task as CRASHED (ENG-11). */
 const KILLS_MAX = 2;
@@ -64,6 +69,13 @@ interface Row {
 }
 type Event =
   | { readonly kind: 'push'; readonly rows: readonly Row[] }
+  /** For all bills of these stations, while `paused` is paused. */
+  | {
+      readonly kind: 'verdict';
+      readonly stations: readonly number[];
+      readonly verdict: Verdict;
+      readonly paused: StageName | null;
+    }
   | { readonly kind: 'turn' | 'pause' | 'resume'; readonly stage: StageName }
   | { readonly kind: 'kill'; readonly stage: StageName; readonly commits: number }
   /** After this, the station's account cannot be refreshed, and is finally skipped (SNP-1, ACC-10). */
@@ -82,6 +94,15 @@ const rows = fc.uniqueArray(
 );
 const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ kind: fc.constant('push' as const), rows }) },
+  {
+    weight: 5,
+    arbitrary: fc.record({
+      kind: fc.constant('verdict' as const),
+      stations: fc.uniqueArray(fc.nat(UNMAPPED - 1), { minLength: 1 }),
+      verdict: fc.constantFrom(...VERDICTS),
+      paused: fc.option(stage, { freq: 2 }),
+    }),
+  },
   { weight: 8, arbitrary: fc.record({ kind: fc.constant('turn' as const), stage }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constantFrom('pause' as const, 'resume' as const), stage }) },
   {
@@ -100,6 +121,7 @@ class World {
   readonly #stages: Stages;
   #mappings: MadeMapping[] = [];
   #kills = 0;
+  #isPaymentEnabled = true;
 
   constructor(stages: Stages) {
     this.#stages = stages;
@@ -108,6 +130,7 @@ class World {
   async make(isPaymentEnabled: boolean): Promise<this> {
     const { store } = this.#stages;
     await store.change(sql`DELETE FROM ${StageControls}`);
+    this.#isPaymentEnabled = isPaymentEnabled;
     const payment_flow = isPaymentEnabled ? 'ENABLED' : 'DISABLED';
     await makeStagedPartner(store, { partner_org_id: PARTNER, payment_flow });
     for (let at = 0; at < STATIONS; at++) this.#mappings.push(await this.#makeStation(at));
@@ -155,6 +178,12 @@ class World {
         );
         return;
       }
+      case 'verdict':
+        // Whether a bill can be verified depends on how far its push has come.
+        await this.settle();
+        if (one.paused !== null) await setStagePaused(store, one.paused, true, 'operator');
+        await this.giveVerdict(one.stations, one.verdict);
+        return;
       case 'turn':
         await this.#stages.turn(one.stage, PARTNER);
         return;
@@ -177,6 +206,22 @@ class World {
         );
         return;
     }
+  }
+
+  /** @returns the codes of the tasks that were created */
+  async giveVerdict(stations: readonly number[], partnerQueryStatus: Verdict): Promise<readonly string[]> {
+    const { store } = this.#stages;
+    const bills =
+      await store.many(sql`SELECT ${pick(Differences, 'partnerBillId', 'acceptNo')} FROM ${Differences}
+      WHERE ${Differences.stationId} IN (${stations.map((at) => platformOf(at)!)})
+        AND ${Differences.partnerBillId} IS NOT NULL`);
+    const requests = bills.map(({ partnerBillId, acceptNo }) => ({
+      partnerBillId: partnerBillId!,
+      acceptNo,
+      partnerQueryStatus,
+      reason: 'looked at',
+    }));
+    return this.#isPaymentEnabled ? (await verifyBills(store, requests, 'clerk')).taskCodes : [];
   }
 
   /** Takes a turn with a worker that dies after so many commits, and lets its lease end. */
@@ -202,18 +247,30 @@ class World {
     throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
   }
 
-  /** Returns all rows that the stages write, without the columns in `IGNORED_COLUMNS`. */
+  /**
+   * Returns all rows that the stages write, without the columns in `IGNORED_COLUMNS`. The account tasks of verdicts and their
+   * outcomes are left out, because only separate stages always have them.
+   */
   async rows(): Promise<Record<string, object[]>> {
     const found: Record<string, object[]> = {};
+    const tasks = await listTasks(this.#stages.store);
+    const ofVerdicts = new Set<unknown>(
+      tasks
+        .filter((task) => task.stage === 'account-shard' && task.pushId === NO_PUSH)
+        .map((task) => task.id),
+    );
     for (const [table, order] of Object.entries(TABLES)) {
       const all = await this.#stages.store.many(
         row<Record<string, unknown>>(sql`SELECT * FROM ${plain(table)} ORDER BY ${order}`),
       );
-      found[table] = all.map((row) =>
-        Object.fromEntries(Object.entries(row).filter(([name]) => !IGNORED_COLUMNS.test(name))),
-      );
+      found[table] = all
+        .filter((row) => !ofVerdicts.has(row.task_id))
+        .map((row) =>
+          Object.fromEntries(Object.entries(row).filter(([name]) => !IGNORED_COLUMNS.test(name))),
+        );
     }
-    found.tasks = (await listTasks(this.#stages.store))
+    found.tasks = tasks
+      .filter((task) => !ofVerdicts.has(task.id))
       .map(({ stage, status, finalResult, retryCount, crashCount, errorCode }) => [
         stage,
         status,
@@ -396,7 +453,69 @@ describe('the chain: stages in one transaction have the same result as separate 
     expect(locked.map(({ month }) => month)).to.deep.equal(['2026-01', '2026-02']);
   });
 
-  it('ENG-15 ENG-20 after random pushes, pauses, crashes and failures both databases contain the same rows', async () => {
+  /** Both worlds have a bill at each of three stations, of which 110.00 are payable after the verification. */
+  const makeWorldsToVerify = async () => {
+    const worlds = await makeWorlds(true);
+    for (const world of worlds) {
+      await world.apply({
+        kind: 'push',
+        rows: THREE.map((at) => ({ station: at, month: 0, rent: 110, deduction: 0 })),
+      });
+      await world.settle();
+    }
+    return worlds;
+  };
+  const payableInSnapshots = async () =>
+    (
+      await combined.store.many(sql`SELECT ${pick(Snapshots, 'currentPayable')} FROM ${Snapshots}
+        WHERE ${Snapshots.billYearMonth} = ${MONTHS[0]!} ORDER BY ${Snapshots.platformStationId} LIMIT 3`)
+    ).map((snapshot) => snapshot.currentPayable);
+
+  it('ACC-17 verified bills are payable at once, without a task', async () => {
+    const [combinedWorld, separateWorld] = await makeWorldsToVerify();
+    const tasksBefore = await listTasks(combined.store);
+    expect(await combinedWorld.giveVerdict(THREE, 'VERIFIED')).to.deep.equal([]);
+    expect(await payableInSnapshots()).to.deep.equal(['110.00', '110.00', '110.00']);
+    expect(await listTasks(combined.store)).to.deep.equal(tasksBefore);
+    expect(await separateWorld.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
+    await separateWorld.settle();
+    await expectSameRows(combinedWorld, separateWorld);
+  });
+
+  for (const paused of ['account-shard', 'bill-snapshot', 'the partner'] as const)
+    it(`ACC-17 ENG-14 while ${paused} is paused, a verdict leaves its refresh to a task`, async () => {
+      const [world] = await makeWorldsToVerify();
+      if (paused !== 'the partner') await world.apply({ kind: 'pause', stage: paused });
+      else await combined.store.change(sql`UPDATE ${Partners} SET ${Partners.paused} = 1`);
+      expect(await world.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
+      expect(await payableInSnapshots()).to.deep.equal(['0.00', '0.00', '0.00']);
+      await combined.store.change(sql`UPDATE ${Partners} SET ${Partners.paused} = 0`);
+      await world.settle();
+      expect(await payableInSnapshots()).to.deep.equal(['110.00', '110.00', '110.00']);
+    });
+
+  it('ACC-17 SNP-1 a station with a cancelled snapshot task is left to a task, and the others are refreshed at once', async () => {
+    const [world] = await makeWorldsToVerify();
+    await world.apply({ kind: 'cancel snapshot task', station: 1 });
+    expect(await world.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
+    expect(await payableInSnapshots()).to.deep.equal(['110.00', '0.00', '110.00']);
+  });
+
+  it('ACC-17 ACC-10 a station whose refresh fails keeps its verdict, and stops only itself', async () => {
+    const worlds = await makeWorldsToVerify();
+    for (const { store } of [combined, separate])
+      await store.change(sql`CREATE TRIGGER refuse BEFORE UPDATE ON ${PartnerAccounts} FOR EACH ROW
+        IF NEW.${PartnerAccounts.partnerStationNo} = 'S1' THEN SIGNAL SQLSTATE '22000' SET MYSQL_ERRNO = 1366; END IF`);
+    for (const world of worlds) {
+      expect(await world.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
+      await world.settle();
+    }
+    for (const { store } of [combined, separate]) await store.change(sql`DROP TRIGGER refuse`);
+    expect(await payableInSnapshots()).to.deep.equal(['110.00', '0.00', '110.00']);
+    await expectSameRows(...worlds);
+  });
+
+  it('ENG-15 ENG-20 ACC-17 after random pushes, verdicts, pauses, crashes and failures both databases contain the same rows', async () => {
     await assertProperty(
       'stages in one transaction, against each by itself',
       { runs: { short: 25, full: 500 }, limitMs: { short: 20_000, full: 300_000 }, unbiased: true },

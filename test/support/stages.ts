@@ -71,7 +71,7 @@ export interface Stages {
 export const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 
 export interface StagesOptions extends TestStoreOptions {
-  /** Whether a transaction continues with the tasks that it has created (ENG-20). */
+  /** Whether a transaction continues with the tasks that it has created (ENG-20), and refreshes at once (ACC-17). */
   readonly combineStages?: boolean;
 }
 
@@ -83,6 +83,7 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
   const wake = new RecordingWake();
   store.waker = wake;
   const observed = new RecordingObserver();
+  store.combining = options.combineStages === true ? observed.observer : null;
   const handlers = new Map<StageName, StageHandler>(
     [
       stationActor({ store, leases }),

@@ -3,7 +3,7 @@ import { checkPreRent, hasDeduction, type StationTotals } from '../../domain/led
 import { sumStationAmounts } from '../../store/ledger/partner-bills.ts';
 import { type CheckedBill, listCheckedBills } from '../../store/ledger/pre-rent-checks.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { refreshAccounts } from './refresh-accounts.ts';
+import { requestRefresh } from './refresh-accounts.ts';
 
 export interface PushedStation {
   readonly platformStationId: string;
@@ -36,5 +36,5 @@ function isOutdated(bill: CheckedBill, totals: StationTotals): boolean {
 /** Requests refreshes, which make the checks again. Until then the bills cannot be reserved (DEC-24). */
 export async function requestChecks(tx: Transaction, bills: readonly CheckedBill[]): Promise<void> {
   for (const [partnerOrgId, ofPartner] of Map.groupBy(bills, (bill) => bill.partnerOrgId))
-    await refreshAccounts(tx, 'PRE_RENT', partnerOrgId, ofPartner);
+    await requestRefresh(tx, 'PRE_RENT', partnerOrgId, ofPartner);
 }

@@ -1,6 +1,6 @@
 /**
- * Records verdicts: that bills are verified or unqualified. This changes what is payable, so it also creates the tasks
- * that refresh the bills' accounts (DEC-8).
+ * Records verdicts: that bills are verified or unqualified. This changes what is payable, so it also refreshes the
+ * bills' accounts (DEC-8).
  */
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
 import type { DifferenceOfBill } from '../../store/payments/payment-facts.ts';
@@ -12,7 +12,7 @@ type Verdict = VerdictToWrite & DifferenceOfBill & { readonly partnerOrgId: stri
 /**
  * The caller holds the guards of the platform stations.
  * @param origin the source of the verdicts: a clerk's verification, or the audit of a payment order
- * @returns the codes of the tasks that refresh the accounts
+ * @returns the codes of the tasks for accounts that could not be refreshed at once
  */
 export async function recordVerdicts(
   tx: Transaction,

@@ -1,9 +1,10 @@
 /**
- * Creates the tasks that refresh accounts. Only such a refresh works out payment status, paid and payable amounts
- * (ACC-15). A task has one scope for each station: its accounts, and the ids of the differences to refresh (`factIds`).
+ * Refreshes accounts, or creates the tasks that do. Only such a refresh works out payment status, paid and payable
+ * amounts (ACC-15). It has one scope for each station: its accounts, and the ids of the differences to refresh
+ * (`factIds`).
  *
- * The comparison knows its scopes, and calls `acceptRefreshes` directly. `refreshAccounts` first looks them up. Next:
- * `#refreshAccounts` in `actors/account-shard.ts` does the work.
+ * Verdicts and payments call `refreshAccounts`, which normally does the work at once (ACC-17). The comparison knows its
+ * scopes, and calls `acceptRefreshes`. Tasks are done by `#refreshAccounts` in `actors/account-shard.ts`.
  */
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../../queues/route.ts';
@@ -25,11 +26,14 @@ import { listPartnerAccountsOfStations } from '../../store/ledger/partner-walk.t
 import type { DifferenceOfBill } from '../../store/payments/payment-facts.ts';
 import type { TaskSeed } from '../../store/tasks/tasks.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { tryRefreshAtOnce } from './refresh-at-once.ts';
 
 /**
- * Requests a refresh after a verification or a payment. It comes from no push: no pushed bill waits for it.
- * @param origin the reason of the refresh in a word, such as `VERIFICATION`; it begins the request id
- * @returns the tasks' codes
+ * Refreshes the accounts and snapshots of these differences after a verdict or a payment, with a fixed number of
+ * statements. Tasks are created only for the stations that cannot be refreshed in this transaction (ACC-17). Call it
+ * after the last write that changes what is payable, with at most about 1,000 differences.
+ * @param origin the reason of the refresh in a word, such as `VERIFICATION`; it begins the request id of a task
+ * @returns the codes of the tasks; normally none
  */
 export async function refreshAccounts(
   tx: Transaction,
@@ -38,6 +42,29 @@ export async function refreshAccounts(
   differences: readonly DifferenceOfBill[],
 ): Promise<string[]> {
   if (differences.length === 0) return [];
+  const { source, scopes } = await planRefresh(tx, origin, partnerOrgId, differences);
+  const left = await tryRefreshAtOnce(tx, source, scopes);
+  return (await acceptRefreshes(tx, source, left)).map((task) => task.taskCode);
+}
+
+/** Like `refreshAccounts`, but always by tasks. */
+export async function requestRefresh(
+  tx: Transaction,
+  origin: string,
+  partnerOrgId: string,
+  differences: readonly DifferenceOfBill[],
+): Promise<void> {
+  const { source, scopes } = await planRefresh(tx, origin, partnerOrgId, differences);
+  await acceptRefreshes(tx, source, scopes);
+}
+
+/** The refresh comes from no push: no pushed bill waits for it. */
+async function planRefresh(
+  tx: Transaction,
+  origin: string,
+  partnerOrgId: string,
+  differences: readonly DifferenceOfBill[],
+): Promise<{ readonly source: RefreshSource; readonly scopes: readonly AccountScope[] }> {
   const source = {
     partnerOrgId,
     requestId: `${origin}-${randomUUID()}`,
@@ -54,8 +81,7 @@ export async function refreshAccounts(
     rowNos: [],
     factIds: ofStation.map((difference) => difference.diffId),
   }));
-  const scopes = await listScopes(tx, partnerOrgId, stations);
-  return (await acceptRefreshes(tx, source, scopes)).map((task) => task.taskCode);
+  return { source, scopes: await listScopes(tx, partnerOrgId, stations) };
 }
 
 export interface AcceptedRefresh {
@@ -100,20 +126,23 @@ export async function listScopes(
   stations: readonly Omit<StationRefresh, 'partnerAccountId' | 'platformAccountId'>[],
 ): Promise<AccountScope[]> {
   const ids = stations.map((station) => station.platformStationId);
-  const platformAccounts = await listPlatformAccounts(tx, partnerOrgId, ids);
-  const partnerAccounts = await listPartnerAccountsOfStations(tx, partnerOrgId, ids);
+  const platformAccounts = onlyAccounts(await listPlatformAccounts(tx, partnerOrgId, ids));
+  const partnerAccounts = onlyAccounts(await listPartnerAccountsOfStations(tx, partnerOrgId, ids));
   return stations.flatMap((station) => {
     const scope = scopeOf({
       ...station,
-      partnerAccountId: onlyAccountAt(station.platformStationId, partnerAccounts),
-      platformAccountId: onlyAccountAt(station.platformStationId, platformAccounts),
+      partnerAccountId: partnerAccounts.get(station.platformStationId) ?? null,
+      platformAccountId: platformAccounts.get(station.platformStationId) ?? null,
     });
     // The station is left out if no account was chosen on either side.
     return scope === null ? [] : [scope];
   });
 }
 
-function onlyAccountAt(platformStationId: string, accounts: readonly PlatformAccountId[]): string | null {
-  const ofStation = accounts.filter((account) => account.platformStationId === platformStationId);
-  return ofStation.length === 1 ? ofStation[0]!.accountId : null;
+/** The account's id by platform station; null if the station has several. */
+function onlyAccounts(accounts: readonly PlatformAccountId[]): ReadonlyMap<string, string | null> {
+  const only = new Map<string, string | null>();
+  for (const { platformStationId, accountId } of accounts)
+    only.set(platformStationId, only.has(platformStationId) ? null : accountId);
+  return only;
 }

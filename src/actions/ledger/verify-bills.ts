@@ -1,7 +1,7 @@
 /**
  * Verifies bills (DEC-8, DEC-25). Each request names the push that the clerk has looked at. Either all bills are
  * verified or none; a bulk verification leaves out bills that cannot be verified (BLK-1). The same transaction changes
- * bill and difference, and requests the refresh of the account.
+ * bill and difference, and refreshes the account (ACC-17).
  *
  * A request contains the clerk's verdict, VERIFIED or UNQUALIFIED (`partnerQueryStatus`), and the push's number
  * (`acceptNo`).

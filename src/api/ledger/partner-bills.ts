@@ -162,7 +162,7 @@ export const verifyBillsRoute = command('POST /verifications', {
         ),
     }),
   ]),
-  // Numbers of bills, and the tasks that refresh their accounts.
+  // Numbers of bills, and the tasks for accounts that could not be refreshed at once (ACC-17).
   answer: namedSchema(
     'Verified',
     z.strictObject({ verified: count, unchanged: count, taskCodes: z.array(text) }),

@@ -36,9 +36,8 @@ const NO_BILL = {
 const WITH_BILLS = sql`SELECT ${difference.id.as('diffId')},
     ${pick(difference, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
     ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${BILL_COLUMNS}, ${pick(difference, 'preRentCheckResult')}
-  FROM ${difference} FORCE INDEX (PRIMARY, uk_income_difference)
-  LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}`;
+    ${BILL_COLUMNS}, ${pick(difference, 'preRentCheckResult')}`;
+const JOIN_BILL = sql`LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}`;
 
 /**
  * Lists those of these differences that belong to the accounts' partner and stations, by month and id (ACC-5). Without
@@ -59,7 +58,7 @@ export async function listDifferencesWithBills(
     const stored =
       storedIds.length === 0
         ? []
-        : await db.many(sql`${WITH_BILLS}
+        : await db.many(sql`${WITH_BILLS} FROM ${difference} FORCE INDEX (PRIMARY) ${JOIN_BILL}
       WHERE ${difference.id} IN (${storedIds}) AND ${difference.stationId} IN (${stationIds})
         AND ${difference.partnerOrgId} = ${partnerOrgId}`);
     const deferred = [...new Set(diffIds)]
@@ -72,7 +71,7 @@ export async function listDifferencesWithBills(
   );
 }
 
-/** Does for differences in memory what the join in `WITH_BILLS` does for stored ones. */
+/** Does for differences in memory what `JOIN_BILL` does for stored ones. */
 async function withBills(db: Db, differences: readonly DifferenceWrite[]): Promise<DifferenceWithBill[]> {
   if (differences.length === 0) return [];
   const bills =
@@ -97,7 +96,7 @@ export async function listDifferencesUpTo(
   cutOffMonth: string,
 ): Promise<DifferenceWithBill[]> {
   if (stationIds.length === 0) return [];
-  return db.many(sql`${WITH_BILLS}
+  return db.many(sql`${WITH_BILLS} FROM ${difference} FORCE INDEX (uk_income_difference) ${JOIN_BILL}
       WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} IN (${stationIds})
         AND ${difference.shareMonth} <= ${cutOffMonth}
       ORDER BY ${difference.shareMonth}, ${difference.id}`);

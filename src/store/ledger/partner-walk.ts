@@ -70,8 +70,9 @@ export async function listPartnerAccountsOfStations(
 ): Promise<MappedAccount[]> {
   if (platformStationIds.length === 0) return [];
   return db.many<MappedAccount>(sql`${ACCOUNTS_OF_STATIONS}
-      FROM ${mapping}
-      JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+      FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+      STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (uk_partner_account)
+        ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
        AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
       WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${platformStationIds})
         AND ${partnerAccount.delFlag} = 0

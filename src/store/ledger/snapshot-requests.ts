@@ -39,6 +39,18 @@ export async function lockSnapshotTasks(db: Db, codes: readonly string[]): Promi
 }
 
 /**
+ * Returns those of these codes whose task exists and has not succeeded. The caller holds the stations' guards, so no
+ * task is requested meanwhile.
+ */
+export async function listOpenSnapshotTasks(db: Db, codes: readonly string[]): Promise<Set<string>> {
+  if (codes.length === 0) return new Set();
+  const rows =
+    await db.many(sql`SELECT ${pick(tasks, 'taskCode')} FROM ${tasks} FORCE INDEX (uk_task_code_business)
+      WHERE ${tasks.taskCode} IN (${codes}) AND ${tasks.status} <> ${TaskStatus.SUCCESS}`);
+  return new Set(rows.map((row) => row.taskCode));
+}
+
+/**
  * Called after a run has failed. If the task was requested again during the run, its retries count from 0 (SNP-2).
  * @returns whether there was a newer request
  */

@@ -29,6 +29,12 @@ export interface SnapshotRefresh {
   readonly months: readonly string[];
 }
 
+/** The refresh in the transaction of a verdict or a payment (ACC-17). The snapshot keeps its last task. */
+interface RefreshWithoutTask extends Omit<SnapshotRefresh, 'taskId' | 'generation'> {
+  readonly taskId: null;
+  readonly generation: null;
+}
+
 /**
  * Creates a row for each of these months that has a difference but no snapshot (SNP-3). The refresh that follows writes
  * the values. The caller holds the stations' guards.
@@ -70,7 +76,7 @@ const ONLY_PLATFORM_ACCOUNT = sql`(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id})
  */
 export async function refreshExistingSnapshots(
   db: Db,
-  refreshes: readonly SnapshotRefresh[],
+  refreshes: readonly (SnapshotRefresh | RefreshWithoutTask)[],
 ): Promise<number> {
   const rows = refreshes.flatMap(({ taskId, generation, partnerOrgId, platformStationId, months }) =>
     months.map((month) => [taskId, generation, partnerOrgId, platformStationId, month]),
@@ -103,7 +109,8 @@ export async function refreshExistingSnapshots(
           ${snapshot.acceptNo} = ${difference.acceptNo},
           ${snapshot.dataVersion} = ${difference.dataVersion},
           ${snapshot.financialVersion} = ${difference.financialVersion},
-          ${snapshot.taskId} = v.taskId, ${snapshot.requestGeneration} = v.generation,
+          ${snapshot.taskId} = COALESCE(v.taskId, ${snapshot.taskId}),
+          ${snapshot.requestGeneration} = COALESCE(v.generation, ${snapshot.requestGeneration}),
           ${snapshot.snapshotTime} = NOW(3), ${snapshot.updateTime} = NOW(3)
       WHERE ${snapshot.financialVersion} <= ${difference.financialVersion}`);
 }

@@ -130,3 +130,14 @@ export async function listPauses(db: Db, partnerOrgId: string | null): Promise<C
   });
   return [...ofPartners, ...stages];
 }
+
+/** Whether the partner, or one of these stages, is paused. */
+export async function isAnyPaused(
+  db: Db,
+  partnerOrgId: string,
+  stages: readonly StageName[],
+): Promise<boolean> {
+  const paused = await db.many(sql`SELECT 1 FROM ${c} WHERE ${c.stage} IN (${stages}) AND ${c.paused} = 1
+    UNION SELECT 1 FROM ${p} WHERE ${p.partnerOrgId} = ${partnerOrgId} AND ${p.paused} = 1`);
+  return paused.length > 0;
+}

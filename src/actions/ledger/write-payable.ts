@@ -4,14 +4,14 @@
  *
  * The formula is `project` in `src/domain/ledger/projection.ts`. This file collects its inputs and stores its results.
  */
-import { projectMonth } from '../../src/domain/ledger/projection.ts';
-import type { DifferenceWithBill } from '../../src/store/ledger/account-scopes.ts';
-import type { PartnerTerms } from '../../src/store/ledger/difference-inputs.ts';
-import { recalculateAccounts, writeProjections } from '../../src/store/ledger/projections.ts';
-import { listPaidAmounts, monthOfDifference } from '../../src/store/payments/paid-amounts.ts';
-import type { Transaction } from '../../src/store/transaction.ts';
-import { makePreRentChecks, type PreRentChecks } from './pre-rent-checks.ts';
-import type { AccountToRefresh } from './strategy.ts';
+import { projectMonth } from '../../domain/ledger/projection.ts';
+import type { DifferenceWithBill } from '../../store/ledger/account-scopes.ts';
+import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import { recalculateAccounts, writeProjections } from '../../store/ledger/projections.ts';
+import { listPaidAmounts, monthOfDifference } from '../../store/payments/paid-amounts.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import { makePreRentChecks, type PreRentChecks } from './make-pre-rent-checks.ts';
+import type { AccountToRefresh } from './read-accounts.ts';
 
 /**
  * Writes payment status and amounts to both bills and the difference (ACC-7, ACC-8). This uses the partner's present
