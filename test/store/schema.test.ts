@@ -131,10 +131,13 @@ describe('store: schema', () => {
       );
       for (const migration of all) {
         // `up` only collects the statements; it does not run them. This database is migrated already, so none of them
-        // may change an index.
+        // may change an index. Only an index that a later migration has removed is missing.
         await migration.up();
         expect(migration.isTransactional(), migration.name).to.equal(false);
-        expect(migration.getQueries().join(), migration.name).to.not.match(/(add|drop) key/);
+        const queries = migration
+          .getQueries()
+          .filter((query) => !/add key idx_platform_bill_sums /.test(`${query}`));
+        expect(queries.join(), migration.name).to.not.match(/(add|drop) key/);
       }
     });
 

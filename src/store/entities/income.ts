@@ -63,7 +63,6 @@ export const PartnerAccount = defineEntity({
 export const PartnerAccountLog = defineEntity({
   name: 'PartnerAccountLog',
   tableName: 'fi_customer_account_partner_log',
-  indexes: [{ name: 'idx_account_log', properties: ['customerAccountId', 'id'] }],
   properties: {
     id: id().primary(),
     customerAccountId: id(),
@@ -180,21 +179,6 @@ export const PlatformBill = defineEntity({
   uniques: [{ name: 'uk_platform_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
     { name: 'idx_platform_bill_list', properties: ['billYearMonth', 'partnerOrgId', 'id', 'delFlag'] },
-    // Has all amounts that are added up for an account. The stages no longer use it (see `projections.ts`).
-    {
-      name: 'idx_platform_bill_sums',
-      properties: [
-        'customerAccountId',
-        'billYearMonth',
-        'delFlag',
-        'rent',
-        'preRent',
-        'freezeAmount',
-        'deductionAmount',
-        'currentPayable',
-        'paidAmount',
-      ],
-    },
   ],
   properties: {
     id: id().primary(),

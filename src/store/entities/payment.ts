@@ -455,7 +455,6 @@ export const OrderBill = defineEntity({
     { name: 'uk_order_bill', properties: ['paymentOrderVersionId', 'platformStationId', 'billYearMonth'] },
   ],
   indexes: [
-    { name: 'idx_order_bill_partner_bill', properties: ['partnerBillId'] },
     { name: 'idx_order_bill_station', properties: ['platformStationId', 'billYearMonth', 'partnerOrgId'] },
   ],
   properties: {
