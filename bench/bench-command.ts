@@ -1,25 +1,61 @@
-/** The command `rooftally bench` measures the throughput on this machine, by default with a new database. */
-import { Command } from 'commander';
+/** The command `rooftally bench` measures a company's whole month on this machine, by default with a new MySQL. */
+import { Command, InvalidArgumentError } from 'commander';
 import { givenServers } from '../config/local-config.ts';
-import { grouped } from '../src/cli/figures.ts';
 import { STACK_FOLDER } from '../src/cli/folders.ts';
 import { say } from '../src/cli/say.ts';
-import { table } from '../src/cli/table.ts';
 import { startStack } from '../src/stack/embedded-stack.ts';
-import type { BenchResult, Spread } from './bench.ts';
 
-interface BenchOptions {
+interface CommandOptions {
   readonly quick?: boolean;
+  readonly roofs?: readonly number[];
+  readonly months: number;
+  readonly pushRounds: number;
+  readonly inspection?: boolean;
+  readonly digests?: boolean;
   readonly json?: boolean;
   readonly report?: string;
 }
 
+const SIZES = {
+  quick: { roofs: [1_000, 4_000], pushStations: 600 },
+  full: { roofs: [10_000, 100_000], pushStations: 4_000 },
+};
+/** As many as a file may have rows. */
+const ROOFS_MAX = 200_000;
+const MONTHS_MAX = 12;
+const PUSH_ROUNDS_MAX = 40;
+
 export function benchCommand(): Command {
   return new Command('bench')
-    .description(say({ en: 'Measure the throughput on this machine', zh: '测量本机的处理速度' }))
+    .description(say({ en: 'Measure a whole month on this machine', zh: '在本机测量一个完整月份的处理速度' }))
     .option(
       '--quick',
-      say({ en: 'use fewer stations; takes about two minutes', zh: '使用较少的电站，约两分钟' }),
+      say({
+        en: 'use 1,000 and 4,000 roofs instead of 10,000 and 100,000',
+        zh: '使用 1,000 和 4,000 个电站，而不是 10,000 和 100,000 个',
+      }),
+    )
+    .option(
+      '--roofs <numbers>',
+      say({ en: 'the sizes of the companies, separated by commas', zh: '各公司的电站数量，用逗号分隔' }),
+      (text) => text.split(',').map(numberBetween(1, ROOFS_MAX)),
+    )
+    .option(
+      '--months <number>',
+      say({ en: 'months for each company', zh: '每家公司运行的月数' }),
+      numberBetween(0, MONTHS_MAX),
+      2,
+    )
+    .option(
+      '--push-rounds <number>',
+      say({ en: 'rounds that compare a push with plain upserts', zh: '推送与直接写库对比的轮数' }),
+      numberBetween(0, PUSH_ROUNDS_MAX),
+      3,
+    )
+    .option('--inspection', say({ en: 'also measure each inspection rule', zh: '同时测量每条巡检规则' }))
+    .option(
+      '--digests',
+      say({ en: 'print the costliest statements, and every page', zh: '输出开销最大的语句和每个页面的开销' }),
     )
     .option('--json', say({ en: 'print the results as JSON', zh: '以 JSON 输出结果' }))
     .option(
@@ -29,102 +65,57 @@ export function benchCommand(): Command {
     .action(bench);
 }
 
-async function bench(options: BenchOptions): Promise<void> {
+function numberBetween(min: number, max: number): (text: string) => number {
+  return (text) => {
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+    throw new InvalidArgumentError(
+      say({ en: `Give a whole number from ${min} to ${max}.`, zh: `请输入 ${min} 到 ${max} 之间的整数。` }),
+    );
+  };
+}
+
+async function bench(options: CommandOptions): Promise<void> {
+  const [{ runBench }, { targetsText }, { prepareReport }] = await Promise.all([
+    import('./bench.ts'),
+    import('./report.ts'),
+    import('./write-report.ts'),
+  ]);
+  const writeReport = options.report === undefined ? null : await prepareReport(options.report);
   // With --json, standard output contains only the results.
   const log = options.json === true ? console.error : console.log;
+  const lines: string[] = [];
+  const report = (...more: readonly string[]) => {
+    lines.push(...more);
+    log(more.join('\n'));
+  };
+  const digests = options.digests === true;
   const stack = await startStack({
     ...givenServers(),
     purpose: 'bench',
     fresh: true,
     root: STACK_FOLDER,
+    mysqlOptions: { 'innodb-buffer-pool-size': '2G', ...(digests ? { 'performance-schema': 'ON' } : {}) },
     log,
   });
   try {
-    const { runBench } = await import('./bench.ts');
-    const { databaseUrl, redisUrl, databaseVersion } = stack;
+    const size = options.quick === true ? SIZES.quick : SIZES.full;
     const result = await runBench({
-      databaseUrl,
-      redisUrl,
-      databaseVersion,
-      quick: options.quick === true,
+      databaseUrl: stack.databaseUrl,
+      redisUrl: stack.redisUrl,
+      databaseVersion: stack.databaseVersion,
+      roofs: options.roofs ?? size.roofs,
+      months: options.months,
+      pushStations: size.pushStations,
+      pushRounds: options.pushRounds,
+      inspection: options.inspection === true,
+      digests,
+      report,
       log,
     });
-    const lines = benchText(result);
-    for (const line of options.json === true ? [JSON.stringify(result, null, 2)] : lines) console.log(line);
-    if (options.report !== undefined) {
-      const { writeReport } = await import('./write-report.ts');
-      await writeReport(options.report, lines);
-    }
+    report(...targetsText(result));
+    if (options.json === true) console.log(JSON.stringify(result, null, 2));
+    await writeReport?.(lines);
   } finally {
     await stack.stop();
   }
-}
-
-const PUSH_TITLES = { 'month-end': 'month-end, one new bill', correction: 'correction, 12 bills' };
-const MEASURE_TITLES = {
-  upsert: 'one upsert a transaction',
-  'bulk-upsert': '50 stations a transaction',
-  accept: 'accepting',
-  station: 'station stage',
-  chain: 'whole chain',
-};
-
-/** The results as lines of text. `growth`, `inspection` and `poll` are null after a quick run. */
-export function benchText(result: BenchResult): string[] {
-  const { durability, smallPushMs, emptyTasks, idle, growth, inspection, poll } = result;
-  const binaryLog = durability.binaryLog
-    ? `binary log, sync_binlog=${durability.syncBinlog}`
-    : 'no binary log';
-  const percentText = (part: number | null) => (part === null ? 'unknown' : `${Math.round(part * 100)} %`);
-  return [
-    '',
-    `${result.database}, ${binaryLog}, innodb_flush_log_at_trx_commit=${durability.flushLogAtCommit}`,
-    `${grouped(result.stations)} stations; medians of ${result.rounds} rounds, with the lowest and highest`,
-    ...(['month-end', 'correction'] as const).flatMap((kind) => measuresText(result, kind)),
-    '',
-    `one small push on an idle cluster: ${msText(smallPushMs)}`,
-    `empty tasks a second: ${grouped(emptyTasks.batches)} in batches, ${grouped(emptyTasks.single)} one by one; BullMQ alone ${grouped(emptyTasks.bullMq)}`,
-    `most memory of this process, with the client and all roles: ${result.memoryMb} MB`,
-    `MySQL with ${grouped(idle.partners)} partners and nothing to do: ${percentText(idle.mysqlShare)} of a processor`,
-    ...(growth === null
-      ? []
-      : [
-          `processor time of a month-end with ${grouped(growth.bills)} bills more present: ${growth.ratio} times`,
-        ]),
-    ...(inspection === null
-      ? []
-      : [
-          `inspection by day with these bills, nothing changed: ${msText(inspection.unchangedMs)}`,
-          `the same after a month-end of ${grouped(inspection.stations)} stations: ${msText(inspection.monthEndMs)}`,
-        ]),
-    ...(poll === null
-      ? []
-      : [
-          `a partner asks for its complete push of ${grouped(poll.rows)} rows: ${msText(poll.completeMs)}`,
-          `the same while the push is in progress: ${msText(poll.inProgressMs)}`,
-        ]),
-  ];
-}
-
-function msText({ median, lowest, highest }: Spread): string {
-  return `${grouped(median)} ms (${grouped(lowest)} to ${grouped(highest)})`;
-}
-
-/** One table. "To one upsert" is the speed as a ratio to the first row; the costs are for one station. */
-function measuresText(result: BenchResult, kind: keyof typeof PUSH_TITLES): string[] {
-  const spread = ({ median, lowest, highest }: Spread) =>
-    `${grouped(median)} (${grouped(lowest)} to ${grouped(highest)})`;
-  const rows = result.measures
-    .filter((one) => one.kind === kind)
-    .map(({ measure, stationsPerSecond, toUpsert, perStation }) => [
-      MEASURE_TITLES[measure],
-      spread(stationsPerSecond),
-      spread(toUpsert),
-      ...[perStation.nodeMs, perStation.mysqlMs ?? '?', perStation.statements, perStation.commits].map(
-        String,
-      ),
-      String(perStation.binaryLogKb),
-    ]);
-  const head = ['stations/s', 'to one upsert', 'Node ms', 'MySQL ms', 'statements', 'commits', 'binlog KB'];
-  return ['', ...table([PUSH_TITLES[kind], ...head], rows)];
 }

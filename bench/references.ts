@@ -50,38 +50,35 @@ const UPDATED = joined(
   ', ',
 );
 
-export interface Reference {
-  readonly stations: number;
-  readonly billsPerStation: number;
-  readonly stationsPerTransaction: number;
-}
-
-/** Uses a temporary copy of the bill table, including its keys. @returns milliseconds */
-export async function writeBillsOnly(store: Store, reference: Reference): Promise<number> {
-  const { stations, stationsPerTransaction } = reference;
-  await store.change(sql`DROP TABLE IF EXISTS ${TABLE}`);
+/** Runs the work with an empty copy of the bill table, including its keys. */
+export async function withBillTable<Result>(store: Store, work: () => Promise<Result>): Promise<Result> {
   await store.change(sql`CREATE TABLE ${TABLE} LIKE ${b}`);
   try {
-    let next = 0;
-    const startedMs = performance.now();
-    const writeUntilDone = async () => {
-      while (next < stations) {
-        const first = next;
-        next += stationsPerTransaction;
-        await writeStations(store, first, Math.min(next, stations), reference.billsPerStation);
-      }
-    };
-    await Promise.all(Array.from({ length: CONNECTIONS }, writeUntilDone));
-    return performance.now() - startedMs;
+    return await work();
   } finally {
     await store.change(sql`DROP TABLE ${TABLE}`);
   }
 }
 
-async function writeStations(store: Store, first: number, end: number, bills: number): Promise<void> {
-  const rows = Array.from({ length: (end - first) * bills }, (_, index) =>
-    rowOf(first + Math.floor(index / bills) + 1, index % bills),
-  );
+/** Writes one bill for each station into the copy. */
+export async function writeBillsOnly(
+  store: Store,
+  stations: number,
+  stationsPerTransaction: number,
+): Promise<void> {
+  let next = 0;
+  const writeUntilDone = async () => {
+    while (next < stations) {
+      const first = next;
+      next += stationsPerTransaction;
+      await writeStations(store, first, Math.min(next, stations));
+    }
+  };
+  await Promise.all(Array.from({ length: CONNECTIONS }, writeUntilDone));
+}
+
+async function writeStations(store: Store, first: number, end: number): Promise<void> {
+  const rows = Array.from({ length: end - first }, (_, index) => rowOf(first + index + 1));
   const tuples = rows.map((row) => sql`(${row}, NOW(3))`);
   await store.transaction('prepare data', (tx) =>
     tx.change(
@@ -91,9 +88,8 @@ async function writeStations(store: Store, first: number, end: number, bills: nu
 }
 
 /** The values of one bill in the order of `INSERTED`, without the last one, which is the time. */
-function rowOf(station: number, index: number): (string | number)[] {
-  const month = `2025-${String(index + 1).padStart(2, '0')}`;
+function rowOf(station: number): (string | number)[] {
   const amounts = ['180.00', '0.350000', 12, 20, '0.385000', '120.00', '100.00', '0.00', '10.00'];
-  const push = ['BATCH', 'x'.repeat(64), station, index + 1, 1];
-  return [station, 1, month, `ID-${station}`, 'MONTHLY', ...amounts, ...push];
+  const push = ['BATCH', 'x'.repeat(64), station, 1, 1];
+  return [station, 1, '2025-01', `ID-${station}`, 'MONTHLY', ...amounts, ...push];
 }

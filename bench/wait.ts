@@ -1,106 +1,53 @@
-/** Functions that wait for a state. They check so rarely that the measured system is hardly affected. */
+/** Functions that wait for a state. Their statements read a few rows, so that the measured system is hardly affected. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { Place, type PlaceName, placeName } from '../src/domain/pushes/place.ts';
-import { TaskStatus } from '../src/domain/tasks/task-status.ts';
-import { entities } from '../src/store/entities/all.ts';
-import { Task } from '../src/store/entities/engine.ts';
-import { PushedRowPlace } from '../src/store/entities/push.ts';
-import { listOpenPushes } from '../src/store/pushes/open-pushes.ts';
-import { AS, alias, pick, sql, tableName } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Db } from '../src/store/db.ts';
+import { StageSlot, Task } from '../src/store/entities/engine.ts';
+import { DiffHandover, OpenPush } from '../src/store/entities/push.ts';
+import { AS, alias, pick, sql } from '../src/store/statement.ts';
 
-const t = alias(Task);
-const w = alias(PushedRowPlace);
+const task = alias(Task);
+const slot = alias(StageSlot);
+const handover = alias(DiffHandover);
 
-const POLL_MS = 50;
-const DEADLINE_MS = 20 * 60_000;
-const QUIET_PERIOD_MS = 2_000;
-/**
- * MySQL counts as quiet if it writes at most this many pages in one period. It is not 0, because after the tables are
- * flushed, MySQL keeps writing about 100 other pages a second for a while.
- */
-const QUIET_PAGES_MAX = 500;
+/** Between two requests for progress. */
+export const POLL_MS = 250;
+const IDLE_POLL_MS = 50;
+const DEADLINE_MINUTES = 60;
 
-export async function untilStationsDone(store: Store, pushIds: readonly string[]): Promise<void> {
-  await until(async () => {
-    const open = await store.maybeOne(
-      sql`SELECT ${t.id} FROM ${t} WHERE ${t.pushId} IN (${pushIds}) AND ${t.stage} = 'bill-station'
-              AND ${t.status} <> ${TaskStatus.SUCCESS} LIMIT 1`,
+/** Waits until no task waits or runs. @throws Error if a task has failed, because then the figures are useless */
+export async function untilIdle(db: Db): Promise<void> {
+  await until('the workers', async () => {
+    const { isBusy } = await db.one(
+      sql`SELECT EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1)
+              OR EXISTS (SELECT 1 FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL)
+              OR EXISTS (SELECT 1 FROM ${handover} FORCE INDEX (idx_handover_open) WHERE ${handover.messageTaskId} = 0)
+                 ${AS.numeric('isBusy')}`,
     );
-    return open === null;
+    return Number(isBusy) === 0;
   });
-}
-
-/** @throws Error if a bill has ended in another place, because then the measured values are useless */
-export async function untilPlaces(
-  store: Store,
-  pushIds: readonly string[],
-  goal: PlaceName,
-  pollMs = POLL_MS,
-): Promise<void> {
-  for (const pushId of pushIds) await untilNothingUnderWay(store, pushId, pollMs);
-  const places = await store.many(
-    sql`SELECT ${pick(w, 'place')}, COUNT(*) ${AS.text('n')} FROM ${w}
-       WHERE ${w.pushId} IN (${pushIds}) GROUP BY ${w.place}`,
+  const failed = await db.maybeOne(
+    sql`SELECT ${pick(task, 'taskCode', 'errorCode')} FROM ${task} FORCE INDEX (idx_task_failed)
+         WHERE ${task.failed} = 1 LIMIT 1`,
   );
-  const elsewhere = places.filter(({ place }) => place !== Place[goal]);
-  if (elsewhere.length > 0)
-    throw new Error(
-      `not every row is ${goal}: ${elsewhere.map(({ n, place }) => `${n} ${placeName(place)}`).join(', ')}`,
-    );
+  if (failed !== null) throw new Error(`The task ${failed.taskCode} has failed with ${failed.errorCode}`);
 }
 
-/** Continues at the first row that was still being processed. Rows before it have ended and are not read again. */
-async function untilNothingUnderWay(store: Store, pushId: string, pollMs: number): Promise<void> {
-  const underWay = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.ACCOUNT_PENDING, Place.SNAPSHOT_PENDING];
-  let from = 0;
-  await until(async () => {
-    const open = await store.maybeOne(
-      sql`SELECT ${pick(w, 'rowNo')} FROM ${w}
-        WHERE ${w.pushId} = ${pushId} AND ${w.rowNo} >= ${from} AND ${w.place} IN (${underWay}) ORDER BY ${w.rowNo}
-          LIMIT 1`,
-    );
-    from = open?.rowNo ?? from;
-    return open === null;
-  }, pollMs);
+/** Waits until the scheduler has recorded the completion of every push. */
+export async function untilPushesCompleted(db: Db): Promise<void> {
+  await until(
+    'the pushes',
+    async () => (await db.maybeOne(sql`SELECT 1 FROM ${alias(OpenPush)} LIMIT 1`)) === null,
+  );
 }
 
-/** @param afterPushId only pushes with a higher id count; by default, all do */
-export async function untilPushesCompleted(store: Store, afterPushId = '0'): Promise<void> {
-  await until(async () => (await listOpenPushes(store, afterPushId, 1)).length === 0);
-}
-
-/** Waits as `untilPushesCompleted`, and until MySQL has written the tables that earlier work changed. */
-export async function untilQuiet(store: Store, afterPushId = '0'): Promise<void> {
-  await untilPushesCompleted(store, afterPushId);
-  await flushTables(store);
-  // The first reading has nothing to compare with, so it must not count as quiet.
-  let written = Number.NEGATIVE_INFINITY;
-  await until(async () => {
-    const before = written;
-    const { Value } = (await store.one(sql`SHOW GLOBAL STATUS LIKE 'Innodb_pages_written'`)) as {
-      Value: string;
-    };
-    written = Number(Value);
-    return written - before <= QUIET_PAGES_MAX;
-  }, QUIET_PERIOD_MS);
-}
-
-/** By itself, MySQL writes the last changed pages very slowly. Without the privilege to flush, the wait is longer. */
-async function flushTables(store: Store): Promise<void> {
-  // The transaction only keeps the statements on one connection.
-  await store.transaction('prepare data', async (tx) => {
-    for (const table of entities) {
-      await tx.change(sql`FLUSH TABLES ${tableName(table)} FOR EXPORT`).catch(() => 0);
-      await tx.change(sql`UNLOCK TABLES`);
-    }
-  });
-}
-
-export async function until(isTrue: () => Promise<boolean>, pollMs = POLL_MS): Promise<void> {
-  const end = performance.now() + DEADLINE_MS;
-  while (!(await isTrue())) {
-    if (performance.now() > end) throw new Error('the measured work did not end within twenty minutes');
+export async function until(
+  what: string,
+  isReached: () => Promise<boolean>,
+  pollMs = IDLE_POLL_MS,
+): Promise<void> {
+  const endMs = performance.now() + DEADLINE_MINUTES * 60_000;
+  while (!(await isReached())) {
+    if (performance.now() > endMs) throw new Error(`Waited ${DEADLINE_MINUTES} minutes for ${what}`);
     await pause(pollMs);
   }
 }

@@ -5,13 +5,24 @@ import { cpus, totalmem } from 'node:os';
 const BEGIN = '<!-- written by npm run bench -->';
 const END = '<!-- end -->';
 
-/** @throws Error if the document has no markers for the result */
-export async function writeReport(file: string, lines: readonly string[]): Promise<void> {
+/**
+ * Checks the document before the long run begins.
+ * @returns the function that writes the result
+ * @throws Error if the document has no markers for the result
+ */
+export async function prepareReport(file: string): Promise<(lines: readonly string[]) => Promise<void>> {
+  await readAround(file);
+  return async (lines) => {
+    const { before, after } = await readAround(file);
+    await writeFile(file, [before + BEGIN, ...reportOf(lines), after].join('\n'));
+  };
+}
+
+async function readAround(file: string): Promise<{ before: string; after: string }> {
   const text = await readFile(file, 'utf8');
   const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)];
   if (begin === -1 || end < begin) throw new Error(`${file} has no lines "${BEGIN}" and "${END}"`);
-  const measured = [BEGIN, ...reportOf(lines), ''].join('\n');
-  await writeFile(file, text.slice(0, begin) + measured + text.slice(end));
+  return { before: text.slice(0, begin), after: text.slice(end) };
 }
 
 function reportOf(lines: readonly string[]): string[] {
@@ -22,7 +33,7 @@ function reportOf(lines: readonly string[]): string[] {
     `${dateAndTime} UTC; ${cpus().length} processors (${processor?.model.trim()}), ${memoryGb} GB of memory; Node ${process.versions.node}.`,
     '',
     '```',
-    ...(lines[0] === '' ? lines.slice(1) : lines),
+    ...lines,
     '```',
   ];
 }

@@ -1,5 +1,7 @@
 import { expect } from 'chai';
-import { benchText } from '../../bench/bench-command.ts';
+import type { MonthResult } from '../../bench/bench.ts';
+import { costOf } from '../../bench/cost.ts';
+import { targetsText } from '../../bench/report.ts';
 import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
 import { invitation } from '../../examples/demo/invitation.ts';
@@ -99,33 +101,40 @@ describe('texts for the terminal', () => {
     expect(text).not.to.contain('/console');
   });
 
-  it('the benchmark shows how durable its database was, and each type of push separately', () => {
-    const spread = { median: 0.4, lowest: 0.3, highest: 0.5 };
-    const rate = { median: 1_200, lowest: 1_000, highest: 1_300 };
-    const perStation = { nodeMs: 0.4, mysqlMs: 0.8, statements: 3, commits: 0.1, binaryLogKb: 9 };
-    const measure = { measure: 'chain', stationsPerSecond: rate, toUpsert: spread, perStation } as const;
-    const lines = benchText({
-      database: 'MySQL 9.7.4',
-      durability: { binaryLog: true, syncBinlog: '1', flushLogAtCommit: '1' },
-      stations: 2_000,
-      rounds: 3,
-      measures: [
-        { kind: 'month-end', ...measure },
-        { kind: 'correction', ...measure },
-      ],
-      smallPushMs: { median: 300, lowest: 200, highest: 900 },
-      emptyTasks: { batches: 4_000, single: 500, bullMq: 6_000 },
-      memoryMb: 250,
-      idle: { partners: 200, mysqlShare: 0.05 },
-      growth: null,
-      inspection: null,
-      poll: null,
+  it('the benchmark compares rows read for each roof between sizes and months, and names the worst step', () => {
+    const costOfRows = (rowsRead: number) => costOf((name) => (name === 'rowsRead' ? rowsRead : 100));
+    const monthOf = (push: number, verify: number) => ({
+      month: '2025-01',
+      steps: Object.entries({ push, verify, audit: verify / 1_000 }).map(([name, rowsRead]) => ({
+        name,
+        cost: costOfRows(rowsRead),
+      })),
+      pages: [{ path: '/today', after: 'push', cost: costOfRows(1) }],
+      addedBytes: 0,
     });
-    expect(lines[1]).to.equal('MySQL 9.7.4, binary log, sync_binlog=1, innodb_flush_log_at_trx_commit=1');
-    const chains = lines.filter((line) => line.startsWith('whole chain'));
-    expect(chains).to.have.length(2);
-    expect(chains[0]).to.match(/^whole chain +1,200 \(1,000 to 1,300\) +0\.4 \(0\.3 to 0\.5\) +0\.4 +0\.8 /);
-    expect(lines.at(-1)).to.equal('MySQL with 200 partners and nothing to do: 5 % of a processor');
+    const companyOf = (roofs: number, months: MonthResult[]) => ({
+      roofs,
+      months,
+      stations: { name: 'stations', cost: costOfRows(0) },
+      rareWork: [],
+      databaseBytes: 0,
+      peakMemoryMb: roofs / 4,
+    });
+    const lines = targetsText({
+      database: 'MySQL',
+      pushSpeed: null,
+      companies: [
+        companyOf(1_000, [monthOf(50_000, 60_000), monthOf(55_000, 60_000)]),
+        companyOf(100, [monthOf(5_000, 2_000), monthOf(7_500, 2_000)]),
+      ],
+    });
+    expect(lines.slice(2).map((line) => line.split(/ {2,}/).at(-1))).to.deep.equal([
+      '3.0, 3.0',
+      '3.00 (worst step: verify)',
+      '1.50 (worst step: push)',
+      '100 ms',
+      '250 MB',
+    ]);
   });
 
   it('only an unexpected error is shown with its stack trace', () => {

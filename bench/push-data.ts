@@ -1,5 +1,5 @@
 /**
- * Creates the stations for the benchmark with set-based statements: mappings, our own accounts and bills, snapshots.
+ * Creates the stations for `push-speed.ts` with set-based statements: mappings, our own accounts and bills, snapshots.
  * All names are invented.
  */
 import { createHash } from 'node:crypto';
@@ -13,21 +13,11 @@ import type { Store } from '../src/store/transaction.ts';
 /** Our own accounts. Their `smallStationId` is the id of the platform station. */
 const a = alias(PlatformAccount, 'a');
 
-/**
- * The bills that a push contains for each station: one new bill at month-end, or corrections of twelve existing bills.
- */
-export type PushKind = 'month-end' | 'correction';
-
-/** The months of a correction. The first push of these months creates the bills and is not measured. */
-const CORRECTED_MONTHS = monthsOf([2025]);
+/** The partners have sent these months before the measurement. */
+export const EARLIER_MONTHS = monthsOf([2025]);
 /** Each month-end uses the next one of these months. */
-const NEW_MONTHS = monthsOf([2020, 2021, 2022, 2023]);
-export const BILLS_PER_STATION: Readonly<Record<PushKind, number>> = {
-  'month-end': 1,
-  correction: CORRECTED_MONTHS.length,
-};
+export const NEW_MONTHS = monthsOf([2020, 2021, 2022, 2023]);
 
-/** Different from the ids of example data in the same database. */
 const PARTNER_ID_BASE = 900_000;
 /** Each partner has a block of this many ids of platform stations. */
 const STATION_ID_STRIDE = 100_000;
@@ -36,8 +26,6 @@ const PROJECT_COMPANIES = 10;
 const STATIONS_PER_TRANSACTION = 500;
 
 export interface BenchPartner {
-  readonly partnerOrgId: string;
-  readonly orgCode: string;
   readonly key: string;
   readonly stationNos: readonly string[];
 }
@@ -87,7 +75,7 @@ async function makePartner(store: Store, index: number, stations: number): Promi
       from,
     );
   }
-  return { partnerOrgId, orgCode, key, stationNos };
+  return { key, stationNos };
 }
 
 /**
@@ -125,7 +113,7 @@ async function makeStations(
       ),
     );
     const months = joined(
-      [...NEW_MONTHS, ...CORRECTED_MONTHS].map((month) => sql`SELECT ${month} month`),
+      [...NEW_MONTHS, ...EARLIER_MONTHS].map((month) => sql`SELECT ${month} month`),
       ' UNION ALL ',
     );
     const isNewAccount = sql`${a.partnerOrgId} = ${partnerOrgId}
@@ -146,10 +134,7 @@ async function makeStations(
   });
 }
 
-/** @param number counts the pushes of the same kind, from 0. Each correction changes the amounts. */
-export function pushBodyOf(partner: BenchPartner, kind: PushKind, number: number): string {
-  const months = kind === 'correction' ? CORRECTED_MONTHS : NEW_MONTHS.slice(number, number + 1);
-  if (months.length === 0) throw new Error(`There are no more than ${NEW_MONTHS.length} new months`);
+export function pushBodyOf(partner: BenchPartner, months: readonly string[]): string {
   const bills = months.map((billYearMonth) => ({
     billYearMonth,
     settlementAmount: '180.00',
@@ -157,7 +142,7 @@ export function pushBodyOf(partner: BenchPartner, kind: PushKind, number: number
     period: 12,
     sharingBlockCount: 20,
     unitPrice: '0.385000',
-    rent: `${kind === 'correction' ? 120 + number : 120}.00`,
+    rent: '120.00',
     preRent: '100.00',
     freezeAmount: '0.00',
     deductionAmount: '10.00',
@@ -173,7 +158,7 @@ export function pushBodyOf(partner: BenchPartner, kind: PushKind, number: number
   return JSON.stringify({ stations });
 }
 
-export function monthsOf(years: readonly number[]): string[] {
+function monthsOf(years: readonly number[]): string[] {
   return years.flatMap((year) =>
     Array.from({ length: 12 }, (_, index) => `${year}-${String(index + 1).padStart(2, '0')}`),
   );

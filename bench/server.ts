@@ -1,0 +1,75 @@
+/** Runs a server in a process of its own, on a new database that is dropped afterwards. */
+import { type ChildProcess, fork } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
+import { closeStore, openStore } from '../src/store/open-store.ts';
+import { identifier, sql } from '../src/store/statement.ts';
+import type { Store } from '../src/store/transaction.ts';
+import { AdminClient } from './client.ts';
+import type { Usage } from './server-process.ts';
+
+/** Enough for the connections of the plain upserts. */
+const POOL_MAX = 24;
+
+export interface Servers {
+  readonly databaseUrl: string;
+  readonly redisUrl: string;
+}
+
+export interface BenchServer {
+  readonly url: string;
+  readonly api: AdminClient;
+  readonly store: Store;
+  readUsage(): Promise<Usage>;
+}
+
+export async function withServer<Result>(
+  servers: Servers,
+  work: (server: BenchServer) => Promise<Result>,
+): Promise<Result> {
+  await using cleanups = new AsyncDisposableStack();
+  const open = async (databaseUrl: string) =>
+    cleanups.adopt(await openStore(mikroOrmOptions({ databaseUrl, poolMax: POOL_MAX })), closeStore);
+  const name = `rooftally_bench_${randomBytes(4).toString('hex')}`;
+  const given = await open(servers.databaseUrl);
+  await given.change(sql`CREATE DATABASE ${identifier(name)} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+  cleanups.defer(async () => void (await given.change(sql`DROP DATABASE ${identifier(name)}`)));
+  const databaseUrl = Object.assign(new URL(servers.databaseUrl), { pathname: `/${name}` }).href;
+  const token = randomBytes(16).toString('hex');
+  // The child gets the arguments of this Node, which are those of every command (`bin/launch.mjs`).
+  const child = fork(new URL('server-process.ts', import.meta.url), {
+    env: {
+      ROOFTALLY_LOG_LEVEL: 'warn',
+      ...process.env,
+      DATABASE_URL: databaseUrl,
+      REDIS_URL: servers.redisUrl,
+      ROOFTALLY_REDIS_PREFIX: name.replaceAll('_', '-'),
+      ROOFTALLY_ADMIN_TOKEN: token,
+      ROOFTALLY_PORT: '0',
+    },
+  });
+  const exited = once(child, 'exit');
+  cleanups.defer(async () => {
+    child.kill('SIGKILL');
+    await exited;
+  });
+  const url = await nextMessage<string>(child, exited);
+  const readUsage = () => {
+    child.send('usage');
+    return nextMessage<Usage>(child, exited);
+  };
+  const server = { url, api: new AdminClient(url, token), store: await open(databaseUrl), readUsage };
+  return await unlessExited(work(server), exited);
+}
+
+async function nextMessage<Message>(child: ChildProcess, exited: Promise<unknown[]>): Promise<Message> {
+  return (await unlessExited(once(child, 'message'), exited))[0];
+}
+
+function unlessExited<Result>(work: Promise<Result>, exited: Promise<unknown[]>): Promise<Result> {
+  const failure = exited.then(([code, signal]) => {
+    throw new Error(`The server has ended with ${code ?? signal}`);
+  });
+  return Promise.race([work, failure]);
+}
