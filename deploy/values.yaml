@@ -24,7 +24,7 @@ mysql:
   # The server's max_connections, or the limit of Rooftally's user if that is lower. The chart refuses pods that
   # could need more.
   maxConnections: null
-  # Left for backups, people, other programs, and pods that are stopping.
+  # Left for backups, people and other programs.
   reservedConnections: 20
 
 # The beginning of all names. Default: the release's name, with "-rooftally" unless it contains this word.

@@ -35,8 +35,8 @@
     {{- $_ := required (printf "The autoscaler of %s needs resources.requests.cpu" $component) (dig "resources" "requests" "cpu" "" $values) -}}
     {{- $replicas = $values.autoscaling.maxReplicas -}}
   {{- end -}}
-  {{- /* An upgrade starts a new pod before it stops an old one. */ -}}
-  {{- $pods := add1 $replicas -}}
+  {{- /* In an upgrade, all new pods may run while the old ones are still finishing their work. */ -}}
+  {{- $pods := mul 2 $replicas -}}
   {{- $each := add $values.databasePool $metricsConnections -}}
   {{- $needed = add $needed (mul $pods $each) -}}
   {{- $parts = append $parts (printf "%s %d x %d" $component $pods $each) -}}

@@ -22,7 +22,7 @@ const CHART = './deploy';
 const REQUIRED = {
   image: { repository: 'registry.example.com/rooftally' },
   existingSecret: 'rooftally',
-  mysql: { maxConnections: 300 },
+  mysql: { maxConnections: 400 },
 };
 const GROUPS = {
   imports: ['import', 'mapping-import'],
@@ -99,14 +99,14 @@ describe('the Helm chart', () => {
     });
 
     it('RUN-32 the connections of all pods count, with the autoscaler at its limit and during an upgrade', async () => {
-      const pods = (count: number, pool: number) => (count + 1) * (pool + MONITORING_CONNECTIONS);
+      const pods = (count: number, pool: number) => 2 * count * (pool + MONITORING_CONNECTIONS);
       const [migration, reserved] = [4, 20];
       const needed =
         pods(1, 32) + pods(1, 10) + pods(3, 16) + pods(1, 10) + pods(2, 16) + migration + reserved;
       await render({ ...ALL_OPTIONS, mysql: { maxConnections: needed } });
       expect(await refusalOf(render({ ...ALL_OPTIONS, mysql: { maxConnections: needed - 1 } })))
         .to.contain(`can need ${needed} connections`)
-        .and.to.contain('worker-payments 3 x 19');
+        .and.to.contain('worker-payments 4 x 19');
     });
 
     const autoscaling = { enabled: true };
