@@ -7,6 +7,7 @@ import { rules } from '../../src/actions/inspection/all.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { verifyText } from '../../src/cli/verify.ts';
 import { nameFindings } from '../../src/store/inspection/finding-subjects.ts';
+import { verifyUntouchedBills } from '../../src/store/ledger/rule-verifications.ts';
 import { sql } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../support/control-plane.ts';
 import type { Columns } from '../support/factory.ts';
@@ -126,6 +127,37 @@ describe('overpayments', () => {
     await world.settle(roofs.partnerOrgId);
   }
   const february = () => ({ partnerOrgId: roofs.partnerOrgId, months: [FEBRUARY] });
+
+  it('OVP-2 a second person’s equal request is the same settlement, and the audit keeps both reasons', async () => {
+    const { id } = (await request('REFUNDED', '5000.00')).body;
+    const equal = {
+      partnerBillId: january(),
+      kind: 'REFUNDED',
+      amount: '5000.00',
+      reason: 'Seen at the bank',
+    };
+    expect((await request('REFUNDED', '5000.00')).body.id).to.equal(id);
+    expect((await postAs('Wang', '/overpayment-settlements', equal)).body.id).to.equal(id);
+    const entries = (await listAudit(world.store)).filter(
+      ({ action, target }) => action === 'OVERPAYMENT_SETTLE' && target === january(),
+    );
+    expect(entries.map(({ reason }) => reason)).to.have.members(['Agreed with the household', equal.reason]);
+    await approve(id);
+  });
+
+  it('VER-14 a month that an offset has paid is not verified automatically', async () => {
+    await settle('OFFSET', '300.00');
+    await push({ [FEBRUARY]: '310.00' });
+    const bills = await listPushedBills(world.store, roofs.partnerOrgId);
+    const { partnerBillId } = bills.find(({ billYearMonth }) => billYearMonth === FEBRUARY)!;
+    const month = {
+      ...roofs.bills[0]!,
+      partnerOrgId: roofs.partnerOrgId,
+      partnerBillId,
+      billYearMonth: FEBRUARY,
+    };
+    expect([...(await verifyUntouchedBills(world.store, [month]))]).to.deep.equal([]);
+  });
 
   it('OVP-1 OVP-7 an overpayment shows for the household, on Today, in the next selection, and by name in the inspection', async () => {
     const { stationId } = (await get(`/overpayments?partnerOrgId=${roofs.partnerOrgId}`)).items[0]!;

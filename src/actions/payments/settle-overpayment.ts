@@ -90,10 +90,14 @@ const SAME_REQUEST = ['partnerBillId', 'kind', 'amount', 'offsetMonth', 'undoesS
 async function saveRequest(tx: Transaction, terms: Terms): Promise<Requested> {
   const pending = await listPendingAtStation(tx, terms.platformStationId);
   const same = pending.find((one) => SAME_REQUEST.every((name) => one[name] === terms[name]));
-  if (same !== undefined) return { isNew: false, settlement: same };
+  const action = terms.undoesSettlementId === null ? 'OVERPAYMENT_SETTLE' : 'OVERPAYMENT_UNDO';
+  if (same !== undefined) {
+    const isRepeat = same.requestedBy === terms.requestedBy && same.reason === terms.reason;
+    if (!isRepeat) await audit(tx, same.id, action, terms.requestedBy, terms.reason);
+    return { isNew: false, settlement: same };
+  }
   const { warnings } = await check(tx, terms, 'request');
   const id = await insertSettlement(tx, { ...terms, warnings });
-  const action = terms.undoesSettlementId === null ? 'OVERPAYMENT_SETTLE' : 'OVERPAYMENT_UNDO';
   return { isNew: true, settlement: await audit(tx, id, action, terms.requestedBy, terms.reason) };
 }
 

@@ -1,12 +1,14 @@
 /** Writes automatic verifications (VER-13). */
 import type { Db } from '../db.ts';
 import { PartnerBill } from '../entities/income.ts';
+import { SettlementEntry } from '../entities/overpayment.ts';
 import { EarlierPayment, PaymentFact } from '../entities/payment.ts';
 import { ASKED, askedMonths, type PartnerMonth, paidToOthers } from '../payments/paid-amounts.ts';
 import { alias, pick, sql } from '../statement.ts';
 
 const bill = alias(PartnerBill, 'b');
 const earlier = alias(EarlierPayment, 'e');
+const settled = alias(SettlementEntry, 'se');
 const payment = alias(PaymentFact, 'f');
 
 /**
@@ -24,6 +26,8 @@ export async function verifyUntouchedBills(db: Db, bills: readonly PartnerMonth[
               WHERE ${payment.partnerBillId} = ${bill.id}) = 0
         AND (SELECT COUNT(*) FROM ${earlier} FORCE INDEX (uk_earlier_payment)
               WHERE ${earlier.platformStationId} = ${ASKED.station} AND ${earlier.billYearMonth} = ${ASKED.month}) = 0
+        AND (SELECT COUNT(*) FROM ${settled} FORCE INDEX (idx_settlement_entry_month)
+              WHERE ${settled.platformStationId} = ${ASKED.station} AND ${settled.billYearMonth} = ${ASKED.month}) = 0
         AND ${paidToOthers(ASKED)} = 0`);
   const ids = untouched.map(({ id }) => id);
   if (ids.length > 0)
