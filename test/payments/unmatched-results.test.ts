@@ -349,6 +349,36 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await waiting()).to.deep.equal(['PAID 110.00 OTHER_VERSION']);
   });
 
+  it('RES-1 a person’s result for an earlier version is kept, also while the revision waits for its audit', async () => {
+    const { creatorUserId } = await showOrder();
+    submit = await publish({ session: { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId } });
+    const [revised] = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body.items;
+    const late = paid('110.00', DAY_1, 1);
+    const browser = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'Zhou', ['clerk']));
+    const { body } = await post([late, { ...paid(), orderBillId: revised!.orderBillId }], {
+      headers: { ...browser, 'content-type': 'application/json' },
+    });
+    expect(body).to.deep.include({ code: 'AUDIT_NOT_APPROVED', keptEventIds: [late.eventId] });
+    expect(await waiting()).to.deep.equal(['PAID 110.00 OTHER_VERSION']);
+  });
+
+  it('RES-2 a dismissed payment without a time does not hide a later one that has a time', async () => {
+    await voidOrder();
+    const mistaken = [line(0, '110.00,成功,,')];
+    await upload(mistaken);
+    expect(await decideAll('DISMISS')).to.deep.equal([1]);
+    await upload(mistaken);
+    expect(await waiting()).to.deep.equal([]);
+    await upload([line(0, '110.00,成功,2026-02-01 10:00,')]);
+    expect(await waiting()).to.deep.equal(['PAID 110.00 ORDER_VOID']);
+  });
+
+  it('RES-2 a waiting payment that a file without times records waits no longer', async () => {
+    await send(paid('200.00'), paid('110.00', DAY_1, 1));
+    expect(await upload([line(1, '110.00,成功,,')])).to.deep.equal(['PAID']);
+    expect([await waiting(), await booked()]).to.deep.equal([['PAID 200.00 MORE_THAN_THE_BILL'], '110.00']);
+  });
+
   it('RES-5 RES-7 a later order shows a dismissed payment and a reversal, for which a person must give a reason', async () => {
     const mistaken = paid('110.00', DAY_1, 1);
     await send(failed(DAY_1), mistaken);

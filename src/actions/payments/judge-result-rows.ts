@@ -17,7 +17,7 @@ import {
   readClaim,
   reportOfRow,
 } from '../../domain/payments/result-claim.ts';
-import { isBooked, isSameResult, type ResultHistory } from '../../domain/payments/result-history.ts';
+import { findKept, isBooked, type ResultHistory } from '../../domain/payments/result-history.ts';
 import * as why from '../../domain/payments/result-refusals.ts';
 import { assert } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
@@ -102,8 +102,7 @@ function judgeRow(
   if (refusals.length > 0) {
     const refusal = why.joinRefusals(refusals);
     const isCopy = report !== null && refusals.includes(why.ROW_REPEATED) && repeated.isCopy(report, bill);
-    const isNew =
-      report !== null && !isBooked(report, history) && !history.kept.some((one) => isSameResult(one, report));
+    const isNew = report !== null && !isBooked(report, history) && findKept(report, history) === undefined;
     return isNew && !isCopy && why.isMisfit(refusals)
       ? {
           outcome: 'REFUSED',

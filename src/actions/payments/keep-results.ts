@@ -7,6 +7,7 @@
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import {
   findEarlyReturn,
+  findKept,
   isBooked,
   isSameResult,
   type KeptResult,
@@ -74,7 +75,7 @@ export async function keepResults(
     const bill = billById.get(result.orderBillId);
     if (bill === undefined) return false;
     const history = histories.get(bill.orderBillId)!;
-    const same = history.kept.find((one) => isSameResult(one, result));
+    const same = findKept(result, history);
     if (same !== undefined) return same.status === 'OPEN';
     if (isBooked(result, history)) return false;
     const mismatch = mismatchOf(result, standingOf(bill), history);

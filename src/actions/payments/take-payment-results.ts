@@ -6,11 +6,15 @@
  */
 import { amount } from '../../domain/money.ts';
 import { type PaymentResult, reportOf } from '../../domain/payments/payment-result.ts';
-import { isSameResult, type ResultHistory } from '../../domain/payments/result-history.ts';
+import {
+  isSameResult,
+  type ReportedResult,
+  type ResultHistory,
+} from '../../domain/payments/result-history.ts';
 import { IS_KEPT } from '../../domain/payments/result-refusals.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
-import { listOrdersOfBills } from '../../store/payments/named-order-bills.ts';
+import { listOrderBillsById, listOrdersOfBills } from '../../store/payments/named-order-bills.ts';
 import { listEvents } from '../../store/payments/payment-facts.ts';
 import { lockOrder } from '../../store/payments/payment-orders.ts';
 import { decideIfOpen, listKeptOfEvents } from '../../store/payments/unmatched-results.ts';
@@ -45,10 +49,22 @@ export async function takePaymentResults(
       );
     });
   } catch (error) {
-    // A person may not report results before the audit, so there is nothing to keep.
-    if (!isFinalRefusal(error) || error.code === 'AUDIT_NOT_APPROVED') throw error;
-    throw await keepRefusedRequest(store, request, requester, error);
+    if (!isFinalRefusal(error)) throw error;
+    const refused = error.code === 'AUDIT_NOT_APPROVED' ? await ofOtherVersions(store, request) : request;
+    throw await keepRefusedRequest(store, refused, requester, error);
   }
+}
+
+/** A version is not paid before its audit, but the bank may have paid an earlier one. */
+async function ofOtherVersions(store: Store, request: PaymentResults): Promise<PaymentResults> {
+  const named = request.results.filter((result) => 'orderBillId' in result);
+  const own = await listOrderBillsById(
+    store,
+    request.paymentOrderVersionId,
+    named.map(({ orderBillId }) => orderBillId),
+  );
+  const ownIds = new Set(own.map(({ orderBillId }) => orderBillId));
+  return { ...request, results: named.filter(({ orderBillId }) => !ownIds.has(orderBillId)) };
 }
 
 /** For the audit. Each reversal and return also keeps its own reason. */
@@ -104,12 +120,14 @@ export async function keepRefusedRequest(
 /**
  * Records results in the caller's transaction, which has locked the version and the order.
  * @param reason for the audit
+ * @param reported by event id: results as a file has reported them, before a missing time was filled in
  */
 export async function recordPaymentResults(
   tx: Transaction,
   context: OrderContext,
   results: readonly PaymentResult[],
   reason: string | null,
+  reported: ReadonlyMap<string, ReportedResult> = new Map(),
 ): Promise<PaymentAnswer[]> {
   const { version, order, requester } = context;
   const events = results.map((result) => eventOf(order.id, version.id, result));
@@ -119,7 +137,8 @@ export async function recordPaymentResults(
   if (newResults.length > 0) {
     const bookings = await planResults(tx, context, newResults);
     await writeBookings(tx, context, bookings);
-    await closeKeptResults(tx, context, newResults, bookings);
+    const reports = newResults.map((result) => reported.get(result.eventId) ?? reportOf(result));
+    await closeKeptResults(tx, context, reports, bookings);
     const newAnswers = new Map(bookings.map(({ eventId, answer }) => [eventId, answer]));
     for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
     await storeAnswers(
@@ -152,10 +171,10 @@ function eventOf(paymentOrderId: string, versionId: string, result: PaymentResul
 async function closeKeptResults(
   tx: Transaction,
   { order, requester }: OrderContext,
-  results: readonly PaymentResult[],
+  reports: readonly ReportedResult[],
   bookings: readonly (Booking & { readonly history: ResultHistory })[],
 ): Promise<void> {
-  const eventIds = results.map(({ eventId }) => eventId);
+  const eventIds = bookings.map(({ eventId }) => eventId);
   const byEvent = Map.groupBy(
     await listKeptOfEvents(tx, order.id, 'eventId', eventIds),
     (one) => one.eventId,
@@ -165,7 +184,7 @@ async function closeKeptResults(
       (one) => one.platformStationId === bill.platformStationId && one.billYearMonth === bill.billYearMonth,
     );
     const same = [...ofSameMonth, ...history.kept].find(
-      (one) => one.status === 'OPEN' && isSameResult(one, reportOf(results[at]!)),
+      (one) => one.status === 'OPEN' && isSameResult(one, reports[at]!),
     );
     return same === undefined ? [] : { id: same.id, bookedEventId: eventId };
   });

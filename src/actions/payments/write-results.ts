@@ -110,6 +110,9 @@ async function recordFitting(
     context,
     fresh.map(({ result }) => result),
     reason,
+    new Map(
+      fresh.flatMap(({ result, request }) => (result.outcome === 'PAID' ? [[result.eventId, request]] : [])),
+    ),
   );
   return ends;
 }

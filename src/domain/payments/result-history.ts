@@ -43,8 +43,6 @@ export interface ResultHistory {
   readonly kept: readonly KeptResult[];
 }
 
-export const NO_HISTORY: ResultHistory = { payments: [], failures: [], kept: [] };
-
 export function standingPayments({ payments }: ResultHistory): BookedPayment[] {
   return payments.filter(({ takenBack }) => takenBack === null);
 }
@@ -57,6 +55,14 @@ export function isSameResult(one: ReportedResult, other: ReportedResult): boolea
   if (one.outcome !== other.outcome) return false;
   if (one.outcome === 'REVERSED') return one.reversedEventId === other.reversedEventId;
   return isSameAmount(one.amount, other.amount) && isSameTime(one.time, other.time);
+}
+
+/** A dismissed result stands only for its own repeats. Without a time it would otherwise hide every later payment. */
+export function findKept(result: ReportedResult, { kept }: ResultHistory): KeptResult | undefined {
+  return kept.find(
+    (one) =>
+      isSameResult(one, result) && !(one.status === 'DISMISSED' && one.time === null && result.time !== null),
+  );
 }
 
 function isSameAmount(one: string | null, other: string | null): boolean {

@@ -146,8 +146,8 @@ export const stationAmbiguous = (stationNo: string) =>
 export const otherOrder = (named: string, orderNo: string) =>
   refusal(
     'OTHER_ORDER',
-    `The row belongs to payment order ${named}, but this is payment order ${orderNo}.`,
-    `该行属于付款单 ${named}，而当前是付款单 ${orderNo}。`,
+    `The row belongs to payment order ${named}, but this is payment order ${orderNo}. Upload it there, even if that order is void.`,
+    `该行属于付款单 ${named}，而当前是付款单 ${orderNo}。请在那张付款单中上传，即使它已作废。`,
   );
 
 export const OTHER_VERSION = refusal(
