@@ -1,4 +1,4 @@
-/** What `start` and `serve` print while there is no user (USR-11). */
+/** The notice that `start` and `serve` print while there is no user (USR-11). */
 import type { Config } from '../../config/config.ts';
 import type { Running } from '../main.ts';
 import { say } from './say.ts';

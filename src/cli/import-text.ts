@@ -1,4 +1,4 @@
-/** What `rooftally import` prints. */
+/** The output of `rooftally import`. */
 import type { RowOutcome } from '../domain/imports/import.ts';
 import type { ImportState } from '../domain/imports/import-state.ts';
 import { IMPORT_STATE_WORDS } from '../domain/imports/import-words.ts';
@@ -48,7 +48,7 @@ export function progressLine({ state, progress }: ImportReport, isLive: boolean)
   return `${say(IMPORT_STATE_WORDS[state])}: ${share}`;
 }
 
-/** What was read as what. */
+/** The columns that were read, and their meanings. */
 export function readingLines(report: ImportReport, kind: KindOfImport): string[] {
   const { columns, notes, sameFileAs } = report;
   const rows = columns.map(({ heading, name, samples }) => {

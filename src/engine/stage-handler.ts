@@ -78,7 +78,7 @@ export interface TaskLeases {
   release(): Promise<void>;
 }
 
-/** What the engine gives to work that is too long for one transaction (ENG-21). */
+/** The engine's services for work that is too long for one transaction (ENG-21). */
 export interface LongWork {
   /** For reading. */
   readonly store: Store;

@@ -29,7 +29,7 @@ const READERS: Readonly<Record<ColumnKind, (text: string) => Reading>> = {
 };
 
 const FORMULA_ERROR = /^#(N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!|GETTING_DATA)$/;
-/** What people write for "no value". */
+/** Words that people write for "no value". */
 const PLACEHOLDER = /^(-+|—+|–|－+|\/|无)$/;
 const EMPTY = { value: '' };
 

@@ -8,7 +8,7 @@ import type { ReadOptions, TableColumns, TableLayout, TableLimits } from './tabl
 import { TableBuilder, type TableIndex } from './table-builder.ts';
 import { unreadable } from './table-refusals.ts';
 
-/** What is to be read. It can be sent to a thread. */
+/** A request to read a table. It can be sent to a thread. */
 export interface ParseRequest {
   readonly columns: TableColumns;
   readonly assigned: Pick<ReadOptions, 'assignments' | 'remembered'>;

@@ -57,7 +57,7 @@ export interface ReadOptions {
   readonly onProgress?: (rowCount: number) => void;
 }
 
-/** What was read as what. It can be stored as JSON. */
+/** The sheets and columns that were read, and their meanings. It can be stored as JSON. */
 export interface TableLayout<Name extends string = string> {
   readonly format: 'xlsx' | 'xls' | 'html' | 'xml' | 'csv';
   /** Null for a workbook. */
@@ -71,7 +71,7 @@ export interface TableLayout<Name extends string = string> {
   readonly missing: readonly Name[];
   /** Those of `missing` that several headings mean. Assigning one of the headings settles it. */
   readonly ambiguous?: readonly { readonly name: Name; readonly headings: readonly string[] }[];
-  /** What a person should know: sheets that were not read, hidden rows, a totals row that agrees. */
+  /** Notes for a person: sheets that were not read, hidden rows, a totals row that agrees. */
   readonly notes: readonly Text[];
 }
 

@@ -107,7 +107,7 @@ const funnelStep = z.strictObject({
   pending: z.strictObject(rowsAndAmount),
 });
 
-/** What has become of a push: how many rows, with which amount, are where. */
+/** The progress of a push: how many rows, with which amount, are where. */
 export const coverageSchema = z.strictObject({
   pushId: id,
   pushNo,
@@ -139,7 +139,7 @@ export const coverageSchema = z.strictObject({
   }),
 });
 
-/** What has become of each row, with the records and tasks that were made from it. Null: there is none. */
+/** The place of each row, with the records and tasks that were made from it. Null: there is none. */
 export const rowTracesSchema = z.strictObject({
   items: z.array(
     z.strictObject({

@@ -1,4 +1,4 @@
-/** What an engineer on call does in the console and in Bull Board, in a real browser on running workers. */
+/** The errands of an engineer on call in the console and in Bull Board, in a real browser on running workers. */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { rules } from '../../src/actions/inspection/all.ts';

@@ -1,5 +1,5 @@
 /**
- * What only workbooks have. In their XML, `<c r="B3">` is a cell, `<v>` its value and `<f>` its formula. The type `t` is
+ * Features that only workbooks have. In their XML, `<c r="B3">` is a cell, `<v>` its value and `<f>` its formula. The type `t` is
  * a number by default, `inlineStr` or `str` a text, `d` a date, `b` a truth value and `e` an error.
  */
 import { expect } from 'chai';

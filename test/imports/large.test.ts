@@ -44,7 +44,7 @@ describe('imports: large files', function () {
   before(async () => {
     system = await startTestSystem({ roles: ['api', 'scheduler'] });
     ({ partnerOrgId } = await makePartner(system.store));
-    // What follows an import is not the subject here.
+    // The work after an import is not the subject here.
     for (const stage of ['bill-station', 'income-diff']) await ask('POST', `/stages/${stage}/pause`, {});
     worker = await startWorker();
   });

@@ -241,7 +241,7 @@ describe('payment: publishing and activating', () => {
              WHERE ${billLock.partnerBillId} IN (${ids(indexes)}) AND ${billLock.lockStatus} <> 'RELEASED'
              ORDER BY ${billLock.partnerBillId}`,
       );
-    /** What `labels` returns for an active lock of this version. `sameBill: '1'` is MySQL's true. */
+    /** The result of `labels` for an active lock of this version. `sameBill: '1'` is MySQL's true. */
     const labelOf = async ({ versionId }: Pick<OpenSubmit, 'versionId'>) => {
       const version = (await findVersion(world.store, versionId))!;
       return {

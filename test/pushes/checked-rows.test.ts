@@ -1,4 +1,4 @@
-/** What is kept of a checked bill or station until its push is stored. */
+/** The data that is kept of a checked bill or station until its push is stored. */
 import { expect } from 'chai';
 import { ReadStations } from '../../src/actions/pushes/accept/read-stations.ts';
 import { checkBill, checkStation } from '../../src/domain/pushes/check-row.ts';

@@ -13,7 +13,7 @@ import { assertNoFindings } from '../support/verify.ts';
 
 const STATIONS_BEFORE = 600;
 const STATIONS = 20;
-/** What MySQL believes about every table. The first case must come first: it keeps the statistics of the new tables. */
+/** The statistics that every table gets. The first case must come first: it keeps the statistics of the new tables. */
 const OLD_STATISTICS = [
   { name: 'never renewed since the tables were created', rows: null },
   { name: 'of empty tables', rows: 0 },

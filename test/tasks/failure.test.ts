@@ -1,5 +1,5 @@
 /**
- * What the engine does when work fails, is busy or loses the database, and which columns the end of a run writes
+ * The engine's behaviour when work fails, is busy or loses the database, and which columns the end of a run writes
  * (ENG-13).
  *
  * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row

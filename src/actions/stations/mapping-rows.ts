@@ -1,4 +1,4 @@
-/** What the imports of stations and of mappings share: the columns of a mapping, and how its row is checked. */
+/** The columns of a mapping and the check of its row. The imports of stations and of mappings share them. */
 import { isId } from '../../domain/ids.ts';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';

@@ -28,7 +28,7 @@ export interface KnownFacts {
   recordChange(before: MappingFields | null, after: MappingFields): void;
 }
 
-/** What earlier rows of a file will have written, for the check before an import. */
+/** The changes that earlier rows of a file will have written, for the check before an import. */
 export interface Pending {
   /** Stand-ins for the ids of new stations. They are no numbers. */
   readonly stationIds: ReadonlySet<string>;

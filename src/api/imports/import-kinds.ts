@@ -1,4 +1,4 @@
-/** What each kind of import needs, and a template for it. */
+/** The requirements of each kind of import, and a template for it. */
 import { z } from 'zod';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';

@@ -68,7 +68,7 @@ export function loginRouter(dependencies: LoginDependencies): Router {
   return router;
 }
 
-/** What signs a person in. Without users and without an admin token, only the first-account link does. */
+/** The ways to sign in. Without users and without an admin token, only the first-account link does. */
 type AsksFor = 'password' | 'token' | 'nothing';
 
 async function chooseForm({ db, token }: LoginDependencies): Promise<AsksFor> {

@@ -26,7 +26,7 @@ export interface RowRefusal {
 /** For people: the value before and after, by the name of the column. */
 export type ShownChanges = Readonly<Record<string, readonly [string | null, string | null]>>;
 
-/** What a person has stated about a file. Each statement answers the refusal with the code beside it. */
+/** A person's statements about a file. Each statement answers the refusal with the code beside it. */
 export interface ImportStatements {
   /** `ALL_PAID_NOT_STATED`: the bank's file has no result column, and lists only payments that succeeded. */
   readonly allPaid?: boolean | undefined;

@@ -56,7 +56,7 @@ export function faultsOfValues(given: GivenValues, nowMs: number): RowRefusal[] 
   return faults;
 }
 
-/** What is stored about a partner's month of a platform station. */
+/** The stored facts about a partner's month of a platform station. */
 export interface MonthState {
   /** The partner's number for the platform station; null if they have no mapping. */
   readonly partnerStationNo: string | null;

@@ -5,7 +5,7 @@ import type { ResultClaim } from './result-claim.ts';
 import { isSameTime, type ReportedResult } from './result-history.ts';
 import * as why from './result-refusals.ts';
 
-/** What a row says, as a bit, so that one number describes all rows of a bill. */
+/** A row's outcome as a bit, so that one number describes all rows of a bill. */
 const PAID_IN_FULL = 1;
 const FAILED = 2;
 const NO_ANSWER = 4;

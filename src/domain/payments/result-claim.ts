@@ -33,7 +33,7 @@ export interface ResultRow {
   readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
 }
 
-/** What holds for all rows of a file. */
+/** Facts that hold for all rows of a file. */
 export interface ResultFile {
   readonly hasResultColumn: boolean;
   readonly hasAmountColumn: boolean;

@@ -35,7 +35,7 @@ function utf16Of(start: Buffer): string {
   return odd > even ? 'utf-16le' : 'utf-16be';
 }
 
-/** What UTF-8 of two bytes plausibly is: accents in a Latin word, a single sign, or a word of another alphabet. */
+/** Plausible uses of two-byte UTF-8: accents in a Latin word, a single sign, or a word of another alphabet. */
 const PLAUSIBLE =
   /(?<=[a-z])[À-ɏ]+|[À-ɏ]{1,2}(?=[a-z])|(?<![^\0-\x7f])[\xa0-¿×÷]\xa0*(?![^\0-\x7f])|\p{Script=Cyrillic}{4,}|\p{Script=Greek}{4,}|\p{Script=Arabic}{4,}/giu;
 

@@ -35,9 +35,9 @@ export const FileImport = defineEntity({
     fileDigest: digest().nullable(),
     /** Counts the checks that workers were asked for. While it is 0 and the import is not complete, it is not shown. */
     checkNo: counter(),
-    /** What a person has assigned and stated for the latest check. */
+    /** A person's column assignments and statements for the latest check. */
     choices: json().nullable(),
-    /** What was read as what. */
+    /** The columns that were read, and their meanings. */
     layout: json().nullable(),
     rowCount: p.integer().nullable(),
     /** The rows that the running check or import has dealt with. */
@@ -60,7 +60,7 @@ export const FileImportRow = defineEntity({
     /** The number of the row in the spreadsheet. On further sheets the numbers go on, so that they stay unique. */
     rowNo: p.integer().unsigned().primary(),
     partnerStationNo: text(64).nullable(),
-    /** What the import's kind will write. */
+    /** The values that the import's kind will write. */
     requested: json().nullable(),
     /** CREATED, CHANGED, UNCHANGED or REFUSED. Until `isDone` is 1, this is the result that the check expects. */
     outcome: text(16),

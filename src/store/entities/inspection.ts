@@ -7,7 +7,7 @@ export const InspectionRun = defineEntity({
   tableName: 'inspection_run',
   properties: {
     id: id().primary(),
-    /** What started the run: SCHEDULE, or HAND for a person's request. */
+    /** The cause of the run: SCHEDULE, or HAND for a person's request. */
     trigger: text(16).fieldName('run_trigger'),
     startedTime: createdAt(),
     endedTime: instant().nullable(),

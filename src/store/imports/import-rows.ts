@@ -76,7 +76,7 @@ export async function deleteImportRows(db: Db, importId: string, rowNos: readonl
   await db.change(sql`DELETE FROM ${r} WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${rowNos})`);
 }
 
-/** What the check has shown for these rows. */
+/** The check's results for these rows. */
 export function listVerdicts(db: Db, importId: string, rowNos: readonly number[]) {
   return db.many(
     sql`SELECT ${pick(r, 'rowNo', 'outcome', 'changes')} FROM ${r} FORCE INDEX (PRIMARY)

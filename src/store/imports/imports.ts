@@ -11,7 +11,7 @@ const i = alias(FileImport, 'i');
 const imports = alias(FileImport);
 const order = alias(PaymentOrderTable);
 
-/** What was read as what: the reader's `TableLayout`. */
+/** The columns that were read, and their meanings: the reader's `TableLayout`. */
 export interface StoredLayout {
   readonly format: string;
   readonly encoding: string | null;

@@ -1,4 +1,4 @@
-/** What the check of a file of payment results needs to know about earlier files and results (PAY-16). */
+/** Reads earlier files and results for the check of a file of payment results (PAY-16). */
 
 import type { Db } from '../db.ts';
 import { hitsUniqueKey } from '../duplicate-key.ts';

@@ -1,5 +1,5 @@
 /**
- * What a release does to the version and the session of an invalid revision. A revision from `makeRevise` is invalid by
+ * The effect of a release on the version and the session of an invalid revision. A revision from `makeRevise` is invalid by
  * default: user-1 opened it, but its order belongs to user-2.
  *
  * Its version is BUILD_FAILED, its session SUBMIT_FAILED, and its partner is 7. `makeWorker(store).work()` runs the due
