@@ -4,10 +4,13 @@
  */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { OperationAudit } from '../../src/store/entities/engine.ts';
+import { insertInto, sql } from '../../src/store/statement.ts';
 import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
+import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../support/console-world.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { askControlOrThrow, push, until, untilDone } from '../support/rooftally.ts';
+import { PropStations } from '../support/tables.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -48,7 +51,7 @@ describe('ledger: verifying in the console', () => {
     return (await askControlOrThrow(world.system.url, 'GET', path)).items.length;
   };
 
-  it('VER-1 VER-2 VER-3 VER-4 VER-5 VER-6 "Verify August and pay it": the matching bills together, the others with a reason, which the auditor sees', async function () {
+  it('VER-1 VER-2 VER-3 VER-4 VER-5 VER-6 USR-15 "Verify August and pay it": the matching bills together, the others with a reason, which the auditor sees', async function () {
     this.timeout(TEST_TIMEOUT_MS);
     const clerk = await world.visit({ locale: 'zh-CN' });
     const { page } = clerk;
@@ -124,6 +127,36 @@ describe('ledger: verifying in the console', () => {
     await button(auditor.page, '录入审核结果').click();
     await auditor.page.getByRole('dialog').filter({ hasText: notice }).filter({ hasText: mark }).waitFor();
     await isAccessible(auditor.page);
+    await world.system.store.insert(
+      insertInto(OperationAudit, { actor: DEFAULT_USER, action: 'USER_PASSWORD', target: 'viewer-clerk' }),
+    );
+    await auditor.page.getByRole('dialog').getByRole('radio').first().check();
+    await auditor.page.getByRole('dialog').getByRole('button', { name: '录入审核结果' }).click();
+    await auditor.page.getByText(/提交人 林会计 于 .* 重设了审核人的密码/).waitFor();
     expect([...clerk.browserErrors, ...auditor.browserErrors]).to.deep.equal([]);
+  });
+
+  it('VER-11 LST-8 a rejected bill that is sent again says so, and the partner’s other name is shown', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const { store, url } = world.system;
+    const bills = `/partner-bills?partnerOrgId=${roofs.partner.partnerOrgId}` as const;
+    const stationOf = roofs.pushOf(() => ({}), [1]);
+    const { items } = await askControlOrThrow(url, 'GET', bills);
+    const { id, acceptNo } = items.find((one) => one.partnerStationNo === stationOf[0]!.partnerStationNo)!;
+    const verdict = { partnerBillId: id, acceptNo, partnerQueryStatus: 'UNQUALIFIED', reason: '单价有误' };
+    await askControlOrThrow(url, 'POST', '/verifications', { verifications: [verdict] });
+    await store.change(
+      sql`UPDATE ${PropStations} SET ${PropStations.householdName} = 'Household 1'
+           WHERE ${PropStations.id} = ${roofs.stations[1]!.platformStationId}`,
+    );
+    const renamed = stationOf.map((station) => ({ ...station, householdName: '李四' }));
+    const { body } = await push(url, roofs.partner.key, renamed);
+    await untilDone(url, roofs.partner.key, body.pushId, TEST_TIMEOUT_MS);
+
+    const { page, open } = await world.visit({ locale: 'zh-CN' });
+    await open(`/bills?partnerOrgId=${roofs.partner.partnerOrgId}&billYearMonth=${MONTH}`);
+    await rowOf(page, 1).getByText('曾被判为不合格').waitFor();
+    await rowOf(page, 1).getByRole('link').first().click();
+    await page.getByText('合作方填报：李四').waitFor();
   });
 });

@@ -19,6 +19,7 @@ const [JULY, AUGUST] = ['2026-07', '2026-08'];
 describe('overpayments in the console', () => {
   let world: ConsoleWorld;
   let partnerOrgId: string;
+  let pushJuly: (rent: string) => Promise<void>;
 
   before(async function () {
     this.timeout(START_TIMEOUT_MS);
@@ -26,7 +27,7 @@ describe('overpayments in the console', () => {
     const { store, url } = world.system;
     const roofs = await makeRoofs(store, { stations: 1, months: [JULY, AUGUST] });
     partnerOrgId = roofs.partner.partnerOrgId;
-    const pushJuly = async (rent: string) => {
+    pushJuly = async (rent) => {
       const stations = roofs.pushOf((_, month) => (month === JULY ? { rent, deductionAmount: '0.00' } : {}));
       const { body } = await push(url, roofs.partner.key, stations);
       await untilDone(url, roofs.partner.key, body.pushId, STEP_TIMEOUT_MS);
@@ -88,7 +89,7 @@ describe('overpayments in the console', () => {
     await dialog.waitFor({ state: 'hidden' });
   }
 
-  it('OVP-1 OVP-2 OVP-3 OVP-7 OVP-8 "July was overpaid": part is offset against August, the rest is refunded, and a second clerk approves', async function () {
+  it('OVP-1 OVP-2 OVP-3 OVP-7 OVP-8 "July was overpaid": part is offset against August, the rest is refunded, a later one is written off, and a second clerk approves', async function () {
     this.timeout(TEST_TIMEOUT_MS);
     const inspect = async () =>
       (await askControlOrThrow(world.system.url, 'POST', '/inspections', {})).verdict;
@@ -141,6 +142,17 @@ describe('overpayments in the console', () => {
     await page.getByText('已付款 ¥132.20').waitFor();
     await isAccessible(page);
     expect(await inspect()).to.equal('VERIFIED');
+
+    await pushJuly('100.00');
+    await page.reload();
+    await button(page, '处理').click();
+    await page.getByRole('radio', { name: '核销' }).check();
+    expect(await page.getByRole('textbox', { name: '金额' }).inputValue()).to.equal('32.20');
+    await confirm(page, '提交批准', '金额太小');
+    await second.page.reload();
+    await button(second.page, '批准').click();
+    await confirm(second.page, '批准');
+    expect((await askControlOrThrow(world.system.url, 'GET', '/overpayments')).items).to.deep.equal([]);
     expect([...clerk.browserErrors, ...second.browserErrors]).to.deep.equal([]);
   });
 });
