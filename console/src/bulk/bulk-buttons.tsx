@@ -2,7 +2,8 @@
  * Buttons that prepare a bulk action. Each creates a preview and opens it; nothing changes until a user confirms the
  * preview. Only users who may confirm it see the button.
  */
-import { Button, type ButtonProps } from 'antd';
+import { Button, type ButtonProps, Typography } from 'antd';
+import { useEffect, useState } from 'react';
 import { useNavigate } from 'react-router';
 import {
   type BulkAction,
@@ -37,6 +38,7 @@ export function PreviewVerificationButton({ choice, label, type }: VerificationP
       <Button type={type} loading={preview.isPending} onClick={() => preview.mutate({ body: choice })}>
         {label}
       </Button>
+      {preview.isPending ? <StillPreparing /> : null}
       <Refusal error={preview.error} />
     </>
   );
@@ -63,8 +65,27 @@ export function RetryAllButton({ choice, label, ...button }: RetryProps) {
       >
         {label ?? bulk.retryAll}
       </Button>
+      {preview.isPending ? <StillPreparing /> : null}
       <Refusal error={preview.error} />
     </>
+  );
+}
+
+const HINT_AFTER_MS = 1_500;
+
+/** Most previews open at once. The hint appears only if this one does not. */
+function StillPreparing() {
+  const { bulk } = useTexts();
+  const [isLate, setLate] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setLate(true), HINT_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  if (!isLate) return null;
+  return (
+    <Typography.Text type="secondary" role="status">
+      {bulk.preparing}
+    </Typography.Text>
   );
 }
 

@@ -32,6 +32,7 @@ export const bulk: typeof zh.bulk = {
   leftOut: 'Left out',
   pending: 'Remaining',
   bills: (count, amount) => `${bills(count)}, ${amount}`,
+  preparing: 'Listing the bills. A large month can take up to a minute; keep this page open.',
   retryAll: 'Retry all that failed…',
   retryThese: 'Retry these…',
   retryReason: 'Retry all that failed for this reason…',
