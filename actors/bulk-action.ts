@@ -4,8 +4,8 @@
  * stopped.
  *
  * Reads: the bulk action and its items.
- * Writes: the bills or tasks of the items, and in the same transaction the result of each item.
- * Next: account tasks after a verification; the retried tasks after a retry.
+ * Writes: the tasks of the items, or their bills with accounts and snapshots; the result of each item, and their sums.
+ * Next: the retried tasks after a retry; normally nothing after a verification (ACC-17).
  * Protected by: slot, task row, guards of the platform stations.
  */
 import { retryItems } from '../src/actions/bulk/retry-items.ts';
@@ -20,8 +20,8 @@ import type {
   TaskResults,
 } from '../src/engine/stage-handler.ts';
 import { assert, type Failure } from '../src/errors/errors.ts';
-import { sumItems } from '../src/store/bulk/bulk-action-lists.ts';
 import { endItems, findBulkAction, listPendingItems } from '../src/store/bulk/bulk-actions.ts';
+import { recountItems } from '../src/store/bulk/item-sums.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
@@ -62,17 +62,18 @@ async function workStep(
 ): Promise<TaskResult> {
   // Reads the stored progress. Throws if another worker has taken over the task.
   const task = await lockClaimedTask(tx, claimed);
-  const progress = progressOfBulkAction(task.result);
   const action = await findBulkAction(tx, actionIdOf(task));
   assert(action !== null, `task ${task.taskCode} carries out no bulk action`);
+  const progress = progressOfBulkAction(action.kind, task.result);
   const items = await listPendingItems(tx, action.id, progress.stepSize);
+  // The final sums are counted anew: during an upgrade, a worker of an earlier release may have done some steps.
   if (items.length === 0)
-    return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: await sumItems(tx, action.id) };
+    return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: await recountItems(tx, action.id) };
   const changeItems = action.kind === 'VERIFY' ? verifyItems : retryItems;
   const itemResults = await changeItems(tx, action, items, needs);
   await endItems(tx, action.id, itemResults);
   // The progress is the size of the next step. A success doubles it, up to a maximum; a failure halves it.
-  await recordProgressIfRunning(tx, task, afterGoodStep(progress));
+  await recordProgressIfRunning(tx, task, afterGoodStep(action.kind, progress));
   return { kind: 'continues' };
 }
 
@@ -81,12 +82,14 @@ async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure
   // An outage is not caused by an item.
   if (failure.affects === 'platform') return { kind: 'failed', failure };
   const task = await lockClaimedTask(tx, claimed);
-  const smallerStep = afterBrokenStep(progressOfBulkAction(task.result));
+  const action = await findBulkAction(tx, actionIdOf(task));
+  if (action === null) return { kind: 'failed', failure };
+  const smallerStep = afterBrokenStep(progressOfBulkAction(action.kind, task.result));
   if (smallerStep === null) {
     // The step had only one item, so this item has caused the failure.
-    const [item] = await listPendingItems(tx, actionIdOf(task), 1);
+    const [item] = await listPendingItems(tx, action.id, 1);
     if (item === undefined) return { kind: 'failed', failure };
-    await endItems(tx, actionIdOf(task), [
+    await endItems(tx, action.id, [
       { itemNo: item.itemNo, obstacle: failure.code.slice(0, OBSTACLE_LENGTH_MAX) },
     ]);
   }

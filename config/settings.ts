@@ -173,7 +173,9 @@ const work = {
   ),
   ROOFTALLY_COMBINE_STAGES: flag()
     .default(true)
-    .describe('Whether a transaction may also run the tasks that it creates for the next stages.'),
+    .describe(
+      'Whether a transaction may also do the work of the next stages, after a push, a verdict or a payment.',
+    ),
   ROOFTALLY_WAKE_ENABLED: flag()
     .default(true)
     .describe("Whether new tasks wake a worker at once. Otherwise they wait for the scheduler's scan."),

@@ -15,12 +15,8 @@ import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { recordOperations } from '../../src/store/audit/operation-audit.ts';
 import { listOperations } from '../../src/store/audit/operation-lists.ts';
 import { findSubjects } from '../../src/store/audit/subject-names.ts';
-import {
-  findListedAction,
-  listItems,
-  sumItems,
-  sumRetriedPlaces,
-} from '../../src/store/bulk/bulk-action-lists.ts';
+import { findListedAction, listItems, sumRetriedPlaces } from '../../src/store/bulk/bulk-action-lists.ts';
+import { sumItems } from '../../src/store/bulk/item-sums.ts';
 import { listImports, showImport } from '../../src/store/imports/import-lists.ts';
 import { isoInstant } from '../../src/store/instant.ts';
 import { listAccounts } from '../../src/store/ledger/accounts.ts';

@@ -1,7 +1,7 @@
 /**
  * A bulk verification of many bills, in a database with far more other bills, with real processes. It is stopped and
  * resumed, its worker is killed, and other partners push at the same time. In the end each bill was verified once.
- * The full run has 500,000 bills and an action of 20,000; it also measures how long the pushes of other partners
+ * The full run has 500,000 bills and an action of 100,000; it also measures how long the pushes of other partners
  * wait.
  *
  * There are three partners: the bills of `chosen` are verified, those of `notChosen` only fill the tables, and `others`
@@ -12,6 +12,7 @@ import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
 import type { AskOrThrow } from '../support/answer-types.ts';
 import { makeComparedBills } from '../support/compared-bills.ts';
+import { holdRows } from '../support/engine.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
@@ -23,14 +24,14 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
-import { Audits, PartnerBills } from '../support/tables.ts';
+import { Audits, BulkActionItems, PartnerBills } from '../support/tables.ts';
 import { assertNoFindings } from '../support/verify.ts';
 import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
 const MONTHS = Array.from({ length: 10 }, (_, index) => `2025-${String(index + 1).padStart(2, '0')}`);
-const STATIONS = sizeOf({ short: 200, full: 2_000 });
-const OTHER_STATIONS = sizeOf({ short: 200, full: 48_000 });
+const STATIONS = sizeOf({ short: 200, full: 10_000 });
+const OTHER_STATIONS = sizeOf({ short: 200, full: 40_000 });
 const ITEMS = STATIONS * MONTHS.length;
 /** The full run measures waiting times, so it polls only as often as the console does. */
 const POLL_MS = sizeOf({ short: 0, full: 1_500 });
@@ -91,6 +92,10 @@ describe('a bulk verification of many bills', function () {
     const previewMs = performance.now() - chosenAtMs;
     expect(preview.pending).to.deep.equal({ items: ITEMS, amount: `${ITEMS * 120}.00` });
     const { id } = preview;
+    // The short action has only four steps. Its last item is locked, so that it cannot end before the stop and the kill.
+    const lastItem = sql`SELECT 1 FROM ${BulkActionItems}
+      WHERE ${BulkActionItems.actionId} = ${id} AND ${BulkActionItems.itemNo} = ${ITEMS} FOR UPDATE`;
+    const held = FULL_RUN ? null : await holdRows(system.store, lastItem);
     const startedAtMs = performance.now();
     await ask('POST', `/bulk-verifications/${id}/start`, { reason: 'the list of the year' });
 
@@ -102,6 +107,7 @@ describe('a bulk verification of many bills', function () {
 
     const { victim } = await killOneWhileRunning(system, workers, DEADLINE_MS, 'bulk-action');
     const atKill: Action = await ask('GET', `/bulk-actions/${id}`);
+    await held?.release();
     workers = [
       ...workers.filter((worker) => worker !== victim),
       await startWorkerProcess(system, 'worker-c'),

@@ -6,7 +6,7 @@
  * 120.00 for each bill, or 90.00 after `pushAgain`. `preview()` selects all bills of the partner.
  *
  * No worker runs by itself: `runBulkActions` runs the started actions to their end, and `world.step` runs one step of
- * at most 50 bills. The task of an action has the code `BULK:<id>` and eight attempts. `verify` gives verdicts without
+ * at most 500 bills. The task of an action has the code `BULK:<id>` and eight attempts. `verify` gives verdicts without
  * a bulk action.
  */
 
@@ -14,10 +14,11 @@ import { expect } from 'chai';
 import { bulkActionActor } from '../../actors/bulk-action.ts';
 import { createPreview } from '../../src/actions/bulk/create-preview.ts';
 import { resumeBulkAction } from '../../src/actions/bulk/resume-action.ts';
+import { listRetriedPlaces } from '../../src/actions/bulk/retried-places.ts';
 import { startBulkAction } from '../../src/actions/bulk/start-action.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { Failure } from '../../src/errors/errors.ts';
-import { listItems, sumItems } from '../../src/store/bulk/bulk-action-lists.ts';
+import { listItems } from '../../src/store/bulk/bulk-action-lists.ts';
 import {
   endItems,
   findBulkAction,
@@ -28,6 +29,7 @@ import {
   removeOldPreviews,
   removePreview,
 } from '../../src/store/bulk/bulk-actions.ts';
+import { recountItems, sumItems } from '../../src/store/bulk/item-sums.ts';
 import { listVerifiableBills } from '../../src/store/ledger/verifications.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
@@ -35,7 +37,7 @@ import { Store, type Transaction } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { makeEngine } from '../support/engine.ts';
-import { type Columns, changeRow, insertRows } from '../support/factory.ts';
+import { type Columns, changeRow, insertRows, makeMapping } from '../support/factory.ts';
 import {
   FEBRUARY,
   JANUARY,
@@ -46,7 +48,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { plain } from '../support/plain-sql.ts';
-import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
+import { acceptPush, bill, claim, makeStagedPartner, unclaim } from '../support/stages.ts';
 import { Audits, BulkActionItems, BulkActions, Differences, PartnerBills, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
@@ -286,6 +288,7 @@ describe('bulk: verification', () => {
     const { id, total } = await preview({ partnerOrgId: many.partnerOrgId });
     expect(total.items).to.equal(90);
     await start(id);
+    await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 50 } });
     await world.step('bulk-action', NO_PARTNER);
     expect((await post(`/${id}/stop`)).status).to.equal(200);
     await runBulkActions();
@@ -293,6 +296,44 @@ describe('bulk: verification', () => {
     expect((await post(`/${id}/resume`)).body.state).to.equal('RUNNING');
     await runBulkActions();
     expect(await show(id)).to.deep.include({ state: 'DONE', done: { items: 90, amount: '10800.00' } });
+  });
+
+  it('BLK-5 the progress is read without reading an item', async () => {
+    const { id } = await preview();
+    await start(id);
+    await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 1 } });
+    await world.step('bulk-action', NO_PARTNER);
+    await world.store.change(sql`RENAME TABLE ${BulkActionItems} TO hidden_items`);
+    const shown = await show(id).finally(() =>
+      world.store.change(sql`RENAME TABLE hidden_items TO ${BulkActionItems}`),
+    );
+    expect(shown).to.deep.include({
+      done: { items: 1, amount: '120.00' },
+      pending: { items: 2, amount: '240.00' },
+    });
+  });
+
+  it('BLK-5 a preview of an earlier release has no stored sums, and is shown and carried out all the same', async () => {
+    const { id } = await preview();
+    await changeRow(world.store, BulkActions, { id }, { item_groups: null });
+    expect((await start(id)).body.pending).to.deep.equal({ items: 3, amount: '360.00' });
+    await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 1 } });
+    for (const done of [1, 3]) {
+      await world.step('bulk-action', NO_PARTNER);
+      expect((await show(id)).done).to.deep.equal({ items: done, amount: `${done * 120}.00` });
+    }
+  });
+
+  it('BLK-1 a waiting push of another partner with the same station number leaves no bill out', async () => {
+    const { id } = await preview();
+    const { partnerOrgId } = await makeStagedPartner(world.store);
+    const mapping = await makeMapping(world.store, partnerOrgId, {
+      partner_station_no: roofs.mappings[0]!.partnerStationNo,
+    });
+    await acceptPush(world.store, partnerOrgId, [{ mapping, bills: [bill(JANUARY)] }]);
+    await start(id);
+    await runBulkActions();
+    expect(await verdicts()).to.deep.equal(Array(3).fill('VERIFIED'));
   });
 
   it('BLK-2 after its task has used up all attempts, it continues when it is resumed', async () => {
@@ -485,6 +526,7 @@ describe('bulk: verification', () => {
       expect(await listPendingItemsOfTasks(store, id, ['2'])).to.deep.equal([]);
       // Items 3 and 4 (4.00 + 8.00) are neither MATCHED nor left out.
       expect((await sumItems(store, id)).differing).to.deep.equal({ items: 2, amount: '12.00' });
+      expect(await sumItems(store, id), 'the stored sums').to.deep.equal(await recountItems(store, id));
       for (const [filter, afterItemNo, numbers, cursor] of [
         [{}, 2, [3, 4], '4'],
         [{ state: 'LEFT_OUT' }, 0, [2, 5], null],
@@ -498,6 +540,29 @@ describe('bulk: verification', () => {
         );
         expect([numbersOf(page.items), page.nextCursor]).to.deep.equal([numbers, cursor]);
       }
+    });
+
+    it('BLK-5 the places of many retried bills are counted once for several requests, and anew when the action has ended', async () => {
+      const { store } = world;
+      const { pushId } = await pushAgain(0);
+      async function* onePage() {
+        const task = { taskId: '1', taskAttempt: 1, pushId, pushRowNo: 1 };
+        yield Array<NewItem>(1_001).fill({ ...item('1.00', 'MATCHED'), task });
+      }
+      const id = await createPreview(store, request, onePage());
+      const pending = await listPendingItems(store, id, 1_001);
+      await endItems(
+        store,
+        id,
+        pending.map(({ itemNo }) => ({ itemNo, obstacle: null })),
+      );
+      const { DONE: done } = await sumItems(store, id);
+      const places = (state: 'RUNNING' | 'DONE') => listRetriedPlaces(store, { id, state, done });
+      const [first, second] = await Promise.all([places('RUNNING'), places('RUNNING')]);
+      expect(first).to.deep.equal([{ place: 'STATION_PENDING', ...done }]);
+      expect(second, 'the same object').to.equal(first);
+      await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
+      expect(await places('DONE')).to.deep.equal([{ place: 'NO_SNAPSHOT', ...done }]);
     });
 
     it('BLK-1 exactly 50,000 items are accepted', async () => {

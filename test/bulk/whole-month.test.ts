@@ -1,11 +1,15 @@
 /** One bulk verification takes a partner's whole month: 200,000 bills in the full run, and two pages of a preview else. */
 import { expect } from 'chai';
+import { sql } from '../../src/store/statement.ts';
 import { makeComparedBills } from '../support/compared-bills.ts';
+import { countRows } from '../support/effects.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { until } from '../support/rooftally.ts';
+import { PartnerBills } from '../support/tables.ts';
+import { countTasks } from '../support/tasks.ts';
 
 const BILLS = sizeOf({ short: 1_050, full: 200_000 });
 const DEADLINE_MS = sizeOf({ short: 120_000, full: 3_600_000 });
@@ -15,7 +19,7 @@ describe('bulk: a partner’s whole month', function () {
   this.timeout(DEADLINE_MS);
   let world: Payments;
   before(async () => {
-    world = await openPayments();
+    world = await openPayments({ combineStages: true });
   });
   after(() => world.close());
 
@@ -27,7 +31,7 @@ describe('bulk: a partner’s whole month', function () {
     return result;
   }
 
-  it('VER-1 BLK-1 all matching bills of a month are counted, previewed and verified by one action', async () => {
+  it('VER-1 BLK-1 ACC-17 all matching bills of a month are counted, previewed and made payable by one action', async () => {
     const roofs = await makeRoofs(world.store, { stations: BILLS, months: [JANUARY], snapshots: false });
     await makeComparedBills(world.store, roofs);
     const { partnerOrgId } = roofs.partner;
@@ -58,5 +62,8 @@ describe('bulk: a partner’s whole month', function () {
     );
     expect(ended.done).to.deep.equal({ items: BILLS, amount });
     expect((await matching()).bills).to.equal(0);
+    const payable = sql`${PartnerBills} WHERE ${PartnerBills.paymentStatus} = 'PAYABLE'`;
+    expect(await countRows(world.store, payable), 'payable bills').to.equal(BILLS);
+    expect(await countTasks(world.store, { partnerOrgId }), 'tasks of the partner').to.equal(0);
   });
 });

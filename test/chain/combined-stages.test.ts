@@ -55,6 +55,8 @@ const MONTHS = ['2026-01', '2026-02', '2026-03'];
 /** The last station is mapped to no platform station. */
 const STATIONS = 5;
 const UNMAPPED = STATIONS - 1;
+/** They equal those of a pushed bill with a rent of 120 and a deduction of 10. */
+const OUR_AMOUNTS = { settlement_amount: '180.00', pre_rent: '100.00', deduction_amount: '10.00' };
 const THREE = [0, 1, 2];
 const ROUNDS_MAX = 40;
 /** A third crash could end a task as CRASHED (ENG-11). */
@@ -127,12 +129,12 @@ class World {
     this.#stages = stages;
   }
 
-  async make(isPaymentEnabled: boolean): Promise<this> {
+  async make(isPaymentEnabled: boolean, auto_verify_up_to: string | null): Promise<this> {
     const { store } = this.#stages;
     await store.change(sql`DELETE FROM ${StageControls}`);
     this.#isPaymentEnabled = isPaymentEnabled;
     const payment_flow = isPaymentEnabled ? 'ENABLED' : 'DISABLED';
-    await makeStagedPartner(store, { partner_org_id: PARTNER, payment_flow });
+    await makeStagedPartner(store, { partner_org_id: PARTNER, payment_flow, auto_verify_up_to });
     for (let at = 0; at < STATIONS; at++) this.#mappings.push(await this.#makeStation(at));
     return this;
   }
@@ -147,7 +149,7 @@ class World {
       if (at !== 1) {
         const accountId = await makePlatformAccount(store, where);
         for (const month of MONTHS.slice(at % 2))
-          await makePlatformBill(store, { ...where, accountId, month }, { deduction_amount: '10.00' });
+          await makePlatformBill(store, { ...where, accountId, month }, OUR_AMOUNTS);
       }
       for (const month of MONTHS.slice(0, 2)) await makeSnapshot(store, { ...where, month });
     }
@@ -337,11 +339,11 @@ describe('the chain: stages in one transaction have the same result as separate 
     await separate.close();
   });
 
-  const makeWorlds = async (isPaymentEnabled: boolean) => {
+  const makeWorlds = async (isPaymentEnabled: boolean, autoVerifyUpTo: string | null = null) => {
     const worlds: World[] = [];
     for (const stages of [combined, separate]) {
       for (const name of tables) await stages.store.change(plain(`DELETE FROM ${name}`));
-      worlds.push(await new World(stages).make(isPaymentEnabled));
+      worlds.push(await new World(stages).make(isPaymentEnabled, autoVerifyUpTo));
     }
     return worlds as [World, World];
   };
@@ -482,6 +484,21 @@ describe('the chain: stages in one transaction have the same result as separate 
     await expectSameRows(combinedWorld, separateWorld);
   });
 
+  it('VER-13 ENG-20 the transaction that writes a matching bill also verifies it and makes it payable', async () => {
+    const [world] = await makeWorlds(true, '120.00');
+    await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 10 }] });
+    // The worker dies after its second commit. The first has only taken the slot.
+    await world.apply({ kind: 'kill', stage: 'bill-station', commits: 2 });
+    const { fi_customer_bill_partner: bills, pushed_row_place: places } = await world.rows();
+    expect(bills![0]).to.include({
+      verified_by_rule: 1,
+      payment_status: 'PAYABLE',
+      current_payable: '110.00',
+    });
+    expect(places![0]).to.include({ place: Place.CURRENT });
+    expect((await payableInSnapshots())[0]).to.equal('110.00');
+  });
+
   for (const paused of ['account-shard', 'bill-snapshot', 'the partner'] as const)
     it(`ACC-17 ENG-14 while ${paused} is paused, a verdict leaves its refresh to a task`, async () => {
       const [world] = await makeWorldsToVerify();
@@ -521,10 +538,11 @@ describe('the chain: stages in one transaction have the same result as separate 
       { runs: { short: 25, full: 500 }, limitMs: { short: 20_000, full: 300_000 }, unbiased: true },
       fc.record({
         isPaymentEnabled: fc.constantFrom(true, true, true, false),
+        autoVerifyUpTo: fc.constantFrom(null, '120.00'),
         events: fc.array(anyEvent, { minLength: 3, maxLength: 20, size: 'max' }),
       }),
-      async ({ isPaymentEnabled, events }) => {
-        const [combinedWorld, separateWorld] = await makeWorlds(isPaymentEnabled);
+      async ({ isPaymentEnabled, autoVerifyUpTo, events }) => {
+        const [combinedWorld, separateWorld] = await makeWorlds(isPaymentEnabled, autoVerifyUpTo);
         for (const world of [combinedWorld, separateWorld]) {
           for (const event of events) {
             // Pushes must not overlap: whether the earlier row ends as SUPERSEDED or as CURRENT would depend on timing.

@@ -123,14 +123,18 @@ describe('kill -9 of an API process after it executed a request', function () {
     );
     const verifications = bills.map((bill) => ({ ...bill, partnerQueryStatus: 'VERIFIED' }));
     const again = await killAndRepeat(
-      'verify bills account-shard',
+      'verify bills',
       '/verifications',
       { verifications },
       // One audit entry for each bill.
       STATIONS,
     );
     expect(again.body).to.deep.include({ verified: 0, unchanged: STATIONS });
-    await untilWorkEnds();
+    // The killed process has refreshed the accounts in the same transaction (ACC-17).
+    expect(
+      await count(sql`${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ${partnerOrgId} AND ${PartnerBills.paymentStatus} = 'PAYABLE'`),
+    ).to.equal(STATIONS);
   });
 
   it('PAY-1 a selection whose response was lost is in the list and can be cancelled', async () => {

@@ -15,11 +15,13 @@ import { listAudit } from '../support/control-plane.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
 import { changeRow } from '../support/factory.ts';
 import {
+  ask,
   JANUARY,
   makePayableRoofs,
   openPayments,
   type PayableRoofs,
   type Payments,
+  submitAll,
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill } from '../support/stages.ts';
@@ -250,6 +252,26 @@ describe('payment: verification', () => {
     await verify(world, roofs.bills);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     expect(await stored(0)).to.include({ status: 'UNQUALIFIED', payable: '0.00' });
+  });
+
+  it('VER-18 a bill that an order holds cannot be rejected, until the order has released it', async () => {
+    await verify(world, roofs.bills);
+    const { orderId } = await submitAll(world, roofs, {
+      selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
+    });
+    await world.settle(roofs.partnerOrgId);
+    const rejection = (index: number) =>
+      verdictOf(index, { partnerQueryStatus: 'UNQUALIFIED', reason: 'wrong roof' });
+    const { status, body } = await send(rejection(0), rejection(1));
+    expect([status, body.code]).to.deep.equal([409, 'PAYMENT_LOCKED']);
+    expect(body.faults).to.deep.equal([
+      { partnerBillId: roofs.bills[0]!.partnerBillId, code: 'PAYMENT_LOCKED' },
+    ]);
+    expect([(await stored(0)).bill, (await stored(1)).bill]).to.deep.equal(['VERIFIED', 'VERIFIED']);
+    expect((await send(verdictOf(0), rejection(1))).body).to.include({ verified: 1, unchanged: 1 });
+    await ask(world, `/payment-orders/${orderId}/void`, { reason: 'wrong roof' });
+    await world.settle(roofs.partnerOrgId);
+    expect((await send(rejection(0))).body).to.include({ verified: 1 });
   });
 
   it('DEC-8 a request with bills of two partners refreshes the accounts of both', async () => {

@@ -23,7 +23,6 @@ import type { Store } from '../../src/store/transaction.ts';
 import type { BodyOf } from './answer-types.ts';
 import type { Answer } from './control-plane.ts';
 import { type ControlPlane, startControlPlane } from './control-plane.ts';
-import type { TestStoreOptions } from './database.ts';
 import type { RecordingWake } from './engine.ts';
 import {
   type Columns,
@@ -33,7 +32,15 @@ import {
   makePlatformBill,
 } from './factory.ts';
 import { spreadIds } from './payment-factory.ts';
-import { acceptPush, bill, CHAIN, makeStagedPartner, openStages, type Stages } from './stages.ts';
+import {
+  acceptPush,
+  bill,
+  CHAIN,
+  makeStagedPartner,
+  openStages,
+  type Stages,
+  type StagesOptions,
+} from './stages.ts';
 import {
   Batches,
   Locks,
@@ -77,7 +84,7 @@ const AFTER_PAYMENT: readonly StageName[] = [
 /** Each round may create work for the next one. */
 const SETTLE_ROUNDS = 3;
 
-export async function openPayments(options: TestStoreOptions = {}): Promise<Payments> {
+export async function openPayments(options: StagesOptions = {}): Promise<Payments> {
   const stages = await openStages(options);
   // The ids of related tables begin at different numbers, so that a test notices if the code confuses them.
   await spreadIds(stages.store);

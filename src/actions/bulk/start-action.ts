@@ -5,8 +5,8 @@ import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
 import { acceptTasks } from '../../engine/accept-tasks.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
-import { sumItems } from '../../store/bulk/bulk-action-lists.ts';
 import { lockBulkAction, startAction } from '../../store/bulk/bulk-actions.ts';
+import { sumItems } from '../../store/bulk/item-sums.ts';
 import { setSlotCount } from '../../store/tasks/slots.ts';
 import type { Store } from '../../store/transaction.ts';
 

@@ -12,14 +12,18 @@
 
 import { DIFFERING_STATUSES } from '../../domain/ledger/difference.ts';
 import { faultOfVerdict, type VerdictFault, type VerdictRequest } from '../../domain/ledger/verification.ts';
-import { Place } from '../../domain/pushes/place.ts';
 import { andOthers, type Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { DIFFERENCE_AMOUNTS } from '../../store/ledger/difference-of-bill.ts';
 import { saveDifferingVerifications } from '../../store/ledger/differing-verifications.ts';
-import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
-import { listRowsInProgress, listUnfinishedPushes } from '../../store/pushes/work-under-way.ts';
+import {
+  listBillsAwaitingPush,
+  listBillsInOrders,
+  listStationsOfBills,
+  listVerifiableBills,
+  type VerifiableBill,
+} from '../../store/ledger/verifications.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { recordVerdicts } from './record-verdicts.ts';
@@ -43,6 +47,7 @@ export async function verifyBills(
   return store.transaction('verify bills', async (tx) => {
     const bills = await lockBills(tx, requests);
     refuseFaults(listFaults(requests, bills));
+    refuseFaults(await listRejectionsInOrders(tx, requests, bills));
     return verifyAndRecord(tx, requests, bills, actor);
   });
 }
@@ -63,28 +68,11 @@ export async function verifyPossibleBills(
   actor: string,
 ): Promise<ReadonlyMap<string, string>> {
   const bills = await lockBills(tx, requests);
-  const obstacles = new Map([
-    ...findObstacles(requests, bills),
-    ...(await findPushedAgain(tx, [...bills.values()])),
-  ]);
+  const obstacles = new Map(findObstacles(requests, bills));
+  for (const partnerBillId of await listBillsAwaitingPush(tx, [...bills.values()]))
+    obstacles.set(partnerBillId, 'PUSHED_AGAIN');
   const possible = requests.filter((requested) => !obstacles.has(requested.partnerBillId));
   await verifyAndRecord(tx, possible, bills, actor);
-  return obstacles;
-}
-
-async function findPushedAgain(
-  tx: Transaction,
-  bills: readonly VerifiableBill[],
-): Promise<ReadonlyMap<string, string>> {
-  const obstacles = new Map<string, string>();
-  for (const [partnerOrgId, ofPartner] of Map.groupBy(bills, (bill) => bill.partnerOrgId)) {
-    const stationNos = [...new Set(ofPartner.map((bill) => bill.partnerStationNo))];
-    const pushes = await listUnfinishedPushes(tx, partnerOrgId);
-    const notWrittenYet = await listRowsInProgress(tx, pushes, stationNos, [Place.STATION_PENDING]);
-    for (const { partnerBillId, partnerStationNo, billYearMonth } of ofPartner)
-      if (notWrittenYet.has(`${partnerStationNo}/${billYearMonth}`))
-        obstacles.set(partnerBillId, 'PUSHED_AGAIN');
-  }
   return obstacles;
 }
 
@@ -112,15 +100,13 @@ export function findObstacles(
 
 export type BillsById = ReadonlyMap<string, VerifiableBill>;
 
-/** Reads the bills to find their stations, locks the guards of these, and reads the bills again. */
+/** Locks the guards of the bills' stations, and then reads the bills. */
 async function lockBills(tx: Transaction, requests: readonly VerdictRequest[]): Promise<BillsById> {
   const ids = requests.map((requested) => requested.partnerBillId);
-  const beforeLock = await listVerifiableBills(tx, ids);
+  const stationIds = await listStationsOfBills(tx, ids);
   await lockGuards(
     tx,
-    beforeLock.flatMap(({ platformStationId }) =>
-      platformStationId === null ? [] : [{ key: platformStationGuard(platformStationId) }],
-    ),
+    stationIds.map((id) => ({ key: platformStationGuard(id) })),
   );
   return new Map((await listVerifiableBills(tx, ids)).map((bill) => [bill.partnerBillId, bill]));
 }
@@ -152,6 +138,24 @@ function listFaults(requests: readonly VerdictRequest[], bills: BillsById): read
     const fault = faultOfVerdict(requested, stateOf(bills.get(requested.partnerBillId)));
     return fault === null ? [] : [{ ...fault, partnerBillId: requested.partnerBillId }];
   });
+}
+
+/** An order would pay its bill although it is rejected. The audit or a revision takes it out of the order (VER-18). */
+async function listRejectionsInOrders(
+  tx: Transaction,
+  requests: readonly VerdictRequest[],
+  bills: BillsById,
+): Promise<readonly BillFault[]> {
+  const rejections = requests.filter(
+    (requested) =>
+      requested.partnerQueryStatus === 'UNQUALIFIED' &&
+      !alreadyHasVerdict(bills.get(requested.partnerBillId)!, requested),
+  );
+  const held = await listBillsInOrders(
+    tx,
+    rejections.map((requested) => requested.partnerBillId),
+  );
+  return held.map((partnerBillId) => ({ kind: 'conflict', code: 'PAYMENT_LOCKED', partnerBillId }));
 }
 
 /** If a request has several faults, the first kind in this list decides the error code. */
@@ -189,6 +193,10 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   CHANGED_SINCE: {
     en: 'the verification or our own bill has changed in the meantime; check the bill again',
     zh: '校核状态或我方账单已变更，请重新核对',
+  },
+  PAYMENT_LOCKED: {
+    en: 'a payment order holds the bill; to stop its payment, exclude it in the audit, or revise or void the order',
+    zh: '账单已在付款单中；如需停付，请由审核人判为不合格，或修改、作废付款单',
   },
   REASON_NEEDED: {
     en: 'a reason is required unless both bills are present and match',

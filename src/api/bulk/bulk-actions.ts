@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { listRetriedPlaces } from '../../actions/bulk/retried-places.ts';
 import { noSuchAction } from '../../actions/bulk/start-action.ts';
 import {
   BULK_ACTION_KINDS,
@@ -29,7 +30,6 @@ import {
   type ListedAction,
   listItems,
   listStartedActions,
-  sumRetriedPlaces,
 } from '../../store/bulk/bulk-action-lists.ts';
 import { findBulkAction } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
@@ -192,9 +192,8 @@ export const BULK_ACTION_ROUTES = [listAll, showOne, listAllItems] as const;
 export async function viewAction(db: Db, actionId: string, language: Language) {
   const action = await findListedAction(db, actionId);
   if (action === null) throw noSuchAction(actionId);
-  // How far the retried bills have come since.
-  const retriedPlaces = action.kind === 'RETRY' ? await sumRetriedPlaces(db, actionId) : [];
-  return { ...actionView(action, language), retriedPlaces };
+  const view = actionView(action, language);
+  return { ...view, retriedPlaces: action.kind === 'RETRY' ? await listRetriedPlaces(db, view) : [] };
 }
 
 function actionView({ sums, ...action }: ListedAction, language: Language) {

@@ -4,7 +4,7 @@
  * Each of these bills or tasks is an *item*. After the person has confirmed the preview, one background task works
  * through the items in steps of one transaction each. Steps shrink after a failure, until the failing item is found.
  */
-import { moneyText, sumOf } from '../money.ts';
+import { amount, moneyText, sumOf } from '../money.ts';
 import { Activation, TaskStatus } from '../tasks/task-status.ts';
 
 export const BULK_ACTION_KINDS = ['VERIFY', 'RETRY'] as const;
@@ -35,6 +35,53 @@ export function sumOfItems(sums: readonly ItemSum[]): ItemSum {
   return {
     items: sums.reduce((count, sum) => count + sum.items, 0),
     amount: moneyText(sumOf(sums.map((sum) => sum.amount))),
+  };
+}
+
+/** The sum of those items of an action that are equal in these three properties. An action has a few such groups. */
+export interface ItemGroup extends ItemSum {
+  readonly state: ItemStateName;
+  readonly reason: string | null;
+  /** The bill differs from our own, or we have none. */
+  readonly differs: boolean;
+}
+
+/** Moves items that were pending to the groups in which they have ended. */
+export function afterEnding(groups: readonly ItemGroup[], ended: readonly ItemGroup[]): ItemGroup[] {
+  const noLongerPending = ended.map(
+    ({ differs, items, amount: ofItems }): ItemGroup => ({
+      state: 'PENDING',
+      reason: null,
+      differs,
+      items: -items,
+      amount: moneyText(amount(ofItems).negated()),
+    }),
+  );
+  const all = [...groups, ...ended, ...noLongerPending];
+  return [...Map.groupBy(all, ({ state, reason, differs }) => `${state}/${reason}/${differs}`).values()]
+    .map((equal) => ({ ...equal[0]!, ...sumOfItems(equal) }))
+    .filter((group) => group.items > 0);
+}
+
+export interface ItemSums extends Readonly<Record<ItemStateName, ItemSum>> {
+  /** Bills that differ from our own, or for which we have none. Items that were left out do not count. */
+  readonly differing: ItemSum;
+  readonly leftOut: readonly (ItemSum & { readonly reason: string })[];
+}
+
+/** The sums of each state, and of each reason why items were left out. */
+export function addUpGroups(groups: readonly ItemGroup[]): ItemSums {
+  const byState = Object.fromEntries(
+    ITEM_STATES.map((state) => [state, sumOfItems(groups.filter((group) => group.state === state))]),
+  );
+  const ofReason = Map.groupBy(
+    groups.filter((group) => group.reason !== null),
+    (group) => group.reason!,
+  );
+  return {
+    ...(byState as Record<ItemStateName, ItemSum>),
+    differing: sumOfItems(groups.filter((group) => group.differs && group.state !== 'LEFT_OUT')),
+    leftOut: [...ofReason].map(([reason, ofOne]) => ({ reason, ...sumOfItems(ofOne) })),
   };
 }
 
@@ -86,16 +133,17 @@ export interface BulkActionProgress {
   readonly stepSize: number;
 }
 
-export const ITEMS_PER_STEP_MAX = 50;
+/** A verification needs the same statements for any number of bills. A retry needs some for each task. */
+const ITEMS_PER_STEP_MAX: Readonly<Record<BulkActionKind, number>> = { VERIFY: 500, RETRY: 50 };
 
 /** @param result the progress that the task has stored; null before its first step */
-export function progressOfBulkAction(result: unknown): BulkActionProgress {
-  return (result as BulkActionProgress | null) ?? { stepSize: ITEMS_PER_STEP_MAX };
+export function progressOfBulkAction(kind: BulkActionKind, result: unknown): BulkActionProgress {
+  return (result as BulkActionProgress | null) ?? { stepSize: ITEMS_PER_STEP_MAX[kind] };
 }
 
 /** After a successful step, the step size doubles up to the maximum: usually a single item causes a failure. */
-export function afterGoodStep({ stepSize }: BulkActionProgress): BulkActionProgress {
-  return { stepSize: Math.min(ITEMS_PER_STEP_MAX, stepSize * 2) };
+export function afterGoodStep(kind: BulkActionKind, { stepSize }: BulkActionProgress): BulkActionProgress {
+  return { stepSize: Math.min(ITEMS_PER_STEP_MAX[kind], stepSize * 2) };
 }
 
 /**

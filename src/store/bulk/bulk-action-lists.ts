@@ -5,13 +5,12 @@
  * task, which gives it its status; a preview has none.
  */
 import {
+  addUpGroups,
   bulkActionTaskCode,
-  ITEM_STATES,
   ItemState,
   type ItemStateName,
   type ItemSum,
-  itemStateName,
-  sumOfItems,
+  type ItemSums,
 } from '../../domain/bulk/bulk-action.ts';
 import { type PlaceName, placeName } from '../../domain/pushes/place.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
@@ -26,64 +25,13 @@ import { joinByStationNo, mappedStationColumn, stationNames } from '../lists/nam
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import { AS, alias, narrowed, outerAlias, pick, sql, where } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
+import { STORED_GROUPS, sumItems } from './item-sums.ts';
 
 const stopRequest = alias(TaskStopRequest, 'r');
 const rowPlace = alias(PushedRowPlace, 'w');
 const bulkAction = alias(BulkAction, 'a');
 const item = alias(BulkActionItem, 'i');
 const task = outerAlias(Task, 't');
-
-export interface ItemSums extends Readonly<Record<ItemStateName, ItemSum>> {
-  /** Bills that differ from our own, or for which we have none. Items that were left out do not count. */
-  readonly differing: ItemSum;
-  readonly leftOut: readonly (ItemSum & { readonly reason: string })[];
-}
-
-/** The sum of the items that are equal in these four properties. */
-interface GroupSum extends ItemSum {
-  readonly actionId: string;
-  readonly state: ItemStateName;
-  readonly reason: string | null;
-  readonly differs: boolean;
-}
-
-/** The sums of each state, and of each reason why items were left out. */
-export async function sumItems(db: Db, actionId: string): Promise<ItemSums> {
-  return addUpGroups(await listGroupSums(db, [actionId]));
-}
-
-async function listGroupSums(db: Db, actionIds: readonly string[]): Promise<GroupSum[]> {
-  if (actionIds.length === 0) return [];
-  const rows = await db.many(
-    sql`SELECT ${pick(item, 'actionId', 'state', 'reason')},
-                 COALESCE(${item.differenceStatus} <> 'MATCHED', 0) ${AS.numeric('differs')},
-                 COUNT(*) ${AS.text('items')},
-                        SUM(${item.amount}) ${AS.text('amount')}
-            FROM ${item} FORCE INDEX (PRIMARY) WHERE ${item.actionId} IN (${actionIds})
-           GROUP BY ${item.actionId}, ${item.state}, ${item.reason}, differs`,
-  );
-  return rows.map((one) => ({
-    ...one,
-    state: itemStateName(one.state),
-    differs: Number(one.differs) === 1,
-    items: Number(one.items),
-  }));
-}
-
-function addUpGroups(sums: readonly GroupSum[]): ItemSums {
-  const byState = Object.fromEntries(
-    ITEM_STATES.map((state) => [state, sumOfItems(sums.filter((sum) => sum.state === state))]),
-  );
-  const ofReason = Map.groupBy(
-    sums.filter((sum) => sum.reason !== null),
-    (sum) => sum.reason!,
-  );
-  return {
-    ...(byState as Record<ItemStateName, ItemSum>),
-    differing: sumOfItems(sums.filter((sum) => sum.differs && sum.state !== 'LEFT_OUT')),
-    leftOut: [...ofReason].map(([reason, groups]) => ({ reason, ...sumOfItems(groups) })),
-  };
-}
 
 /** The current places of the bills whose tasks the bulk retry has already run again. */
 export async function sumRetriedPlaces(
@@ -93,7 +41,8 @@ export async function sumRetriedPlaces(
   const rows = await db.many(
     sql`SELECT ${pick(rowPlace, 'place')}, COUNT(*) ${AS.text('items')}, SUM(${item.amount}) ${AS.text('amount')}
             FROM ${item} FORCE INDEX (idx_bulk_item_state)
-            JOIN ${rowPlace} ON ${rowPlace.pushId} = ${item.pushId} AND ${rowPlace.rowNo} = ${item.pushRowNo}
+            STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+              ON ${rowPlace.pushId} = ${item.pushId} AND ${rowPlace.rowNo} = ${item.pushRowNo}
            WHERE ${item.actionId} = ${actionId} AND ${item.state} = ${ItemState.DONE} GROUP BY ${rowPlace.place}
            ORDER BY ${rowPlace.place}`,
   );
@@ -112,7 +61,7 @@ async function loadActions(db: Db, ids: readonly string[]) {
     ids,
     sql`SELECT ${pick(bulkAction, 'id', 'kind', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
                ${narrowed<{ chosenBy: Record<string, string> }>(sql`${pick(bulkAction, 'chosenBy')}`)},
-               ${pick(task, 'status', 'activation', 'claimable', 'finishedTime')},
+               ${pick(task, 'status', 'activation', 'claimable', 'finishedTime')}, ${STORED_GROUPS},
                ${pick(task, 'errorCode', 'errorMessage', 'errorValues')},
                ${narrowed<{ stopRequested: string; result: ItemSums | null }>(
                  sql`${STOP_REQUESTED} ${AS.text('stopRequested')}, ${pick(task, 'result')}`,
@@ -121,16 +70,14 @@ async function loadActions(db: Db, ids: readonly string[]) {
           LEFT JOIN ${task} ON ${task.taskCode} = ${textInSql(bulkActionTaskCode, bulkAction.id)}
          WHERE ${bulkAction.id} IN (${ids}) AND ${bulkAction.isComplete} = 1`,
   );
-  // A finished action has its sums in the result of its task.
-  const hasEnded = (action: (typeof rows)[number]) => action.status === TaskStatus.SUCCESS;
-  const sums = await listGroupSums(
-    db,
-    rows.filter((action) => !hasEnded(action)).map((action) => action.id),
-  );
-  return rows.map((action) => ({
-    ...action,
-    sums: hasEnded(action) ? action.result! : addUpGroups(sums.filter((sum) => sum.actionId === action.id)),
-  }));
+  const actions = [];
+  for (const { itemGroups, ...action } of rows) {
+    // A finished action has its sums in the result of its task. One of an earlier release has no other stored sums.
+    const finalSums = action.status === TaskStatus.SUCCESS ? action.result : null;
+    const sums = finalSums ?? (itemGroups === null ? await sumItems(db, action.id) : addUpGroups(itemGroups));
+    actions.push({ ...action, sums });
+  }
+  return actions;
 }
 
 export type ListedAction = Awaited<ReturnType<typeof loadActions>>[number];
@@ -170,10 +117,13 @@ export interface ItemPageRequest {
 
 /** In the order in which they are changed. */
 export async function listItems(db: Db, actionId: string, filter: ItemFilter, page: ItemPageRequest) {
+  // Only items that were left out have a reason.
+  const state = filter.state ?? (filter.reason === null ? null : 'LEFT_OUT');
+  const index = state === null ? sql`PRIMARY` : sql`idx_bulk_item_state`;
   // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const conditions = [
     sql`${item.actionId} = ${actionId} AND ${item.itemNo} > ${page.afterItemNo}`,
-    filter.state === null ? null : sql`${item.state} = ${ItemState[filter.state]}`,
+    state === null ? null : sql`${item.state} = ${ItemState[state]}`,
     filter.reason === null ? null : sql`${item.reason} = ${filter.reason}`,
     filter.stationSelection === null
       ? null
@@ -186,7 +136,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
     sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
                ${stationNames}, ${mappedStationColumn}
-          FROM (SELECT * FROM ${item} ${where(conditions)} ORDER BY ${item.itemNo}
+          FROM (SELECT * FROM ${item} FORCE INDEX (${index}) ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${page.limit + 1}) i
           ${joinByStationNo(item.partnerOrgId, item.partnerStationNo)} ORDER BY ${item.itemNo}`,
   );

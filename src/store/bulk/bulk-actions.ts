@@ -1,5 +1,5 @@
 /**
- * Statements on bulk actions and their items. The lists for people are in `lists/bulk-actions.ts`.
+ * Statements on bulk actions and their items. The lists for people are in `bulk-action-lists.ts`.
  *
  * An action begins as a preview: `insertPreview`, `insertItems`, `completePreview`. A user confirms it with
  * `startAction`. A task then repeats `listPendingItems` and `endItems` until no item is pending.
@@ -9,6 +9,7 @@ import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import { alias, insertInto, narrowed, pick, type RowOf, sql } from '../statement.ts';
+import { countEndedItems, recountItems } from './item-sums.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const actions = alias(BulkAction);
@@ -31,6 +32,7 @@ export async function insertPreview(
 }
 
 export async function completePreview(db: Db, actionId: string): Promise<void> {
+  await recountItems(db, actionId);
   await db.changeExactly(
     1,
     'completing a preview',
@@ -218,9 +220,15 @@ export async function endItems(db: Db, actionId: string, ends: readonly ItemEnd[
     await db.changeExactly(
       group.length,
       'ending items of a bulk action',
-      sql`UPDATE ${actionItem} SET ${actionItem.state} = ${obstacle === null ? ItemState.DONE : ItemState.LEFT_OUT},
+      sql`UPDATE ${actionItem} FORCE INDEX (PRIMARY)
+        SET ${actionItem.state} = ${obstacle === null ? ItemState.DONE : ItemState.LEFT_OUT},
         ${actionItem.reason} = ${obstacle}, ${actionItem.endTime} = NOW(3)
         WHERE ${actionItem.actionId} = ${actionId} AND ${actionItem.itemNo} IN (${group.map((end) => end.itemNo)})
           AND ${actionItem.state} = ${ItemState.PENDING}`,
     );
+  await countEndedItems(
+    db,
+    actionId,
+    ends.map((end) => end.itemNo),
+  );
 }

@@ -22,6 +22,8 @@ export const BulkAction = defineEntity({
     chosenBy: json(),
     /** 1: all items are stored. Until then the preview is not shown. */
     isComplete: flag(),
+    /** The sums of the items (`ItemGroup[]`). Null in an action of an earlier release, until its next step. */
+    itemGroups: json().nullable(),
     createdBy: text(80),
     createTime: createdAt(),
     /** Null: a preview that nobody has confirmed. */

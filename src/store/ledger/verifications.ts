@@ -5,10 +5,14 @@
  */
 
 import type { Rejecter } from '../../domain/ledger/verification.ts';
+import { Place } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { BillLock } from '../entities/payment.ts';
+import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { isLive } from '../payments/bill-locks.ts';
 import { AS, alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
@@ -16,6 +20,10 @@ import { isPlatformChangeDue } from './platform-changes.ts';
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
 const difference = outerAlias(IncomeDifference, 'd');
+const lock = alias(BillLock, 'l');
+const push = alias(Push, 'u');
+const pushedRow = alias(PushedRow, 'r');
+const rowPlace = alias(PushedRowPlace, 'w');
 const mapping = outerAlias(StationMappingTable, 'm');
 const partner = alias(PartnerTable, 'p');
 
@@ -51,19 +59,59 @@ const VERIFIABLE_BILLS = sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill,
     ${STATE_HASH} ${AS.text('shown')},
     ${PLATFORM_CHANGE_DUE} ${AS.numeric('platformChangeDue')}`;
 
+const JOIN_STATION = sql`STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${bill.customerAccountId}
+  LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+    ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}`;
+
 export async function listVerifiableBills(db: Db, ids: readonly string[]): Promise<VerifiableBill[]> {
   if (ids.length === 0) return [];
   return db.many(sql`${VERIFIABLE_BILLS}
-      FROM ${bill}
-      JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
-      JOIN ${partner} ON ${partner.partnerOrgId} = ${bill.partnerOrgId}
-      LEFT JOIN ${mapping}
-        ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
-        AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-      LEFT JOIN ${difference}
+      FROM ${bill} FORCE INDEX (PRIMARY) ${JOIN_STATION}
+      STRAIGHT_JOIN ${partner} FORCE INDEX (PRIMARY) ON ${partner.partnerOrgId} = ${bill.partnerOrgId}
+      LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
         ON ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
        AND ${difference.shareMonth} = ${bill.billYearMonth} AND ${difference.partnerBillId} = ${bill.id}
       WHERE ${bill.id} IN (${ids}) AND ${bill.delFlag} = 0 ORDER BY ${bill.id}`);
+}
+
+/** The platform stations whose guards protect these bills. */
+export async function listStationsOfBills(db: Db, ids: readonly string[]): Promise<string[]> {
+  if (ids.length === 0) return [];
+  const rows = await db.many(sql`SELECT ${pick(mapping, 'platformStationId')}
+      FROM ${bill} FORCE INDEX (PRIMARY) ${JOIN_STATION} WHERE ${bill.id} IN (${ids})`);
+  return rows.flatMap((row) => row.platformStationId ?? []);
+}
+
+/** Returns those of these bills of which a newer push was accepted, but is not written yet. */
+export async function listBillsAwaitingPush(db: Db, bills: readonly VerifiableBill[]): Promise<string[]> {
+  if (bills.length === 0) return [];
+  const rows = bills.map((one) => [
+    one.partnerBillId,
+    one.partnerOrgId,
+    one.partnerStationNo,
+    one.billYearMonth,
+  ]);
+  const found = await db.many(sql`SELECT v.billId ${AS.text('partnerBillId')}
+      FROM JSON_TABLE(${JSON.stringify(rows)}, '$[*]' COLUMNS (billId BIGINT UNSIGNED PATH '$[0]',
+             partnerOrgId BIGINT UNSIGNED PATH '$[1]',
+             stationNo VARCHAR(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[2]',
+             month CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[3]')) v
+      STRAIGHT_JOIN ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+         ON ${pushedRow.partnerStationNo} = v.stationNo AND ${pushedRow.billYearMonth} = v.month
+      STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+         ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
+      STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY) ON ${push.pushId} = ${pushedRow.pushId}
+      WHERE ${rowPlace.place} = ${Place.STATION_PENDING} AND ${push.partnerOrgId} = v.partnerOrgId`);
+  return found.map((row) => row.partnerBillId);
+}
+
+/** Returns those of these bills that a payment order holds. The caller holds the guards of their stations. */
+export async function listBillsInOrders(db: Db, ids: readonly string[]): Promise<string[]> {
+  if (ids.length === 0) return [];
+  const rows =
+    await db.many(sql`SELECT ${pick(lock, 'partnerBillId')} FROM ${lock} FORCE INDEX (idx_bill_lock_bill)
+      WHERE ${lock.partnerBillId} IN (${ids}) AND ${isLive(lock)}`);
+  return rows.flatMap((row) => row.partnerBillId ?? []);
 }
 
 export interface VerdictToWrite {

@@ -11,10 +11,13 @@ import { Place } from '../../../src/domain/pushes/place.ts';
 import { Activation, TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 
 describe('domain: bulk actions', () => {
-  it('BLK-2 a step is halved after a failure, down to one item, and doubled after a success, up to fifty', () => {
+  it('BLK-2 a step is halved after a failure, down to one item, and doubled after a success, up to 500 bills or 50 retries', () => {
     const steps = [1, 2, 25, 50].map((stepSize) => ({ stepSize }));
     expect(steps.map((step) => afterBrokenStep(step)?.stepSize)).to.deep.equal([undefined, 1, 13, 25]);
-    expect(steps.map((step) => afterGoodStep(step).stepSize)).to.deep.equal([2, 4, 50, 50]);
+    expect(steps.map((step) => afterGoodStep('RETRY', step).stepSize)).to.deep.equal([2, 4, 50, 50]);
+    expect([50, 300].map((stepSize) => afterGoodStep('VERIFY', { stepSize }).stepSize)).to.deep.equal([
+      100, 500,
+    ]);
   });
 
   it('BLK-2 an action is still running while its task waits for a retry, and shows when it is stopping or cancelled', () => {
@@ -81,9 +84,9 @@ describe('domain: bulk actions', () => {
     expect(stateOfBulkAction(null)).to.equal('PREVIEW');
   });
 
-  it('BLK-2 the first step has fifty items, and later steps have the stored size', () => {
-    expect([null, { stepSize: 7 }].map(progressOfBulkAction)).to.deep.equal([
-      { stepSize: 50 },
+  it('BLK-2 the first step has the largest size, and later steps have the stored size', () => {
+    expect([null, { stepSize: 7 }].map((result) => progressOfBulkAction('VERIFY', result))).to.deep.equal([
+      { stepSize: 500 },
       { stepSize: 7 },
     ]);
   });
