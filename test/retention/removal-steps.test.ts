@@ -30,6 +30,7 @@ import { listAudit } from '../support/control-plane.ts';
 import { eventually, makeTask, makeTasks, type TaskColumns } from '../support/engine.ts';
 import { type Columns, changeRow, insertNumberedRow, insertRow, insertRows } from '../support/factory.ts';
 import { makeBarePush, makeHandover, makeOutcome } from '../support/push-rows.ts';
+import { countRowsRead } from '../support/rows-read.ts';
 import {
   type AnyTable,
   Audits,
@@ -388,6 +389,25 @@ describe('scheduler: removing old rows', () => {
           while (step.more) step = await remove(tx, pushId, 2);
         }
         expect(await counts()).to.deep.equal(before);
+      }),
+    );
+
+    it(
+      'RET-1 RUN-35 a step does not read the tasks again whose hand-overs earlier steps have removed',
+      rolledBack(async (tx) => {
+        const stations = 200;
+        const pushId = await makeBarePush(tx);
+        const codes = Array.from({ length: stations }, (_, at) => `station ${at}`);
+        const ended = {
+          push_id: pushId,
+          status: TaskStatus.SUCCESS,
+          stage: 'bill-station',
+        } satisfies TaskColumns;
+        for (const id of await makeTasks(tx, codes, ended)) await makeHandover(tx, pushId, id);
+        const before = await countRowsRead(tx);
+        for (const remove of PUSH_REMOVALS) while ((await remove(tx, pushId, 5)).more);
+        expect((await countRowsRead(tx)) - before).to.be.below(15 * stations);
+        expect(await listTaskIds(tx, { pushId })).to.deep.equal([]);
       }),
     );
 

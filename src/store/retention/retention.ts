@@ -42,7 +42,6 @@ const handover = alias(DiffHandover, 'h');
 const handovers = alias(DiffHandover);
 const identity = alias(PushIdentity, 'i');
 const identities = alias(PushIdentity);
-const outcome = alias(AccountOutcome, 'o');
 const openPushes = alias(OpenPush);
 const outcomesTable = alias(AccountOutcome);
 const storedPush = alias(Push, 'p');
@@ -51,7 +50,6 @@ const pushes = alias(Push);
 const pushedRow = alias(PushedRow, 'r');
 const pushedRows = alias(PushedRow);
 const stopRequests = alias(TaskStopRequest);
-const task = alias(Task, 't');
 const tasks = alias(Task);
 const rowPlace = alias(PushedRowPlace, 'w');
 
@@ -157,12 +155,7 @@ export interface Removal {
 export type PushRemoval = (db: Db, pushId: string, limit: number) => Promise<Removal>;
 
 /** In this order, a task is deleted after the rows that refer to it. */
-export const PUSH_REMOVALS: readonly PushRemoval[] = [
-  removeRows,
-  removeOutcomes,
-  removeHandovers,
-  removeTasks,
-];
+export const PUSH_REMOVALS: readonly PushRemoval[] = [removeRows, removeTasks];
 
 /** A row and its place are deleted together, because every row must have a place (COV-2). */
 async function removeRows(db: Db, pushId: string, limit: number): Promise<Removal> {
@@ -181,28 +174,37 @@ async function removeRows(db: Db, pushId: string, limit: number): Promise<Remova
   return { removed: { pushed_row_place: places, pushed_row: rows }, more: last !== null };
 }
 
-async function removeOutcomes(db: Db, pushId: string, limit: number): Promise<Removal> {
-  const found = await db.many(
-    sql`SELECT ${pick(outcome, 'id')} FROM ${task} JOIN ${outcome} ON ${outcome.taskId} = ${task.id}
-      WHERE ${task.pushId} = ${pushId} AND ${task.stage} = 'account-shard' LIMIT ${limit}`,
-  );
-  return removeByKey(db, outcomesTable, outcomesTable.id, found, limit);
-}
-
-async function removeHandovers(db: Db, pushId: string, limit: number): Promise<Removal> {
-  const found = await db.many(
-    sql`SELECT ${handover.stationTaskId.as('id')} FROM ${task}
-            JOIN ${handover} ON ${handover.stationTaskId} = ${task.id}
-      WHERE ${task.pushId} = ${pushId} AND ${task.stage} = 'bill-station' LIMIT ${limit}`,
-  );
-  return removeByKey(db, handovers, handovers.stationTaskId, found, limit);
-}
-
+/**
+ * Hand-overs and outcomes are deleted together with their tasks. If the tasks stayed, each step would read all of them
+ * again. In the order of the stages' names, a hand-over is deleted before the comparison task that it refers to.
+ */
 async function removeTasks(db: Db, pushId: string, limit: number): Promise<Removal> {
   const found = await db.many(
-    sql`SELECT ${pick(tasks, 'id')} FROM ${tasks} WHERE ${tasks.pushId} = ${pushId} LIMIT ${limit}`,
+    sql`SELECT ${pick(tasks, 'id')} FROM ${tasks} FORCE INDEX (idx_task_push)
+         WHERE ${tasks.pushId} = ${pushId} ORDER BY ${tasks.stage} LIMIT ${limit}`,
   );
-  return removeEndedTasks(db, found, limit);
+  if (found.length === 0) return { removed: {}, more: false };
+  const outcomes = await removeOutcomes(db, found, limit);
+  if (outcomes !== null) return outcomes;
+  const handedOver = await db.change(
+    sql`DELETE FROM ${handovers} WHERE ${handovers.stationTaskId} IN (${sortedIds(found)})`,
+  );
+  const { removed, more } = await removeEndedTasks(db, found, limit);
+  return { removed: { ...removed, [handovers.text]: handedOver }, more };
+}
+
+/** Outcomes go before their tasks, which a later step deletes. Null if these tasks have no outcome any more. */
+async function removeOutcomes(
+  db: Db,
+  ofTasks: readonly { readonly id: string }[],
+  limit: number,
+): Promise<Removal | null> {
+  const outcomes = await db.many(
+    sql`SELECT ${pick(outcomesTable, 'id')} FROM ${outcomesTable} FORCE INDEX (idx_outcome_task)
+         WHERE ${outcomesTable.taskId} IN (${sortedIds(ofTasks)}) LIMIT ${limit}`,
+  );
+  if (outcomes.length === 0) return null;
+  return { ...(await removeByKey(db, outcomesTable, outcomesTable.id, outcomes, limit)), more: true };
 }
 
 /** @throws RowCountError if one of the tasks has not ended; then nothing is deleted */
@@ -307,13 +309,7 @@ export async function removeAgedTasks(
   );
   const aged = agedOf(oldest);
   if (aged.length === 0) return { removed: {}, more: false };
-  const outcomes = await db.many(
-    sql`SELECT ${pick(outcomesTable, 'id')}
-            FROM ${outcomesTable} WHERE ${outcomesTable.taskId} IN (${aged.map((row) => row.id)}) LIMIT ${limit}`,
-  );
-  // The outcomes go first. The tasks are deleted by a later call, which finds no outcome any more.
-  if (outcomes.length === 0) return removeEndedTasks(db, aged, limit);
-  return { ...(await removeByKey(db, outcomesTable, outcomesTable.id, outcomes, limit)), more: true };
+  return (await removeOutcomes(db, aged, limit)) ?? removeEndedTasks(db, aged, limit);
 }
 
 function agedOf(rows: readonly { readonly id: string; readonly aged: number | string }[]) {
