@@ -5,16 +5,16 @@
  * count of a large push is cached for some seconds; `asOf` says when it was made. Concurrent requests share one count.
  */
 
+import type { StationOutcome } from '../../domain/pushes/station-outcome.ts';
 import type { Db } from '../../store/db.ts';
-import type { Coverage } from '../../store/pushes/completions.ts';
-import { countStationTasks, readPlaces } from '../../store/pushes/coverage.ts';
+import { type PlaceReading, readPlaces, readStationOutcome } from '../../store/pushes/coverage.ts';
 import type { PushRow } from '../../store/pushes/pushes.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
 
 const LARGE_PUSH_ROWS = 20_000;
 const CACHE_TTL_MS = 5_000;
 
-type Counted = Coverage & { readonly asOf: string };
+export type Counted = PlaceReading & { readonly stationOutcome: StationOutcome | null };
 
 interface CacheEntry {
   readonly counted: Promise<Counted>;
@@ -50,5 +50,5 @@ function countCached(db: Db, pushId: string): Promise<Counted> {
 async function count(db: Db, pushId: string): Promise<Counted> {
   const places = await readPlaces(db, pushId);
   // The stations are read after the places, so that finished bills never appear next to an unfinished station.
-  return { ...places, stations: await countStationTasks(db, pushId) };
+  return { ...places, stationOutcome: await readStationOutcome(db, pushId) };
 }

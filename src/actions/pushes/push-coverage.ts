@@ -3,16 +3,16 @@
  * reached each step (COV-0 to COV-4, STA-18).
  */
 import { funnelOf, placesOf, stateOf } from '../../domain/pushes/funnel.ts';
-import { stationOutcome } from '../../domain/pushes/station-outcome.ts';
+import { stationOutcome as outcomeOf } from '../../domain/pushes/station-outcome.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { findFinalCoverage, listCompletions } from '../../store/pushes/completions.ts';
-import { findKeptCoverage, type KeptCoverage } from '../../store/pushes/kept-coverage.ts';
+import { findKeptCoverage } from '../../store/pushes/kept-coverage.ts';
 import type { PushRow } from '../../store/pushes/pushes.ts';
-import { countRows } from './count-rows.ts';
+import { type Counted, countRows } from './count-rows.ts';
 
 export async function readPushCoverage(db: Db, push: PushRow) {
-  const { groups, asOf, stations, retiredAt } = await readCoverage(db, push);
+  const { groups, asOf, stationOutcome, retiredAt } = await readCoverage(db, push);
   // A completion is recorded each time the push ends; after a retry, it ends again. Completions are read last, so
   // that they are at least as recent as the counts.
   const completions = await listCompletions(db, push.pushId);
@@ -24,7 +24,7 @@ export async function readPushCoverage(db: Db, push: PushRow) {
     code,
     state: stateOf(groups),
     asOf,
-    stationOutcome: stationOutcome(stations),
+    stationOutcome,
     counts,
     amounts,
     acceptedAt,
@@ -42,15 +42,15 @@ export async function readPushCoverage(db: Db, push: PushRow) {
  * - *kept*: saved at `retiredAt`, before the rows of an old push are deleted (RET-1)
  * - otherwise, the rows are counted now
  */
-async function readCoverage(
-  db: Db,
-  push: PushRow,
-): Promise<Omit<KeptCoverage, 'retiredAt'> & { readonly retiredAt: string | null }> {
+async function readCoverage(db: Db, push: PushRow): Promise<Counted & { readonly retiredAt: string | null }> {
   const final = await findFinalCoverage(db, push.pushId);
-  if (final !== null) return { ...final, retiredAt: null };
+  if (final !== null) return { ...final, stationOutcome: outcomeOf(final.stations), retiredAt: null };
   const counted = await countRows(db, push);
   // This is looked up after counting: if the deletion began meanwhile, the count is incomplete.
-  return (await findKeptCoverage(db, push.pushId)) ?? { ...counted, retiredAt: null };
+  const kept = await findKeptCoverage(db, push.pushId);
+  return kept === null
+    ? { ...counted, retiredAt: null }
+    : { ...kept, stationOutcome: outcomeOf(kept.stations) };
 }
 
 /**

@@ -2,14 +2,18 @@
  * Reads the coverage of a push, which shows what became of it: its rows by place, and its station tasks by progress.
  */
 import type { PlaceGroup } from '../../domain/pushes/funnel.ts';
-import type { StationTaskCounts } from '../../domain/pushes/station-outcome.ts';
+import {
+  type StationOutcome,
+  type StationTaskCounts,
+  stationOutcome,
+} from '../../domain/pushes/station-outcome.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
-import { isInFirstAttempt } from '../tasks/task-conditions.ts';
+import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { isInFirstAttempt, UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const places = alias(PushedRowPlace);
 const tasks = alias(Task);
@@ -68,4 +72,21 @@ export async function countStationTasks(db: Db, pushId: string): Promise<Station
     inFirstAttempt: Number(row.inFirstAttempt ?? 0),
     succeeded: Number(row.succeeded ?? 0),
   };
+}
+
+/** For polls. The outcome depends only on which kinds of task exist, so one task of each kind is read. */
+export async function readStationOutcome(db: Db, pushId: string): Promise<StationOutcome | null> {
+  const has = (condition: Statement) => sql`EXISTS (SELECT 1 FROM ${tasks} FORCE INDEX (idx_task_push)
+    WHERE ${tasks.pushId} = ${pushId} AND ${tasks.stage} = 'bill-station' AND ${condition})`;
+  const row = await db.one(
+    sql`SELECT ${has(isInFirstAttempt(tasks))} ${AS.numeric('inFirstAttempt')},
+               ${has(sql`${tasks.status} = ${TaskStatus.SUCCESS}`)} ${AS.numeric('succeeded')},
+               ${has(sql`${tasks.status} IN (${[...UNFINISHED_STATUSES, TaskStatus.CANCELLED]})`)} ${AS.numeric('other')}`,
+  );
+  const succeeded = Number(row.succeeded);
+  return stationOutcome({
+    total: succeeded + Number(row.other),
+    inFirstAttempt: Number(row.inFirstAttempt),
+    succeeded,
+  });
 }
