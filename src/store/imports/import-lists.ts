@@ -17,9 +17,9 @@ import { wanted } from '../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
-import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
+import { AS, alias, joined, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 import { mayBeAttempted } from '../tasks/task-conditions.ts';
-import { countImportRows } from './import-rows.ts';
+import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
 import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
 
 const task = alias(Task, 'task');
@@ -140,9 +140,27 @@ export async function listImportRows(
                                         FROM ${stationsOfSelection(filter.stationSelection)}
           JOIN ${i} ON ${i.id} = ${filter.importId} AND ${i.partnerOrgId} IN (${wanted.partnerOrgId}, 0))`,
   ];
+  if (filter.outcome !== null) {
+    const rowNos = await findRowNosByOutcome(db, conditions, page.limit);
+    if (rowNos.length === 0) return [];
+    conditions.push(sql`${r.rowNo} IN (${rowNos})`);
+  }
   return db.many(
     sql`SELECT ${pick(r, 'rowNo', 'sheet', 'sheetRowNo', 'partnerStationNo', 'amount', 'isDone')},
                ${pick(r, 'code', 'message', 'messageZh')}, ${JSON_COLUMNS}
           FROM ${r} FORCE INDEX (PRIMARY) ${where(conditions)} ORDER BY ${r.rowNo} LIMIT ${page.limit}`,
   );
+}
+
+/** The index has the rows of an outcome in order for each progress. So a rare outcome is found without the other rows. */
+async function findRowNosByOutcome(
+  db: Db,
+  conditions: readonly (Statement | null)[],
+  limit: number,
+): Promise<number[]> {
+  const ofEach = ROW_PROGRESSES.map(
+    (isDone) => sql`(SELECT ${pick(r, 'rowNo')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
+      ${where([...conditions, sql`${r.isDone} = ${isDone}`])} ORDER BY ${r.rowNo} LIMIT ${limit})`,
+  );
+  return (await db.many(joined(ofEach, ' UNION ALL '))).map(({ rowNo }) => rowNo);
 }

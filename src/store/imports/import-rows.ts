@@ -16,6 +16,8 @@ const selected = picked(FileImportRow);
 
 /** The `isDone` of a refused row that the import must still keep for a person. So the index finds these rows. */
 const TO_BE_KEPT = 2;
+/** All values of `isDone`. */
+export const ROW_PROGRESSES = [0, 1, TO_BE_KEPT] as const;
 const IS_KEPT = sql`(${r.outcome} = 'REFUSED' AND ${r.requested} IS NOT NULL)`;
 
 const REFUSAL_TEXT_LENGTH_MAX = 1000;
