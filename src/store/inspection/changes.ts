@@ -87,6 +87,8 @@ const ordersChangedSince = (time: Statement) => sql`
        AND ${task.status} IN (${TaskStatus.FAILED}, ${TaskStatus.CANCELLED})
        AND ${task.updateTime} >= ${time}`;
 
+const JOIN_MAPPINGS = sql`STRAIGHT_JOIN ${mapping} FORCE INDEX (idx_mapping_platform)`;
+
 /** @param since when the previous inspection began, in the format of the database */
 export async function readChanges(db: Db, since: string): Promise<Changes> {
   const time = sql`${since} - ${LONGEST_TRANSACTION}`;
@@ -94,19 +96,19 @@ export async function readChanges(db: Db, since: string): Promise<Changes> {
   const period = periodOf(time);
   const stations = await db.many(
     sql`SELECT ${pick(mapping, 'id')} FROM ${guard} FORCE INDEX (idx_guard_period)
-       JOIN ${mapping} ON ${mapping.platformStationId} = ${guard.platformStationId}
+       ${JOIN_MAPPINGS} ON ${mapping.platformStationId} = ${guard.platformStationId}
       WHERE ${guard.lastPeriod} >= ${period} AND ${guard.kind} = ${kindOf('PLATFORM_STATION')}
       UNION
      SELECT ${mapping.id} FROM ${guard} FORCE INDEX (idx_guard_period)
-       JOIN ${mapping}
+       STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
          ON ${mapping.partnerOrgId} = ${guard.partnerOrgId} AND ${mapping.partnerStationNo} = ${guard.partnerStationNo}
       WHERE ${guard.lastPeriod} >= ${period} AND ${guard.kind} = ${kindOf('PARTNER_STATION')}`,
   );
   const stationsOfOrders = await db.many(
     sql`SELECT DISTINCT ${pick(mapping, 'id')} FROM (${ordersChangedSince(time)}) changed_order
-       JOIN ${lock} FORCE INDEX (idx_bill_lock_submit)
+       STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_submit)
          ON ${lock.paymentOrderId} = changed_order.orderId
-       JOIN ${mapping} ON ${mapping.platformStationId} = ${lock.platformStationId}`,
+       ${JOIN_MAPPINGS} ON ${mapping.platformStationId} = ${lock.platformStationId}`,
   );
   const pushes = await db.many(
     sql`SELECT ${opened.pushId.as('id')} FROM ${opened} UNION SELECT ${completions.pushId} FROM ${completions}
@@ -133,44 +135,52 @@ function mergeIntoSpans(pushIds: readonly bigint[]): PushSpan[] {
   return spans;
 }
 
-const JOIN_PARTNER_ACCOUNT = sql`JOIN ${partnerAccount}
+// Order and indexes are forced. With the statistics of a young table, MySQL reads it whole for each group of stations.
+const STATIONS = sql`${mapping} FORCE INDEX (PRIMARY)`;
+const JOIN_PARTNER_ACCOUNT = sql`STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (uk_partner_account)
   ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
   AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}`;
-const JOIN_PLATFORM_ACCOUNT = sql`JOIN ${ownAccount}
+const JOIN_PLATFORM_ACCOUNT = sql`STRAIGHT_JOIN ${ownAccount} FORCE INDEX (idx_platform_account)
   ON ${ownAccount.partnerOrgId} = ${mapping.partnerOrgId}
  AND ${ownAccount.smallStationId} = ${mapping.platformStationId}`;
-const PARTNER_BILL_IDS = sql`SELECT ${partnerBill.id.as('keyValue')} FROM ${mapping} ${JOIN_PARTNER_ACCOUNT}
-  JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`;
-const PLATFORM_STATION_IDS = sql`SELECT ${mapping.platformStationId.as('keyValue')} FROM ${mapping}`;
+const PARTNER_BILL_IDS = sql`SELECT ${partnerBill.id.as('keyValue')} FROM ${STATIONS} ${JOIN_PARTNER_ACCOUNT}
+  STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill) ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`;
+const PLATFORM_STATION_IDS = sql`SELECT ${mapping.platformStationId.as('keyValue')} FROM ${STATIONS}`;
 
 /** For each table with data of stations, the statement that finds its rows from `mapping`. */
 const KEYS_BY_STATION = new Map<ScanKey, Statement<{ keyValue: SqlValue }>>([
-  [STATION_MAPPINGS, sql`SELECT ${mapping.id.as('keyValue')} FROM ${mapping}`],
-  [PARTNER_ACCOUNTS, sql`SELECT ${partnerAccount.id.as('keyValue')} FROM ${mapping} ${JOIN_PARTNER_ACCOUNT}`],
+  [STATION_MAPPINGS, sql`SELECT ${mapping.id.as('keyValue')} FROM ${STATIONS}`],
+  [
+    PARTNER_ACCOUNTS,
+    sql`SELECT ${partnerAccount.id.as('keyValue')} FROM ${STATIONS} ${JOIN_PARTNER_ACCOUNT}`,
+  ],
   [PARTNER_BILLS, PARTNER_BILL_IDS],
   [PAID_BILLS, PARTNER_BILL_IDS],
-  [PLATFORM_ACCOUNTS, sql`SELECT ${ownAccount.id.as('keyValue')} FROM ${mapping} ${JOIN_PLATFORM_ACCOUNT}`],
+  [PLATFORM_ACCOUNTS, sql`SELECT ${ownAccount.id.as('keyValue')} FROM ${STATIONS} ${JOIN_PLATFORM_ACCOUNT}`],
   [
     PLATFORM_BILLS,
-    sql`SELECT ${ownBill.id.as('keyValue')} FROM ${mapping} ${JOIN_PLATFORM_ACCOUNT}
-       JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
+    sql`SELECT ${ownBill.id.as('keyValue')} FROM ${STATIONS} ${JOIN_PLATFORM_ACCOUNT}
+       STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ],
   [
     DIFFERENCES,
-    sql`SELECT ${difference.id.as('keyValue')} FROM ${mapping}
-       JOIN ${difference} ON ${difference.partnerOrgId} = ${mapping.partnerOrgId}
+    sql`SELECT ${difference.id.as('keyValue')} FROM ${STATIONS}
+       STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+         ON ${difference.partnerOrgId} = ${mapping.partnerOrgId}
         AND ${difference.stationId} = ${mapping.platformStationId}`,
   ],
   [
     SNAPSHOTS,
-    sql`SELECT ${snapshot.id.as('keyValue')} FROM ${mapping} JOIN ${snapshot}
+    sql`SELECT ${snapshot.id.as('keyValue')} FROM ${STATIONS}
+       STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
          ON ${snapshot.partnerOrgId} = ${mapping.partnerOrgId}
         AND ${snapshot.platformStationId} = ${mapping.platformStationId}`,
   ],
   [
     BILL_LOCKS,
-    sql`SELECT ${lock.id.as('keyValue')} FROM ${mapping}
-       JOIN ${lock} ON ${lock.platformStationId} = ${mapping.platformStationId}`,
+    sql`SELECT ${lock.id.as('keyValue')} FROM ${STATIONS}
+       STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
+         ON ${lock.platformStationId} = ${mapping.platformStationId}`,
   ],
   [ORDER_BILLS_BY_STATION, PLATFORM_STATION_IDS],
   [EARLIER_PAYMENTS_BY_STATION, PLATFORM_STATION_IDS],
@@ -178,8 +188,11 @@ const KEYS_BY_STATION = new Map<ScanKey, Statement<{ keyValue: SqlValue }>>([
 ]);
 const KEYED_BY_PUSH: readonly ScanKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, TASKS_BY_PUSH];
 
-/** Small enough for one statement, also if each station has bills of many years. */
-const STATIONS_AT_ONCE = 200;
+/**
+ * For fewer than 200 values, MySQL asks the index how many rows each has (`eq_range_index_dive_limit`). For more, it
+ * trusts the table's statistics unless the key is unique, and may read a young table whole.
+ */
+const KEYS_AT_ONCE = 190;
 
 /** The ranges of this key that may have changed. Tables that are not listed above are small and read completely. */
 export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGenerator<KeyRange> {
@@ -187,12 +200,13 @@ export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGen
   const ids = key === BILL_LOCKS ? stationIdsOfLocks : stationIds;
   const selectKeys = KEYS_BY_STATION.get(key);
   if (selectKeys !== undefined) {
-    for (let from = 0; from < ids.length; from += STATIONS_AT_ONCE) {
+    for (let from = 0; from < ids.length; from += KEYS_AT_ONCE) {
       const rows = await reader.many(
-        sql`${selectKeys} WHERE ${mapping.id} IN (${ids.slice(from, from + STATIONS_AT_ONCE)})`,
+        sql`${selectKeys} WHERE ${mapping.id} IN (${ids.slice(from, from + KEYS_AT_ONCE)})`,
       );
       const keys = [...new Set(rows.flatMap(({ keyValue }) => keyValue ?? []))];
-      if (keys.length > 0) yield { keys };
+      const atOnce = key === PAID_BILLS ? KEYS_AT_ONCE : keys.length;
+      for (let at = 0; at < keys.length; at += atOnce) yield { keys: keys.slice(at, at + atOnce) };
     }
   } else if (KEYED_BY_PUSH.includes(key)) {
     // Tasks that belong to no push have the push id 0.
