@@ -6,7 +6,7 @@ import { type Cost, costOf, sumCosts } from './cost.ts';
 import { PUSH_STEP } from './month.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
 
-const NAME_WIDTH = 28;
+const NAME_WIDTH = 30;
 const COLUMNS = ['seconds', 'Node ms', 'MySQL ms', 'rows read', 'statements', 'commits', 'binlog KB'];
 /** Steps that read less for each roof are left out of ratios, because their rows are the scheduler's and the polls'. */
 const ROWS_PER_ROOF_MIN = 1;
@@ -64,13 +64,26 @@ export function companyEndText({ roofs, databaseBytes, peakMemoryMb }: CompanyRe
 
 /** The ratios that have a target. Those that this run has not measured are left out. */
 export function targetsText({ pushSpeed, companies }: BenchResult): string[] {
+  const bySize = companies.toSorted((one, other) => one.roofs - other.roofs);
   const rows = [
     ...(pushSpeed === null
       ? []
       : [['push to one upsert a transaction, speed', '≥ 0.5', toUpsertText(pushSpeed)]]),
-    ...(companies.length === 0 ? [] : companyTargets(companies.toSorted((a, b) => a.roofs - b.roofs))),
+    ...(companies.length === 0 ? [] : companyTargets(bySize)),
   ];
-  return ['', ...table(['', 'target', 'measured'], rows)];
+  const largest = bySize.at(-1);
+  return [
+    '',
+    ...table(['', 'target', 'measured'], rows),
+    ...(largest === undefined ? [] : ['', millionText(largest)]),
+  ];
+}
+
+function millionText({ roofs, months }: CompanyResult): string {
+  const month = months.at(-1)!;
+  const { mysqlMs, nodeMs, binaryLogBytes } = totalOf(month);
+  const scaled = (value: number, unit: number) => figure(((value / roofs) * 1e6) / unit, 0);
+  return `a month of 1,000,000 roofs, calculated: ${scaled(mysqlMs, 60_000)} minutes of one core for MySQL, ${scaled(nodeMs, 60_000)} for Node; ${scaled(month.addedBytes, 1e9)} GB of tables, ${scaled(binaryLogBytes, 1e9)} GB of binary log`;
 }
 
 function companyTargets(bySize: readonly CompanyResult[]): string[][] {

@@ -128,7 +128,7 @@ describe('texts for the terminal', () => {
         companyOf(100, [monthOf(5_000, 2_000), monthOf(7_500, 2_000)]),
       ],
     });
-    expect(lines.slice(2).map((line) => line.split(/ {2,}/).at(-1))).to.deep.equal([
+    expect(lines.slice(2, -2).map((line) => line.split(/ {2,}/).at(-1))).to.deep.equal([
       '3.0, 3.0',
       '3.00 (worst step: verify)',
       '1.50 (worst step: push)',
