@@ -15,7 +15,9 @@ import type { Db } from '../../src/store/db.ts';
 import { listImportRows, listImports, showImport } from '../../src/store/imports/import-lists.ts';
 import { isoInstant } from '../../src/store/instant.ts';
 import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
-import { findListedOrder, listOrderBills, readOrderFigures } from '../../src/store/payments/payment-lists.ts';
+import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
+import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
+import { findListedOrder } from '../../src/store/payments/payment-lists.ts';
 import {
   countPartnerBills,
   countSessionLocks,
@@ -133,6 +135,8 @@ describe('control: filters', () => {
     it('PAY-11 an order shows the figures of its published version, and the session that is still open', async () => {
       const figures = {
         months: ['2026-10'],
+        otherNameCount: 0,
+        differing: { bills: 0, amount: '0.00' },
         paidAmount: '3.00',
         locks: { held: 1, released: 0 },
         openSessionId: '1',

@@ -1,18 +1,24 @@
-/** The work for one step of a payment list or a file of results does not grow with the order, or with the results so far. */
+/** The work for a page, or for one step of a payment list or a file of results, does not grow with the order, or with the results so far. */
+
 import { expect } from 'chai';
 import { checkResults } from '../../src/actions/payments/check-results.ts';
 import { makePaymentList } from '../../src/actions/payments/make-payment-list.ts';
 import { getPublishedOrder } from '../../src/actions/payments/published-order.ts';
 import { RESULT_COLUMNS } from '../../src/actions/payments/result-columns.ts';
+import { takePaymentResults } from '../../src/actions/payments/take-payment-results.ts';
 import { type ResultRequest, writeResults } from '../../src/actions/payments/write-results.ts';
 import { readTable } from '../../src/files/read-table.ts';
-import { readOrderFigures } from '../../src/store/payments/payment-lists.ts';
+import { listDoubtfulBills } from '../../src/store/payments/doubtful-bills.ts';
+import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
+import { readOrderFigures, storeVersionFigures } from '../../src/store/payments/order-figures.ts';
 import { row, sql } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { insertRows, makeMappings } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
 import { finishPublishedBatches, makeSubmit } from '../support/payment-factory.ts';
 import { openPayments, type Payments } from '../support/payments.ts';
+import { plain } from '../support/plain-sql.ts';
+import { countRowsRead } from '../support/rows-read.ts';
 import { Locks, OrderBills } from '../support/tables.ts';
 
 const BILLS = sizeOf({ short: 2_000, full: 20_000 });
@@ -83,6 +89,55 @@ describe('payments: the list and the results of a large order', () => {
     return { submit, lines };
   };
 
+  it('ORD-1 RES-5 the pages of a large order read only their own rows, also with the statistics of empty tables', async function () {
+    this.timeout(BILLS * 30);
+    const { store } = world;
+    for (const table of ['order_bill', 'bill_lock', 'fact', 'failure', 'event']) {
+      await store.change(plain(`ALTER TABLE fi_resident_income_payment_${table} STATS_AUTO_RECALC = 0`));
+      await store.many(plain(`ANALYZE TABLE fi_resident_income_payment_${table}`));
+    }
+    const { orderId: paymentOrderId, versionId } = (await makeLargeOrder()).submit;
+    await storeVersionFigures(store, paymentOrderId, versionId);
+    const all = { versionId, stationSelection: null };
+    const ids = (await listOrderBills(store, all, { afterId: '0', limit: BILLS })).map(
+      (bill) => bill.orderBillId,
+    );
+    const paidTime = '2026-06-01T08:00:00.000Z';
+    const report = (results: Parameters<typeof takePaymentResults>[1]['results']) =>
+      takePaymentResults(store, { paymentOrderId, paymentOrderVersionId: versionId, results }, BANK);
+    for (let from = 0; from < BILLS; from += STEP)
+      await report(
+        ids
+          .slice(from, from + STEP)
+          .map((orderBillId) => ({
+            eventId: `paid-${orderBillId}`,
+            outcome: 'PAID',
+            orderBillId,
+            amount: '100.00',
+            paidTime,
+          })),
+      );
+
+    const before = await countRowsRead(store);
+    await report([{ eventId: 'back', outcome: 'REVERSED', reversedEventId: `paid-${ids[0]}`, paidTime }]);
+    const { body } = await world.plane.ask('GET', `/payment-orders/${paymentOrderId}`);
+    await world.plane.ask('GET', '/payment-orders');
+    expect((await countRowsRead(store)) - before, 'a reversal, the order, the list of orders').to.be.below(
+      BILLS,
+    );
+    expect(body).to.deep.include({
+      months: ['2026-05'],
+      paidAmount: `${(BILLS - 1) * 100}.00`,
+      locks: { held: BILLS, released: 0 },
+    });
+    const page = { afterId: ids[BILLS / 2]!, limit: MEASURED_STEP };
+    for (const filter of [{}, { differing: true }, { differing: false }, { otherName: true }])
+      expect(await countReads((tx) => listOrderBills(tx, { ...all, ...filter }, page))).to.be.below(
+        MEASURED_STEP * 30,
+      );
+    expect(await countReads((tx) => listDoubtfulBills(tx, all, { ...page, afterId: '0' }))).to.be.below(50);
+  });
+
   it('PAY-10 checking and recording some rows reads as little at the end of a large order as in a small one', async function () {
     this.timeout(BILLS * 30);
     const { store } = world;
@@ -116,6 +171,9 @@ describe('payments: the list and the results of a large order', () => {
       reads.push(await countReads(async (tx) => (result = await work(tx))));
       return result;
     };
+    const part = { paymentOrderVersionId, billsMax: 1_000, language: 'en' };
+    const begun = await world.plane.ask('POST', `/payment-orders/${paymentOrderId}/payment-list`, part);
+    expect([begun.status, begun.body.status, begun.body.billCount]).to.deep.equal([200, 'UNFINISHED', 1_000]);
     await makePaymentList(counting, {
       paymentOrderId,
       paymentOrderVersionId,

@@ -20,14 +20,14 @@ import { listHoldersOfStations } from '../../src/store/ledger/holders.ts';
 import { listPlatformChangesDue } from '../../src/store/ledger/platform-changes.ts';
 import { listHeldBackBills } from '../../src/store/payments/double-payment-lists.ts';
 import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
+import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
+import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
 import {
   findListedOrder,
   findListedSession,
-  listOrderBills,
   listOrders,
   listOrderVersions,
   listSessions,
-  readOrderFigures,
 } from '../../src/store/payments/payment-lists.ts';
 import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
 import { sql } from '../../src/store/statement.ts';

@@ -12,7 +12,8 @@ import { takePaymentResults } from '../../src/actions/payments/take-payment-resu
 import { voidOrder } from '../../src/actions/payments/void-order.ts';
 import type { PaymentResult } from '../../src/domain/payments/payment-result.ts';
 import { SUBMIT_PHASES } from '../../src/domain/payments/payment-submit.ts';
-import { listOrderBills, readOrderFigures } from '../../src/store/payments/payment-lists.ts';
+import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
+import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
 import { findVersion } from '../../src/store/payments/payment-orders.ts';
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
 import { type Statement, sql } from '../../src/store/statement.ts';

@@ -30,6 +30,7 @@ import {
   markApprovalsUsed,
 } from '../../src/store/payments/double-payments.ts';
 import { listHeldOrderBills } from '../../src/store/payments/lock-activation.ts';
+import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
 import {
   hasAnyPayment,
   listDifferencesOfBills,
@@ -37,7 +38,6 @@ import {
   listLockedOrderBills,
   sumPaidByOrderBill,
 } from '../../src/store/payments/payment-facts.ts';
-import { readOrderFigures } from '../../src/store/payments/payment-lists.ts';
 import { findOrder, findVersion } from '../../src/store/payments/payment-orders.ts';
 import { readAuditEvidence, readPaymentEvidence } from '../../src/store/payments/release-evidence.ts';
 import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/reservations.ts';

@@ -13,6 +13,9 @@ import { Amount } from '../parts/amount.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 
+/** A proxy would end a request that makes the whole list of a large order. */
+const BILLS_PER_REQUEST = 10_000;
+
 const TONES: Readonly<Record<PaymentList['status'], Tone>> = {
   UNFINISHED: 'warn',
   SENT: 'good',
@@ -95,9 +98,11 @@ function Make({ order, versionId }: Props) {
       )}
       reason="none"
       button={{ type: 'primary' }}
-      run={() =>
-        makePaymentList({ path: { id: order.id }, body: { paymentOrderVersionId: versionId, language } })
-      }
+      run={async () => {
+        const body = { paymentOrderVersionId: versionId, language, billsMax: BILLS_PER_REQUEST };
+        const step = () => makePaymentList({ path: { id: order.id }, body, throwOnError: true });
+        while ((await step()).data.status === 'UNFINISHED');
+      }}
     />
   );
 }

@@ -95,6 +95,8 @@ interface KindBase<Name extends string, Request> {
 /** A kind whose rows are written in many small transactions. */
 export interface StepwiseKind<Name extends string = string, Request = unknown>
   extends KindBase<Name, Request> {
+  /** How many rows one transaction writes. Default: 100. */
+  readonly rowsPerStep?: number;
   /**
    * Writes some rows, by the same rules as the check, because the data may have changed since. If it throws, the rows
    * are tried again in halves, and a row that fails alone is refused.

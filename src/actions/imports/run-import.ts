@@ -37,7 +37,7 @@ export async function writeNextRows(
   stored: StoredImport,
   kind: StepwiseKind,
 ): Promise<number | null> {
-  const rows = await listPendingRows(tx, stored.id, ROWS_PER_STEP);
+  const rows = await listPendingRows(tx, stored.id, kind.rowsPerStep ?? ROWS_PER_STEP);
   if (rows.length === 0) {
     await endIfRunning(tx, stored.id, { totals: await countImportRows(tx, stored.id), refusal: null }, null);
     return null;

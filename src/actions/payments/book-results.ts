@@ -3,9 +3,12 @@
  * release of the bills, the refresh of their accounts, and the answers for their senders. The caller has decided that
  * they are to be booked, and has locked the version, the order and the guards.
  */
+
 import type { LockReleaseReason } from '../../domain/payments/lock-release.ts';
 import { PAYMENT_REASONS, reversalOf } from '../../domain/payments/payment-result.ts';
 import type { BookedPayment } from '../../domain/payments/result-history.ts';
+import { markDoubtful } from '../../store/payments/doubtful-bills.ts';
+import { advancePaidSum } from '../../store/payments/order-figures.ts';
 import {
   type BillOfOrder,
   insertFailures,
@@ -137,6 +140,7 @@ export async function writeBookings(
     order.id,
     bookings.flatMap(({ payment }) => payment ?? []),
   );
+  await advancePaidSum(tx, order.id);
   await insertFailures(
     tx,
     order.id,
@@ -148,6 +152,10 @@ export async function writeBookings(
     bookings.flatMap(({ bill, payment }) => (payment?.reversedEventId === null ? { ...payment, bill } : [])),
   );
   const reversals = bookings.filter(({ payment }) => payment?.reversedEventId != null);
+  await markDoubtful(
+    tx,
+    reversals.map(({ bill }) => bill),
+  );
   await reduceWriteOffs(
     tx,
     reversals.map(({ bill }) => ({ ...bill, partnerOrgId: order.partnerOrgId })),

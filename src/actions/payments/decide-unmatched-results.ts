@@ -4,6 +4,7 @@
  *
  * Protected by: version and order, guards of the platform stations.
  */
+
 import { amount, moneyText, sumOf } from '../../domain/money.ts';
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import {
@@ -14,6 +15,7 @@ import {
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
+import { markDoubtful } from '../../store/payments/doubtful-bills.ts';
 import {
   type BillOfOrder,
   insertEventsIfNew,
@@ -114,6 +116,11 @@ async function dismiss(tx: Transaction, step: Step, decision: Decision): Promise
   await lockGuardsOfBills(tx, step.bills);
   const results = await listKeptResults(tx, step.ids);
   const open = results.filter(({ status }) => status === 'OPEN');
+  const paidIds = open.flatMap(({ outcome, orderBillId }) => (outcome === 'PAID' ? orderBillId : []));
+  await markDoubtful(
+    tx,
+    step.bills.filter(({ orderBillId }) => paidIds.includes(orderBillId)),
+  );
   await recordDecision(
     tx,
     step,

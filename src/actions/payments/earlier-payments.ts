@@ -5,6 +5,7 @@
  * Protected by: the guards of the platform stations. A submit, a comparison and a change of the mapping hold them too,
  * so each of these either sees the payment or is seen by it.
  */
+
 import {
   type EarlierPaymentVerdict,
   judgeEarlierPayment,
@@ -14,6 +15,7 @@ import {
 import { assert, RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
+import { markDoubtful } from '../../store/payments/doubtful-bills.ts';
 import {
   findEarlierPayment,
   insertEarlierPayments,
@@ -67,6 +69,7 @@ export function reverseEarlierPayment(
     const payment = await getEarlierPayment(tx, id);
     await requireReversible(tx, payment);
     await markReversed(tx, id, command);
+    await markDoubtful(tx, [payment]);
     await reduceWriteOffs(tx, [payment]);
     const { partnerOrgId, partnerStationNo, billYearMonth, amount } = payment;
     await recordOperation(tx, {

@@ -40,27 +40,35 @@ export interface ListRequest {
   readonly paymentOrderVersionId: string;
   readonly language: Language;
   readonly actor: string;
+  /** The request ends after the step that has looked at this many bills, if the list has a line by then. */
+  readonly billsMax?: number | undefined;
   readonly billsPerStep?: number;
 }
 
+interface Reached extends ListCursor {
+  readonly hasLines: boolean;
+}
+
 /** `MADE`: this step has finished the list. `EXISTED`: another request has. */
-type StepEnd = ListCursor | 'MADE' | 'EXISTED';
+type StepEnd = Reached | 'MADE' | 'EXISTED';
 
 /**
- * @returns false if the list was finished before
+ * @returns whether this request has finished the list
  * @throws RefusedError `AUDIT_NOT_APPROVED`, `REVISE_LIVE`, `RELEASE_UNDER_WAY`, `NOTHING_TO_PAY`, `LIST_WITHDRAWN`
  */
 export async function makePaymentList(store: Store, request: ListRequest): Promise<boolean> {
-  let end: StepEnd = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '' };
-  while (typeof end !== 'string') {
-    const reached: ListCursor = end;
-    end = await store.transaction('make payment list', (tx) => writeStep(tx, request, reached));
+  const { billsPerStep = BILLS_PER_STEP, billsMax = Number.POSITIVE_INFINITY } = request;
+  let reached: Reached = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '', hasLines: false };
+  for (let bills = 0; bills < billsMax || !reached.hasLines; bills += billsPerStep) {
+    const end = await store.transaction('make payment list', (tx) => writeStep(tx, request, reached));
+    if (typeof end === 'string') return end === 'MADE';
+    reached = end;
   }
-  return end === 'MADE';
+  return false;
 }
 
 /** @param reached counts only until the list has its first line, and with it a cursor of its own */
-async function writeStep(tx: Transaction, request: ListRequest, reached: ListCursor): Promise<StepEnd> {
+async function writeStep(tx: Transaction, request: ListRequest, reached: Reached): Promise<StepEnd> {
   const { paymentOrderId, paymentOrderVersionId, language, actor, billsPerStep = BILLS_PER_STEP } = request;
   const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
   requirePublishedVersion(version, order);
@@ -79,7 +87,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: ListCur
   };
   if (list === null) {
     if (toPay.length === 0 && isLastStep) throw nothingToPay(order);
-    if (toPay.length === 0) return cursor;
+    if (toPay.length === 0) return { ...cursor, hasLines: false };
     await insertPaymentList(tx, {
       paymentOrderId,
       paymentOrderVersionId,
@@ -92,7 +100,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: ListCur
   const lines = toPay.map((bill) => ({ ...bill, reference: newReference() }));
   await insertLines(tx, version.id, lines);
   await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
-  if (!isLastStep) return cursor;
+  if (!isLastStep) return { ...cursor, hasLines: true };
 
   const { billCount: items, amount } = sumCompanies(await listCompaniesOfList(tx, version.id));
   await recordOperation(tx, {

@@ -5,6 +5,7 @@
 
 import type { ClaimedTask, TaskResult } from '../../engine/stage-handler.ts';
 import { AuditPlan } from '../../store/entities/payment.ts';
+import { storeVersionFigures } from '../../store/payments/order-figures.ts';
 import { sumOrderBills } from '../../store/payments/payment-orders.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { Submit } from './submit-context.ts';
@@ -17,6 +18,7 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const { bills, amount } = await sumOrderBills(tx, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
+  await storeVersionFigures(tx, order.id, version.id);
   order.startAudit(version);
   // The phase has one step, so it stores no cursor.
   progress.advance(task, NO_LAST_ITEM, bills);

@@ -116,7 +116,8 @@ async function lockOrderBillRows(
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, BillOfOrder>> {
   const beforeLock = await listBillsOfOrder(tx, order.id, ids);
-  const missing = ids.find((id) => !beforeLock.some((bill) => bill.orderBillId === id));
+  const known = new Set(beforeLock.map((bill) => bill.orderBillId));
+  const missing = ids.find((id) => !known.has(id));
   if (missing !== undefined)
     throw refuse('OTHER_ORDER_BILL', {
       en: `Payment order ${order.orderNo} has no order bill ${missing}.`,

@@ -10,6 +10,7 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
   name: 'results',
   role: 'clerk',
   needs: 'order',
+  rowsPerStep: 500,
   columns: RESULT_COLUMNS,
   hints: {
     reference: {

@@ -50,14 +50,19 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
       .enum(LANGUAGES)
       .optional()
       .meta({ description: 'The language of the file. Default: that of the request.' }),
+    billsMax: z.number().int().min(1_000).optional().meta({
+      description:
+        'Answer after about this many bills, with status 200 and an UNFINISHED list; repeat the request to continue. Default: no limit.',
+    }),
   }),
   answer: paymentList,
-  async run({ store }, { paymentOrderVersionId, language }, call) {
+  async run({ store }, { paymentOrderVersionId, language, billsMax }, call) {
     const isNew = await makePaymentList(store, {
       paymentOrderId: call.path.id,
       paymentOrderVersionId,
       language: language ?? call.language,
       actor: call.operator.name,
+      billsMax,
     });
     if (!isNew) call.response.status(200);
     return (await showPaymentList(store, paymentOrderVersionId))!;

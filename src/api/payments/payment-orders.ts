@@ -22,18 +22,16 @@ import type { Language } from '../../domain/text.ts';
 import { findLastOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull, isoInstant, isoTimes } from '../../store/instant.ts';
-import { readOrderDifferences, sumOrderDifferences } from '../../store/payments/differing-bills.ts';
-import { countOtherNames } from '../../store/payments/order-bill-names.ts';
+import { readOrderDifferences } from '../../store/payments/differing-bills.ts';
+import { type ListedOrderBill, listOrderBills } from '../../store/payments/order-bill-lists.ts';
+import { readOrderFigures } from '../../store/payments/order-figures.ts';
 import {
   findListedOrder,
   type ListedOrder,
-  type ListedOrderBill,
-  listOrderBills,
   listOrders,
   listOrderVersions,
-  readOrderFigures,
 } from '../../store/payments/payment-lists.ts';
-import { listSubmitters } from '../../store/payments/payment-orders.ts';
+import { findOrder, listSubmitters, listVersions } from '../../store/payments/payment-orders.ts';
 import * as fields from '../body-fields.ts';
 import {
   billsAndAmount,
@@ -240,12 +238,13 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
     ],
     words: { paymentResult: PAYMENT_RESULT_WORDS },
   },
-  async read({ store }, given, { cursor, limit }, { path, language }) {
+  async read({ store }, given, { cursor, limit }, { path }) {
     const { paymentOrderVersionId: requestedId, stationSelection } = given;
-    const order = await showOrder(store, path.id, language);
-    const versionId = order.versions.find((one) =>
-      requestedId === null ? isCurrentVersion(order, one) : one.paymentOrderVersionId === requestedId,
-    )?.paymentOrderVersionId;
+    const order = await findOrder(store, path.id);
+    if (order === null) throw noSuchOrder(path.id);
+    const versionId = (await listVersions(store, order.id)).find((one) =>
+      requestedId === null ? isCurrentVersion(order, one) : one.id === requestedId,
+    )?.id;
     if (versionId === undefined) return { paymentOrderVersionId: versionId, items: [], nextCursor: null };
     const page = { afterId: readIdCursor(cursor) ?? BEFORE_FIRST_ID, limit: limit + 1 };
     const rows = await listOrderBills(
@@ -319,9 +318,7 @@ async function showOrder(db: Db, id: string, language: Language) {
   return {
     ...orderView(order),
     paymentList: publishedId === undefined ? null : await showPaymentList(db, publishedId),
-    otherNameCount: publishedId === undefined ? 0 : await countOtherNames(db, publishedId),
     ...(await readOrderFigures(db, id)),
-    differing: await sumOrderDifferences(db, publishedId ?? null),
     submittedBy,
     audited,
     auditorAccountChanges: await showAuditorAccountChanges(db, submittedBy, audited),

@@ -9,8 +9,9 @@ import {
   RESULT_OUTCOME_WORDS,
   UNMATCHED_STATUS_WORDS,
 } from '../../domain/payments/unmatched-result-words.ts';
+import { listDoubtfulBills } from '../../store/payments/doubtful-bills.ts';
 import { findOrder, listVersions } from '../../store/payments/payment-orders.ts';
-import { listDoubtfulBills, listUnmatchedResults } from '../../store/payments/unmatched-result-lists.ts';
+import { listUnmatchedResults } from '../../store/payments/unmatched-result-lists.ts';
 import * as fields from '../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';

@@ -11,6 +11,7 @@ import * as inspection from './inspection.ts';
 import * as installation from './installation.ts';
 import * as message from './message.ts';
 import * as numbers from './numbers.ts';
+import * as orderFigures from './order-figures.ts';
 import * as overpayment from './overpayment.ts';
 import * as partner from './partner.ts';
 import * as payment from './payment.ts';
@@ -32,6 +33,7 @@ export const entities = [
   ...Object.values(payment),
   ...Object.values(unmatchedResult),
   ...Object.values(paymentList),
+  ...Object.values(orderFigures),
   ...Object.values(overpayment),
   ...Object.values(inspection),
   ...Object.values(console),

@@ -455,6 +455,7 @@ export const OrderBill = defineEntity({
     { name: 'uk_order_bill', properties: ['paymentOrderVersionId', 'platformStationId', 'billYearMonth'] },
   ],
   indexes: [
+    { name: 'idx_order_bill_version', properties: ['paymentOrderVersionId', 'id'] },
     { name: 'idx_order_bill_station', properties: ['platformStationId', 'billYearMonth', 'partnerOrgId'] },
   ],
   properties: {

@@ -13,15 +13,18 @@ export const UnmatchedResult = defineEntity({
     { name: 'idx_unmatched_order_bill', properties: ['orderBillId'] },
     { name: 'idx_unmatched_event', properties: ['eventId'] },
     { name: 'idx_unmatched_reversed', properties: ['reversedEventId'] },
+    { name: 'idx_unmatched_named', properties: ['namedAs'] },
   ],
   properties: {
     id: id().primary(),
     partnerOrgId: id(),
     paymentOrderId: id(),
-    /** These three are null for a reversal until its payment arrives, because only the payment names the bill. */
+    /** These three are null if the bill is unknown. A reversal gets them when its payment arrives. */
     orderBillId: id().nullable(),
     platformStationId: id().nullable(),
     billYearMonth: month().nullable(),
+    /** How a payment named its unknown bill, for example by a reference. Null for all other results. */
+    namedAs: text(200).nullable(),
     outcome: text(16).$type<ResultOutcome>(),
     /** The money that left the bank or came back; above 0. Null if none did, or if the amount is not known. */
     amount: money().nullable(),

@@ -47,6 +47,7 @@ import { Migration20261227UnmatchedResults } from './20261227-unmatched-results.
 import { Migration20261227VerdictTerms } from './20261227-verdict-terms.ts';
 import { Migration20261228BulkSums } from './20261228-bulk-sums.ts';
 import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
+import { Migration20261228OrderFigures } from './20261228-order-figures.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -96,4 +97,5 @@ export const migrations = [
   Migration20261227Overpayments,
   Migration20261228BulkSums,
   Migration20261228UnusedIndexes,
+  Migration20261228OrderFigures,
 ];

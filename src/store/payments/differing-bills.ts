@@ -7,17 +7,7 @@ import { DifferingOrderBill, DifferingVerification } from '../entities/differing
 import { OrderBill, SelectionSessionBill } from '../entities/payment.ts';
 import { DIFFERENCE_AMOUNTS } from '../ledger/difference-of-bill.ts';
 import { VERIFIER, type VerifiedDespite, verifiedDespiteById } from '../ledger/differing-verifications.ts';
-import {
-  AS,
-  alias,
-  type Columns,
-  columnNames,
-  outerAlias,
-  pick,
-  type Statement,
-  sql,
-  tableName,
-} from '../statement.ts';
+import { AS, alias, columnNames, outerAlias, pick, sql, tableName } from '../statement.ts';
 import { snapshot } from './selectable-bills.ts';
 
 const difference = alias(IncomeDifference, 'its_difference');
@@ -76,12 +66,6 @@ export async function keepOrderDifferences(
   );
 }
 
-/** The condition that an order's bill was verified despite a difference. */
-export function isDifferingOrderBill(bill: Columns<'id' | 'paymentOrderVersionId'>): Statement {
-  return sql`EXISTS (SELECT 1 FROM ${kept}
-    WHERE ${kept.paymentOrderVersionId} = ${bill.paymentOrderVersionId} AND ${kept.orderBillId} = ${bill.id})`;
-}
-
 /** @returns by the id of the order's bill */
 export async function readOrderDifferences(
   db: Db,
@@ -97,8 +81,7 @@ export async function readOrderDifferences(
   );
 }
 
-/** @param versionId null if the order has no published version */
-export async function sumOrderDifferences(db: Db, versionId: string | null) {
+export async function sumOrderDifferences(db: Db, versionId: string) {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${orderBill.amount}), 0.00) ${AS.text('amount')}
           FROM ${kept} STRAIGHT_JOIN ${orderBill} ON ${orderBill.id} = ${kept.orderBillId}

@@ -63,7 +63,7 @@ export async function findReleaseSubject(db: Db, versionId: string): Promise<Rel
 /** Counts how many of these ids are order bills of the version. */
 export async function countOrderBills(db: Db, versionId: string, ids: readonly string[]): Promise<number> {
   const row = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('found')} FROM ${orderBill}
+    sql`SELECT COUNT(*) ${AS.text('found')} FROM ${orderBill} FORCE INDEX (PRIMARY)
       WHERE ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
   );
   return Number(row.found);

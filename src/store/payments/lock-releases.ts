@@ -49,12 +49,11 @@ export interface ReleaseScope {
   readonly orderBillIds: readonly string[] | null;
 }
 
-/**
- * For a whole submit, its own index is forced. For a few bills, the database chooses the right index by itself: with
- * the forced one, each payment of a single bill would read the whole submit.
- */
+/** By the submit's index, the release of a few bills would read the whole submit. */
 function indexHintOf({ orderBillIds }: ReleaseScope): Statement {
-  return orderBillIds === null ? sql`FORCE INDEX (idx_bill_lock_submit)` : sql``;
+  return orderBillIds === null
+    ? sql`FORCE INDEX (idx_bill_lock_submit)`
+    : sql`FORCE INDEX (idx_bill_lock_order_bill)`;
 }
 
 function locksOf({ version, statuses, orderBillIds }: ReleaseScope): Statement {

@@ -36,7 +36,8 @@ const JOINS = sql`${joinKeptNames(orderBill.id)} LEFT JOIN ${account}
     ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
   LEFT JOIN ${station} ON ${station.id} = ${orderBill.platformStationId}
   LEFT JOIN ${lock} ON ${lock.id} = (
-    SELECT MAX(${lastLock.id}) FROM ${lastLock} WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
+    SELECT MAX(${lastLock.id}) FROM ${lastLock} FORCE INDEX (idx_bill_lock_order_bill)
+     WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
 
 const ITS_MAPPING = sql`LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
     AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;
@@ -60,7 +61,7 @@ export function listOrderBillsByStation(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${mapping} STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+    sql`${mapping} FORCE INDEX (uk_mapping_partner_station) STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
           ON ${orderBill.paymentOrderVersionId} = ${version.id}
          AND ${orderBill.platformStationId} = ${mapping.platformStationId}`,
     sql`${mapping.partnerOrgId} = ${version.partnerOrgId} AND ${mapping.partnerStationNo} IN (${partnerStationNos})`,
@@ -74,7 +75,7 @@ export function listOrderBillsByOurStation(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${namedStation} STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+    sql`${namedStation} FORCE INDEX (uk_station_no) STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
           ON ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.platformStationId} = ${namedStation.id}
         ${ITS_MAPPING}`,
     sql`${namedStation.stationNo} IN (${platformStationNos})`,
@@ -88,7 +89,7 @@ export function listOrdersOfBills(
 ): Promise<{ orderBillId: string; paymentOrderId: string; orderNo: string }[]> {
   return db.many(
     sql`SELECT ${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'paymentOrderId')}, ${pick(order, 'orderNo')}
-          FROM ${orderBill} STRAIGHT_JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}
+          FROM ${orderBill} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}
          WHERE ${orderBill.id} IN (${ids})`,
   );
 }

@@ -28,6 +28,7 @@ import { LIVE_LOCK_KEY, ofSubmit } from './reservations.ts';
 const difference = alias(IncomeDifference, 'd');
 const paymentEvent = alias(PaymentEvent, 'e');
 const payment = alias(PaymentFact, 'f');
+const named = alias(PaymentFact, 'named');
 const paymentFact = alias(PaymentFact);
 const paymentFailure = alias(PaymentFailure);
 const lock = alias(BillLock, 'l');
@@ -38,7 +39,7 @@ export type BillOfOrder = RowOf<ReturnType<typeof selectBills>>;
 const selectBills = (orderId: string, ids: readonly string[]) => sql`SELECT ${orderBill.id.as('orderBillId')},
                            ${pick(orderBill, 'partnerBillId', 'platformStationId', 'billYearMonth', 'amount')},
                            ${pick(orderBill, 'paymentOrderVersionId')}
-  FROM ${orderBill} WHERE ${orderBill.paymentOrderId} = ${orderId} AND ${orderBill.id} IN (${ids})
+  FROM ${orderBill} FORCE INDEX (PRIMARY) WHERE ${orderBill.paymentOrderId} = ${orderId} AND ${orderBill.id} IN (${ids})
     ORDER BY ${orderBill.id}`;
 
 /** Bills of this order, from any of its versions. */
@@ -70,8 +71,8 @@ export async function listLockedOrderBills(
   // lock.
   const rows = await db.many<{ orderBillId: string }>(
     sql`SELECT ${pick(lock, 'orderBillId')}
-       FROM ${orderBill}
-       JOIN ${lock}
+       FROM ${orderBill} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${lock} FORCE INDEX (uk_bill_lock_key)
          ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${orderBill.id}
         AND ${isLive(lock)} AND ${ofSubmit(version)}
       WHERE ${orderBill.id} IN (${ids}) AND ${orderBill.paymentOrderVersionId} = ${version.id}`,
@@ -90,7 +91,7 @@ export async function listExcludedOrderBills(
   if (ids.length === 0) return [];
   const rows = await db.many(
     sql`SELECT excluded.id ${AS.text('orderBillId')}
-       FROM ${paymentEvent}
+       FROM ${paymentEvent} FORCE INDEX (idx_payment_event_order)
        JOIN JSON_TABLE(${paymentEvent.answer},
                        '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) excluded
       WHERE ${paymentEvent.paymentOrderId} = ${orderId} AND ${paymentEvent.kind} = 'AUDIT_RESULT'
@@ -104,7 +105,7 @@ export type StoredPayment = Picked<
   'eventId' | 'orderBillId' | 'partnerBillId' | 'paymentOrderVersionId' | 'amount' | 'reversedEventId'
 >;
 
-/** These payments of the order, and their reversals. */
+/** These payments of the order, and their reversals. A reversal is of the same bill, and is found by it. */
 export async function listPaymentsAndReversals(
   db: Db,
   orderId: string,
@@ -112,11 +113,13 @@ export async function listPaymentsAndReversals(
 ): Promise<StoredPayment[]> {
   if (eventIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(paymentFact, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
-                     ${pick(paymentFact, 'amount', 'reversedEventId')}
-       FROM ${paymentFact} WHERE ${paymentFact.paymentOrderId} = ${orderId}
-        AND (${paymentFact.eventId} IN (${eventIds}) OR ${paymentFact.reversedEventId} IN (${eventIds}))
-      ORDER BY ${paymentFact.id}`,
+    sql`SELECT DISTINCT ${pick(payment, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
+               ${pick(payment, 'amount', 'reversedEventId')}
+          FROM ${named} FORCE INDEX (uk_payment_event)
+          STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+             ON ${payment.partnerBillId} = ${named.partnerBillId}
+            AND ${named.eventId} IN (${payment.eventId}, ${payment.reversedEventId})
+         WHERE ${named.eventId} IN (${eventIds}) AND ${named.paymentOrderId} = ${orderId}`,
   );
 }
 
@@ -129,7 +132,7 @@ export async function sumPaidByOrderBill(
   if (orderBillIds.length === 0) return new Map();
   const rows = await db.many(
     sql`SELECT ${orderBill.id.as('orderBillId')}, SUM(${payment.amount}) ${AS.text('paid')}
-       FROM ${orderBill}
+       FROM ${orderBill} FORCE INDEX (PRIMARY)
        STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
          ON ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}
       WHERE ${payment.paymentOrderId} = ${orderId} AND ${orderBill.id} IN (${orderBillIds})
@@ -141,7 +144,7 @@ export async function sumPaidByOrderBill(
 export async function hasAnyPayment(db: Db, orderId: string): Promise<boolean> {
   return (
     (await db.maybeOne(
-      sql`SELECT ${paymentFact.id} FROM ${paymentFact}
+      sql`SELECT ${paymentFact.id} FROM ${paymentFact} FORCE INDEX (idx_payment_order)
       WHERE ${paymentFact.paymentOrderId} = ${orderId} LIMIT 1`,
     )) !== null
   );
@@ -149,7 +152,7 @@ export async function hasAnyPayment(db: Db, orderId: string): Promise<boolean> {
 
 /** A subquery for the amount that was paid for an order bill, CNY, minus reversals. */
 export function paidFor(bill: Columns<'id' | 'partnerBillId'>): Statement {
-  return sql`COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
+  return sql`COALESCE((SELECT SUM(${payment.amount}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}), 0.00)`;
 }
 
@@ -241,7 +244,7 @@ export async function listEvents(db: Db, ids: readonly string[]): Promise<Map<st
   if (ids.length === 0) return new Map();
   const rows = await db.many<EventRow>(
     sql`SELECT ${pick(paymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
-       FROM ${paymentEvent} WHERE ${paymentEvent.eventId} IN (${ids})`,
+       FROM ${paymentEvent} FORCE INDEX (PRIMARY) WHERE ${paymentEvent.eventId} IN (${ids})`,
   );
   return new Map(rows.map((row) => [row.eventId, row]));
 }
@@ -283,7 +286,7 @@ export async function listDifferencesOfBills(
     sql`SELECT ${difference.id.as('diffId')}, ${pick(difference, 'stationId', 'shareMonth')}
        FROM JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
               shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-       STRAIGHT_JOIN ${difference}
+       STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
          ON ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = v.stationId
         AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
       ORDER BY ${difference.stationId}, ${difference.id}`,

@@ -1,5 +1,5 @@
 /**
- * Lists of selection sessions, payment orders, their versions and their bills, for the operators' API. Sessions and
+ * Lists of selection sessions, payment orders and their versions, for the operators' API. Sessions and
  * orders are read in two steps: `findIdPage` finds the ids of a page, newest first, and `loadRows` reads their details.
  * An order names its published version by number: `currentPublishVersion` equals the version's `targetDataVersion`.
  *
@@ -10,43 +10,18 @@ import type { VersionStatus } from '../../domain/payments/payment-submit.ts';
 import type { Db } from '../db.ts';
 import {
   AuditPlanTable,
-  BillLock,
   OrderBill,
   PaymentEvent,
-  PaymentFact,
-  PaymentFailure,
   PaymentOrderTable,
   PaymentOrderVersionTable,
   SelectionSessionTable,
 } from '../entities/payment.ts';
-import { PaymentList, PaymentListLine, PaymentListWithdrawal } from '../entities/payment-list.ts';
-import { wanted } from '../ledger/bill-page.ts';
+import { PaymentList, PaymentListWithdrawal } from '../entities/payment-list.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import {
-  itsHousehold,
-  joinByPlatformStation,
-  joinPartner,
-  partnerName,
-  stationNamesWith,
-} from '../lists/names.ts';
-import {
-  OF_STATIONS,
-  ordersOfStations,
-  sessionsOfStations,
-  stationsOfSelection,
-} from '../lists/of-stations.ts';
-import { AS, alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
-import { isLive } from './bill-locks.ts';
-import { isDifferingOrderBill } from './differing-bills.ts';
-import { joinKeptNames, keptNames, keptOr } from './order-bill-names.ts';
-import { paidFor } from './payment-facts.ts';
-
-const publishedBill = alias(OrderBill, 'b');
-const payment = alias(PaymentFact, 'f');
-const payments = alias(PaymentFact);
-const failure = alias(PaymentFailure, 'failure');
-const lock = outerAlias(BillLock, 'l');
+import { joinPartner, partnerName } from '../lists/names.ts';
+import { OF_STATIONS, ordersOfStations, sessionsOfStations } from '../lists/of-stations.ts';
+import { AS, alias, narrowed, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
 /** Null: any. */
 export interface PaymentFilter {
@@ -185,42 +160,6 @@ export async function findListedOrder(db: Db, id: string): Promise<ListedOrder |
   return (await loadOrders(db, [id]))[0] ?? null;
 }
 
-/**
- * The paid amount and the locks of all versions of an order, the months of its published version, and the session that
- * is working on it, if any.
- */
-export async function readOrderFigures(db: Db, orderId: string) {
-  const { openSessionId, ...figures } = await db.one(
-    sql`SELECT COALESCE((SELECT SUM(${payments.amount}) FROM ${payments}
-                             WHERE ${payments.paymentOrderId} = ${order.id}),
-                     0.00) ${AS.text('paidAmount')},
-            COALESCE(SUM(${isLive(lock)}), 0) ${AS.text('held')},
-                   COALESCE(SUM(${lock.lockStatus} = 'RELEASED'), 0) ${AS.text('released')},
-            (SELECT MAX(${session.id}) FROM ${session} FORCE INDEX (idx_session_partner)
-              WHERE ${session.partnerOrgId} = ${order.partnerOrgId} AND ${session.targetPaymentOrderId} = ${order.id}
-                AND ${session.status} NOT IN ('PUBLISHED', 'CANCELLED') AND ${session.invalidatedFlag} = 0)
-                ${AS.textOrNull('openSessionId')}
-       FROM ${order}
-       LEFT JOIN ${lock} ON ${lock.paymentOrderId} = ${order.id}
-      WHERE ${order.id} = ${orderId} GROUP BY ${order.id}`,
-  );
-  const months = await db.many(
-    sql`SELECT DISTINCT ${publishedBill.billYearMonth.as('month')}
-       FROM ${order}
-       JOIN ${publishedVersion}
-         ON ${publishedVersion.paymentOrderId} = ${order.id}
-        AND ${publishedVersion.targetDataVersion} = ${order.currentPublishVersion}
-       JOIN ${publishedBill} ON ${publishedBill.paymentOrderVersionId} = ${publishedVersion.id}
-      WHERE ${order.id} = ${orderId} ORDER BY month`,
-  );
-  return {
-    months: months.map((one) => one.month),
-    paidAmount: figures.paidAmount,
-    locks: { held: Number(figures.held), released: Number(figures.released) },
-    openSessionId,
-  };
-}
-
 const version = alias(PaymentOrderVersionTable, 'version');
 const VERSIONS_MAX = 50;
 
@@ -232,69 +171,5 @@ export async function listOrderVersions(db: Db, orderId: string) {
                ${pick(version, 'publishedTime', 'createTime')}
           FROM ${version} WHERE ${version.paymentOrderId} = ${orderId}
          ORDER BY ${version.targetDataVersion} DESC LIMIT ${VERSIONS_MAX}`,
-  );
-}
-
-/**
- * A bill of one version of an order.
- * - `lockStatus` is that of this version's lock, live or released; null while another version holds the bill.
- * - `hasFailed` is 1 if a failed payment was recorded, and `failureReason` is the bank's reason.
- * - `paidTime` is the time of the last payment, also if it was reversed.
- */
-export type ListedOrderBill = RowOf<typeof BILL_COLUMNS>;
-
-const bill = alias(OrderBill, 'o');
-
-const line = outerAlias(PaymentListLine, 'line');
-
-const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId', 'partnerBillId')},
-  ${pick(bill, 'platformStationId', 'billYearMonth', 'amount', 'kept')},
-  ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNamesWith(keptOr(keptNames.householdName, itsHousehold))},
-  ${pick(keptNames, 'partnerHouseholdName', 'projectCompanyName')}, ${pick(line, 'reference')},
-  (SELECT ${failure.reason} FROM ${failure}
-    WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
-    ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
-  EXISTS (SELECT 1 FROM ${failure}
-           WHERE ${failure.partnerBillId} = ${bill.partnerBillId}
-             AND ${failure.orderBillId} = ${bill.id}) ${AS.numeric('hasFailed')},
-  (SELECT MAX(${payment.paidTime}) FROM ${payment}
-    WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
-      AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
-  ${paidFor(bill)} ${AS.text('paidAmount')}`;
-
-/** Bills of one version, in ascending order of their ids. */
-export async function listOrderBills(
-  db: Db,
-  {
-    versionId,
-    stationSelection,
-    differing = null,
-    otherName = false,
-  }: {
-    readonly versionId: string;
-    readonly stationSelection: string | null;
-    readonly differing?: boolean | null;
-    readonly otherName?: boolean;
-  },
-  page: { afterId: string; limit: number },
-): Promise<ListedOrderBill[]> {
-  // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
-  const ofStations =
-    stationSelection === null
-      ? sql``
-      : sql`AND (${bill.partnerOrgId}, ${bill.platformStationId}) IN
-            (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`;
-  return db.many(
-    sql`SELECT ${BILL_COLUMNS}
-       FROM ${bill}
-       LEFT JOIN ${lock}
-         ON ${lock.platformStationId} = ${bill.platformStationId} AND ${lock.billYearMonth} = ${bill.billYearMonth}
-        AND ${lock.orderBillId} = ${bill.id}
-       ${joinKeptNames(bill.id)} LEFT JOIN ${line} ON ${line.orderBillId} = ${bill.id}
-       ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
-      WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.id} > ${page.afterId}
-        ${differing === null ? sql`` : sql`AND ${isDifferingOrderBill(bill)} = ${differing ? 1 : 0}`}
-        ${ofStations} ${otherName ? sql`AND ${keptNames.partnerHouseholdName} IS NOT NULL` : sql``}
-      ORDER BY ${bill.id} LIMIT ${page.limit}`,
   );
 }

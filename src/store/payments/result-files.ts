@@ -68,13 +68,15 @@ export async function listResultsOfBills(
   const payments = await db.many(
     sql`SELECT ${pick(payment, 'partnerBillId', 'orderBillId', 'paymentOrderId', 'reversedEventId')},
                ${pick(order, 'orderNo')}, ${payment.paidTime.as('time')}
-          FROM ${payment} STRAIGHT_JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
+          FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+          STRAIGHT_JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
          WHERE ${payment.partnerBillId} IN (${partnerBillIds})`,
   );
   const failures = await db.many(
     sql`SELECT ${pick(failure, 'partnerBillId', 'orderBillId', 'paymentOrderId')},
                ${pick(order, 'orderNo')}, ${failure.failedTime.as('time')}
-          FROM ${failure} STRAIGHT_JOIN ${order} ON ${order.id} = ${failure.paymentOrderId}
+          FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+          STRAIGHT_JOIN ${order} ON ${order.id} = ${failure.paymentOrderId}
          WHERE ${failure.partnerBillId} IN (${partnerBillIds})`,
   );
   return [

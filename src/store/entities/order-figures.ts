@@ -1,0 +1,39 @@
+/** Stored figures, so that the page of a payment order does not read all its bills (ORD-1). */
+import { defineEntity, p } from '@mikro-orm/core';
+import { id, month, sumOfMoney } from './columns.ts';
+
+/** Written once, at the end of a submit. A version without this row is counted when it is shown. */
+export const OrderVersionFigures = defineEntity({
+  name: 'OrderVersionFigures',
+  tableName: 'order_version_figures',
+  properties: {
+    paymentOrderVersionId: id().primary().autoincrement(false),
+    months: p.json<string[]>(),
+    /** The bill locks, live or released, of this version and the earlier ones. */
+    lockCount: p.integer(),
+    otherNameCount: p.integer(),
+    differingCount: p.integer(),
+    differingAmount: sumOfMoney(),
+  },
+});
+
+/** The sum of an order's payments and reversals up to one of them. Later ones are added when it is read. */
+export const OrderPaidSum = defineEntity({
+  name: 'OrderPaidSum',
+  tableName: 'order_paid_sum',
+  properties: {
+    paymentOrderId: id().primary().autoincrement(false),
+    lastPaymentId: id(),
+    amount: sumOfMoney(),
+  },
+});
+
+/** A station's month that had a dismissed payment or a reversal. The search for doubtful bills begins here (RES-5). */
+export const DoubtfulMonth = defineEntity({
+  name: 'DoubtfulMonth',
+  tableName: 'doubtful_month',
+  properties: {
+    billYearMonth: month().primary(),
+    platformStationId: id().primary(),
+  },
+});

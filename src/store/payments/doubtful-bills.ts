@@ -1,0 +1,96 @@
+/** The bills of an order that may have been paid before (RES-5). */
+import type { Db } from '../db.ts';
+import { DoubtfulMonth } from '../entities/order-figures.ts';
+import { EarlierPayment, OrderBill, PaymentFact } from '../entities/payment.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
+import { loadRows } from '../lists/load-rows.ts';
+import { joinByPlatformStation, stationNames } from '../lists/names.ts';
+import { AS, alias, insertInto, type Picked, pick, type Statement, sql, where } from '../statement.ts';
+import { memberText } from '../text-in-sql.ts';
+import { listVersionMonths } from './order-figures.ts';
+import { isOfStations } from './unmatched-result-lists.ts';
+
+const bill = alias(OrderBill, 'b');
+const doubtful = alias(DoubtfulMonth, 'doubtful');
+const earlier = alias(EarlierPayment, 'e');
+const marked = alias(DoubtfulMonth);
+const formerBill = alias(OrderBill, 'former_bill');
+const reversal = alias(PaymentFact, 'reversal');
+const unmatched = alias(UnmatchedResult, 'u');
+
+/** Call this in the transaction that dismisses or takes back a payment. The caller holds the stations' guards. */
+export async function markDoubtful(
+  db: Db,
+  months: readonly Picked<typeof doubtful, 'billYearMonth' | 'platformStationId'>[],
+): Promise<void> {
+  if (months.length === 0) return;
+  const rows = months.map(({ billYearMonth, platformStationId }) => ({ billYearMonth, platformStationId }));
+  await db.change(
+    sql`${insertInto(DoubtfulMonth, rows)} ON DUPLICATE KEY UPDATE ${marked.billYearMonth} = ${marked.billYearMonth}`,
+  );
+}
+
+/** Each is the FROM and WHERE of a subquery on the station's month of `bill`, whichever partner was paid. */
+const DISMISSED = sql`FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
+  WHERE ${unmatched.platformStationId} = ${bill.platformStationId} AND ${unmatched.billYearMonth} = ${bill.billYearMonth}
+    AND ${unmatched.status} = 'DISMISSED' AND ${unmatched.outcome} = 'PAID'
+    AND ${unmatched.orderBillId} < ${bill.id}`;
+const REVERSED = sql`FROM ${formerBill} FORCE INDEX (idx_order_bill_station)
+  STRAIGHT_JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
+     ON ${reversal.partnerBillId} = ${formerBill.partnerBillId} AND ${reversal.orderBillId} = ${formerBill.id}
+  WHERE ${formerBill.platformStationId} = ${bill.platformStationId}
+    AND ${formerBill.billYearMonth} = ${bill.billYearMonth} AND ${formerBill.id} < ${bill.id} AND ${reversal.amount} < 0`;
+const REVERSED_EARLIER = sql`FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+  WHERE ${earlier.platformStationId} = ${bill.platformStationId} AND ${earlier.billYearMonth} = ${bill.billYearMonth}
+    AND ${earlier.live} IS NULL`;
+
+/** "Wang: the bank says that …", one for each row. A program may have given no reason. */
+const reasonsOf = (actor: Statement, reason: Statement, rows: Statement) =>
+  sql`(SELECT GROUP_CONCAT(NULLIF(CONCAT_WS(': ', ${actor}, ${reason}), '') SEPARATOR '; ') ${rows})`;
+
+/** Bills of one version whose month had a dismissed payment or a reversal, by month and station. */
+export async function listDoubtfulBills(
+  db: Db,
+  { versionId, stationSelection }: { readonly versionId: string; readonly stationSelection: string | null },
+  page: { readonly afterId: string; readonly limit: number },
+) {
+  const months = await listVersionMonths(db, versionId);
+  if (months.length === 0) return { items: [], nextCursor: null };
+  const last = await db.maybeOne(
+    sql`SELECT ${pick(bill, 'billYearMonth', 'platformStationId')} FROM ${bill} WHERE ${bill.id} = ${page.afterId}`,
+  );
+  const found = await db.many(
+    sql`SELECT ${pick(bill, 'id')} FROM ${doubtful} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_order_bill) ON ${bill.paymentOrderVersionId} = ${versionId}
+           AND ${bill.platformStationId} = ${doubtful.platformStationId}
+           AND ${bill.billYearMonth} = ${doubtful.billYearMonth}
+        ${where([
+          sql`${doubtful.billYearMonth} IN (${months})`,
+          last &&
+            sql`(${doubtful.billYearMonth} > ${last.billYearMonth} OR (${doubtful.billYearMonth} = ${last.billYearMonth}
+                 AND ${doubtful.platformStationId} > ${last.platformStationId}))`,
+          stationSelection === null ? null : isOfStations(bill, stationSelection),
+          sql`(SELECT COUNT(*) ${DISMISSED}) + (SELECT COUNT(*) ${REVERSED}) + (SELECT COUNT(*) ${REVERSED_EARLIER}) > 0`,
+        ])}
+         ORDER BY ${doubtful.billYearMonth}, ${doubtful.platformStationId} LIMIT ${page.limit + 1}`,
+  );
+  const ids = found.slice(0, page.limit).map(({ id }) => id);
+  const detail = (member: string) => sql`NULLIF(${memberText(reversal.detail, member)}, 'null')`;
+  const rows = await loadRows(
+    db,
+    ids,
+    sql`SELECT ${pick(bill, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount')}, ${stationNames},
+               (SELECT SUM(${unmatched.amount}) ${DISMISSED}) ${AS.textOrNull('dismissedAmount')},
+               NULLIF(COALESCE((SELECT -SUM(${reversal.amount}) ${REVERSED}), 0)
+                 + COALESCE((SELECT SUM(${earlier.amount}) ${REVERSED_EARLIER}), 0), 0) ${AS.textOrNull('reversedAmount')},
+               CONCAT_WS('; ', ${reasonsOf(unmatched.decidedBy, unmatched.decisionReason, DISMISSED)},
+                 ${reasonsOf(detail('actor'), detail('reason'), REVERSED)},
+                 ${reasonsOf(earlier.reversedBy, earlier.reversalReason, REVERSED_EARLIER)}) ${AS.text('reasons')}
+          FROM ${bill} FORCE INDEX (PRIMARY) ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+         WHERE ${bill.id} IN (${ids})`,
+  );
+  return {
+    items: rows.map(({ id, ...row }) => ({ orderBillId: id, ...row })),
+    nextCursor: found.length > page.limit ? ids.at(-1)! : null,
+  };
+}
