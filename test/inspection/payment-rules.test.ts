@@ -3,11 +3,13 @@
  *
  * `rules-set-up.ts` describes the test data and the steps.
  */
+
 import { expect } from 'chai';
 import { submitTaskCode } from '../../src/domain/payments/payment-submit.ts';
 import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
+import { UnmatchedResult } from '../../src/store/entities/unmatched-result.ts';
 import { insertWithdrawal } from '../../src/store/payments/sent-orders.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
@@ -398,6 +400,37 @@ describe('inspection: each rule', () => {
         expect(await foundAfter(plant(reason)), reason).to.deep.equal([`PUBLISHED_LOCK_RELEASED ${lockId}`]);
       for (const reason of ['ORDER_VOID', 'PAYMENT_SUCCESS', 'COMPENSATION_RELEASE'])
         expect(await foundAfter(plant(reason)), reason).to.deep.equal([]);
+    });
+
+    it('INV-1 RES-3 RES-4 UNMATCHED_RESULT_IGNORED: a booked result without a booking is found, and an open one whose month was locked later', async () => {
+      const plant =
+        (columns: object, isLocked = false) =>
+        async (tx: Transaction) => {
+          if (isLocked) await lockBill(tx, {});
+          const { partnerOrgId, platformStationId, month: billYearMonth } = bill;
+          const result = {
+            id: '5',
+            partnerOrgId,
+            platformStationId,
+            billYearMonth,
+            paymentOrderId: '1',
+            receivedFrom: 'bank',
+          };
+          await tx.change(
+            insertInto(UnmatchedResult, { ...result, outcome: 'PAID', mismatch: 'ORDER_VOID', ...columns }),
+          );
+        };
+      const found = async (...planted: Parameters<typeof plant>) =>
+        (await foundAfter(plant(...planted))).includes('UNMATCHED_RESULT_IGNORED 5');
+      const early = { createTime: '2020-01-01 00:00:00' };
+      expect([
+        await found({ status: 'BOOKED', bookedEventId: 'lost' }),
+        await found(early, true),
+      ]).to.deep.equal([true, true]);
+      expect([await found({}, true), await found({ ...early, status: 'DISMISSED' }, true)]).to.deep.equal([
+        false,
+        false,
+      ]);
     });
 
     it('INV-1 LST-3 LISTED_BILL_RELEASED: a bill of a list that was released without a result is found, unless the list was withdrawn', async () => {

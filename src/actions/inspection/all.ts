@@ -1,4 +1,5 @@
 /** The inspection's rules, in the order in which they are shown: payment, ledger, snapshots, engine, pushes. */
+
 import { billWithoutDifference } from './checks/bill-without-difference.ts';
 import { coverageConserved } from './checks/coverage-conserved.ts';
 import { differenceWithoutTask } from './checks/difference-without-task.ts';
@@ -27,6 +28,7 @@ import { submitWithoutTask } from './checks/submit-without-task.ts';
 import { summaryTotals } from './checks/summary-totals.ts';
 import { taskStuck } from './checks/task-stuck.ts';
 import { twoLocksForOneMonth } from './checks/two-locks-for-one-month.ts';
+import { unmatchedResultIgnored } from './checks/unmatched-result-ignored.ts';
 import type { InvariantRule } from './rule.ts';
 
 export const rules: readonly InvariantRule[] = [
@@ -36,6 +38,7 @@ export const rules: readonly InvariantRule[] = [
   twoLocksForOneMonth,
   publishedLockReleased,
   listedBillReleased,
+  unmatchedResultIgnored,
   monthPaidTwice,
   earlierPaymentIgnored,
   mappingsOverlap,

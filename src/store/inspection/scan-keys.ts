@@ -6,6 +6,7 @@
  *
  * Rows with the same key are always in the same range. So a range can be larger if its key is not unique.
  */
+
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -19,6 +20,7 @@ import {
   PaymentOrderVersionTable,
 } from '../entities/payment.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { alias, type Column, type Statement, sql } from '../statement.ts';
 import type { ScanKey } from './key-ranges.ts';
 
@@ -46,6 +48,7 @@ export const DIFFERENCES = byId(alias(IncomeDifference), 5_000);
 export const SNAPSHOTS = byId(alias(BillSnapshot), 10_000);
 export const PARTNER_ACCOUNTS = byId(alias(PartnerAccount), 2_000);
 export const PLATFORM_ACCOUNTS = byId(alias(PlatformAccount), 2_000);
+export const UNMATCHED_RESULTS = byId(alias(UnmatchedResult), 10_000);
 export const STATION_MAPPINGS = byId(alias(StationMappingTable), 10_000);
 
 /** A range contains whole platform stations, with about `step` order bills in all. */
