@@ -104,7 +104,7 @@ describe('console: returns and unmatched results', function () {
   it('RES-1 RES-3 RES-4 a clerk imports the bank’s file for a void order, and books one result and dismisses one', async () => {
     const { page, open } = visit;
     const dialog = page.getByRole('dialog');
-    const { path, bills, approve } = await publish(unused.splice(0, 2));
+    const { path, paymentOrderVersionId, bills, approve } = await publish(unused.splice(0, 2));
     await approve();
     await ask('POST', `${path}/void`, {});
     await until(
@@ -136,5 +136,18 @@ describe('console: returns and unmatched results', function () {
     }
     await page.getByText('没有不符的付款结果').waitFor();
     expect((await ask('GET', path)).paidAmount).to.equal(bills[0]!.amount);
+
+    const { orderBillId, amount } = bills[0]!;
+    const second = { eventId: 'second', outcome: 'PAID', orderBillId, amount: '1.00', paidTime: PAID_TIME };
+    const refused = await ask('POST', `${path}/payment-results`, {
+      paymentOrderVersionId,
+      results: [second],
+    }).catch(String);
+    expect(refused).to.include('ORDER_NOT_OPEN');
+    await page.reload();
+    await page.getByRole('row', { name: bills[0]!.partnerStationNo! }).getByRole('checkbox').click();
+    await page.getByRole('button', { name: '入账（1）' }).click();
+    const total = (Number(amount) + 1).toLocaleString('en', { minimumFractionDigits: 2 });
+    await dialog.getByText(new RegExp(`入账后共 \\D*${total}`)).waitFor();
   });
 });

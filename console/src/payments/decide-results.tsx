@@ -34,7 +34,7 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
   const { unmatched: words } = useTexts();
   const formats = useFormats();
   const count = formats.count(ticked.length);
-  const cents = ticked.reduce((sum, { amount }) => sum + BigInt(amount?.replace('.', '') ?? 0), 0n);
+  const cents = ticked.reduce((sum, { amount }) => sum + centsOf(amount), 0n);
   const takesAll = all !== null && ticked.length === 0;
   return DECISIONS.map((decision) => {
     const { label, about, all: labelOfAll } = words.decisions[decision];
@@ -51,6 +51,7 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
               {takesAll ? words.everyOpen : words.chosen(count, formats.money(centsText(cents)))}
             </strong>
             {about}
+            {decision === 'BOOK' ? <AddedPayments results={ticked} takesAll={takesAll} /> : null}
           </Flex>
         }
         reason="required"
@@ -63,6 +64,32 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
       />
     );
   });
+}
+
+const centsOf = (amount: string | null) => BigInt(amount?.replace('.', '') ?? 0);
+
+/** A booked payment corrects no earlier one, so each bill with more than one is shown with the total that will result. */
+function AddedPayments({ results, takesAll }: { results: readonly UnmatchedResult[]; takesAll: boolean }) {
+  const { unmatched: words } = useTexts();
+  const formats = useFormats();
+  if (takesAll) return <Alert type="warning" showIcon title={words.adds} description={words.tickForTotals} />;
+  const lines = [...new Set(results.flatMap(({ orderBillId }) => orderBillId ?? []))].flatMap((id) => {
+    const own = results.filter(({ orderBillId }) => orderBillId === id);
+    const { householdName, partnerStationNo, billYearMonth, billAmount, paidAmount } = own[0]!;
+    const payments = own.filter(({ outcome }) => outcome === 'PAID').length;
+    if (payments === 0 || (payments === 1 && centsOf(paidAmount) === 0n)) return [];
+    const total = own.reduce(
+      (sum, { outcome, amount }) => (outcome === 'PAID' ? sum + centsOf(amount) : sum - centsOf(amount)),
+      centsOf(paidAmount),
+    );
+    const [paid, after, bill] = [paidAmount, centsText(total), billAmount!].map((one) => formats.money(one));
+    return (
+      <div key={id}>
+        {words.total(`${householdName ?? partnerStationNo} ${billYearMonth}`, paid!, after!, bill!)}
+      </div>
+    );
+  });
+  return lines.length === 0 ? null : <Alert type="warning" showIcon title={words.adds} description={lines} />;
 }
 
 type Chosen = Pick<UnmatchedResult, 'id' | 'outcome'>;

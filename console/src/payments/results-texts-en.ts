@@ -33,6 +33,10 @@ export const unmatched: typeof zh.unmatched = {
     },
   },
   chosen: (count, amount) => `${counted(count, 'result')} selected, ${amount} in all.`,
+  adds: 'A payment is added to the recorded ones. It does not replace them.',
+  tickForTotals: 'Tick results to see the total that each bill will have.',
+  total: (bill, paid, after, amount) =>
+    `${bill}: ${paid} is paid now, ${after} after booking. The bill is ${amount}.`,
   everyOpen: 'This decides every open result that matches the filters, including those not shown yet.',
   decided: (count) => `${counted(count, 'result')} decided`,
   notDecided: (count) => `${counted(count, 'result')} could not be decided`,

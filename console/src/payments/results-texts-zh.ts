@@ -29,6 +29,10 @@ export const unmatched = {
     },
   },
   chosen: (count: string, amount: string) => `已选 ${count} 条，共 ${amount}。`,
+  adds: '入账的付款会累加到已录入的付款上，不会替换原有记录。',
+  tickForTotals: '勾选结果后可查看每张账单入账后的合计。',
+  total: (bill: string, paid: string, after: string, amount: string) =>
+    `${bill}：现已付 ${paid}，入账后共 ${after}。账单金额 ${amount}。`,
   everyOpen: '处理符合当前筛选条件的全部待处理结果，包括尚未显示的。',
   decided: (count: string) => `已处理 ${count} 条`,
   notDecided: (count: string) => `${count} 条未能处理`,
