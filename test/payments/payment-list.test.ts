@@ -19,6 +19,7 @@ import {
   type Payments,
   submitAll,
 } from '../support/payments.ts';
+import { acceptPush, bill } from '../support/stages.ts';
 import { Mappings } from '../support/tables.ts';
 import { addUser, signedInAs } from '../support/users.ts';
 
@@ -99,6 +100,8 @@ describe('payment: the payment list', () => {
       headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' },
       body: lines.join('\r\n'),
     });
+  const releaseReasons = async () =>
+    (await locksOf(world.store, submit.orderId)).map((lock) => lock.releaseReason);
   const heldLocks = async () => (await showOrder()).locks.held;
 
   beforeEach(async () => {
@@ -179,6 +182,46 @@ describe('payment: the payment list', () => {
 
     expect(await Promise.all([make(world.store), make(world.store)])).to.have.members([true, false]);
     expect((await showOrder()).paymentList).to.include({ status: 'SENT', billCount: 2, amount: '220.00' });
+  });
+
+  it('LST-1 LST-10 VER-15 a bill whose pre-rent check fails after the audit stays off the list, and is released', async () => {
+    await approve();
+    const overdrawn = bill('2026-02', { pre_rent: '0.00', deduction_amount: '100.00' });
+    await acceptPush(world.store, roofs.partnerOrgId, [{ mapping: roofs.mappings[0]!, bills: [overdrawn] }]);
+    await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
+    await settle();
+    expect((await makeList()).body).to.include({ billCount: 2, amount: '220.00' });
+    await settle();
+    expect(await releaseReasons()).to.deep.equal(['NOT_ON_PAYMENT_LIST', null, null]);
+  });
+
+  it('LST-10 a bill that is left off the list because a result waits is released, and can be paid after the dismissal', async () => {
+    await approve();
+    await report({ ...PAID, amount: '999.00', orderBillId: billIds[0] });
+    await report({ outcome: 'FAILED', orderBillId: billIds[2] });
+    const request = { ...ofVersion(), paymentOrderId: submit.orderId, actor: 'Lin', billsPerStep: 1 };
+    await makePaymentList(world.store, { ...request, language: 'en' });
+    const ofListed = {
+      ...ofVersion(),
+      note: 'Repair',
+      lockReleaseReason: 'NOT_ON_PAYMENT_LIST',
+      selection: { orderBillIds: [billIds[1]] },
+    };
+    expect(await codeOf(postAs('Lin', '/lock-releases', ofListed))).to.equal('409 RELEASE_NOT_IMPLIED');
+    await settle();
+    expect(await releaseReasons()).to.deep.equal(['NOT_ON_PAYMENT_LIST', null, 'PAYMENT_FAIL']);
+    expect((await showOrder()).locks).to.deep.equal({ held: 1, released: 2 });
+
+    const { items } = (await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${submit.orderId}`))
+      .body;
+    await ask(world, '/unmatched-results/decisions', {
+      ids: [items[0]!.id],
+      decision: 'DISMISS',
+      reason: 'Not paid',
+    });
+    submit = await submitAll(world, roofs);
+    await settle();
+    expect(await showOrder()).to.include({ billCount: 2 });
   });
 
   it('LST-2 each download has the same bytes and is audited, whatever has changed since', async () => {
@@ -400,6 +443,9 @@ describe('payment: the payment list', () => {
       `RT000000000000,${partnerStationNo},${billYearMonth},110.00,成功`,
     ]);
     expect(text).to.include('No payment list has the reference RT000000000000');
+    await upload(['付款参考号,金额,付款结果', `${first},110.00,成功`, 'RT000000000000,110.00,成功']);
+    const kept = await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${submit.orderId}`);
+    expect(kept.body.items.map((one) => one.namedAs)).to.deep.equal(['RT000000000000']);
     expect(await showOrder()).to.include({ paidAmount: '110.00' });
   });
 });

@@ -1,13 +1,16 @@
 /**
  * Makes the payment list of an order's approved version: one line, with a new reference, for each bill that is to be
- * paid (LST-1). The first line marks the order as sent to the bank (LST-3).
+ * paid (LST-1). The first line marks the order as sent to the bank (LST-3). Bills that must not be paid now are
+ * released, because the bank will send no result for them (LST-10).
  *
  * The lines are written in steps, each in its own transaction. A repeated request continues an interrupted one, and
  * changes nothing in a finished list.
  *
  * Protected by: version and order. Every result, submit and release of the order locks the order, too.
  */
+
 import { BEFORE_FIRST_ID } from '../../domain/ids.ts';
+import { ORDER_BILL_IDS_MAX } from '../../domain/payments/lock-release.ts';
 import { newReference } from '../../domain/payments/payment-reference.ts';
 import type { Language } from '../../domain/text.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
@@ -21,6 +24,7 @@ import {
   sumCompanies,
 } from '../../store/payments/payment-list-lines.ts';
 import type { OrderRow } from '../../store/payments/payment-orders.ts';
+import { readHistories } from '../../store/payments/result-history.ts';
 import {
   advanceIfUnfinished,
   findPaymentList,
@@ -29,6 +33,7 @@ import {
 } from '../../store/payments/sent-orders.ts';
 import { findOpenRevision } from '../../store/payments/sessions.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { acceptLockRelease } from './accept-lock-release.ts';
 import { lockVersionAndOrder, requirePublishedVersion } from './events.ts';
 import { refuse } from './refusals.ts';
 import { listWithdrawn } from './sent-to-bank.ts';
@@ -47,6 +52,8 @@ export interface ListRequest {
 
 interface Reached extends ListCursor {
   readonly hasLines: boolean;
+  /** The order bills that were left off before the first line. Without a list, they stay locked. */
+  readonly leftOff: readonly string[];
 }
 
 /** `MADE`: this step has finished the list. `EXISTED`: another request has. */
@@ -58,7 +65,7 @@ type StepEnd = Reached | 'MADE' | 'EXISTED';
  */
 export async function makePaymentList(store: Store, request: ListRequest): Promise<boolean> {
   const { billsPerStep = BILLS_PER_STEP, billsMax = Number.POSITIVE_INFINITY } = request;
-  let reached: Reached = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '', hasLines: false };
+  let reached: Reached = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '', hasLines: false, leftOff: [] };
   for (let bills = 0; bills < billsMax || !reached.hasLines; bills += billsPerStep) {
     const end = await store.transaction('make payment list', (tx) => writeStep(tx, request, reached));
     if (typeof end === 'string') return end === 'MADE';
@@ -79,7 +86,8 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
 
   const from = list ?? reached;
   const bills = await listBillsToList(tx, version.id, from, billsPerStep);
-  const toPay = await keepBillsToPay(tx, order, bills);
+  const { toPay, leftOffNow } = await sortBills(tx, order, bills);
+  const leftOff = list === null ? [...reached.leftOff, ...leftOffNow] : leftOffNow;
   const isLastStep = bills.length < billsPerStep;
   const cursor = {
     lastStationId: bills.at(-1)?.platformStationId ?? from.lastStationId,
@@ -87,7 +95,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
   };
   if (list === null) {
     if (toPay.length === 0 && isLastStep) throw nothingToPay(order);
-    if (toPay.length === 0) return { ...cursor, hasLines: false };
+    if (toPay.length === 0) return { ...cursor, hasLines: false, leftOff };
     await insertPaymentList(tx, {
       paymentOrderId,
       paymentOrderVersionId,
@@ -99,8 +107,15 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
 
   const lines = toPay.map((bill) => ({ ...bill, reference: newReference() }));
   await insertLines(tx, version.id, lines);
+  for (let at = 0; at < leftOff.length; at += ORDER_BILL_IDS_MAX)
+    await acceptLockRelease(tx, {
+      paymentOrderVersionId,
+      lockReleaseReason: 'NOT_ON_PAYMENT_LIST',
+      selection: { orderBillIds: leftOff.slice(at, at + ORDER_BILL_IDS_MAX) },
+      actor,
+    });
   await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
-  if (!isLastStep) return { ...cursor, hasLines: true };
+  if (!isLastStep) return { ...cursor, hasLines: true, leftOff: [] };
 
   const { billCount: items, amount } = sumCompanies(await listCompaniesOfList(tx, version.id));
   await recordOperation(tx, {
@@ -134,21 +149,24 @@ async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: 
     });
 }
 
-/** A bill that the audit has excluded stays locked until its release is done. */
-async function keepBillsToPay(
-  tx: Transaction,
-  order: OrderRow,
-  bills: readonly BillToList[],
-): Promise<BillToList[]> {
-  const locked = bills.filter((bill) => Number(bill.isToPay) === 1);
+/** A bill that the audit has excluded, or that has a result, stays locked until its own release is done. */
+async function sortBills(tx: Transaction, order: OrderRow, bills: readonly BillToList[]) {
+  const locked = bills.filter((bill) => Number(bill.isLocked) === 1);
   const ids = locked.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
-  return locked.filter((bill) => !excluded.has(bill.orderBillId));
+  const { toPay = [], others = [] } = Object.groupBy(
+    locked.filter((bill) => !excluded.has(bill.orderBillId)),
+    (bill) => (Number(bill.isToPay) === 1 ? 'toPay' : 'others'),
+  );
+  const leftOffNow = [...(await readHistories(tx, others))]
+    .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
+    .map(([orderBillId]) => orderBillId);
+  return { toPay, leftOffNow };
 }
 
 function nothingToPay({ orderNo }: OrderRow) {
   return refuse('NOTHING_TO_PAY', {
-    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded or released, or a result was reported for them.`,
-    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放，或已收到付款结果。`,
+    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded or released, fail the pre-rent check, or have a reported result.`,
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放、抵扣超过预付租金，或已收到付款结果。`,
   });
 }

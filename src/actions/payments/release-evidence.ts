@@ -8,6 +8,7 @@ import type { Db } from '../../store/db.ts';
 import {
   type BillEvidence,
   readAuditEvidence,
+  readListEvidence,
   readPaymentEvidence,
 } from '../../store/payments/release-evidence.ts';
 import { RELEASE_NOT_IMPLIED } from './accept-lock-release.ts';
@@ -45,6 +46,8 @@ async function readEvidence(
     // The audit has approved the order, but excluded these bills as unqualified.
     case 'REVIEW_APPROVED_UNQUALIFIED':
       return readAuditEvidence(db, versionId, orderBillIds);
+    case 'NOT_ON_PAYMENT_LIST':
+      return readListEvidence(db, versionId, orderBillIds);
     default:
       return null;
   }

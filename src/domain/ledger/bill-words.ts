@@ -58,6 +58,7 @@ export const RELEASE_REASON_WORDS: Words<LockReleaseReason> = {
   SUBMIT_CANCEL: { en: 'submit cancelled', zh: '提交已取消' },
   REVISE_FAILED: { en: 'revision failed', zh: '修改失败' },
   REVISE_REMOVED: { en: 'removed by a revision', zh: '修改时移除' },
+  NOT_ON_PAYMENT_LIST: { en: 'left off the payment list', zh: '未列入付款清单' },
   REVIEW_REJECTED: { en: 'audit rejected', zh: '审核未通过' },
   REVIEW_APPROVED_UNQUALIFIED: { en: 'audit found it unqualified', zh: '审核发现不合格' },
   PAYMENT_SUCCESS: { en: 'paid', zh: '付款成功' },

@@ -34,6 +34,7 @@ export const LOCK_RELEASE_REASONS = [
   'RESUBMIT_REFRESH',
   'REVISE_REMOVED',
   'COMPENSATION_RELEASE',
+  'NOT_ON_PAYMENT_LIST',
 ] as const;
 
 export type LockReleaseReason = (typeof LOCK_RELEASE_REASONS)[number];
@@ -53,6 +54,7 @@ const SELECTIVE_REASONS: ReadonlySet<LockReleaseReason> = new Set([
   'PARTIAL_PAYMENT',
   'PAYMENT_FAIL',
   'REVISE_REMOVED',
+  'NOT_ON_PAYMENT_LIST',
 ]);
 
 export function isLockReleaseReason(text: unknown): text is LockReleaseReason {

@@ -1,6 +1,9 @@
 /** Finds the bills for a payment list, and writes and reads its lines and their sums (LST-1, LST-2). */
+
 import { moneyText, sumOf } from '../../domain/money.ts';
 import type { Db } from '../db.ts';
+import { IncomeDifference } from '../entities/difference.ts';
+import { PartnerBill } from '../entities/income.ts';
 import { BillLock, OrderBill, PaymentFact, PaymentFailure } from '../entities/payment.ts';
 import { PaymentListCompany, PaymentListLine } from '../entities/payment-list.ts';
 import { ITS_COMPANY, itsHousehold, itsStationNumbers, joinByPlatformStation } from '../lists/names.ts';
@@ -12,9 +15,11 @@ import type { ListCursor } from './sent-orders.ts';
 
 const bill = alias(OrderBill, 'o');
 const company = alias(PaymentListCompany);
+const difference = alias(IncomeDifference, 'd');
 const failure = alias(PaymentFailure, 'failure');
 const line = alias(PaymentListLine, 'line');
 const lock = outerAlias(BillLock, 'l');
+const partnerBill = alias(PartnerBill, 'b');
 const payment = alias(PaymentFact, 'f');
 const sameMonth = alias(OrderBill, 'same_month');
 
@@ -31,14 +36,22 @@ const WAS_PAID_SINCE_LOCK = sql`(SELECT COUNT(*) > 0 FROM ${sameMonth} FORCE IND
 const HAS_FAILED = sql`(SELECT COUNT(*) > 0 FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
   WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id})`;
 
+/** A push of another month may have changed the station's totals since the bill was locked (VER-15). */
+const FAILS_PRE_RENT_CHECK = sql`(SELECT COUNT(*) > 0 FROM ${difference} FORCE INDEX (uk_income_difference)
+  STRAIGHT_JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
+  WHERE ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${bill.platformStationId}
+    AND ${difference.shareMonth} = ${bill.billYearMonth}
+    AND ${difference.preRentCheckResult} = 'FAIL' AND ${partnerBill.deductionAmount} > 0)`;
+
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
   ${itsStationNumbers}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
   COALESCE(${keptNames.projectCompanyId}, ${ITS_COMPANY.id}, 0) ${AS.text('projectCompanyId')},
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
-  (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED}
+  ${pick(bill, 'partnerBillId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
+  (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK}
    AND NOT ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })}) ${AS.numeric('isToPay')}`;
 
-/** `isToPay` is 1 if the version still locks the bill, and the bill has no result, booked or waiting (RES-3). */
+/** `isToPay` is 1 if the version still locks the bill, it has no result, booked or waiting (RES-3), and nothing holds it. */
 export type BillToList = RowOf<typeof BILL_COLUMNS>;
 
 /** The next bills of the version, by station and month. */

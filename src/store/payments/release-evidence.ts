@@ -7,11 +7,14 @@
 import type { PaymentReason } from '../../domain/payments/payment-result.ts';
 import type { Db } from '../db.ts';
 import { OrderBill, PaymentEvent, PaymentOrderVersionTable } from '../entities/payment.ts';
+import { PaymentList, PaymentListLine } from '../entities/payment-list.ts';
 import { AS, alias, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 import { paidFor } from './payment-facts.ts';
 
 const event = alias(PaymentEvent, 'e');
+const line = alias(PaymentListLine, 'line');
+const list = alias(PaymentList, 'list');
 const orderBill = alias(OrderBill, 'ob');
 const version = alias(PaymentOrderVersionTable, 'v');
 
@@ -81,6 +84,22 @@ export async function readAuditEvidence(
                      AND ${memberText(event.answer, 'paymentOrderVersionId')} = ${versionId}) found
                       ON found.id = ${orderBill.id}
       WHERE ${billsOf(versionId, orderBillIds)}`,
+  );
+  return evidenceOf(row);
+}
+
+/** Counts the bills that the version's finished payment list does not have (LST-10). */
+export async function readListEvidence(
+  db: Db,
+  versionId: string,
+  orderBillIds: readonly string[] | null,
+): Promise<BillEvidence> {
+  const row = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('bills')},
+               SUM(${list.finishTime} IS NOT NULL AND ${line.orderBillId} IS NULL) ${AS.textOrNull('confirmed')}
+          FROM ${orderBill} LEFT JOIN ${list} ON ${list.paymentOrderVersionId} = ${versionId}
+          LEFT JOIN ${line} ON ${line.orderBillId} = ${orderBill.id}
+         WHERE ${billsOf(versionId, orderBillIds)}`,
   );
   return evidenceOf(row);
 }

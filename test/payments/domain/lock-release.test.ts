@@ -72,13 +72,14 @@ describe('domain: lock release', () => {
     ]);
   });
 
-  it('LCK-4 DEC-27 five reasons require a selection of bills', () => {
+  it('LCK-4 DEC-27 six reasons require a selection of bills', () => {
     expect(LOCK_RELEASE_REASONS.filter(needsSelection)).to.deep.equal([
       'REVIEW_APPROVED_UNQUALIFIED',
       'PAYMENT_SUCCESS',
       'PARTIAL_PAYMENT',
       'PAYMENT_FAIL',
       'REVISE_REMOVED',
+      'NOT_ON_PAYMENT_LIST',
     ]);
   });
 

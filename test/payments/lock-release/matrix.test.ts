@@ -44,6 +44,7 @@ const FREED_BY: Record<LockReleaseReason, readonly string[]> = {
   RESUBMIT_REFRESH: ['RESERVED', 'ACTIVE'],
   REVISE_REMOVED: ['RESERVED', 'ACTIVE'],
   COMPENSATION_RELEASE: ['RESERVED', 'ACTIVE'],
+  NOT_ON_PAYMENT_LIST: ['RESERVED', 'ACTIVE'],
 };
 
 describe('lock release: which reason releases which locks', () => {
