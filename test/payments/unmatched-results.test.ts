@@ -206,7 +206,42 @@ describe('payments: results that do not fit, returns and reversals', () => {
       },
     );
     expect(body.code).to.equal('OTHER_ORDER_BILL');
-    expect(await waiting()).to.deep.equal(['PAID 110.00 REFUSED_WITH_OTHERS', 'PAID 110.00 ORDER_VOID']);
+    expect(await waiting()).to.deep.equal([
+      'PAID 110.00 UNKNOWN_BILL',
+      'PAID 110.00 REFUSED_WITH_OTHERS',
+      'PAID 110.00 ORDER_VOID',
+    ]);
+  });
+
+  it('RES-8 a payment of an unknown bill is kept once, cannot be booked, and is closed when it comes again with its bill', async () => {
+    const mistyped = { ...paid(), orderBillId: undefined, reference: 'NO-SUCH' };
+    const noBill = { ...paid('7.00'), orderBillId: '999999999' };
+    for (const _ of [1, 2])
+      expect([await send(mistyped), await send(noBill)]).to.deep.equal([
+        '422 NO_SUCH_REFERENCE',
+        '409 OTHER_ORDER_BILL',
+      ]);
+    await send({ ...failed(), orderBillId: '999999999' });
+    expect((await listKept()).map(({ namedAs }) => namedAs)).to.deep.equal(['999999999', 'NO-SUCH']);
+    expect(await decideAll('BOOK')).to.deep.equal([0, 'UNKNOWN_BILL', 'UNKNOWN_BILL']);
+    expect(await send({ ...paid(), eventId: mistyped.eventId })).to.equal(200);
+    expect(await waiting()).to.deep.equal(['PAID 7.00 UNKNOWN_BILL']);
+    expect([await decideAll('DISMISS'), await booked()]).to.deep.equal([[1], '110.00']);
+  });
+
+  it('RES-8 a file keeps the payment of an unknown bill, unless it names no bill of the order at all', async () => {
+    const unknown = 'NO-SUCH,2026-01,1.00,成功,2026-02-01,';
+    const [code] = await upload([unknown]);
+    expect(await waiting()).to.deep.equal([]);
+    const lines = [line(0, '110.00,成功,,'), unknown, 'OTHER,2026-01,1.00,失败,,'];
+    expect(await upload(lines)).to.deep.equal(['PAID', `${code}*`, code]);
+    expect(await upload(lines)).to.deep.equal(['ALREADY_RECORDED', code, code]);
+    expect(await listKept()).to.have.length(1);
+    expect((await listKept())[0]).to.include({
+      mismatch: 'UNKNOWN_BILL',
+      amount: '1.00',
+      namedAs: 'NO-SUCH 2026-01',
+    });
   });
 
   it('RES-1 RES-4 a second payment and a failure after a payment are booked as money, each once', async () => {

@@ -117,7 +117,11 @@ export function UnmatchedResultsPage() {
           {
             title: words.station,
             render: (_, result) =>
-              result.billYearMonth === null ? '–' : <StationCell {...result} month={result.billYearMonth} />,
+              result.billYearMonth === null ? (
+                (result.namedAs ?? '–')
+              ) : (
+                <StationCell {...result} month={result.billYearMonth} />
+              ),
           },
           { title: labels.month, render: (_, { billYearMonth }) => billYearMonth ?? '–' },
           {

@@ -82,7 +82,7 @@ export async function decideUnmatchedResults(store: Store, decision: Decision): 
   return undecided;
 }
 
-/** Results of one version, each for another bill. Reversals without a bill have no version. */
+/** Results of one version, each for another bill. Results without a bill have no version. */
 interface Step {
   readonly orderId: string;
   readonly versionId: string | null;
@@ -131,7 +131,10 @@ async function dismiss(tx: Transaction, step: Step, decision: Decision): Promise
 }
 
 async function book(tx: Transaction, step: Step, decision: Decision): Promise<Undecided[]> {
-  if (step.versionId === null) return step.ids.map((id) => undecidedOf(id, NOTHING_TO_TAKE_BACK));
+  if (step.versionId === null)
+    return (await listKeptResults(tx, step.ids)).map(({ id, namedAs }) =>
+      undecidedOf(id, namedAs === null ? NOTHING_TO_TAKE_BACK : UNKNOWN_BILL),
+    );
   const context = {
     ...(await lockVersionAndOrder(tx, step.orderId, step.versionId)),
     requester: decision.requester,
@@ -298,6 +301,11 @@ const ALREADY_DECIDED = refuse('ALREADY_DECIDED', {
 const NOTHING_TO_TAKE_BACK = refuse('NO_SUCH_PAYMENT', {
   en: 'No booked payment covers this amount. Book the payment first, or dismiss this result.',
   zh: '没有足额的已入账付款可以冲销。请先将对应的付款入账，或忽略该结果。',
+});
+
+const UNKNOWN_BILL = refuse('UNKNOWN_BILL', {
+  en: 'The bill of this payment is unknown. Record the payment for the right bill, and then dismiss this result.',
+  zh: '找不到这笔付款对应的账单。请先为正确的账单录入付款，再忽略该结果。',
 });
 
 const heldByOrder = (orderNo: string) =>

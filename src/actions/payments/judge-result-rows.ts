@@ -1,4 +1,5 @@
 /** Says for some rows of a file of payment results whether each is recorded, known, kept for a person, or refused. */
+
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import { amount } from '../../domain/money.ts';
 import {
@@ -9,7 +10,7 @@ import {
   judgeResult,
   mayBeOld,
 } from '../../domain/payments/judge-result.ts';
-import type { NamedBill } from '../../domain/payments/name-bill.ts';
+import { type NamedBill, unknownNameOf } from '../../domain/payments/name-bill.ts';
 import type { RepeatedBills } from '../../domain/payments/repeated-bills.ts';
 import {
   type ResultFile,
@@ -23,6 +24,7 @@ import { assert } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import type { FoundOrderBill } from '../../store/payments/named-order-bills.ts';
 import { readHistories } from '../../store/payments/result-history.ts';
+import { listKeptOfNames, type StoredResult } from '../../store/payments/unmatched-results.ts';
 import type { RowVerdict } from '../imports/import-kind.ts';
 import { findBillsOfEarlierVersions, findNamedBills } from './find-named-bills.ts';
 import { type PublishedOrder, readBillStates } from './published-order.ts';
@@ -51,18 +53,49 @@ export async function judgeRows(db: Db, check: Check, rows: readonly ResultRow[]
   const bills = named.flatMap(({ bill }) => bill ?? []);
   const states = await readBillStates(db, order.paymentOrderId, bills);
   const histories = await readHistories(db, bills);
+  // A file without any bill of the order is most likely the wrong file.
+  const unknownNames = rows.map((row, at) => {
+    const { bill, refusals } = named[at]!;
+    return bill !== null || check.repeated.isEmpty
+      ? null
+      : unknownNameOf(row, readClaim(row, check.file), refusals);
+  });
+  const kept = await listKeptOfNames(
+    db,
+    order.paymentOrderId,
+    unknownNames.filter((name) => name !== null),
+  );
   return rows.map((row, at) => {
     const { bill, refusals } = named[at]!;
-    if (bill === null) return refuseUnnamed(check, row, refusals);
+    if (bill === null) return refuseUnnamed(check, row, refusals, { namedAs: unknownNames[at]!, kept });
     const id = bill.orderBillId;
     return judgeRow(check, row, refusals, { bill, state: states.get(id)!, history: histories.get(id)! });
   });
 }
 
-function refuseUnnamed({ file, now }: Check, row: ResultRow, namingRefusals: readonly RowRefusal[]): Verdict {
+/** A clear payment of an unknown bill is kept for a person, once (RES-8). */
+function refuseUnnamed(
+  { order, file, now }: Check,
+  row: ResultRow,
+  namingRefusals: readonly RowRefusal[],
+  { namedAs, kept }: { readonly namedAs: string | null; readonly kept: readonly StoredResult[] },
+): Verdict {
   const claim = readClaim(row, file);
-  const refusals = [...claim.refusals, ...findFutureTime(claim, now), ...findMissingAmount(row, claim, file)];
-  return { outcome: 'REFUSED', refusal: why.joinRefusals([...namingRefusals, ...refusals]) };
+  const others = [...findFutureTime(claim, now), ...findMissingAmount(row, claim, file)];
+  const refusal = why.joinRefusals([...namingRefusals, ...claim.refusals, ...others]);
+  const report = reportOfRow(row, claim);
+  const isKept =
+    namedAs !== null &&
+    others.length === 0 &&
+    report?.outcome === 'PAID' &&
+    findKept(report, { kept: kept.filter((one) => one.namedAs === namedAs) }) === undefined;
+  if (!isKept) return { outcome: 'REFUSED', refusal };
+  const request = { ...report, versionId: order.versionId, orderBillId: null, namedAs, refusal };
+  return {
+    outcome: 'REFUSED',
+    refusal: why.asKept(refusal),
+    request: { ...request, needsConfirmation: false, takesBack: false },
+  };
 }
 
 interface KnownBill {

@@ -27,6 +27,7 @@ import { readHistories } from '../../store/payments/result-history.ts';
 import {
   insertUnmatchedResults,
   listKeptOfEvents,
+  listKeptOfNames,
   type NewUnmatchedResult,
 } from '../../store/payments/unmatched-results.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
@@ -34,15 +35,17 @@ import type { Transaction } from '../../store/transaction.ts';
 import { attachEarlyReversals } from './book-results.ts';
 
 export interface RefusedResult extends ReportedResult {
-  /** Null for a reversal, which names a payment instead. */
+  /** Null for a reversal, which names a payment instead, and if the bill is unknown. */
   readonly orderBillId: string | null;
+  /** How a payment names its unknown bill, if not by `orderBillId`. */
+  readonly namedAs?: string;
   /** Both are null for a row of a file. */
   readonly eventId: string | null;
   readonly contentDigest: string | null;
 }
 
 /**
- * A result for a bill that the order never had is wrong input, and is not kept.
+ * Of the results for a bill that the order never had, only payments are kept (RES-8).
  * @returns for each result, whether it waits for a person now
  */
 export async function keepResults(
@@ -63,8 +66,24 @@ export async function keepResults(
   const histories = await readHistories(tx, bills);
   const standingOf = await readStandings(tx, order, bills);
 
+  const unknownNameOf = ({ outcome, orderBillId, namedAs }: RefusedResult) =>
+    outcome !== 'PAID' || billById.has(orderBillId ?? '') ? null : (namedAs ?? orderBillId);
+  const keptUnknown: (KeptResult & { readonly namedAs: string | null })[] = await listKeptOfNames(
+    tx,
+    order.id,
+    results.flatMap((result) => unknownNameOf(result) ?? []),
+  );
+
   const fresh: NewUnmatchedResult[] = [];
   const waits = results.map((result) => {
+    const namedAs = unknownNameOf(result);
+    if (namedAs !== null) {
+      const same = findKept(result, { kept: keptUnknown.filter((one) => one.namedAs === namedAs) });
+      if (same !== undefined) return same.status === 'OPEN';
+      keptUnknown.push({ ...result, namedAs, id: '', status: 'OPEN' });
+      fresh.push({ ...result, namedAs, bill: null, mismatch: 'UNKNOWN_BILL' });
+      return true;
+    }
     if (result.orderBillId === null) {
       const same = keptReversals.find((one) => isSameResult(one, result));
       if (same !== undefined) return same.status === 'OPEN';
@@ -96,7 +115,7 @@ export async function keepResults(
     tx,
     order.id,
     fresh.flatMap(({ outcome, eventId, bill, amount }) =>
-      outcome === 'PAID' && eventId !== null ? { eventId, bill: bill!, amount: amount! } : [],
+      outcome === 'PAID' && eventId !== null && bill !== null ? { eventId, bill, amount: amount! } : [],
     ),
   );
   return waits;

@@ -25,12 +25,16 @@ type Resolved<Result> = Result extends unknown
 /**
  * For results from the API. The reference is removed, so a result counts once however it names its bill.
  * @returns the results whose bill is clear, and the first refusal of the others: `NO_SUCH_REFERENCE` or
- *   `REFERENCE_OF_OTHER_BILL`
+ *   `REFERENCE_OF_OTHER_BILL`. `unknown` has the results whose reference no list has.
  */
 export async function resolveResults<Result extends Naming>(
   db: Db,
   results: readonly Result[],
-): Promise<{ readonly results: Resolved<Result>[]; readonly refusal: RefusedError | null }> {
+): Promise<{
+  readonly results: Resolved<Result>[];
+  readonly unknown: Result[];
+  readonly refusal: RefusedError | null;
+}> {
   const keyOf = (reference: string) => reference.toUpperCase();
   const lines = await listLinesByReference(
     db,
@@ -47,6 +51,7 @@ export async function resolveResults<Result extends Naming>(
   });
   return {
     results: ends.filter((end) => !(end instanceof RefusedError)) as Resolved<Result>[],
+    unknown: results.filter(({ reference }) => reference !== undefined && !lines.has(keyOf(reference))),
     refusal: ends.find((end): end is RefusedError => end instanceof RefusedError) ?? null,
   };
 }
@@ -57,12 +62,11 @@ export async function resolveRows(db: Db, rows: readonly ResultRow[]): Promise<R
     ...new Set((cells.reference === null ? unread : [cells.reference]).flatMap(findReferences)),
   ]);
   const lines = await listLinesByReference(db, found.flat());
-  return rows.map((row, at) =>
-    resolveRow(
-      row,
-      found[at]!.flatMap((reference) => lines.get(reference) ?? []),
-    ),
-  );
+  return rows.map((row, at) => {
+    const known = found[at]!.flatMap((reference) => lines.get(reference) ?? []);
+    const unknown = known.length === 0 ? (row.cells.reference ?? found[at]![0]) : undefined;
+    return resolveRow(unknown === undefined ? row : { ...row, unknownReference: unknown }, known);
+  });
 }
 
 function resolveRow(row: ResultRow, [line, second]: readonly ListLine[]): ResultRow {

@@ -75,27 +75,49 @@ function firstReason(results: readonly PaymentResult[]): string | null {
   return reasons.find((reason) => reason !== undefined) ?? null;
 }
 
+/** A payment with a reference that no list has (RES-8). */
+export interface UnknownPayment {
+  readonly eventId: string;
+  readonly reference?: string | undefined;
+  readonly amount: string;
+  readonly paidTime: string;
+}
+
 /** @returns the refusal for the sender. It names the results that wait for a person. */
 export async function keepRefusedRequest(
   store: Store,
   request: PaymentResults,
   requester: Requester,
   refusal: RefusedError,
+  unknown: readonly UnknownPayment[] = [],
 ): Promise<RefusedError> {
   const { paymentOrderId, paymentOrderVersionId, results } = request;
   const recorded = await listEvents(
     store,
     results.map(({ eventId }) => eventId),
   );
-  const refused = results
+  const ofKnown = results
     .map((result) => ({
       ...reportOf(result),
       orderBillId: 'orderBillId' in result ? result.orderBillId : null,
       eventId: result.eventId,
       contentDigest: digestOf(eventOf(paymentOrderId, paymentOrderVersionId, result)),
     }))
-    .filter((one) => recorded.get(one.eventId)?.contentDigest !== one.contentDigest)
-    .filter((one) => one.amount === null || amount(one.amount).greaterThan(0));
+    .filter((one) => recorded.get(one.eventId)?.contentDigest !== one.contentDigest);
+  const ofUnknown = unknown.map(({ eventId, reference, amount, paidTime }) => ({
+    outcome: 'PAID' as const,
+    amount,
+    time: paidTime,
+    bankReason: null,
+    reversedEventId: null,
+    orderBillId: null,
+    namedAs: reference!.toWellFormed(),
+    eventId,
+    contentDigest: null,
+  }));
+  const refused = [...ofUnknown, ...ofKnown].filter(
+    (one) => one.amount === null || amount(one.amount).greaterThan(0),
+  );
   // A late result may be sent to the order that has its month now. It is kept with the order of the bill that it names.
   const billIds = refused.flatMap(({ orderBillId }) => orderBillId ?? []);
   const owners = billIds.length === 0 ? [] : await listOrdersOfBills(store, billIds);
@@ -166,7 +188,7 @@ function eventOf(paymentOrderId: string, versionId: string, result: PaymentResul
 
 /**
  * A kept result that is sent again and now fits needs no person any more (RES-2). Its event id finds it even if it now
- * names the bill of a later version.
+ * names the bill of a later version, or has named an unknown one (RES-8).
  */
 async function closeKeptResults(
   tx: Transaction,
@@ -181,7 +203,9 @@ async function closeKeptResults(
   );
   const closed = bookings.flatMap(({ eventId, bill, history }, at) => {
     const ofSameMonth = (byEvent.get(eventId) ?? []).filter(
-      (one) => one.platformStationId === bill.platformStationId && one.billYearMonth === bill.billYearMonth,
+      (one) =>
+        one.namedAs !== null ||
+        (one.platformStationId === bill.platformStationId && one.billYearMonth === bill.billYearMonth),
     );
     const same = [...ofSameMonth, ...history.kept].find(
       (one) => one.status === 'OPEN' && isSameResult(one, reports[at]!),

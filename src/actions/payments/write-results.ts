@@ -39,7 +39,9 @@ import { recordPaymentResults } from './take-payment-results.ts';
 export interface ResultRequest extends ReportedResult {
   /** The version that was published when the row was checked. */
   readonly versionId: string;
-  readonly orderBillId: string;
+  /** Null for a payment of an unknown bill. It has a `refusal` and `namedAs`. */
+  readonly orderBillId: string | null;
+  readonly namedAs?: string;
   /** The row may be an old result, and was accepted only because a person has confirmed it. */
   readonly needsConfirmation: boolean;
   /** The row is a return of a recorded payment. */
@@ -47,6 +49,8 @@ export interface ResultRequest extends ReportedResult {
   /** Why the row does not fit. Then it is only kept for a person. */
   readonly refusal: RowRefusal | null;
 }
+
+type FittingRequest = ResultRequest & { readonly orderBillId: string };
 
 export interface ResultSource {
   readonly paymentOrderId: string;
@@ -66,16 +70,18 @@ export async function writeResults(
   const locked = await lockVersionAndOrder(tx, source.paymentOrderId, requests[0]!.versionId);
   const context = { ...locked, requester: source.requester };
   // Recording and keeping both need guards, which must be locked in one ascending pass.
-  const ids = requests.map(({ orderBillId }) => orderBillId);
+  const ids = requests.flatMap(({ orderBillId }) => orderBillId ?? []);
   await lockGuardsOfBills(tx, await listBillsOfOrder(tx, source.paymentOrderId, ids));
-  const fitting = requests.filter(({ refusal }) => !refusal);
+  const fitting = requests.filter((request): request is FittingRequest => !request.refusal);
   const ends = await recordFitting(tx, context, source, fitting);
   for (const request of requests)
     if (request.refusal) ends.set(request, { outcome: 'REFUSED', refusal: request.refusal });
 
   const misfits = requests.flatMap((request) => {
     const end = ends.get(request)!;
-    return end.outcome === 'REFUSED' && isMisfit([end.refusal]) ? { request, refusal: end.refusal } : [];
+    return end.outcome === 'REFUSED' && (request.orderBillId === null || isMisfit([end.refusal]))
+      ? { request, refusal: end.refusal }
+      : [];
   });
   const refused = misfits.map(({ request }) => ({ ...request, eventId: null, contentDigest: null }));
   const waits = await keepResults(tx, context.order, source.requester.name, refused);
@@ -88,7 +94,7 @@ async function recordFitting(
   tx: Transaction,
   context: OrderContext,
   source: ResultSource,
-  requests: readonly ResultRequest[],
+  requests: readonly FittingRequest[],
 ): Promise<Map<ResultRequest, RowEnd>> {
   const ends = new Map<ResultRequest, RowEnd>();
   if (requests.length === 0) return ends;
@@ -127,7 +133,7 @@ interface Judged {
 async function judgeAgain(
   tx: Transaction,
   { version, order }: OrderContext,
-  requests: readonly ResultRequest[],
+  requests: readonly FittingRequest[],
 ): Promise<Judged[]> {
   const ids = requests.map((request) => request.orderBillId);
   const bills = await listOrderBillsById(tx, version.id, ids);
@@ -140,7 +146,7 @@ async function judgeAgain(
     tx,
     results.map(({ eventId }) => eventId),
   );
-  const endOf = (request: ResultRequest, { eventId }: PaymentResult): RowEnd => {
+  const endOf = (request: FittingRequest, { eventId }: PaymentResult): RowEnd => {
     const { orderBillId, amount, time } = request;
     const state = states.get(orderBillId);
     assert(state !== undefined, `order bill ${orderBillId} is not in version ${version.id}`);
@@ -189,7 +195,7 @@ async function claimFile(
 }
 
 /** The event id is the same in every file, so that a bill takes only one payment or failure from files. */
-function resultOf(request: ResultRequest, history: ResultHistory, now: string): PaymentResult {
+function resultOf(request: FittingRequest, history: ResultHistory, now: string): PaymentResult {
   const { orderBillId, outcome } = request;
   const eventId = `file-${orderBillId}`;
   const time = request.time ?? now;

@@ -135,9 +135,10 @@ export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-re
   async run({ store }, body, { path, operator, request }) {
     for (const result of body.results)
       if (result.outcome === 'REVERSED' || result.outcome === 'RETURNED') checkReason(request, result.reason);
-    const { results, refusal } = await resolveResults(store, body.results);
+    const { results, unknown, refusal } = await resolveResults(store, body.results);
     const sent = { paymentOrderId: path.id, ...body, results };
-    if (refusal !== null) throw await keepRefusedRequest(store, sent, operator, refusal);
+    const unknownPayments = unknown.filter((result) => result.outcome === 'PAID');
+    if (refusal !== null) throw await keepRefusedRequest(store, sent, operator, refusal, unknownPayments);
     return { ...sent, results: await takePaymentResults(store, sent, operator) };
   },
 });

@@ -33,7 +33,10 @@ const unmatchedResult = namedSchema(
       orderNo: text,
       orderBillId: id
         .nullable()
-        .meta({ description: 'Null: a reversal whose payment has not been reported.' }),
+        .meta({
+          description: 'Null: the bill is unknown, or the payment of a reversal has not been reported.',
+        }),
+      namedAs: text.nullable().meta({ description: 'How a payment named its unknown bill; otherwise null.' }),
       billAmount: money.nullable(),
       paidAmount: money.meta({ description: 'The amount that is booked for this order bill now.' }),
       outcome: z.enum(RESULT_OUTCOMES),
@@ -87,6 +90,7 @@ const listResults = list('GET /unmatched-results', {
       column('decidedBy', 'Decided by', '处理人'),
       column('decidedTime', 'Decided at', '处理时间'),
       column('decisionReason', 'Decided because', '处理原因'),
+      column('namedAs', 'Unknown bill or reference', '找不到的账单或参考号'),
     ],
     words: { outcome: RESULT_OUTCOME_WORDS, mismatch: MISMATCH_WORDS, status: UNMATCHED_STATUS_WORDS },
   },

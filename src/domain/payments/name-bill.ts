@@ -1,7 +1,7 @@
 /** Decides which bill of the order a row in a file of payment results is about (PAY-15). */
 import { isId } from '../ids.ts';
 import type { RowRefusal } from '../imports/import.ts';
-import { isWrong, type ResultRow } from './result-claim.ts';
+import { isWrong, type ResultClaim, type ResultRow } from './result-claim.ts';
 import * as why from './result-refusals.ts';
 
 export interface OrderNames {
@@ -58,6 +58,28 @@ export function nameBill<Bill extends BillNames>(
   if (agrees) return { bill, refusals: [] };
   const stationNo = [bill.partnerStationNo, bill.platformStationNo].filter((no) => no !== null).join(' / ');
   return { bill, refusals: [why.billsDisagree({ ...bill, stationNo })] };
+}
+
+const NAME_LENGTH_MAX = 200;
+
+/**
+ * How a row without a bill names it, if the unknown name is the row's only fault; otherwise null (RES-8).
+ * @param refusals those of `nameBill`
+ */
+export function unknownNameOf(
+  row: ResultRow,
+  claim: ResultClaim,
+  refusals: readonly RowRefusal[],
+): string | null {
+  const { reference, orderBillId, partnerStationNo, platformStationNo, billYearMonth } = row.cells;
+  const { unknownReference = null } = row;
+  const isUnknown =
+    refusals[0] === why.NO_SUCH_BILL ||
+    (unknownReference !== null && refusals.every((one) => one === why.BILL_NOT_NAMED));
+  const ownFaults = unknownReference !== null && reference !== null ? 1 : 0;
+  if (!isUnknown || claim.refusals.length > ownFaults) return null;
+  const name = unknownReference ?? orderBillId ?? `${partnerStationNo ?? platformStationNo} ${billYearMonth}`;
+  return name.slice(0, NAME_LENGTH_MAX).toWellFormed();
 }
 
 const ORDER_NO = /^RIPO-(\d+-)?\d+$/i;

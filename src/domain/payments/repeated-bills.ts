@@ -34,6 +34,11 @@ export class RepeatedBills {
     this.#bits.set(bill.orderBillId, bitOf(claim, bill) | (before === undefined ? 0 : before | REPEATED));
   }
 
+  /** Whether no row has named a bill. */
+  get isEmpty(): boolean {
+    return this.#bits.size === 0;
+  }
+
   judge(claim: ResultClaim, { orderBillId }: Bill): RowRefusal[] {
     const bits = this.#bits.get(orderBillId) ?? 0;
     if ((bits & REPEATED) === 0) return [];

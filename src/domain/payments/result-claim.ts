@@ -29,6 +29,8 @@ export interface ResultRow {
   readonly cells: Readonly<Record<ResultColumn, string | null>>;
   /** The cells of the columns that were not read. */
   readonly unread: readonly string[];
+  /** A reference that no payment list has. If it stands in its own column, it is also one of the faults. */
+  readonly unknownReference?: string;
   /** A fault without a column concerns the whole row. */
   readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
 }

@@ -58,7 +58,10 @@ export function isSameResult(one: ReportedResult, other: ReportedResult): boolea
 }
 
 /** A dismissed result stands only for its own repeats. Without a time it would otherwise hide every later payment. */
-export function findKept(result: ReportedResult, { kept }: ResultHistory): KeptResult | undefined {
+export function findKept(
+  result: ReportedResult,
+  { kept }: Pick<ResultHistory, 'kept'>,
+): KeptResult | undefined {
   return kept.find(
     (one) =>
       isSameResult(one, result) && !(one.status === 'DISMISSED' && one.time === null && result.time !== null),

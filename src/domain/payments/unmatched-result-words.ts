@@ -25,4 +25,5 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   FAILED_AFTER_PAYMENT: { en: 'Recorded as paid', zh: '此前已记为付款成功' },
   NO_SUCH_PAYMENT: { en: 'No such payment was recorded', zh: '当时没有对应的付款记录' },
   REFUSED_WITH_OTHERS: { en: 'Refused together with other results', zh: '与其他结果一同被拒绝' },
+  UNKNOWN_BILL: { en: 'The bill or reference is unknown', zh: '找不到对应的账单或参考号' },
 };

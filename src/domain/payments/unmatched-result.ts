@@ -18,5 +18,6 @@ export const MISMATCHES = [
   'FAILED_AFTER_PAYMENT',
   'NO_SUCH_PAYMENT',
   'REFUSED_WITH_OTHERS',
+  'UNKNOWN_BILL',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];

@@ -98,4 +98,5 @@ export const migrations = [
   Migration20261228BulkSums,
   Migration20261228UnusedIndexes,
   Migration20261228OrderFigures,
+  Migration20261228UnusedIndexes,
 ];

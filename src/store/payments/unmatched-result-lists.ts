@@ -44,7 +44,7 @@ export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page
     sql`SELECT ${pick(unmatched, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'paymentOrderId')},
                ${pick(unmatched, 'orderBillId', 'outcome', 'amount', 'resultTime', 'bankReason', 'mismatch')},
                ${pick(unmatched, 'eventId', 'reversedEventId', 'receivedFrom', 'createTime', 'status')},
-               ${pick(unmatched, 'decidedBy', 'decidedTime', 'decisionReason', 'bookedEventId')},
+               ${pick(unmatched, 'decidedBy', 'decidedTime', 'decisionReason', 'bookedEventId', 'namedAs')},
                ${pick(order, 'orderNo')}, ${stationNames}, ${itsBill.amount.as('billAmount')},
                ${paidFor(itsBill)} ${AS.text('paidAmount')}
           FROM ${unmatched} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${order} ON ${order.id} = ${unmatched.paymentOrderId}

@@ -22,7 +22,7 @@ async function read(db: Db, index: Statement, condition: Statement) {
   const rows = await db.many(
     sql`SELECT ${pick(unmatched, 'id', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
                ${pick(unmatched, 'outcome', 'amount', 'resultTime', 'bankReason', 'status', 'createTime')},
-               ${pick(unmatched, 'eventId', 'contentDigest', 'reversedEventId')}
+               ${pick(unmatched, 'eventId', 'contentDigest', 'reversedEventId', 'namedAs')}
           FROM ${unmatched} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${unmatched.id}`,
   );
   return rows.map(({ resultTime, createTime, ...row }) => ({
@@ -55,7 +55,23 @@ export async function listKeptOfEvents(
   );
 }
 
+/** The order's payments of unknown bills that have one of these names. */
+export async function listKeptOfNames(
+  db: Db,
+  orderId: string,
+  names: readonly string[],
+): Promise<StoredResult[]> {
+  if (names.length === 0) return [];
+  return read(
+    db,
+    sql`idx_unmatched_named`,
+    sql`${unmatched.namedAs} IN (${names}) AND ${unmatched.paymentOrderId} = ${orderId}`,
+  );
+}
+
 export interface NewUnmatchedResult extends ReportedResult {
+  /** Only for a payment of an unknown bill. */
+  readonly namedAs?: string | null;
   readonly bill: BillOfOrder | null;
   readonly eventId: string | null;
   readonly contentDigest: string | null;
@@ -75,6 +91,7 @@ export async function insertUnmatchedResults(
     orderBillId: bill?.orderBillId ?? null,
     platformStationId: bill?.platformStationId ?? null,
     billYearMonth: bill?.billYearMonth ?? null,
+    namedAs: result.namedAs ?? null,
     outcome: result.outcome,
     amount: result.amount,
     resultTime: time === null ? null : toDatetime(time),
