@@ -28,7 +28,7 @@ import type { UserRole } from '../domain/users/user-role.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { setLanguage } from '../http/language.ts';
-import type { SecretKey } from '../http/secret-box.ts';
+import type { SecretKey } from '../store/secret-box.ts';
 import { getOperator } from './access/authenticate.ts';
 import type { SessionKeys } from './access/session.ts';
 import type { Operator } from './access/signed-in.ts';

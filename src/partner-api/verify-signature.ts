@@ -19,10 +19,10 @@ import {
 } from '../domain/partners/request-signature.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors/errors.ts';
-import { openSecret, type SecretKey } from '../http/secret-box.ts';
 import type { Db } from '../store/db.ts';
 import type { CredentialOwner } from '../store/partners/credentials.ts';
 import { spendNonce } from '../store/partners/request-nonces.ts';
+import { openSecret, type SecretKey } from '../store/secret-box.ts';
 import { partnerOf } from './authenticate.ts';
 
 export interface SigningSettings {

@@ -6,7 +6,7 @@ import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { Failure } from '../../src/errors/errors.ts';
-import { openSecret, type SecretKey, sealSecret } from '../../src/http/secret-box.ts';
+import { openSecret, type SecretKey, sealSecret } from '../../src/store/secret-box.ts';
 
 const keyOf = (name: string): SecretKey => ({ name, key: createSecretKey(randomBytes(32)) });
 
