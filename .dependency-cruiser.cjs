@@ -67,11 +67,13 @@ const mayImport = {
 /** The actions of a subject use those of another one only along these edges. */
 const actionsMayUse = {
   pushes: ['ledger'],
-  payments: ['ledger', 'stations'],
+  ledger: ['events'],
+  payments: ['ledger', 'stations', 'events'],
   stations: ['ledger'],
   bulk: ['ledger'],
   partners: ['ledger'],
   messages: ['inspection'],
+  events: ['messages'],
 };
 
 const layers = Object.entries(mayImport).map(([part, others]) => ({

@@ -149,6 +149,7 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
     },
     signing: { secretKeys: env.ROOFTALLY_SECRET_KEYS ?? [], windowMs: env.ROOFTALLY_SIGNATURE_WINDOW_MS },
     messages: messagesOf(env),
+    callbackNetworks: env.ROOFTALLY_CALLBACK_NETWORKS ?? [],
     tracing: tracingOf(env),
   };
 }

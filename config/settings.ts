@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
 import { certificateFile, databaseAddress, redisAddress } from './addresses.ts';
 import { tracingVariables } from './tracing.ts';
-import { publicAddress, webhookAddresses, webhookSecrets } from './webhooks.ts';
+import { callbackNetworks, publicAddress, webhookAddresses, webhookSecrets } from './webhooks.ts';
 
 // Schemas for kinds of variables. `why` is the explanation that an operator gets for a value below `min`.
 const positive = (defaultValue: number) => z.coerce.number().int().positive().default(defaultValue);
@@ -122,7 +122,7 @@ const secrets = {
   ROOFTALLY_SECRET_KEYS: secretKeys()
     .optional()
     .describe(
-      "Keys that encrypt the partners' signing secrets, each as `name:base64` of 32 bytes, with commas. The first key encrypts; all of them can decrypt.",
+      'Keys that encrypt the signing secrets of partners and callbacks, each as `name:base64` of 32 bytes, with commas. The first key encrypts; all of them can decrypt.',
     ),
   ROOFTALLY_SIGNATURE_WINDOW_MS: positive(300_000).describe(
     'Largest difference between the time in a signed request and the time of the database.',
@@ -234,6 +234,11 @@ const messages = {
     60_000,
     'DingTalk and WeCom take 20 messages a minute, and DingTalk then none for ten minutes',
   ).describe('Shortest time between two messages to a webhook; at least 5000.'),
+  ROOFTALLY_CALLBACK_NETWORKS: callbackNetworks()
+    .optional()
+    .describe(
+      'Private or loopback networks to which [callbacks](events.md#allowed-addresses) may connect, such as `10.2.0.0/16,127.0.0.1/32`. Without it, they go only to public addresses.',
+    ),
 };
 
 const formerNames = {
@@ -253,7 +258,7 @@ export const SETTING_GROUPS: Readonly<Record<string, Readonly<Record<string, z.Z
   Pushes: pushes,
   'Workers and scheduler': work,
   Retention: retention,
-  Messages: messages,
+  'Messages and callbacks': messages,
   Traces: tracingVariables,
   'Former names': formerNames,
 };

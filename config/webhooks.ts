@@ -167,3 +167,15 @@ export function publicAddress() {
     return z.NEVER;
   });
 }
+
+/** Reads networks such as `10.2.0.0/16`, several with blanks or commas between them. */
+export function callbackNetworks() {
+  const network = z.union([z.cidrv4(), z.cidrv6()]);
+  return z
+    .string()
+    .transform((text) => text.split(/[\s,]+/).filter((entry) => entry !== ''))
+    .refine(
+      (entries) => entries.every((entry) => network.safeParse(entry).success),
+      'must be networks like 10.2.0.0/16 or 127.0.0.1/32, with blanks or commas between them',
+    );
+}

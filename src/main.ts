@@ -4,6 +4,7 @@
  *
  * Each started part adds its clean-up step to a list. So a start that fails halfway closes exactly what it has opened.
  */
+
 import type { Redis } from 'ioredis';
 import type { DestinationStream, Logger } from 'pino';
 import { accountActor, fullRefreshActor } from '../actors/account-shard.ts';
@@ -20,6 +21,10 @@ import type { Config } from '../config/config.ts';
 import { mikroOrmOptions, SERVER_SILENCE_TIMEOUT_MS } from '../config/mikro-orm.config.ts';
 import { routeOf } from '../queues/route.ts';
 import { Waker } from '../queues/wake.ts';
+import { announceCompletion } from './actions/events/announce.ts';
+import { forgetEvents } from './actions/events/jobs/forget-events.ts';
+import { publishEvents } from './actions/events/jobs/publish-events.ts';
+import { sendCallbacks } from './actions/events/jobs/send-callbacks.ts';
 import { rules } from './actions/inspection/all.ts';
 import { chooseScheduledScope, inspect } from './actions/inspection/inspect.ts';
 import { inspectRegularly } from './actions/inspection/jobs/inspect.ts';
@@ -390,7 +395,10 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
       // The log has no amounts: in a push with one bill they would show what its household gets.
       log.info({ pushId, number, state, rows, exceptions: exceptions.rows }, 'push complete');
     },
-    ...(hasWebhooks ? { announce: (tx, push) => announcePush(tx, webhooks, push) } : {}),
+    announce: async (tx, push) => {
+      await announceCompletion(tx, push);
+      if (hasWebhooks) await announcePush(tx, webhooks, push);
+    },
   });
   const messages = sendMessages({ ...config.messages, wording: config.messages });
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
@@ -400,12 +408,17 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
     mendDueTimes(),
     findForgottenPushes(),
     completions,
+    publishEvents(scanIntervalMs),
+    sendCallbacks(scanIntervalMs, {
+      secretKeys: config.signing.secretKeys,
+      networks: config.callbackNetworks,
+    }),
     findInvalidSessions(),
     forgetNonces(),
     forgetWrongPasswords(),
     askPreRentChecks(),
     inspection,
-    ...(config.retention.enabled ? [retention] : []),
+    ...(config.retention.enabled ? [retention, forgetEvents()] : []),
     ...(hasWebhooks ? [messages, forgetMessages()] : []),
     ...monitoring.jobs,
   ];

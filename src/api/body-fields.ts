@@ -5,6 +5,7 @@ import { isBlank } from '../domain/blank-text.ts';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
 import { isId } from '../domain/ids.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
+import { PARTNER_REASON_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { IS_BLANK, MUST_BE_ID, MUST_BE_MONTH, message } from './schema-texts.ts';
 
 const MONTHS_MAX = 240;
@@ -33,6 +34,9 @@ export const visibleText = (lengthMax: number) =>
     .refine((text) => text === '' || !isBlank(text), IS_BLANK);
 /** For a reason that is also stored in a short column. Others use `reasonForAudit`. */
 export const reason = visibleText(255);
+export const partnerReason = visibleText(PARTNER_REASON_LENGTH_MAX)
+  .optional()
+  .meta({ description: 'Visible to the partner, unlike `reason`.' });
 /** The sender gives each audit result or payment result such an id, so that a repeated result is recorded only once. */
 export const eventId = z.string().regex(
   /^[\x21-\x7e]{1,64}$/,

@@ -42,6 +42,8 @@ import { type ListFile, type PageQuery, type PageSizes, serveList } from './serv
 export interface Services {
   /** The keys that encrypt signing secrets. Without them, no API key can have a signing secret (ING-10). */
   readonly secretKeys?: readonly SecretKey[] | undefined;
+  /** The private and loopback networks to which callbacks may connect (EVT-6). Default: none. */
+  readonly callbackNetworks?: readonly string[] | undefined;
   /** How long a manual run of tasks waits for their results (ENG-4). Default: the engine's 30 s. */
   readonly runWaitMaxMs?: number | undefined;
   /** If undefined, the API has no list of leases. */

@@ -1,7 +1,10 @@
 /** All routes of the operators' API, in the order of the OpenAPI document. */
+
 import { listAudit } from './audit/operations.ts';
 import { BULK_ACTION_ROUTES } from './bulk/bulk-actions.ts';
 import { BULK_COMMAND_ROUTES } from './bulk/bulk-commands.ts';
+import { CALLBACK_ROUTES } from './events/callbacks.ts';
+import { listEvents } from './events/events.ts';
 import { IMPORT_KIND_ROUTES } from './imports/import-kinds.ts';
 import { IMPORT_ROW_ROUTES } from './imports/import-rows.ts';
 import { IMPORT_ROUTES } from './imports/imports.ts';
@@ -57,6 +60,8 @@ const DECLARED = [
   ...RETENTION_ROUTES,
   ...PARTNER_ROUTES,
   ...CREDENTIAL_ROUTES,
+  listEvents,
+  ...CALLBACK_ROUTES,
   ...MAPPING_ROUTES,
   ...PUSH_ROUTES,
   ...LEDGER_ROUTES,

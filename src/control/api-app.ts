@@ -78,6 +78,7 @@ function mountOperatorsApi(
     adminToken: config.http.adminToken,
     consoleSecret,
     secretKeys: config.signing.secretKeys,
+    callbackNetworks: config.callbackNetworks,
     homePath: HOME_PATH,
     leases: { redis, prefix: config.redisPrefix },
     wakeQueues: waker.queues,

@@ -1,5 +1,7 @@
 /** Reads query parameters strictly: a value that cannot be understood is refused, not guessed. */
+
 import type { Request } from 'express';
+import { isId } from '../domain/ids.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors/errors.ts';
 
@@ -30,6 +32,13 @@ export function readFlag(request: Request, name: string, fallback: boolean): boo
   if (value === null) return fallback;
   if (value !== 'true' && value !== 'false') throw malformed(name, TRUE_OR_FALSE);
   return value === 'true';
+}
+
+/** Reads an id that an earlier answer has given. @throws RefusedError 400 */
+export function readId(request: Request, name: string): string | null {
+  const value = readText(request, name);
+  if (value !== null && !isId(value)) throw malformed(name, AS_RETURNED);
+  return value;
 }
 
 /** Reads a whole number from 1 to `max`. A larger number counts as `max`. @throws RefusedError 400 */

@@ -3,8 +3,10 @@
  * is described in `src/control/openapi.ts`. Functions such as `postPush` only describe a route; its handler is
  * registered in `partner-router.ts`. After a change, run `npm run contracts`.
  */
+
 import type { RequestHandler } from 'express';
 import type { z } from 'zod';
+import { VERIFICATIONS } from '../domain/ledger/verification.ts';
 import {
   billLinesSchema,
   pushSchema,
@@ -24,9 +26,11 @@ import {
 } from '../http/openapi-parts.ts';
 import {
   acceptedPushSchema,
+  billResultsSchema,
   completenessSchema,
   coverageSchema,
   dryRunSchema,
+  eventListSchema,
   problemSchema,
   pushListSchema,
   rowTracesSchema,
@@ -42,6 +46,8 @@ const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   Coverage: coverageSchema,
   RowTraces: rowTracesSchema,
   PushList: pushListSchema,
+  BillResults: billResultsSchema,
+  EventList: eventListSchema,
   Completeness: completenessSchema,
   Problem: problemSchema,
   Status: statusSchema,
@@ -60,12 +66,15 @@ export function openApiDocument(): Json {
     security: [{ partnerKey: [] }],
     tags: [
       { name: 'pushes', description: 'Send bills and follow their processing.' },
+      { name: 'results', description: 'Verdicts, payments and events.' },
       { name: 'operation', description: 'Health checks.' },
     ],
     paths: {
       '/api/v1/pushes': { post: postPush(), get: listPushes() },
       '/api/v1/pushes/{pushId}': { get: getPush() },
       '/api/v1/pushes/{pushId}/bills': { get: listBills() },
+      '/api/v1/bills': { get: listBillResults() },
+      '/api/v1/events': { get: listEvents() },
       '/api/v1/completeness': { get: getCompleteness() },
       '/healthz': { get: getHealth() },
       '/readyz': { get: getReadiness() },
@@ -266,6 +275,48 @@ function listBills(): Json {
         ...COMMON_PROBLEMS,
         404: 'You have no push with this id.',
         410: 'The bills of this push were deleted after the retention time. The summary is kept.',
+      }),
+    },
+  };
+}
+
+function listBillResults(): Json {
+  return {
+    operationId: 'listBillResults',
+    tags: ['results'],
+    summary: 'List your bills with verdict, paid amount and returned payments',
+    parameters: [
+      query('month', 'YYYY-MM. Required with `returned`, and without `partnerStationNo` and `eventId`.'),
+      query('partnerStationNo', 'Only bills of this station.'),
+      query('eventId', 'Only the bills that this event names.'),
+      query('verdict', 'Only bills with this verdict.', { type: 'string', enum: VERIFICATIONS }),
+      query('returned', 'True: only bills with a returned payment.', { type: 'boolean', default: false }),
+      ...paging(),
+      ...signatureHeaders(),
+    ],
+    responses: {
+      200: reply('A page of bills, newest first.', 'BillResults'),
+      ...problems({
+        400: 'A query parameter is missing, invalid or unknown.',
+        ...COMMON_PROBLEMS,
+        404: 'You have no event with this id that names bills.',
+      }),
+    },
+  };
+}
+
+function listEvents(): Json {
+  return {
+    operationId: 'listEvents',
+    tags: ['results'],
+    summary: 'List your events, oldest first; the cursor is the id of the last event that you have',
+    parameters: [...paging(), ...signatureHeaders()],
+    responses: {
+      200: reply('A page of events.', 'EventList'),
+      ...problems({
+        400: 'A query parameter is invalid or unknown.',
+        ...COMMON_PROBLEMS,
+        410: 'Events after this cursor were deleted after the retention time.',
       }),
     },
   };

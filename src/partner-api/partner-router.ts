@@ -1,11 +1,14 @@
 /** The partner API. Every route needs the partner's key and shows only the partner's own data (ING-1). */
+
 import { type Request, Router } from 'express';
 import { refuseOtherMethods } from '../http/answer-errors.ts';
 import { authenticatePartner, partnerOf } from './authenticate.ts';
 import { limitConcurrency } from './concurrency-limit.ts';
 import { getCompleteness } from './get-completeness.ts';
 import { getPush } from './get-push.ts';
+import { listOwnBillResults } from './list-bill-results.ts';
 import { listBills } from './list-bills.ts';
+import { listOwnEvents } from './list-events.ts';
 import { listOwnPushes } from './list-pushes.ts';
 import { type IngestDependencies, postPush } from './push/post-push.ts';
 import { limitRate } from './rate-limit.ts';
@@ -42,6 +45,14 @@ export function partnerRouter(dependencies: PartnerApiDependencies): Router {
   router
     .route('/pushes/:pushId/bills')
     .get(listBills(dependencies.store))
+    .all(refuseOtherMethods(['GET']));
+  router
+    .route('/bills')
+    .get(listOwnBillResults(dependencies.store))
+    .all(refuseOtherMethods(['GET']));
+  router
+    .route('/events')
+    .get(listOwnEvents(dependencies.store))
     .all(refuseOtherMethods(['GET']));
   router
     .route('/completeness')

@@ -2,8 +2,11 @@
  * Schemas of the partner API's answers, for its OpenAPI description. A test checks real answers against them (ING-10).
  * A row is one bill of a push. After a change, run `npm run contracts`.
  */
+
 import { z } from 'zod';
+import { partnerEventSchema } from '../domain/events/event.ts';
 import { POSITIVE_ID_PATTERN } from '../domain/ids.ts';
+import { VERIFICATIONS } from '../domain/ledger/verification.ts';
 import { COMPLETED_STATES, PUSH_STATES } from '../domain/pushes/funnel.ts';
 import { FUNNEL_STAGES, Place, type PlaceName } from '../domain/pushes/place.ts';
 import { PUSH_CODES } from '../domain/pushes/push-outcome.ts';
@@ -202,6 +205,39 @@ export const pushListSchema = z.strictObject({
 const stations = z.strictObject({ stations: count });
 
 /** Which stations have sent their bill for a month. */
+const partnerReason = nullableText.meta({ description: 'Null: no reason was written for you.' });
+
+export const billResultsSchema = z.strictObject({
+  items: z.array(
+    z.strictObject({
+      billId: id,
+      partnerStationNo: z.string(),
+      billYearMonth: z.string(),
+      pushId: id.meta({ description: 'The push whose values the bill has now.' }),
+      rent: money,
+      verdict: z
+        .enum(VERIFICATIONS)
+        .meta({ description: 'UNQUALIFIED: rejected; correct it and push it again.' }),
+      rejection: z.strictObject({ time: instant.nullable(), reason: partnerReason }).nullable(),
+      paidAmount: z
+        .string()
+        .regex(/^-?[0-9]+\.[0-9]{2}$/)
+        .meta({ description: 'CNY, after returns, reversals, refunds and offsets.' }),
+      paidTime: instant.nullable().meta({ description: 'Of the last payment that was not taken back.' }),
+      returns: z.array(
+        z.strictObject({
+          amount: money.nullable().meta({ description: 'Null: the payment itself was never recorded.' }),
+          time: instant,
+          reason: partnerReason,
+        }),
+      ),
+    }),
+  ),
+  nextCursor: cursor,
+});
+
+export const eventListSchema = z.strictObject({ items: z.array(partnerEventSchema), nextCursor: cursor });
+
 export const completenessSchema = z.strictObject({
   month: z.string(),
   asOf: instant,

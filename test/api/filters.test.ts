@@ -30,6 +30,9 @@ const UNMATCHED_VALUES = [
 const WITHOUT_ROWS = [
   '/users',
   '/program-tokens',
+  '/events',
+  '/callbacks',
+  '/callback-deliveries',
   '/leases',
   '/findings',
   '/payment-orders/{id}/doubtful-bills',

@@ -32,12 +32,15 @@ describe('the jobs of a scheduler process', () => {
       'find-forgotten-pushes': 5_000,
       // Uses the interval of the scan.
       'number-completions': 101,
+      'publish-events': 101,
+      'send-callbacks': 101,
       'find-invalid-sessions': 10_000,
       'forget-nonces': 60_000,
       'forget-wrong-passwords': 60_000,
       'ask-pre-rent-checks': 5_000,
       inspect: 102,
       'remove-old-rows': 103,
+      'forget-events': 60_000,
       'send-messages': 2_000,
       'forget-messages': 600_000,
       figures: 1,
@@ -47,6 +50,7 @@ describe('the jobs of a scheduler process', () => {
   it('RET-1 the removal of old rows can be turned off, and jobs for messages need a webhook', () => {
     expect(intervalsOf({ ROOFTALLY_RETENTION_ENABLED: 'false' })).to.not.have.any.keys(
       'remove-old-rows',
+      'forget-events',
       'send-messages',
       'forget-messages',
     );

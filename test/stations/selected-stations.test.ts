@@ -40,6 +40,9 @@ const WITHOUT_STATIONS = [
   '/leases',
   '/users',
   '/program-tokens',
+  '/events',
+  '/callbacks',
+  '/callback-deliveries',
 ];
 
 describe('control: lists by pasted station numbers', () => {

@@ -6,8 +6,10 @@ import type { z } from 'zod';
 import type { DeclaredRoute } from '../../src/api/routes.ts';
 import type {
   acceptedPushSchema,
+  billResultsSchema,
   completenessSchema,
   coverageSchema,
+  eventListSchema,
   pushListSchema,
   rowTracesSchema,
 } from '../../src/partner-api/reply-schemas.ts';
@@ -80,13 +82,17 @@ export type PartnerBodyOf<Path extends string> = PartnerAnswerAt<WithoutQuery<Pa
 
 type PartnerAnswerAt<Path> = Path extends '/api/v1/pushes'
   ? z.output<typeof pushListSchema>
-  : Path extends '/api/v1/completeness'
-    ? z.output<typeof completenessSchema>
-    : Path extends `/api/v1/pushes/${string}/bills${string}`
-      ? z.output<typeof rowTracesSchema>
-      : Path extends `/api/v1/pushes/${string}`
-        ? z.output<typeof coverageSchema>
-        : UnknownBody;
+  : Path extends '/api/v1/bills'
+    ? z.output<typeof billResultsSchema>
+    : Path extends '/api/v1/events'
+      ? z.output<typeof eventListSchema>
+      : Path extends '/api/v1/completeness'
+        ? z.output<typeof completenessSchema>
+        : Path extends `/api/v1/pushes/${string}/bills${string}`
+          ? z.output<typeof rowTracesSchema>
+          : Path extends `/api/v1/pushes/${string}`
+            ? z.output<typeof coverageSchema>
+            : UnknownBody;
 
 /** The answer to a push, or to its dry run. */
 export type AcceptedBody = z.output<typeof acceptedPushSchema> & { readonly dryRun?: true };

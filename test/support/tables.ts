@@ -21,6 +21,7 @@ import {
   Task,
   TaskStopRequest,
 } from '../../src/store/entities/engine.ts';
+import { Callback, CallbackDelivery, PublishedEvent } from '../../src/store/entities/event.ts';
 import { FileImport, FileImportRow } from '../../src/store/entities/import.ts';
 import {
   PartnerAccount,
@@ -135,4 +136,7 @@ export const Tasks = alias(Task);
 export const Users = alias(ConsoleUserTable);
 export const Versions = alias(PaymentOrderVersionTable);
 export const WebhookTurns = alias(WebhookTurn);
+export const PublishedEvents = alias(PublishedEvent);
+export const Callbacks = alias(Callback);
+export const Deliveries = alias(CallbackDelivery);
 export const WrongPasswords = alias(WrongPassword);

@@ -69,7 +69,7 @@ describe('control: roles', () => {
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
       [/ \/(own-stations|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
-      [/ \/(users|partners|program-tokens)/, 'admin'],
+      [/ \/(users|partners|program-tokens|callback)/, 'admin'],
       [/^POST \/imports/, 'clerk', 'operator'],
     ];
     for (const [route, roles] of rolesOfRoutes())

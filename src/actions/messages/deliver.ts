@@ -6,6 +6,8 @@ import { FORMATS, type ReplyResult, type Request, type Webhook } from './formats
 import type { News } from './news.ts';
 
 export const SEND_TIMEOUT_MS = 10_000;
+/** Longer than sending takes, so that there is time to store the result. */
+export const SEND_LEASE_MS = 3 * SEND_TIMEOUT_MS;
 const ANSWER_BYTES_MAX = 64 * 1024;
 const ANSWER_LENGTH_MAX = 300;
 /** Shorter parts of an address, such as `send`, are ordinary words and not keys. */

@@ -103,14 +103,15 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
   json: {
     bytesMax: 1_000_000,
     rateLimitPauseMs: MINUTE_MS,
-    write: ({ id, message, type, data }, { url, secret }, nowMs) => {
+    write: ({ id, message, type, data }, webhook, nowMs) => {
       const text = message.lines.map((line) => line.text).join('\n');
       const timestamp = new Date(nowMs).toISOString();
-      const request = post(url, { type, timestamp, data: { title: message.title, text, ...data } });
-      const seconds = String(Math.floor(nowMs / 1000));
-      const signature = secret === null ? {} : standardSignature(secret, `${id}.${seconds}.${request.body}`);
-      const headers = { 'webhook-id': id, 'webhook-timestamp': seconds, ...signature };
-      return { ...request, headers: { ...request.headers, ...headers } };
+      return standardRequest(
+        id,
+        { type, timestamp, data: { title: message.title, text, ...data } },
+        webhook,
+        nowMs,
+      );
     },
     judge: (status) => ({
       outcome: isSuccess(status) ? 'delivered' : outcomeOf(status),
@@ -149,6 +150,20 @@ function signedAddress({ url, secret }: Webhook, nowMs: number): string {
 function signatureInBody(secret: string, nowMs: number): { timestamp: string; sign: string } {
   const timestamp = String(Math.floor(nowMs / 1000));
   return { timestamp, sign: createHmac('sha256', `${timestamp}\n${secret}`).digest('base64') };
+}
+
+/** A request as Standard Webhooks define it. Callbacks have this format too. */
+export function standardRequest(
+  id: string,
+  content: object,
+  { url, secret }: Pick<Webhook, 'url' | 'secret'>,
+  nowMs: number,
+): Request {
+  const request = post(url, content);
+  const seconds = String(Math.floor(nowMs / 1000));
+  const signature = secret === null ? {} : standardSignature(secret, `${id}.${seconds}.${request.body}`);
+  const headers = { 'webhook-id': id, 'webhook-timestamp': seconds, ...signature };
+  return { ...request, headers: { ...request.headers, ...headers } };
 }
 
 function standardSignature(secret: string, signed: string): { 'webhook-signature': string } {

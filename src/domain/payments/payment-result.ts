@@ -33,6 +33,8 @@ export type PaymentResult =
       /** If it is missing, the whole payment came back. */
       readonly amount?: string | undefined;
       readonly reason?: string | undefined;
+      /** The reason that the partner may read (EVT-9). */
+      readonly partnerReason?: string | undefined;
       readonly returnedTime: string;
     }
   | {

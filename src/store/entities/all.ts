@@ -5,6 +5,7 @@ import * as console from './console.ts';
 import * as difference from './difference.ts';
 import * as differingBill from './differing-bill.ts';
 import * as engine from './engine.ts';
+import * as event from './event.ts';
 import * as fileImport from './import.ts';
 import * as income from './income.ts';
 import * as inspection from './inspection.ts';
@@ -38,6 +39,7 @@ export const entities = [
   ...Object.values(inspection),
   ...Object.values(console),
   ...Object.values(message),
+  ...Object.values(event),
   ...Object.values(fileImport),
   ...Object.values(user),
   ...Object.values(bulk),

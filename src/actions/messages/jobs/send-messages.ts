@@ -24,13 +24,11 @@ import {
   takeTurn,
 } from '../../../store/messages/messages.ts';
 import type { Wording } from '../compose.ts';
-import { deliver, SEND_TIMEOUT_MS, type SendResult } from '../deliver.ts';
+import { deliver, SEND_LEASE_MS, type SendResult } from '../deliver.ts';
 import { FORMATS, type Webhook } from '../formats.ts';
 import type { News } from '../news.ts';
 
 const RUN_EVERY_MS = 2_000;
-/** Longer than sending takes, so that there is time to store the result. */
-const TURN_LEASE_MS = 3 * SEND_TIMEOUT_MS;
 /** A refused batch is set aside after this many attempts. If it was set aside before, one attempt is enough. */
 const REFUSALS_MAX = 3;
 /** How long a batch is set aside. Doubled each time, up to an hour. */
@@ -80,7 +78,7 @@ async function sendNext(
 ): Promise<void> {
   const { store, observer } = engine;
   if (!(await hasWaitingMessages(store, webhook.name))) return;
-  const batch = await store.transaction('take messages', (tx) => takeTurn(tx, webhook.name, TURN_LEASE_MS));
+  const batch = await store.transaction('take messages', (tx) => takeTurn(tx, webhook.name, SEND_LEASE_MS));
   if (batch === null) return;
   if (delivered.get(webhook.name) !== batch.batchNo) {
     const delivery = { id: `rooftally-${batch.id}`, news: batch.news as News[], repeated: batch.inDoubt };

@@ -36,7 +36,7 @@ export interface CompletionOptions {
   readonly everyMs: number;
   /** Called after the commit, so that a reported completion is always stored. */
   readonly onCompleted: (completion: NumberedCompletion) => void;
-  /** Stores messages to people in the same transaction (MSG-1). */
+  /** Stores the event and messages to people in the same transaction (EVT-1, MSG-1). */
   readonly announce?: (tx: Transaction, completion: NumberedCompletion) => Promise<void>;
 }
 

@@ -1,0 +1,23 @@
+/**
+ * Stores the address of a callback together with its signing secret. Both are credentials, so they are encrypted if the
+ * installation has secret keys (EVT-7).
+ */
+import { openSecret, type SecretKey, sealSecret } from '../../store/secret-box.ts';
+
+export interface Target {
+  readonly url: string;
+  /** `whsec_` and the base64 of the key. */
+  readonly secret: string;
+}
+
+const contextOf = (feedId: string) => `callback of feed ${feedId}`;
+
+export function sealTarget([key]: readonly SecretKey[], feedId: string, target: Target): string {
+  const text = JSON.stringify(target);
+  return key === undefined ? text : sealSecret([key], Buffer.from(text), contextOf(feedId));
+}
+
+/** @throws Failure `SECRET_KEY_MISSING` */
+export function openTarget(keys: readonly SecretKey[], feedId: string, stored: string): Target {
+  return JSON.parse(stored.startsWith('{') ? stored : openSecret(keys, stored, contextOf(feedId)).toString());
+}

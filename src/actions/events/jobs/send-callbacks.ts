@@ -1,0 +1,68 @@
+/**
+ * Sends events to callbacks (EVT-5). Each callback has a loop of its own with one request at a time, and nothing waits
+ * for it. So a slow receiver delays no other receiver and no other job, and holds no connection to the database.
+ *
+ * An attempt is stored before its request, and its result after it. If the process dies in between, the delivery is
+ * due again when the attempt's lease ends.
+ */
+import { retryDelayMs } from '../../../domain/events/delivery.ts';
+import type { Engine } from '../../../engine/engine.ts';
+import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
+import { Failure } from '../../../errors/errors.ts';
+import { findCallback } from '../../../store/events/callbacks.ts';
+import {
+  beginAttempt,
+  endAttemptIfLatest,
+  listCallbacksWithDueDeliveries,
+} from '../../../store/events/deliveries.ts';
+import { findEvent } from '../../../store/events/events.ts';
+import { SEND_LEASE_MS } from '../../messages/deliver.ts';
+import { type CallbackSettings, postCallback } from '../post-callback.ts';
+
+export function sendCallbacks(everyMs: number, settings: CallbackSettings): BackgroundJob {
+  const sending = new Map<string, Promise<void>>();
+  const serve = async (engine: Engine, callbackId: string): Promise<void> => {
+    try {
+      // A failure ends the loop until the next run, so a receiver that is down gets at most one request in each run.
+      while (!engine.stopping.aborted && (await deliverNext(engine, callbackId, settings)));
+    } catch (error) {
+      engine.observer.warn(`scheduler: callback ${callbackId}`, error);
+    } finally {
+      sending.delete(callbackId);
+    }
+  };
+  return {
+    name: 'send-callbacks',
+    everyMs,
+    runOnce: async (engine) => {
+      for (const id of await listCallbacksWithDueDeliveries(engine.store))
+        if (!sending.has(id) && !engine.stopping.aborted) sending.set(id, serve(engine, id));
+    },
+    settled: async () => {
+      await Promise.all(sending.values());
+    },
+  };
+}
+
+/** @returns whether an event was delivered */
+async function deliverNext(
+  { store, observer }: Engine,
+  callbackId: string,
+  settings: CallbackSettings,
+): Promise<boolean> {
+  const callback = await findCallback(store, callbackId);
+  if (callback === null) return false;
+  const attempt = await store.transaction('begin delivery', (tx) =>
+    beginAttempt(tx, callbackId, SEND_LEASE_MS),
+  );
+  const event = attempt === null ? null : await findEvent(store, callback.feedId, attempt.eventId);
+  if (attempt === null || event === null) return false;
+  const { isDelivered, answer } = await postCallback(callback, event, settings);
+  if (!isDelivered) observer.warn(`callback ${callbackId}`, new Failure('CALLBACK_FAILED', answer));
+  const delayMs = retryDelayMs(attempt.ageMs);
+  const state = isDelivered ? 'DELIVERED' : delayMs === null ? 'FAILED' : 'PENDING';
+  const isLatest = await store.transaction('end delivery', (tx) =>
+    endAttemptIfLatest(tx, attempt, { state, answer, delayMs: delayMs ?? 0 }),
+  );
+  return isDelivered && isLatest;
+}

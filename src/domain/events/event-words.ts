@@ -1,0 +1,33 @@
+/** Words for the types of events, and for the states and answers of their deliveries. */
+import type { Words } from '../words.ts';
+import type { DeliveryState } from './delivery.ts';
+import type { EventType } from './event.ts';
+
+export const EVENT_TYPE_WORDS: Words<EventType> = {
+  'push.completed': { en: 'Push completed', zh: '推送处理完毕' },
+  'bills.rejected': { en: 'Bills rejected', zh: '账单不合格' },
+  'bills.paid': { en: 'Bills paid', zh: '账单已付款' },
+  'bills.returned': { en: 'Payments returned', zh: '付款被退票' },
+  'bills.reversed': { en: 'Payments reversed', zh: '付款已冲销' },
+  'order.awaiting_audit': { en: 'Order waits for its audit', zh: '付款单待审核' },
+  'payment_list.ready': { en: 'Payment list ready', zh: '付款清单已生成' },
+  'results.unmatched': { en: 'Results wait for a person', zh: '付款结果待人工处理' },
+};
+
+export const DELIVERY_STATE_WORDS: Words<DeliveryState> = {
+  PENDING: { en: 'Waiting', zh: '待送达' },
+  DELIVERED: { en: 'Delivered', zh: '已送达' },
+  FAILED: { en: 'Given up', zh: '已放弃' },
+};
+
+/** The frequent reasons why a callback got no response. Others are shown by their code. */
+export const NO_RESPONSE_WORDS: Words = {
+  ADDRESS_NOT_ALLOWED: { en: 'The settings do not allow this address', zh: '系统设置不允许该地址' },
+  TIMEOUT: { en: 'No response in time', zh: '应答超时' },
+  ECONNREFUSED: { en: 'Connection refused', zh: '连接被拒绝' },
+  ENOTFOUND: { en: 'Unknown host name', zh: '域名无法解析' },
+  SECRET_KEY_MISSING: {
+    en: 'The key that encrypts the secret is not configured',
+    zh: '未配置解密所需的密钥',
+  },
+};

@@ -1,0 +1,65 @@
+/**
+ * Events tell programs what has happened (EVT-1). Each belongs to one feed: that of a partner, or that of the company.
+ * An event has ids and counts, and neither names nor amounts (EVT-3).
+ */
+import { z } from 'zod';
+import { NO_PARTNER, POSITIVE_ID_PATTERN } from '../ids.ts';
+import { COMPLETED_STATES } from '../pushes/funnel.ts';
+
+/** A partner's feed has the partner's id. */
+export const COMPANY_FEED = NO_PARTNER;
+export const EVENTS_KEPT_DAYS = 30;
+
+const id = z.string().regex(POSITIVE_ID_PATTERN);
+const count = z.int().min(0);
+const bills = { bills: count, billIds: z.array(id) };
+const order = { partnerOrgId: id, paymentOrderId: id, orderNo: z.string() };
+const version = { ...order, paymentOrderVersionId: id, bills: count };
+
+function eventOf<const Type extends string, Data extends z.ZodRawShape>(
+  type: Type,
+  description: string,
+  data: Data,
+) {
+  return z
+    .strictObject({
+      id: id.meta({ description: 'Ascending, but not consecutive. Send the last one as `cursor`.' }),
+      type: z.literal(type),
+      timestamp: z.iso.datetime({ precision: 3 }).meta({ description: 'When it happened, in UTC.' }),
+      data: z.strictObject(data),
+    })
+    .meta({ description });
+}
+
+export const partnerEventSchema = z.discriminatedUnion('type', [
+  eventOf('push.completed', 'No bill of the push is in progress. After a retry, it completes again.', {
+    pushId: id,
+    completion: count,
+    state: z.enum(COMPLETED_STATES),
+    bills: count,
+    exceptions: count,
+  }),
+  eventOf('bills.rejected', 'The bills are not paid as they are.', bills),
+  eventOf('bills.paid', 'Payments were recorded for the bills, in full or in part.', bills),
+  eventOf('bills.returned', 'The bank has returned payments of the bills.', bills),
+  eventOf('bills.reversed', 'Payments of the bills were recorded by mistake, and were taken back.', bills),
+]);
+
+export const companyEventSchema = z.discriminatedUnion('type', [
+  eventOf('order.awaiting_audit', 'A version of a payment order waits for its audit.', version),
+  eventOf('payment_list.ready', 'The payment list of an order can be downloaded.', version),
+  eventOf('results.unmatched', 'Payment results do not fit, and wait for a person.', {
+    ...order,
+    results: count,
+  }),
+]);
+
+export type FeedEvent = z.output<typeof partnerEventSchema | typeof companyEventSchema>;
+export type EventType = FeedEvent['type'];
+
+export const EVENT_TYPES = [...partnerEventSchema.options, ...companyEventSchema.options].map(
+  ({ shape }) => shape.type.value,
+) as [EventType, ...EventType[]];
+
+/** An event before it has its place in a feed. */
+export type EventContent<Event = FeedEvent> = Event extends FeedEvent ? Pick<Event, 'type' | 'data'> : never;

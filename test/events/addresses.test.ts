@@ -1,0 +1,128 @@
+/**
+ * The guards of callbacks (EVT-6). Other addresses than that of this file's receiver are given only to pure functions.
+ * Every request, and every answer of the resolver, names the receiver, so a broken guard reaches nothing else.
+ */
+import { expect } from 'chai';
+import { callbackNetworks } from '../../config/webhooks.ts';
+import { sealTarget } from '../../src/actions/events/callback-target.ts';
+import { type CallbackSettings, postCallback } from '../../src/actions/events/post-callback.ts';
+import { isAllowedAddress, namesForbiddenAddress } from '../../src/domain/events/address.ts';
+import { retryDelayMs } from '../../src/domain/events/delivery.ts';
+import { type CallbackReceiver, LOOPBACK, refusing, startCallbackReceiver } from './receiver.ts';
+
+describe('events: decisions about callbacks', () => {
+  const PUBLIC = ['93.184.216.34', '2606:4700::1', '::ffff:93.184.216.34'];
+  const INTERNAL = ['10.2.3.4', '172.16.0.1', '192.168.1.1', '127.0.0.1', '100.64.0.1', '::1', 'fd00::1'];
+  const MAPPED = ['::ffff:10.2.3.4', '::ffff:7f00:1'];
+  const NEVER = [
+    ...[
+      '0.0.0.0',
+      '169.254.1.1',
+      '224.0.0.1',
+      '255.255.255.255',
+      '240.0.0.1',
+      '::',
+      'fe80::1',
+      'fec0::1',
+      'ff02::1',
+    ],
+    // IPv4 inside IPv6: mapped, compatible, translated, NAT64 (two prefixes), 6to4 and Teredo.
+    ...['::ffff:169.254.1.1', '::a02:304', '::ffff:0:a02:304', '64:ff9b::a02:304', '64:ff9b:1::a02:304'],
+    ...['2002:a02:304::', '2001:0:a02:304::', 'nonsense', ''],
+  ];
+  const allowedWith = (networks: readonly string[]) =>
+    [...PUBLIC, ...INTERNAL, ...MAPPED, ...NEVER].filter((address) => isAllowedAddress(address, networks));
+
+  it('EVT-6 internal addresses need a network in the settings, and some can never be allowed', () => {
+    expect(allowedWith([])).to.deep.equal(PUBLIC);
+    expect(allowedWith(['10.2.0.0/16', '::1/128'])).to.deep.equal([
+      ...PUBLIC,
+      '10.2.3.4',
+      '::1',
+      '::ffff:10.2.3.4',
+    ]);
+    expect(allowedWith(['0.0.0.0/0', '::/0'])).to.deep.equal([...PUBLIC, ...INTERNAL, ...MAPPED]);
+  });
+
+  it('EVT-6 an address in a URL is recognised in every spelling', () => {
+    const hosts = [
+      '127.0.0.1',
+      '127.1',
+      '2130706433',
+      '0x7f.0.0.1',
+      '0177.0.0.1',
+      '127.0.0.1.',
+      '[::ffff:127.0.0.1]',
+    ];
+    for (const host of hosts) {
+      expect(namesForbiddenAddress(new URL(`http://${host}/`), []), host).to.equal(true);
+      expect(namesForbiddenAddress(new URL(`http://${host}/`), [LOOPBACK]), host).to.equal(false);
+    }
+    expect(namesForbiddenAddress(new URL('https://erp.example.com/'), [])).to.equal(false);
+  });
+
+  it('EVT-6 the setting takes only networks', () => {
+    expect(callbackNetworks().parse('10.2.0.0/16, fd00::/8')).to.deep.equal(['10.2.0.0/16', 'fd00::/8']);
+    for (const wrong of ['10.2.0.1', '10.2.0.0/33', 'erp.example.com', 'true'])
+      expect(callbackNetworks().safeParse(wrong).success, wrong).to.equal(false);
+  });
+
+  it('EVT-5 the delay doubles from five seconds to an hour, and the last attempt is after three days', () => {
+    const seconds = [0];
+    for (let delayMs = retryDelayMs(0); delayMs !== null; delayMs = retryDelayMs(seconds.at(-1)! * 1_000))
+      seconds.push(seconds.at(-1)! + delayMs / 1_000);
+    expect(seconds.slice(0, 5)).to.deep.equal([0, 5, 10, 20, 40]);
+    expect(seconds.at(-1)! - seconds.at(-2)!).to.equal(3_600);
+    expect(seconds.at(-1)! / 3_600).to.be.within(72, 73);
+  });
+});
+
+describe('events: the request of a callback', () => {
+  let receiver: CallbackReceiver;
+  beforeEach(async () => {
+    receiver = await startCallbackReceiver();
+  });
+  afterEach(() => receiver.close());
+
+  async function post(host: string, settings: Omit<CallbackSettings, 'secretKeys'>): Promise<string> {
+    const target = sealTarget([], '1', { url: `http://${host}:${receiver.port}/`, secret: receiver.secret });
+    return (await postCallback({ feedId: '1', target }, { id: '5' }, { secretKeys: [], ...settings })).answer;
+  }
+
+  it('EVT-6 no connection is opened to an address that is not allowed, given directly or by a name', async () => {
+    for (const host of ['127.0.0.1', '[::ffff:127.0.0.1]'])
+      expect(await post(host, { networks: [] }), host).to.equal('ADDRESS_NOT_ALLOWED');
+    for (const address of ['127.0.0.1', '::ffff:127.0.0.1'])
+      expect(await post('localhost', { networks: ['::1/128'], resolve: async () => [address] })).to.equal(
+        'ADDRESS_NOT_ALLOWED',
+      );
+    expect(receiver.connections).to.equal(0);
+  });
+
+  it('EVT-6 each request resolves the name once, and is checked although the one before was allowed', async () => {
+    let lookups = 0;
+    const resolve = async () => {
+      lookups++;
+      return ['127.0.0.1'];
+    };
+    expect(await post('localhost', { networks: [LOOPBACK], resolve })).to.equal('HTTP 204');
+    expect(await post('localhost', { networks: [], resolve })).to.equal('ADDRESS_NOT_ALLOWED');
+    expect({ lookups, connections: receiver.connections }).to.deep.equal({ lookups: 2, connections: 1 });
+  });
+
+  it('EVT-6 a redirect is not followed, and only the status or the code of an error is kept', async () => {
+    const networks = [LOOPBACK];
+    receiver.intercept = refusing(307, { location: receiver.url });
+    expect(await post('127.0.0.1', { networks })).to.equal('HTTP 307');
+    expect(receiver.connections).to.equal(1);
+    // This body never ends.
+    receiver.intercept = (response) => response.writeHead(200).write('…') || true;
+    expect(await post('127.0.0.1', { networks })).to.equal('HTTP 200');
+    receiver.intercept = refusing(101, { connection: 'upgrade', upgrade: 'other' });
+    expect(await post('127.0.0.1', { networks })).to.match(/^(NO_RESPONSE|ECONNRESET)$/);
+    const unknown = Object.assign(new Error('localhost is unknown'), { code: 'ENOTFOUND' });
+    expect(await post('localhost', { networks, resolve: () => Promise.reject(unknown) })).to.equal(
+      'ENOTFOUND',
+    );
+  });
+});
