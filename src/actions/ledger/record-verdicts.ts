@@ -2,9 +2,11 @@
  * Records verdicts: that bills are verified or unqualified. This changes what is payable, so it also refreshes the
  * bills' accounts (DEC-8).
  */
+
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
 import type { DifferenceOfBill } from '../../store/payments/payment-facts.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { announceRejections } from '../events/announce.ts';
 import { refreshAccounts } from './refresh-accounts.ts';
 
 type Verdict = VerdictToWrite & DifferenceOfBill & { readonly partnerOrgId: string };
@@ -20,6 +22,7 @@ export async function recordVerdicts(
   verdicts: readonly Verdict[],
 ): Promise<string[]> {
   await writeVerdicts(tx, verdicts, origin === 'AUDIT' ? 'AUDIT' : 'CLERK');
+  await announceRejections(tx, verdicts);
   const taskCodes: string[] = [];
   for (const [partnerOrgId, ofPartner] of Map.groupBy(verdicts, (verdict) => verdict.partnerOrgId))
     taskCodes.push(...(await refreshAccounts(tx, origin, partnerOrgId, ofPartner)));

@@ -15,6 +15,7 @@ import { faultOfVerdict, type VerdictFault, type VerdictRequest } from '../../do
 import { andOthers, type Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
+import { listBillsWithNewReason } from '../../store/events/partner-reasons.ts';
 import { DIFFERENCE_AMOUNTS } from '../../store/ledger/difference-of-bill.ts';
 import { saveDifferingVerifications } from '../../store/ledger/differing-verifications.ts';
 import {
@@ -117,8 +118,11 @@ async function verifyAndRecord(
   bills: BillsById,
   actor: string,
 ): Promise<Verified> {
+  const withNewReason = await listBillsWithNewReason(tx, requests);
   const changed = requests.filter(
-    (requested) => !alreadyHasVerdict(bills.get(requested.partnerBillId)!, requested),
+    (requested) =>
+      withNewReason.has(requested.partnerBillId) ||
+      !alreadyHasVerdict(bills.get(requested.partnerBillId)!, requested),
   );
   const taskCodes = await writeVerifications(tx, changed, bills);
   await saveDifferingVerifications(
@@ -269,6 +273,7 @@ function operationOf(requested: VerdictRequest, bill: VerifiableBill, actor: str
     after: {
       partnerQueryStatus: requested.partnerQueryStatus,
       acceptNo: requested.acceptNo,
+      partnerReason: requested.partnerReason,
       ...(isDespiteDifference(requested, bill) ? differenceOf(bill) : {}),
     },
     reason: requested.reason,

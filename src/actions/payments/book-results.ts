@@ -20,6 +20,7 @@ import {
 import type { OrderRow, VersionRow } from '../../store/payments/payment-orders.ts';
 import { attachBill, listKeptOfEvents } from '../../store/payments/unmatched-results.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { announceBookings } from '../events/announce.ts';
 import { refreshAccounts } from '../ledger/refresh-accounts.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
 import { reduceWriteOffs } from './reduce-write-offs.ts';
@@ -146,6 +147,7 @@ export async function writeBookings(
     order.id,
     bookings.flatMap(({ failure }) => failure ?? []),
   );
+  await announceBookings(tx, order.partnerOrgId, bookings);
   await attachEarlyReversals(
     tx,
     order.id,

@@ -4,6 +4,7 @@
  *
  * Protected by: the order, which the caller has locked, and the guards of the platform stations.
  */
+
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import {
   findEarlyReturn,
@@ -32,6 +33,7 @@ import {
 } from '../../store/payments/unmatched-results.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { announceUnmatchedResults } from '../events/announce.ts';
 import { attachEarlyReversals } from './book-results.ts';
 
 export interface RefusedResult extends ReportedResult {
@@ -111,6 +113,7 @@ export async function keepResults(
     return true;
   });
   await insertUnmatchedResults(tx, order, receivedFrom, fresh);
+  await announceUnmatchedResults(tx, order, fresh.length);
   await attachEarlyReversals(
     tx,
     order.id,

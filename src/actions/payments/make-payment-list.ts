@@ -33,6 +33,7 @@ import {
 } from '../../store/payments/sent-orders.ts';
 import { findOpenRevision } from '../../store/payments/sessions.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { announceVersion } from '../events/announce.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
 import { lockVersionAndOrder, requirePublishedVersion } from './events.ts';
 import { refuse } from './refusals.ts';
@@ -126,6 +127,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
     after: { paymentOrderVersionId, items, amount },
     reason: null,
   });
+  await announceVersion(tx, 'payment_list.ready', order, { paymentOrderVersionId, bills: items });
   return 'MADE';
 }
 

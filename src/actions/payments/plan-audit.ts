@@ -3,11 +3,13 @@
  * plan records the number and the amount of the published version's bills.
  */
 
+import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import type { ClaimedTask, TaskResult } from '../../engine/stage-handler.ts';
 import { AuditPlan } from '../../store/entities/payment.ts';
 import { storeVersionFigures } from '../../store/payments/order-figures.ts';
 import { sumOrderBills } from '../../store/payments/payment-orders.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { announceVersion } from '../events/announce.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
 
@@ -20,6 +22,8 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
   await storeVersionFigures(tx, order.id, version.id);
   order.startAudit(version);
+  if (isCurrentVersion(order, version))
+    await announceVersion(tx, 'order.awaiting_audit', order, { paymentOrderVersionId: version.id, bills });
   // The phase has one step, so it stores no cursor.
   progress.advance(task, NO_LAST_ITEM, bills);
   progress.finish(task);

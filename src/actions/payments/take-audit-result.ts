@@ -37,7 +37,11 @@ export interface AuditResult {
   readonly paymentOrderId: string;
   readonly paymentOrderVersionId: string;
   readonly result: AuditDecision;
-  readonly unqualifiedBills: readonly { readonly orderBillId: string; readonly reason: string }[];
+  readonly unqualifiedBills: readonly {
+    readonly orderBillId: string;
+    readonly reason: string;
+    readonly partnerReason?: string | undefined;
+  }[];
   /** The reason for the whole result. A person who rejects an order must give one. */
   readonly reason: string | null;
 }
@@ -135,7 +139,7 @@ async function disqualify(
 ): Promise<void> {
   if (bills.length === 0) return;
   const differences = await listDifferencesOfBills(tx, order.partnerOrgId, bills);
-  const reasons = new Map(audit.unqualifiedBills.map((bill) => [bill.orderBillId, bill.reason]));
+  const reasons = new Map(audit.unqualifiedBills.map((bill) => [bill.orderBillId, bill]));
   await recordVerdicts(
     tx,
     'AUDIT',
@@ -144,7 +148,7 @@ async function disqualify(
       partnerOrgId: order.partnerOrgId,
       ...requireDifference(bill, differences),
       partnerQueryStatus: 'UNQUALIFIED',
-      reason: reasons.get(bill.orderBillId)!,
+      ...reasons.get(bill.orderBillId)!,
     })),
   );
   // The bill locks are released later, by the task that this creates.

@@ -4,6 +4,7 @@
  *
  * Each result has an event id. A result that was recorded before gets its first answer again, and changes nothing.
  */
+
 import { amount } from '../../domain/money.ts';
 import { type PaymentResult, reportOf } from '../../domain/payments/payment-result.ts';
 import {
@@ -19,6 +20,7 @@ import { listEvents } from '../../store/payments/payment-facts.ts';
 import { lockOrder } from '../../store/payments/payment-orders.ts';
 import { decideIfOpen, listKeptOfEvents } from '../../store/payments/unmatched-results.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { saveReturnReasons } from '../events/announce.ts';
 import { type Booking, type OrderContext, type PaymentAnswer, writeBookings } from './book-results.ts';
 import { digestOf, findAnswers, type IncomingEvent, lockVersionAndOrder, storeAnswers } from './events.ts';
 import { keepResults } from './keep-results.ts';
@@ -159,6 +161,7 @@ export async function recordPaymentResults(
   if (newResults.length > 0) {
     const bookings = await planResults(tx, context, newResults);
     await writeBookings(tx, context, bookings);
+    await saveReturnReasons(tx, newResults);
     const reports = newResults.map((result) => reported.get(result.eventId) ?? reportOf(result));
     await closeKeptResults(tx, context, reports, bookings);
     const newAnswers = new Map(bookings.map(({ eventId, answer }) => [eventId, answer]));

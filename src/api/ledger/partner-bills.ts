@@ -131,18 +131,24 @@ export const verificationTotalsRoute = show('GET /verification-totals', {
   },
 });
 
-const verdict = z.strictObject({
-  partnerBillId: fields.id,
-  /** The order number of the push that the clerk saw. If the bill was pushed again since, the verdict is refused. */
-  acceptNo: fields.id,
-  /** The verdict. */
-  partnerQueryStatus: z.enum(VERDICTS),
-  reason: fields.reason.nullable().default(null),
-  shown: z.string().max(64).optional().meta({
-    description:
-      '`comparison.shown` of the bill. If our own bill or the verdict has changed since, the answer is 409.',
-  }),
-});
+const verdict = z
+  .strictObject({
+    partnerBillId: fields.id,
+    /** The order number of the push that the clerk saw. If the bill was pushed again since, the verdict is refused. */
+    acceptNo: fields.id,
+    /** The verdict. */
+    partnerQueryStatus: z.enum(VERDICTS),
+    reason: fields.reason.nullable().default(null),
+    partnerReason: fields.partnerReason,
+    shown: z.string().max(64).optional().meta({
+      description:
+        '`comparison.shown` of the bill. If our own bill or the verdict has changed since, the answer is 409.',
+    }),
+  })
+  .refine((one) => one.partnerReason === undefined || one.partnerQueryStatus === 'UNQUALIFIED', {
+    error: message({ en: 'is only for a rejection', zh: '仅用于不合格的账单' }),
+    path: ['partnerReason'],
+  });
 
 /** The body is a single verdict, or a list of them. Either all verdicts are saved or none. */
 export const verifyBillsRoute = command('POST /verifications', {

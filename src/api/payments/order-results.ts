@@ -33,7 +33,13 @@ export const auditResultRoute = command('POST /payment-orders/{id}/audit-results
     paymentOrderVersionId: fields.id,
     result: z.enum(AUDIT_DECISIONS),
     unqualifiedBills: z
-      .array(z.strictObject({ orderBillId: fields.id, reason: fields.reason }))
+      .array(
+        z.strictObject({
+          orderBillId: fields.id,
+          reason: fields.reason,
+          partnerReason: fields.partnerReason,
+        }),
+      )
       .max(BILLS_MAX)
       .refine(
         (bills) => new Set(bills.map((bill) => bill.orderBillId)).size === bills.length,
@@ -104,6 +110,7 @@ const resultSchema = z
       reason: fields.reason
         .optional()
         .meta({ description: 'Why, in the bank’s words. People who are signed in must give one.' }),
+      partnerReason: fields.partnerReason,
       returnedTime: paidTime,
     }),
   ])

@@ -42,6 +42,8 @@ export interface VerdictRequest {
   readonly acceptNo: string;
   readonly partnerQueryStatus: Verdict;
   readonly reason: string | null;
+  /** The reason of a rejection that the partner may read (EVT-9). */
+  readonly partnerReason?: string | undefined;
   /** `BillToVerify.shown` at the time when the clerk saw the bill. If absent, this is not checked. */
   readonly shown?: string | undefined;
 }

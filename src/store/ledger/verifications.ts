@@ -119,6 +119,8 @@ export interface VerdictToWrite {
   readonly diffId: string;
   readonly partnerQueryStatus: string;
   readonly reason: string | null;
+  /** The reason of a rejection that the partner may read (EVT-9). */
+  readonly partnerReason?: string | undefined;
 }
 
 /**
