@@ -4,7 +4,6 @@
  *
  * Each started part adds its clean-up step to a list. So a start that fails halfway closes exactly what it has opened.
  */
-
 import type { Redis } from 'ioredis';
 import type { DestinationStream, Logger } from 'pino';
 import { accountActor, fullRefreshActor } from '../actors/account-shard.ts';

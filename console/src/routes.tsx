@@ -65,6 +65,10 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./partners/partner-page.tsx')).PartnerPage }),
         },
         {
+          path: 'callbacks',
+          lazy: async () => ({ Component: (await import('./events/callbacks-page.tsx')).CallbacksPage }),
+        },
+        {
           path: 'imports',
           lazy: async () => ({ Component: (await import('./imports/imports-page.tsx')).ImportsPage }),
         },

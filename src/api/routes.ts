@@ -1,5 +1,4 @@
 /** All routes of the operators' API, in the order of the OpenAPI document. */
-
 import { listAudit } from './audit/operations.ts';
 import { BULK_ACTION_ROUTES } from './bulk/bulk-actions.ts';
 import { BULK_COMMAND_ROUTES } from './bulk/bulk-commands.ts';

@@ -1,5 +1,4 @@
 /** Reads query parameters strictly: a value that cannot be understood is refused, not guessed. */
-
 import type { Request } from 'express';
 import { isId } from '../domain/ids.ts';
 import type { Text } from '../domain/text.ts';

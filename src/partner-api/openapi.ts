@@ -3,7 +3,6 @@
  * is described in `src/control/openapi.ts`. Functions such as `postPush` only describe a route; its handler is
  * registered in `partner-router.ts`. After a change, run `npm run contracts`.
  */
-
 import type { RequestHandler } from 'express';
 import type { z } from 'zod';
 import { VERIFICATIONS } from '../domain/ledger/verification.ts';

@@ -1,5 +1,4 @@
 /** The partner API. Every route needs the partner's key and shows only the partner's own data (ING-1). */
-
 import { type Request, Router } from 'express';
 import { refuseOtherMethods } from '../http/answer-errors.ts';
 import { authenticatePartner, partnerOf } from './authenticate.ts';

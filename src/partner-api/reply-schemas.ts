@@ -2,7 +2,6 @@
  * Schemas of the partner API's answers, for its OpenAPI description. A test checks real answers against them (ING-10).
  * A row is one bill of a push. After a change, run `npm run contracts`.
  */
-
 import { z } from 'zod';
 import { partnerEventSchema } from '../domain/events/event.ts';
 import { POSITIVE_ID_PATTERN } from '../domain/ids.ts';

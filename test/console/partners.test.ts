@@ -1,12 +1,13 @@
 /** Admins and operators manage partners, their keys and their stations in the console, in a real browser. */
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
+import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
 import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
-import { askControlOrThrow, billOf, push, untilDone } from '../support/rooftally.ts';
+import { askControlOrThrow, billOf, push, until, untilDone } from '../support/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -88,7 +89,10 @@ describe('console: partners', () => {
 
   before(async function () {
     this.timeout(START_TIMEOUT_MS);
-    world = await startConsoleWorld({ withPushes: false });
+    world = await startConsoleWorld({
+      withPushes: false,
+      environment: { ROOFTALLY_CALLBACK_NETWORKS: LOOPBACK },
+    });
   });
   after(() => world?.stop());
 
@@ -392,6 +396,67 @@ describe('console: partners', () => {
     await assign('Roof', 'Not read');
     await page.getByText('Say below what the columns mean.').waitFor();
     await context.close();
+  });
+
+  it('EVT-5 EVT-9 an admin creates, tests and replays a callback, and a clerk explains a rejection to the partner', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const { url, store } = world.system;
+    const { partnerOrgId, key } = await createPartner(url, '9400');
+    const receiver = await startCallbackReceiver();
+    const { page, open, context } = await world.visit({ locale: 'en-GB' });
+    const dialog = page.getByRole('dialog');
+    const click = (within: Page | Locator, name: string) =>
+      within.getByRole('button', { name, exact: true }).first().click();
+    const act = async (name: string, fill = async () => {}) => {
+      await click(page, name);
+      await fill();
+      await click(dialog, name);
+    };
+    try {
+      await open('/partners');
+      await page.getByRole('link', { name: 'Callbacks' }).click();
+      await page.getByText('There is no callback yet.').waitFor();
+      await act('New callback', async () => {
+        await choose(dialog.getByRole('combobox'), 'Partner 9400');
+        await dialog.getByLabel('Address').fill(receiver.url);
+      });
+      receiver.secret = (await dialog.getByText(/^whsec_/).textContent())!;
+      await click(dialog, 'I have saved it');
+      await act('Test');
+      await page.getByText('The test event was delivered (HTTP 204)').waitFor();
+
+      const { partnerStationNo, partnerStationId } = await makeMapping(store, partnerOrgId);
+      const { body } = await push(url, key, [
+        { partnerStationNo, partnerStationId: partnerStationId!, bills: [billOf('2026-09')] },
+      ]);
+      await untilDone(url, key, body.pushId, PUSH_DEADLINE_MS);
+      await open(`/bills?partnerOrgId=${partnerOrgId}&billYearMonth=2026-09`);
+      await click(page.getByRole('row'), 'Verify');
+      await dialog.getByRole('radio').last().check();
+      await dialog.getByLabel('Explanation for the partner').fill('No such contract');
+      await dialog.getByLabel('Reason', { exact: true }).fill('Ask Ms Lin');
+      await page.screenshot({ path: '/tmp/events-reject.png', animations: 'disabled' });
+      await dialog.getByRole('button', { name: /^Save/ }).click();
+      await until('both events', PUSH_DEADLINE_MS, async () => receiver.received.length === 3 || null);
+      const bills = await fetch(`${url}/api/v1/bills?month=2026-09`, {
+        headers: { authorization: `Bearer ${key}` },
+      });
+      expect(await bills.json()).to.have.nested.property('items[0].rejection.reason', 'No such contract');
+
+      await open('/callbacks');
+      await page.getByRole('row').filter({ hasText: 'Bills rejected' }).getByText('HTTP 204').waitFor();
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+      await page.screenshot({ path: '/tmp/events-page.png' });
+      await act('Replay');
+      await until('the replay', PUSH_DEADLINE_MS, async () => receiver.received.length === 4 || null);
+      expect(receiver.received[3]).to.deep.equal(receiver.received[2]);
+      await dialog.waitFor({ state: 'hidden' });
+      await act('Delete');
+      await page.getByText('There is no callback yet.').waitFor();
+    } finally {
+      await context.close();
+      await receiver.close();
+    }
   });
 });
 

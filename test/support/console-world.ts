@@ -65,7 +65,7 @@ export interface ConsoleWorld {
 }
 
 /** @param withPushes false: load only the example's stations, partners and own bills, which takes a few seconds */
-export async function startConsoleWorld({ withPushes = true } = {}): Promise<ConsoleWorld> {
+export async function startConsoleWorld({ withPushes = true, environment = {} } = {}): Promise<ConsoleWorld> {
   await promisify(execFile)(process.execPath, [join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
   const program = await findBrowser({
     root: join(PROJECT_FOLDER, '.stack'),
@@ -74,7 +74,7 @@ export async function startConsoleWorld({ withPushes = true } = {}): Promise<Con
   });
   // Most of the time this system is idle. Scanning for due work less often saves the processor for the browser.
   const system = await startTestSystem({
-    environment: FULL_RUN ? {} : { ROOFTALLY_SCAN_INTERVAL_MS: '1000' },
+    environment: { ...(FULL_RUN ? {} : { ROOFTALLY_SCAN_INTERVAL_MS: '1000' }), ...environment },
   });
   const pushIds = await pushExample(system, withPushes);
   // In the full run, a second process shares the work that people start.

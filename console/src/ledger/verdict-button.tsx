@@ -4,6 +4,7 @@ import { App, type ButtonProps, Flex, Radio, Table } from 'antd';
 import { useState } from 'react';
 import { VERDICTS, type Verdict } from '../../../src/domain/ledger/verification.ts';
 import { type PartnerBill, verifyBills } from '../api/client.ts';
+import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
@@ -41,6 +42,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
   // The list may reload behind the dialog. The verdict is for the figures with which the dialog was opened.
   const [shown, setShown] = useState(bills);
   const [verdict, setVerdict] = useState<Verdict | null>(null);
+  const [partnerReason, setPartnerReason] = useState('');
   const only = shown.length === 1 ? shown[0]! : null;
   const save = async (reason: string) => {
     const verifications = shown.map(({ id, acceptNo, comparison }) => ({
@@ -49,6 +51,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       shown: comparison!.shown,
       partnerQueryStatus: verdict!,
       reason: reason === '' ? null : reason,
+      ...(verdict === 'UNQUALIFIED' ? optionalPartnerReason(partnerReason) : {}),
     }));
     try {
       await verifyBills({ body: { verifications } });
@@ -77,6 +80,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       successText={words.saved}
       onOpen={() => {
         setShown(bills);
+        setPartnerReason('');
         setVerdict(bills.every(isPlain) ? 'VERIFIED' : null);
       }}
       run={save}
@@ -89,6 +93,9 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
             onChange={({ target }) => setVerdict(target.value as Verdict)}
             options={VERDICTS.map((value) => ({ value, label: words.choices[value] }))}
           />
+          {verdict === 'UNQUALIFIED' ? (
+            <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
+          ) : null}
         </Flex>
       }
     />

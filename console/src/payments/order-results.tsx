@@ -15,6 +15,7 @@ import {
   takePaymentResults,
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
+import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
@@ -44,6 +45,7 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
   // No result is preselected: the auditor must decide.
   const [result, setResult] = useState<AuditDecision | null>(null);
   const [unqualifiedReason, setUnqualifiedReason] = useState('');
+  const [partnerReason, setPartnerReason] = useState('');
   const [eventId, setEventId] = useState('');
   const hasSubmitted = useHasSubmitted(order);
   if (order.auditStatus !== 'PENDING') return null;
@@ -59,12 +61,14 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
       onOpen={() => {
         setResult(null);
         setUnqualifiedReason('');
+        setPartnerReason('');
         setEventId(newEventId());
       }}
       run={async (reason) => {
         const unqualifiedBills = unqualified.map(({ orderBillId }) => ({
           orderBillId,
           reason: unqualifiedReason.trim(),
+          ...optionalPartnerReason(partnerReason),
         }));
         const body = {
           eventId,
@@ -103,6 +107,9 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
                 />
               )}
             </Field>
+          )}
+          {unqualified.length === 0 ? null : (
+            <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
           )}
         </Flex>
       }

@@ -3,6 +3,7 @@ import { DatePicker, Flex, Input } from 'antd';
 import { useState } from 'react';
 import { BANK_REASON_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { type StationMonth, takePaymentResults } from '../api/client.ts';
+import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
@@ -35,6 +36,7 @@ function ReturnButton({ payment }: PaymentProps) {
   const [eventId, setEventId] = useState('');
   const [date, setDate] = useState(nowInShanghai());
   const [reason, setReason] = useState('');
+  const [partnerReason, setPartnerReason] = useState('');
   const { paymentOrderId, paymentOrderVersionId, orderBillId, amount } = payment;
   return (
     <ActionButton
@@ -48,12 +50,16 @@ function ReturnButton({ payment }: PaymentProps) {
         setEventId(newEventId());
         setDate(nowInShanghai());
         setReason('');
+        setPartnerReason('');
       }}
       run={() => {
         // A bank's notice has only the day, so its later report of the same return counts as a repeat.
         const returnedTime = instantOf(date.startOf('day'));
         const result = { eventId, outcome: 'RETURNED', orderBillId, amount, reason, returnedTime } as const;
-        const body = { paymentOrderVersionId, results: [result] };
+        const body = {
+          paymentOrderVersionId,
+          results: [{ ...result, ...optionalPartnerReason(partnerReason) }],
+        };
         return takePaymentResults({ path: { id: paymentOrderId }, body, throwOnError: true });
       }}
       about={
@@ -81,6 +87,7 @@ function ReturnButton({ payment }: PaymentProps) {
               />
             )}
           </Field>
+          <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
         </Flex>
       }
     />

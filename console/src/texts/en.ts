@@ -1,6 +1,7 @@
 /** All English texts of the console; the entries are those of `zh.ts`. */
 import * as audit from '../audit/texts-en.ts';
 import * as bulk from '../bulk/texts-en.ts';
+import * as events from '../events/texts-en.ts';
 import * as imports from '../imports/texts-en.ts';
 import * as inspection from '../inspection/texts-en.ts';
 import * as ledger from '../ledger/texts-en.ts';
@@ -104,6 +105,7 @@ export const en: Texts = {
   },
   ...audit,
   ...bulk,
+  ...events,
   ...imports,
   ...inspection,
   ...ledger,

@@ -4,6 +4,7 @@
  */
 import * as audit from '../audit/texts-zh.ts';
 import * as bulk from '../bulk/texts-zh.ts';
+import * as events from '../events/texts-zh.ts';
 import * as imports from '../imports/texts-zh.ts';
 import * as inspection from '../inspection/texts-zh.ts';
 import * as ledger from '../ledger/texts-zh.ts';
@@ -105,6 +106,7 @@ export const zh = {
   },
   ...audit,
   ...bulk,
+  ...events,
   ...imports,
   ...inspection,
   ...ledger,

@@ -2,7 +2,6 @@
  * Records verdicts: that bills are verified or unqualified. This changes what is payable, so it also refreshes the
  * bills' accounts (DEC-8).
  */
-
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
 import type { DifferenceOfBill } from '../../store/payments/payment-facts.ts';
 import type { Transaction } from '../../store/transaction.ts';

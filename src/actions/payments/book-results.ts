@@ -3,7 +3,6 @@
  * release of the bills, the refresh of their accounts, and the answers for their senders. The caller has decided that
  * they are to be booked, and has locked the version, the order and the guards.
  */
-
 import type { LockReleaseReason } from '../../domain/payments/lock-release.ts';
 import { PAYMENT_REASONS, reversalOf } from '../../domain/payments/payment-result.ts';
 import type { BookedPayment } from '../../domain/payments/result-history.ts';

@@ -4,7 +4,6 @@
  *
  * Protected by: the order, which the caller has locked, and the guards of the platform stations.
  */
-
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import {
   findEarlyReturn,

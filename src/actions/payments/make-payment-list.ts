@@ -8,7 +8,6 @@
  *
  * Protected by: version and order. Every result, submit and release of the order locks the order, too.
  */
-
 import { BEFORE_FIRST_ID } from '../../domain/ids.ts';
 import { ORDER_BILL_IDS_MAX } from '../../domain/payments/lock-release.ts';
 import { newReference } from '../../domain/payments/payment-reference.ts';

@@ -4,7 +4,6 @@
  *
  * Each result has an event id. A result that was recorded before gets its first answer again, and changes nothing.
  */
-
 import { amount } from '../../domain/money.ts';
 import { type PaymentResult, reportOf } from '../../domain/payments/payment-result.ts';
 import {

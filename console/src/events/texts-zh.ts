@@ -1,0 +1,56 @@
+/** Chinese texts for callbacks, and for the reasons that partners may read. */
+import {
+  DELIVERY_STATE_WORDS,
+  EVENT_TYPE_WORDS,
+  NO_RESPONSE_WORDS,
+} from '../../../src/domain/events/event-words.ts';
+import { wordsIn } from '../../../src/domain/words.ts';
+
+export const callbacks = {
+  title: '回调',
+  about: '把事件发送到合作方或公司其他系统的地址。未送达的事件会重试三天。',
+  empty: '还没有回调。没有回调时，程序也可以通过接口读取事件。',
+  audience: '对象',
+  event: '事件',
+  company: '公司系统',
+  partner: '合作方',
+  receiver: '接收方',
+  actions: '操作',
+  create: '新建回调',
+  createAbout: '合作方只收到自己的推送和账单事件。公司系统收到付款单、付款清单和不符的付款结果事件。',
+  url: '地址',
+  urlHint: '保存后只显示域名和端口，因为地址中可能含有密钥。',
+  created: '回调已创建',
+  shownOnce: '签名密钥只显示这一次。请通过安全的方式交给接收方。',
+  secret: '签名密钥',
+  close: '我已保存',
+  change: '更改地址',
+  changeAbout: '签名密钥不变，待送达的事件将发送到新地址。',
+  remove: '删除',
+  removeTitle: (origin: string) => `删除到 ${origin} 的回调`,
+  removeAbout: '待送达的事件不再发送，发送记录不再显示。事件仍可通过接口读取。',
+  test: '测试',
+  testTitle: (origin: string) => `向 ${origin} 发送测试事件`,
+  testAbout: '发送一条已签名的测试事件，最多等待 10 秒。',
+  testPassed: (answer: string) => `测试事件已送达（${answer}）`,
+  testFailed: (answer: string) => `测试事件未送达：${answer}`,
+  replayAll: '重发未送达',
+  replayAllAbout: '立即发送所有待送达和已放弃的事件，并重新重试三天。',
+  replay: '重发',
+  replayAbout: '再次发送该事件。事件编号不变，接收方可据此识别重复。',
+  deliveries: '发送记录',
+  noDeliveries: '没有发送记录。记录保留 30 天。',
+  time: '时间',
+  state: '状态',
+  attempts: '尝试次数',
+  lastAnswer: '最近应答',
+  nextTime: '下次尝试',
+  types: wordsIn('zh', EVENT_TYPE_WORDS),
+  states: wordsIn('zh', DELIVERY_STATE_WORDS),
+  noResponse: wordsIn('zh', NO_RESPONSE_WORDS),
+};
+
+export const partnerReason = {
+  label: '给合作方的说明（可不填）',
+  hint: '合作方可见。其他原因仅供内部查看。',
+};
