@@ -52,7 +52,10 @@ function codesOf(schema: z.ZodType, path: readonly string[]): readonly string[] 
   // `def` is Zod's description of a schema. Wrappers such as `nullable` have an `innerType`.
   const { def } = schema as unknown as { def: Record<string, unknown> & { type: string } };
   if ('innerType' in def) return codesOf(def.innerType as z.ZodType, path);
+  if (def.type === 'union') return (def.options as z.ZodType[]).flatMap((option) => codesOf(option, path));
   const [step, ...rest] = path;
+  if (step === undefined && def.type === 'literal')
+    return (def.values as unknown[]).filter((value) => typeof value === 'string');
   if (step === undefined && def.type === 'array') return codesOf(def.element as z.ZodType, path);
   if (step === undefined) return def.type === 'enum' ? Object.keys(def.entries as object) : [];
   const next =

@@ -239,9 +239,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
     ]) {
       const before = await countRowsRead(world.store);
       await billsOf(partner, query);
-      const read = (await countRowsRead(world.store)) - before;
-      console.log(query, read);
-      expect(read, query).to.be.below(1_000);
+      expect((await countRowsRead(world.store)) - before, query).to.be.below(1_000);
     }
   });
 });

@@ -21,6 +21,7 @@ const SERVERS = {
  */
 const SETTINGS: readonly [path: string, name: string, text: string, value?: unknown][] = [
   ['accounts.timeLimitMs', 'ROOFTALLY_ACCOUNT_TIME_LIMIT_MS', '300001'],
+  ['callbackNetworks', 'ROOFTALLY_CALLBACK_NETWORKS', '10.2.0.0/16', ['10.2.0.0/16']],
   ['databasePoolMax', 'ROOFTALLY_DATABASE_POOL', '33'],
   ['databaseUrl', 'DATABASE_URL', 'mysql://other.example/rooftally'],
   ['drainMs', 'ROOFTALLY_DRAIN_MS', '5001'],
