@@ -13,7 +13,7 @@ import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
-import { AS, alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { AS, alias, assign, outerAlias, pick, type RowOf, sql, valueById } from '../statement.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
 
@@ -132,37 +132,36 @@ export async function writeVerdicts(
   verdicts: readonly VerdictToWrite[],
   by: Rejecter,
 ): Promise<void> {
-  if (verdicts.length === 0) return;
-  const rows = JSON.stringify(
-    verdicts.map((verdict) => [
-      verdict.partnerBillId,
-      verdict.diffId,
-      verdict.partnerQueryStatus,
-      verdict.reason,
-    ]),
-  );
-  // As a table, so that one UPDATE writes many different verdicts.
-  const table = sql`JSON_TABLE(${rows}, '$[*]' COLUMNS (
-    billId BIGINT UNSIGNED PATH '$[0]', diffId BIGINT UNSIGNED PATH '$[1]',
-    verdict VARCHAR(16) CHARACTER SET utf8mb4 PATH '$[2]', reason VARCHAR(255) CHARACTER SET utf8mb4 PATH '$[3]')) v`;
-  const unqualified = sql`v.verdict = 'UNQUALIFIED'`;
-  await db.changeExactly(
-    verdicts.length,
-    'writing verdicts on bills',
-    sql`UPDATE ${table} STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = v.billId
-      SET ${bill.partnerQueryStatus} = v.verdict, ${bill.unqualifiedFlag} = IF(${unqualified}, 1, 0),
-          ${bill.unqualifiedReason} = IF(${unqualified}, v.reason, NULL),
-          ${bill.lastUnqualifiedTime} = IF(${unqualified}, NOW(3), ${bill.lastUnqualifiedTime}),
-          ${bill.rejectedBy} = IF(${unqualified}, ${by}, ${bill.rejectedBy}),
-          ${bill.rejectedTime} = IF(${unqualified}, NOW(3), ${bill.rejectedTime}),
-          ${bill.rejectedReason} = IF(${unqualified}, v.reason, ${bill.rejectedReason}), ${bill.verifiedByRule} = 0,
-          ${bill.reverifyFlag} = 0, ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)`,
-  );
-  await db.changeExactly(
-    verdicts.length,
-    'writing verdicts on differences',
-    sql`UPDATE ${table} STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = v.diffId
-      SET ${difference.partnerQueryStatus} = v.verdict,
-          ${difference.financialVersion} = ${difference.financialVersion} + 1, ${difference.updateTime} = NOW(3)`,
-  );
+  for (const [verdict, equal] of Map.groupBy(verdicts, (one) => one.partnerQueryStatus)) {
+    const rows = equal.map(({ partnerBillId, reason }) => ({ id: partnerBillId, reason }));
+    const reason = valueById(bill.id, rows, (row) => row.reason);
+    const now = sql`NOW(3)`;
+    const ofRejection =
+      verdict === 'UNQUALIFIED'
+        ? assign(bill, {
+            unqualifiedFlag: 1,
+            unqualifiedReason: reason,
+            lastUnqualifiedTime: now,
+            rejectedBy: by,
+            rejectedTime: now,
+            rejectedReason: reason,
+          })
+        : assign(bill, { unqualifiedFlag: 0, unqualifiedReason: null });
+    await db.changeExactly(
+      equal.length,
+      'writing verdicts on bills',
+      sql`UPDATE ${bill} FORCE INDEX (PRIMARY)
+        SET ${bill.partnerQueryStatus} = ${verdict}, ${ofRejection}, ${bill.verifiedByRule} = 0,
+            ${bill.reverifyFlag} = 0, ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)
+        WHERE ${bill.id} IN (${rows.map((row) => row.id)})`,
+    );
+    await db.changeExactly(
+      equal.length,
+      'writing verdicts on differences',
+      sql`UPDATE ${difference} FORCE INDEX (PRIMARY)
+        SET ${difference.partnerQueryStatus} = ${verdict},
+            ${difference.financialVersion} = ${difference.financialVersion} + 1, ${difference.updateTime} = NOW(3)
+        WHERE ${difference.id} IN (${equal.map((one) => one.diffId)})`,
+    );
+  }
 }
