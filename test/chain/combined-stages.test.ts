@@ -1,9 +1,9 @@
 /**
  * Compares processing in one transaction with separate stages (ENG-20, ACC-17): two databases get the same random
- * pushes, verdicts, pauses, crashes and failures. In one of them a transaction also does the work of the next stages;
- * in the other each stage processes its own tasks. In the end both must contain the same rows.
+ * pushes, verdicts, payment results, pauses, crashes and failures. In one of them a transaction also does the work
+ * of the next stages; in the other each stage processes its own tasks. In the end both must contain the same rows.
  *
- * The last test is the random one. The tests before it check fixed cases; some use triggers to record or refuse writes.
+ * Two tests are random. The others check fixed cases; some use triggers to record or refuse writes.
  */
 
 import { expect } from 'chai';
@@ -26,11 +26,12 @@ import {
   makePropStation,
   makeSnapshot,
 } from '../support/factory.ts';
+import { type OpenSubmit, openPayments, type Payments, submitAll } from '../support/payments.ts';
 import { plain } from '../support/plain-sql.ts';
 import { assertProperty } from '../support/properties.ts';
 import { assertConsistent } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
-import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
+import { acceptPush, bill, makeStagedPartner, type Stages } from '../support/stages.ts';
 import {
   Differences,
   Handovers,
@@ -118,15 +119,29 @@ const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('cancel snapshot task' as const), station }) },
 );
 
+/** A request with results of the bank. `bill` is an index into the order's bills; 50 is a part of any bill's amount. */
+const bankRequest = fc.record({
+  results: fc.uniqueArray(
+    fc.record({ bill: fc.nat(3), outcome: fc.constantFrom('PAID', 'PAID', 'PART', 'FAILED', 'RETURNED') }),
+    { minLength: 1, selector: (result) => result.bill },
+  ),
+  paused: fc.option(fc.constantFrom<StageName>('account-shard', 'bill-snapshot'), { freq: 2 }),
+  settles: fc.boolean(),
+});
+type BankRequest = typeof bankRequest extends fc.Arbitrary<infer Value> ? Value : never;
+
 /** One of the two databases, with the same partner and stations. */
 class World {
+  readonly #payments: Payments;
   readonly #stages: Stages;
   #mappings: MadeMapping[] = [];
   #kills = 0;
+  #hasOrder = false;
   #isPaymentEnabled = true;
 
-  constructor(stages: Stages) {
-    this.#stages = stages;
+  constructor(payments: Payments) {
+    this.#payments = payments;
+    this.#stages = payments.stages;
   }
 
   async make(isPaymentEnabled: boolean, auto_verify_up_to: string | null): Promise<this> {
@@ -226,6 +241,34 @@ class World {
     return this.#isPaymentEnabled ? (await verifyBills(store, requests, 'clerk')).taskCodes : [];
   }
 
+  /** Publishes an order with all payable bills. */
+  async submit(): Promise<OpenSubmit> {
+    const submit = await submitAll(this.#payments, { partnerOrgId: PARTNER, months: MONTHS });
+    this.#hasOrder = true;
+    await this.settle();
+    return submit;
+  }
+
+  /** @returns the status of the answer. Results that do not fit are refused, in both databases. */
+  async sendResults({ orderId, versionId }: OpenSubmit, request: BankRequest, no: number): Promise<number> {
+    const { store, plane } = this.#payments;
+    const { items } = (await plane.ask('GET', `/payment-orders/${orderId}/bills`)).body;
+    const time = '2026-04-01T08:00:00.000Z';
+    const results = request.results.map(({ bill: at, outcome }) => {
+      const { orderBillId, amount } = items[at]!;
+      const named = { eventId: `${no}-${at}`, orderBillId };
+      if (outcome === 'FAILED') return { ...named, outcome };
+      if (outcome === 'RETURNED') return { ...named, outcome, returnedTime: time };
+      return { ...named, outcome: 'PAID', amount: outcome === 'PART' ? '50.00' : amount, paidTime: time };
+    });
+    if (request.paused !== null) await setStagePaused(store, request.paused, true, 'operator');
+    const body = { paymentOrderVersionId: versionId, results };
+    const { status } = await plane.ask('POST', `/payment-orders/${orderId}/payment-results`, body);
+    if (request.paused !== null) await setStagePaused(store, request.paused, false, 'operator');
+    if (request.settles) await this.settle();
+    return status;
+  }
+
   /** Takes a turn with a worker that dies after so many commits, and lets its lease end. */
   async #kill(at: StageName, commits: number): Promise<void> {
     const store = new DyingStore(this.#stages.store.orm).dieAfter(commits);
@@ -245,18 +288,19 @@ class World {
       await makeTasksDue(store, { claimable: 1 });
       for (const one of CHAIN) await this.#stages.turn(one, PARTNER);
       if ((await countOpenWork(store)) === 0) return;
+      if (this.#hasOrder) await this.#payments.settle(PARTNER);
     }
     throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
   }
 
   /**
-   * Returns all rows that the stages write, without the columns in `IGNORED_COLUMNS`. The account tasks of verdicts and their
-   * outcomes are left out, because only separate stages always have them.
+   * Returns all rows that the stages write, without the columns in `IGNORED_COLUMNS`. The account tasks of verdicts
+   * and payments, and their outcomes are left out, because only separate stages always have them.
    */
   async rows(): Promise<Record<string, object[]>> {
     const found: Record<string, object[]> = {};
     const tasks = await listTasks(this.#stages.store);
-    const ofVerdicts = new Set<unknown>(
+    const withoutPush = new Set<unknown>(
       tasks
         .filter((task) => task.stage === 'account-shard' && task.pushId === NO_PUSH)
         .map((task) => task.id),
@@ -266,13 +310,13 @@ class World {
         row<Record<string, unknown>>(sql`SELECT * FROM ${plain(table)} ORDER BY ${order}`),
       );
       found[table] = all
-        .filter((row) => !ofVerdicts.has(row.task_id))
+        .filter((row) => !withoutPush.has(row.task_id))
         .map((row) =>
           Object.fromEntries(Object.entries(row).filter(([name]) => !IGNORED_COLUMNS.test(name))),
         );
     }
     found.tasks = tasks
-      .filter((task) => !ofVerdicts.has(task.id))
+      .filter((task) => !withoutPush.has(task.id))
       .map(({ stage, status, finalResult, retryCount, crashCount, errorCode }) => [
         stage,
         status,
@@ -321,12 +365,13 @@ async function expectSameRows(combinedWorld: World, separateWorld: World): Promi
 
 describe('the chain: stages in one transaction have the same result as separate stages', function () {
   this.timeout(1_200_000);
+  let payments: Payments[];
   let combined: Stages;
   let separate: Stages;
   let tables: string[];
   before(async () => {
-    combined = await openStages({ combineStages: true });
-    separate = await openStages();
+    payments = [await openPayments({ combineStages: true }), await openPayments()];
+    [combined, separate] = [payments[0]!.stages, payments[1]!.stages];
     const found = await combined.store.many(
       sql`SELECT table_name ${AS.text('name')} FROM information_schema.tables
            WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE'
@@ -335,15 +380,14 @@ describe('the chain: stages in one transaction have the same result as separate 
     tables = found.map(({ name }) => name);
   });
   after(async () => {
-    await combined.close();
-    await separate.close();
+    for (const one of payments) await one.close();
   });
 
   const makeWorlds = async (isPaymentEnabled: boolean, autoVerifyUpTo: string | null = null) => {
     const worlds: World[] = [];
-    for (const stages of [combined, separate]) {
-      for (const name of tables) await stages.store.change(plain(`DELETE FROM ${name}`));
-      worlds.push(await new World(stages).make(isPaymentEnabled, autoVerifyUpTo));
+    for (const one of payments) {
+      for (const name of tables) await one.store.change(plain(`DELETE FROM ${name}`));
+      worlds.push(await new World(one).make(isPaymentEnabled, autoVerifyUpTo));
     }
     return worlds as [World, World];
   };
@@ -554,6 +598,51 @@ describe('the chain: stages in one transaction have the same result as separate 
         }
         await expectSameRows(combinedWorld, separateWorld);
         await assertConsistent(combined.store);
+      },
+    );
+  });
+
+  /** Both worlds have a published order with four bills of three stations. One bill has a deduction. */
+  const makeWorldsWithOrder = async () => {
+    const worlds = await makeWorlds(true);
+    const pushed = [
+      ...THREE.map((at) => ({ station: at, month: 0, rent: 110, deduction: 0 })),
+      { station: 0, month: 2, rent: 120, deduction: 10 },
+    ];
+    const orders: OpenSubmit[] = [];
+    for (const world of worlds) {
+      await world.apply({ kind: 'push', rows: pushed });
+      await world.apply({ kind: 'verdict', stations: THREE, verdict: 'VERIFIED', paused: null });
+      await world.settle();
+      orders.push(await world.submit());
+    }
+    return { worlds, orders };
+  };
+
+  it('ACC-17 DEC-13 bills are paid when the bank’s results are answered', async () => {
+    const { worlds, orders } = await makeWorldsWithOrder();
+    const results = [0, 1, 2, 3].map((at) => ({ bill: at, outcome: 'PAID' as const }));
+    expect(await worlds[0].sendResults(orders[0]!, { results, paused: null, settles: false }, 1)).to.equal(
+      200,
+    );
+    expect(await payableInSnapshots()).to.deep.equal(['0.00', '0.00', '0.00']);
+    for (const paid of (await worlds[0].rows()).fi_customer_bill_partner!)
+      expect(paid).to.include({ payment_status: 'PAID', paid_amount: '110.00' });
+  });
+
+  it('ACC-17 DEC-13 after random payments, failures, returns and pauses both databases contain the same rows', async () => {
+    await assertProperty(
+      'payment results that refresh at once, against tasks',
+      { runs: { short: 5, full: 200 }, limitMs: { short: 6_000, full: 200_000 }, unbiased: true },
+      fc.array(bankRequest, { minLength: 2, maxLength: 6 }),
+      async (requests) => {
+        const { worlds, orders } = await makeWorldsWithOrder();
+        for (const [no, request] of requests.entries())
+          expect(await worlds[0].sendResults(orders[0]!, request, no))
+            .to.equal(await worlds[1].sendResults(orders[1]!, request, no))
+            .and.be.oneOf([200, 409, 422]);
+        for (const world of worlds) await world.settle();
+        await expectSameRows(...worlds);
       },
     );
   });
