@@ -47,7 +47,6 @@ import { Migration20261227UnmatchedResults } from './20261227-unmatched-results.
 import { Migration20261227VerdictTerms } from './20261227-verdict-terms.ts';
 import { Migration20261228BulkSums } from './20261228-bulk-sums.ts';
 import { Migration20261228Events } from './20261228-events.ts';
-import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
 import { Migration20261228OrderFigures } from './20261228-order-figures.ts';
 import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
 
@@ -98,7 +97,7 @@ export const migrations = [
   Migration20261227ShortNumbers,
   Migration20261227Overpayments,
   Migration20261228BulkSums,
-  Migration20261228OrderFigures,
   Migration20261228Events,
+  Migration20261228OrderFigures,
   Migration20261228UnusedIndexes,
 ];
