@@ -30,7 +30,7 @@ export async function sumDifferingChosen(
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${snapshot.currentPayable}), 0.00) ${AS.text('amount')}
           FROM ${difference} FORCE INDEX (idx_difference_list)
-          STRAIGHT_JOIN ${chosen} ON ${chosen.sessionId} = ${session.sessionId}
+          STRAIGHT_JOIN ${chosen} FORCE INDEX (PRIMARY) ON ${chosen.sessionId} = ${session.sessionId}
            AND ${chosen.platformStationId} = ${difference.stationId}
            AND ${chosen.billYearMonth} = ${difference.shareMonth}
           STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)

@@ -175,7 +175,7 @@ export async function markApprovalsUsed(
 ): Promise<void> {
   if (partnerBillIds.length === 0) return;
   await db.change(
-    sql`UPDATE ${storedApproval}
+    sql`UPDATE ${storedApproval} FORCE INDEX (uk_double_payment_live_bill)
         SET ${storedApproval.status} = 'USED', ${storedApproval.paymentOrderId} = ${paymentOrderId},
             ${storedApproval.usedTime} = NOW(3)
       WHERE ${storedApproval.liveBillId} IN (${partnerBillIds})`,

@@ -33,7 +33,8 @@ export async function activateReserved(db: Db, version: VersionRow, locksMax: nu
   await db.changeExactly(
     rows.length,
     'activating bill locks',
-    sql`UPDATE ${billLock} SET ${billLock.lockStatus} = 'ACTIVE', ${billLock.updateTime} = NOW(3)
+    sql`UPDATE ${billLock} FORCE INDEX (PRIMARY)
+        SET ${billLock.lockStatus} = 'ACTIVE', ${billLock.updateTime} = NOW(3)
       WHERE ${billLock.id} IN (${rows.map((row) => row.id)}) AND ${billLock.lockStatus} = 'RESERVED'`,
   );
   return rows.length;
@@ -59,17 +60,17 @@ export async function listKeptBills(
   return db.many(
     sql`SELECT ${KEPT_COLUMNS}
        FROM (SELECT DISTINCT ${page.platformStationId}
-               FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills}
+               FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills} FORCE INDEX (uk_order_bill)
                       WHERE ${bills.paymentOrderVersionId} = ${versionId}
                         AND ${bills.platformStationId} > ${afterStationId}
                         AND ${bills.kept} = 1
                       ORDER BY ${bills.platformStationId}, ${bills.billYearMonth}
                       LIMIT ${billsMax}) page) station
-       JOIN ${orderBill}
+       STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
          ON ${orderBill.paymentOrderVersionId} = ${versionId}
          AND ${orderBill.platformStationId} = ${station.platformStationId}
         AND ${orderBill.kept} = 1
-       LEFT JOIN ${liveLock} ON ${liveLock.lockKey} = ${LIVE_LOCK_KEY}
+       LEFT JOIN ${liveLock} FORCE INDEX (uk_bill_lock_key) ON ${liveLock.lockKey} = ${LIVE_LOCK_KEY}
       ORDER BY ${orderBill.platformStationId}, ${orderBill.billYearMonth}`,
   );
 }
@@ -103,7 +104,7 @@ export async function relabelLocks(
 /** Order bills for which the submit still holds live locks. */
 export async function listHeldOrderBills(db: Db, version: VersionRow): Promise<string[]> {
   const rows = await db.many<{ orderBillId: string }>(
-    sql`SELECT ${pick(billLock, 'orderBillId')} FROM ${billLock}
+    sql`SELECT ${pick(billLock, 'orderBillId')} FROM ${billLock} FORCE INDEX (idx_bill_lock_submit)
       WHERE ${ofSubmit(version)} AND ${isLive(billLock)} AND ${billLock.orderBillId} IS NOT NULL
       ORDER BY ${billLock.id}`,
   );

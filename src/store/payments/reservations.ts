@@ -71,7 +71,7 @@ export async function listStationsToReserve(
 ): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT DISTINCT ${pick(nextBills, 'platformStationId')}
-       FROM (SELECT ${pick(sessionBills, 'platformStationId')} FROM ${sessionBills}
+       FROM (SELECT ${pick(sessionBills, 'platformStationId')} FROM ${sessionBills} FORCE INDEX (PRIMARY)
               WHERE ${sessionBills.sessionId} = ${sessionId} AND ${sessionBills.platformStationId} > ${afterStationId}
               ORDER BY ${sessionBills.platformStationId}, ${sessionBills.billYearMonth}
               LIMIT ${billsMax}) next_bills
@@ -97,15 +97,16 @@ export async function listReservableBills(
   if (stationIds.length === 0) return [];
   return db.many(
     sql`SELECT ${RESERVABLE_COLUMNS}
-       FROM ${selected}
-       LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
-       LEFT JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
+       FROM ${selected} FORCE INDEX (PRIMARY)
+       LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY)
+         ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
+       LEFT JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
        LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${partnerBill.partnerOrgId}
-       LEFT JOIN ${difference}
+       LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
          ON ${difference.partnerOrgId} = ${partnerBill.partnerOrgId}
         AND ${difference.stationId} = ${selected.platformStationId}
         AND ${difference.shareMonth} = ${selected.billYearMonth} AND ${difference.partnerBillId} = ${partnerBill.id}
-       LEFT JOIN ${billLock}
+       LEFT JOIN ${billLock} FORCE INDEX (idx_bill_lock_station)
          ON ${billLock.platformStationId} = ${selected.platformStationId}
         AND ${billLock.billYearMonth} = ${selected.billYearMonth}
         AND ${isLive(billLock)}
@@ -168,7 +169,7 @@ export async function insertReservedLocks(
             ${orderBill.partnerOrgId}, ${orderBill.partnerBillId}, ${orderBill.paymentOrderId},
             ${orderBill.paymentOrderVersionId}, ${orderBill.id},
             ${version.sessionId}, ${version.submitAttempt}, ${version.submitToken}, ${orderBill.dataVersion}
-       FROM ${orderBill}
+       FROM ${orderBill} FORCE INDEX (uk_order_bill)
       WHERE ${orderBill.paymentOrderVersionId} = ${version.id}
         AND ${orderBill.platformStationId} IN (${[...new Set(bills.map((bill) => bill.platformStationId))]})
         AND ${orderBill.kept} = 0
@@ -195,8 +196,8 @@ export async function insertKeptBills(
             ${orderBill.platformStationId},
             ${orderBill.billYearMonth},
             ${orderBill.amount}, 1
-       FROM ${billLock}
-       JOIN ${orderBill} ON ${orderBill.id} = ${billLock.orderBillId}
+       FROM ${billLock} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${orderBill} FORCE INDEX (PRIMARY) ON ${orderBill.id} = ${billLock.orderBillId}
       WHERE ${billLock.id} IN (${lockIds})`,
   );
 }
@@ -213,7 +214,7 @@ export function ofSubmit(submit: SubmitIdentity): Statement {
 /** Whether the submit still holds any lock, RESERVED or ACTIVE. */
 export async function holdsLiveLocks(db: Db, version: VersionRow): Promise<boolean> {
   const lock = await db.maybeOne(
-    sql`SELECT ${billLock.id} FROM ${billLock}
+    sql`SELECT ${billLock.id} FROM ${billLock} FORCE INDEX (idx_bill_lock_submit)
       WHERE ${ofSubmit(version)} AND ${isLive(billLock)} LIMIT 1`,
   );
   return lock !== null;
@@ -244,8 +245,8 @@ export async function countHeldBills(
                                      0) ${AS.text('reserved')},
             COALESCE(SUM(${orderBill.kept} = 1 AND ${billLock.paymentOrderId} = ${orderBill.paymentOrderId}
                          AND ${billLock.dataVersion} = ${publishedVersion}), 0) ${AS.text('kept')}
-       FROM ${orderBill}
-       LEFT JOIN ${billLock}
+       FROM ${orderBill} FORCE INDEX (uk_order_bill)
+       LEFT JOIN ${billLock} FORCE INDEX (uk_bill_lock_key)
          ON ${billLock.lockKey} = ${LIVE_LOCK_KEY} AND ${isLive(billLock)}
       WHERE ${orderBill.paymentOrderVersionId} = ${version.id}`,
   );

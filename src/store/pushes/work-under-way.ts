@@ -11,8 +11,8 @@ import { Task } from '../entities/engine.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { NO_REQUEST } from '../ledger/diff-handovers.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
-import { isUnfinished } from '../tasks/task-conditions.ts';
+import { AS, alias, joined, pick, sql } from '../statement.ts';
+import { isUnfinished, UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const handover = alias(DiffHandover, 'h');
 const push = alias(Push, 'p');
@@ -26,16 +26,27 @@ const UNFINISHED = isUnfinished(task);
 const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
 
 /**
- * The partner's pushes with an unfinished task, or with written stations that have no comparison task yet. Needs one
- * index lookup for each push whose rows are not removed yet (RET-1).
+ * Whether a push has an unfinished task, with one look-up for each stage and status. With lists of values, a subquery
+ * would use only the first column of the index, and read every task of the push.
+ */
+const HAS_UNFINISHED_TASK = joined(
+  ['bill-station', 'income-diff', 'account-shard'].flatMap((stage) =>
+    UNFINISHED_STATUSES.map(
+      (status) => sql`(SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
+        WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = ${stage} AND ${task.status} = ${status} LIMIT 1)`,
+    ),
+  ),
+  ' OR ',
+);
+
+/**
+ * The partner's pushes with an unfinished task, or with written stations that have no comparison task yet. Needs a few
+ * index lookups for each push whose rows are not removed yet (RET-1).
  */
 export async function listUnfinishedPushes(db: Db, partnerOrgId: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(push, 'pushId')} FROM ${push}
-      WHERE ${push.partnerOrgId} = ${partnerOrgId} AND ${push.retiredAt} IS NULL AND EXISTS (
-            SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
-             WHERE ${task.pushId} = ${push.pushId}
-               AND ${task.stage} IN ('bill-station', 'income-diff', 'account-shard') AND ${UNFINISHED})
+    sql`SELECT ${pick(push, 'pushId')} FROM ${push} FORCE INDEX (idx_push_partner)
+      WHERE ${push.partnerOrgId} = ${partnerOrgId} AND ${push.retiredAt} IS NULL AND (${HAS_UNFINISHED_TASK})
      UNION
      SELECT ${handover.pushId} FROM ${handover}
       WHERE ${handover.partnerOrgId} = ${partnerOrgId} AND ${handover.messageTaskId} = ${NO_REQUEST}`,
@@ -73,7 +84,7 @@ async function listStationRanges(
   const ranges: RowRange[] = [];
   for (let from = 0; from < codes.length; from += CODES_PER_STATEMENT_MAX) {
     const rows = await db.many<{ taskData: RowRange }>(
-      sql`SELECT ${pick(tasks, 'taskData')} FROM ${tasks}
+      sql`SELECT ${pick(tasks, 'taskData')} FROM ${tasks} FORCE INDEX (uk_task_code_business)
         WHERE ${tasks.taskCode} IN (${codes.slice(from, from + CODES_PER_STATEMENT_MAX)})`,
     );
     ranges.push(...rows.map((row) => row.taskData));
@@ -81,7 +92,10 @@ async function listStationRanges(
   return ranges;
 }
 
-/** Returns those of these differences that wait for a snapshot because of a pushed row. */
+/**
+ * Returns those of these differences that wait for a snapshot because of a pushed row. No row waits for a finished task,
+ * so the rows of the station's earlier months are not read.
+ */
 export async function listDifferencesAwaitingSnapshot(
   db: Db,
   snapshotCodes: readonly string[],
@@ -89,9 +103,10 @@ export async function listDifferencesAwaitingSnapshot(
 ): Promise<string[]> {
   if (snapshotCodes.length === 0 || diffIds.length === 0) return [];
   const rows = await db.many<{ diffId: string }>(
-    sql`SELECT DISTINCT ${pick(rowPlace, 'diffId')} FROM ${task}
-       JOIN ${rowPlace} FORCE INDEX (idx_place_snapshot_task) ON ${rowPlace.snapshotTaskId} = ${task.id}
-      WHERE ${task.taskCode} IN (${snapshotCodes}) AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING}
+    sql`SELECT DISTINCT ${pick(rowPlace, 'diffId')} FROM ${task} FORCE INDEX (uk_task_code_business)
+       STRAIGHT_JOIN ${rowPlace} FORCE INDEX (idx_place_snapshot_task) ON ${rowPlace.snapshotTaskId} = ${task.id}
+      WHERE ${task.taskCode} IN (${snapshotCodes}) AND ${UNFINISHED}
+        AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING}
         AND ${rowPlace.diffId} IN (${diffIds})`,
   );
   return rows.map((row) => row.diffId);
