@@ -5,12 +5,19 @@
  * Each station of a partner has one task, which is used again and again. Each new request raises its generation. If
  * this happens while the task runs, it runs once more (`succeeded-unless-renewed`).
  *
+ * A creation task belongs to a month instead, and creates its missing snapshots in steps (`create-snapshots.ts`).
+ *
  * Reads: differences, partner bills.
  * Writes: existing snapshots, missing ones if requested, places.
  * Next: nothing; this is the last stage of a pushed bill.
  * Protected by: slot, guards of the platform stations, generation of the request.
  */
 
+import {
+  isCreationTask,
+  planCreationSteps,
+  runCreationSteps,
+} from '../src/actions/ledger/create-snapshots.ts';
 import { WAITING_FOR_SNAPSHOT } from '../src/domain/pushes/place.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import type {
@@ -43,19 +50,28 @@ async function passOverHeldGuards(store: Store, tasks: readonly ClaimedTask[]): 
   const release = async () => {};
   if (tasks.length === 1) return { busy: [], release };
   const guardOf = (task: ClaimedTask) => platformStationGuard(refreshOf(task).platformStationId);
-  const { held } = await probeGuards(store, tasks.map(guardOf));
-  return { busy: tasks.filter((task) => held.has(guardText(guardOf(task)))), release };
+  const ofStations = tasks.filter((task) => !isCreationTask(task));
+  const { held } = await probeGuards(store, ofStations.map(guardOf));
+  return { busy: ofStations.filter((task) => held.has(guardText(guardOf(task)))), release };
 }
 
-async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
+async function work(tx: Transaction, batch: readonly ClaimedTask[]): Promise<TaskResults> {
   // 1. Lock the guards of the stations.
+  const creationSteps = await planCreationSteps(tx, batch.filter(isCreationTask));
+  const tasks = batch.filter((task) => !isCreationTask(task));
   const refreshes = tasks.map(refreshOf);
+  const stationIds = [
+    ...refreshes.map(({ platformStationId }) => platformStationId),
+    ...creationSteps.flatMap(({ missing }) => missing.map(({ stationId }) => stationId)),
+  ];
   await lockGuards(
     tx,
-    refreshes.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+    stationIds.map((stationId) => ({ key: platformStationGuard(stationId) })),
   );
 
-  // Special case: create missing snapshots. Opening a selection session requests this.
+  // Special case: create missing snapshots. Opening a selection session requests this for whole months. The example
+  // data and tasks of earlier releases request it for single stations.
+  const creationResults = await runCreationSteps(tx, creationSteps);
   await insertMissingSnapshots(tx, tasks.map(creationOf));
 
   // 2. Copy the present figures into the snapshots that exist.
@@ -65,7 +81,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
   //    SUPERSEDED if a later push has replaced them.
   await endSnapshotRows(tx, refreshes);
   const result: TaskResult = { kind: 'succeeded-unless-renewed' };
-  return new Map(tasks.map((task) => [task.id, result]));
+  return new Map([...creationResults, ...tasks.map((task) => [task.id, result] as const)]);
 }
 
 /** If a new request arrived while the task was running, the failure does not count, and the task runs again (SNP-2). */

@@ -3,8 +3,8 @@
  * database, because no payment runs at this point.
  *
  *   pause three stages ─ push the month's files ─ a payment locks a month ─ resume the stations' stage ─ push a
- *   correction and a late export ─ resume the stage of differences ─ request snapshots and resume their stage ─ wait
- *   until nothing is in progress ─ release the lock and run the failed task again
+ *   correction and a late export ─ resume the stage of differences ─ request snapshots ─ resume the stage of accounts ─
+ *   wait until nothing is in progress ─ release the lock and run the failed task again
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { type PushReport, rowsAt } from '../../src/cli/push-report.ts';
@@ -23,9 +23,10 @@ import type { World } from './world.ts';
 
 /** A pause of a stage takes effect within two seconds (ENG-14). */
 const PAUSE_EFFECTIVE_MS = 2_000;
+const POLL_MS = 100;
 const STATIONS_DEADLINE_MS = 60_000;
 const END_DEADLINE_MS = 180_000;
-const PAUSED_STAGES = ['bill-station', 'income-diff', 'bill-snapshot'] as const;
+const PAUSED_STAGES = ['bill-station', 'income-diff', 'account-shard'] as const;
 
 export interface StoryResult {
   readonly sent: readonly SentPush[];
@@ -49,13 +50,13 @@ export async function tellStory(context: DemoContext): Promise<StoryResult> {
     const sent = [...mainPushes, ...(await pushAll(context, expectation, ['correction', 'late']))];
     await waitForStations(context, sent);
     await resumeStage(context, 'income-diff', {
-      en: 'Resuming income-diff: differences are calculated, then accounts are refreshed.',
-      zh: '恢复差异比对，然后刷新账户。',
+      en: 'Resuming income-diff: differences are calculated.',
+      zh: '恢复差异比对。',
     });
     await requestSnapshots(context, expectation, sent);
-    await resumeStage(context, 'bill-snapshot', {
-      en: 'Resuming bill-snapshot: snapshots are created and refreshed.',
-      zh: '恢复快照处理：生成并刷新快照。',
+    await resumeStage(context, 'account-shard', {
+      en: 'Resuming account-shard: accounts are refreshed, then their snapshots.',
+      zh: '恢复账户刷新，然后刷新快照。',
     });
     context.say({
       en: 'In this example one account cannot be refreshed. It is tried three times (about 12 seconds) and then skipped.',
@@ -73,8 +74,8 @@ export async function tellStory(context: DemoContext): Promise<StoryResult> {
 async function prepareStory({ world, say }: DemoContext, expectation: Expectation): Promise<void> {
   await world.store.transaction('prepare data', (tx) => releaseExampleLock(tx, expectation.lockedMeanwhile));
   say({
-    en: 'Pausing the stages bill-station, income-diff and bill-snapshot, to show what can happen between accepting and processing a push.',
-    zh: '暂停处理阶段 bill-station、income-diff 和 bill-snapshot，以便在接收与处理之间发生一些事情。',
+    en: 'Pausing the stages bill-station, income-diff and account-shard, to show what can happen between accepting and processing a push.',
+    zh: '暂停处理阶段 bill-station、income-diff 和 account-shard，以便在接收与处理之间发生一些事情。',
   });
   for (const stage of PAUSED_STAGES) await world.admin.post(`/admin/api/v1/stages/${stage}/pause`);
   await pause(PAUSE_EFFECTIVE_MS);
@@ -127,6 +128,15 @@ async function requestSnapshots(
   for (const { partnerOrgId, paymentFlow } of world.example.partners)
     if (paymentFlow === 'ENABLED')
       await world.admin.post('/admin/api/v1/snapshots', { partnerOrgId, months, mode: 'CREATE' });
+  // A task that is claimed between the two requests is found by the second one.
+  const deadlineMs = Date.now() + END_DEADLINE_MS;
+  for (const status of ['PENDING', 'RUNNING'])
+    while (Date.now() < deadlineMs && (await hasSnapshotTasks(world, status))) await pause(POLL_MS);
+}
+
+async function hasSnapshotTasks({ admin }: World, status: string): Promise<boolean> {
+  const path = `/admin/api/v1/tasks?stage=bill-snapshot&status=${status}&limit=1`;
+  return (await admin.get<{ items: readonly unknown[] }>(path)).items.length > 0;
 }
 
 async function resumeStage({ world, say }: DemoContext, stage: string, what: Text): Promise<void> {

@@ -152,6 +152,8 @@ describe('control: filters', () => {
       expect((await plane.ask('GET', `${path}?billYearMonth=2026-10`)).body).to.deep.include({
         notSelectable: [],
         differingChosen: { bills: 0, amount: '0.00' },
+        blockedChosen: 0,
+        outdated: false,
         unfinishedBills: 0,
       });
       expect((await plane.ask('GET', `${path}?stationSelection=999`)).body.code).to.equal(

@@ -16,9 +16,9 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { cancelTask, resumeTask } from '../../src/engine/steer-task.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
+import { countMissingSnapshots } from '../../src/store/ledger/missing-snapshots.ts';
 import { resetRetriesIfRenewed } from '../../src/store/ledger/snapshot-requests.ts';
 import { insertMissingSnapshots, refreshExistingSnapshots } from '../../src/store/ledger/snapshots.ts';
-import { listMissingSnapshots } from '../../src/store/payments/session-bills.ts';
 import { alias, pick, row, sql } from '../../src/store/statement.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
@@ -356,7 +356,7 @@ describe('actors: snapshot', () => {
       ).to.deep.equal([]);
     });
 
-    it('SNP-1 SNP-3 a creation between two refreshes of the same task creates exactly its own months', async () => {
+    it('SNP-1 SNP-3 a creation between two refreshes of the station creates exactly its own months', async () => {
       const world = await makeSnapshotWorld();
       await pushAndRefresh(world, [bill('2026-01'), bill('2026-02'), bill('2026-03')]);
       await createSnapshots(store, { partnerOrgId: world.partnerOrgId, months: ['2026-02'], source: 'TEST' });
@@ -677,9 +677,10 @@ describe('actors: snapshot', () => {
 
     it('SNP-3 SNP-4 a snapshot is missing, and is refreshed, whatever its neighbours have', async () => {
       for (const where of neighbours) await makeSnapshot(store, where);
-      expect(
-        await listMissingSnapshots(store, own.partnerOrgId, [month], { afterStationId: '0', limit: 9 }),
-      ).to.deep.equal([{ platformStationId: '2', month }]);
+      expect(await countMissingSnapshots(store, own.partnerOrgId, [month])).to.deep.equal({
+        stations: 1,
+        months: [{ month, missing: 1, firstDifferenceId: diffId }],
+      });
       await makeSnapshot(store, own);
       await refresh();
       expect((await stored()).map((row) => row.diffId)).to.deep.equal([null, null, null, diffId]);

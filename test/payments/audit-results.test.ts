@@ -96,8 +96,12 @@ describe('payment: results of audits', () => {
       });
     expect(await lockedBy(pay)).to.deep.equal([stations[1]]);
     await world.store.change(sql`DELETE FROM ${Snapshots}`);
-    const create = () =>
-      ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: roofs.months, mode: 'CREATE' });
+    await ask(world, '/snapshots', {
+      partnerOrgId: roofs.partnerOrgId,
+      months: roofs.months,
+      mode: 'CREATE',
+    });
+    const create = () => world.turn('bill-snapshot', roofs.partnerOrgId);
     expect(await lockedBy(create)).to.have.deep.members(stations);
   });
 

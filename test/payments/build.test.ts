@@ -101,11 +101,11 @@ describe('payment: build', () => {
       expect([processed, leases]).to.deep.equal([6, 4]);
     });
 
-    it('PAY-3 a group has 200 bills, unless the submit was given another size', async () => {
+    it('PAY-3 a group has 1,000 bills, unless the submit was given another size', async () => {
       const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
-      // 200 selected bills that do not exist. The first group has the one real bill and 199 of these.
-      const gone = Array.from({ length: 200 }, (_, at) => ({
+      // 1,000 selected bills that do not exist. The first group has the one real bill and 999 of these.
+      const gone = Array.from({ length: 1000 }, (_, at) => ({
         session_id: submit.sessionId,
         platform_station_id: 900_000 + at,
         bill_year_month: JANUARY,
@@ -113,7 +113,7 @@ describe('payment: build', () => {
       }));
       await insertRows(world.store, SessionBills, gone);
       await world.step('payment-submit', roofs.partnerOrgId);
-      expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'BILL_GONE', bills: 199 }]);
+      expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'BILL_GONE', bills: 999 }]);
     });
 
     it('PAY-3 DEC-11 DEC-12 an active lock leaves out only its own month, and a released lock none', async () => {

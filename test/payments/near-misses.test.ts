@@ -16,6 +16,7 @@ import { requireApproved, requireSecondPerson } from '../../src/actions/payments
 import { Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { RefusedError } from '../../src/errors/errors.ts';
+import { countMissingSnapshots } from '../../src/store/ledger/missing-snapshots.ts';
 import {
   listJudgedBills,
   listNamedStations,
@@ -43,7 +44,6 @@ import { readAuditEvidence, readPaymentEvidence } from '../../src/store/payments
 import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/reservations.ts';
 import {
   clearSelection,
-  countMissingSnapshots,
   countSelection,
   deselectNamed,
   deselectUnpayable,
@@ -393,7 +393,8 @@ describe('payment: rows that miss one condition', () => {
       }));
 
     it('PAY-1 a snapshot is missing unless this partner has it for this station and month', async () => {
-      const missing = (tx: Transaction) => countMissingSnapshots(tx, rows.partnerOrgId, [MONTH]);
+      const missing = async (tx: Transaction) =>
+        (await countMissingSnapshots(tx, rows.partnerOrgId, [MONTH])).stations;
       expect(await readAfter(unchanged, missing)).to.equal(0);
       // A station with a cancelled snapshot task is not counted, because its snapshot will not be created.
       for (const given of otherSnapshots)

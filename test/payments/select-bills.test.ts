@@ -87,6 +87,8 @@ describe('payment: selecting bills', () => {
         { reason: 'NOT_VERIFIED', bills: 1, amount: '120.00' },
       ],
       differingChosen: { bills: 0, amount: '0.00' },
+      blockedChosen: 0,
+      outdated: false,
       unfinishedBills: 0,
     });
     for (const [selectable, count] of [
@@ -156,6 +158,8 @@ describe('payment: selecting bills', () => {
       selectable: { bills: 2, amount: '220.00' },
       notSelectable: [],
       differingChosen: { bills: 0, amount: '0.00' },
+      blockedChosen: 0,
+      outdated: false,
       unfinishedBills: 0,
     });
     // Remove the second station, then February of the first one.

@@ -4,16 +4,18 @@
  *
  * Each test has a new partner with three stations and one verified bill each. The bills were refreshed, but have no
  * snapshots. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `world.turn` runs the due work of a stage.
- * Each station has one snapshot task, `BDS:<partner id>:<platform station id>`, which every request renews.
+ * Each station has one snapshot task, `BDS:<partner id>:<platform station id>`, which every refresh renews. A month's
+ * missing snapshots are created by a task of their own.
  */
 
 import { expect } from 'chai';
+import { planSnapshotRequests, submitSnapshotRequests } from '../../src/actions/ledger/request-snapshots.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import { insertRows, makePartner } from '../support/factory.ts';
+import { insertRows } from '../support/factory.ts';
 import {
   ask,
   JANUARY,
@@ -22,6 +24,7 @@ import {
   type PayableRoofs,
   type Payments,
 } from '../support/payments.ts';
+import { makeStagedPartner } from '../support/stages.ts';
 import { Differences, Snapshots } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
 
@@ -58,6 +61,20 @@ describe('payment: missing snapshots', () => {
     }));
   };
 
+  /** Requests the creation in the first station's own task, as earlier releases did. */
+  const requestForStation = (months: readonly string[]) =>
+    world.store.transaction('prepare data', async (tx) => {
+      const { platformStationId } = roofs.bills[0]!;
+      const request = {
+        partnerOrgId: roofs.partnerOrgId,
+        platformStationId,
+        months,
+        source: 'TEST',
+        mode: 'CREATE' as const,
+      };
+      await submitSnapshotRequests(tx, await planSnapshotRequests(tx, [request]));
+    });
+
   it('SNP-3 a refresh creates no snapshots', async () => {
     expect(await snapshots()).to.deep.equal([]);
   });
@@ -75,7 +92,7 @@ describe('payment: missing snapshots', () => {
         status: 'PAYABLE',
         payable: '110.00',
         billId: partnerBillId,
-        mode: 'CREATE',
+        mode: 'CREATE_MONTH',
       })),
     );
     const { body } = await world.plane.ask('GET', `/payment-sessions/${session.id}`);
@@ -92,7 +109,7 @@ describe('payment: missing snapshots', () => {
 
   it('PAY-1 SNP-1 a station with a cancelled snapshot task does not affect other stations of its partner', async () => {
     const { partnerOrgId, bills } = roofs;
-    await ask(world, '/snapshots', { partnerOrgId, months: [JANUARY], mode: 'CREATE' });
+    await requestForStation([JANUARY]);
     const code = snapshotTaskCode(partnerOrgId, bills[0]!.platformStationId);
     await ask(world, `/tasks/${code}/cancel`, { reason: 'never again' });
     const session = await ask(world, '/payment-sessions', { partnerOrgId, months: [JANUARY] });
@@ -103,10 +120,10 @@ describe('payment: missing snapshots', () => {
     );
   });
 
-  it('SNP-3 all months of each station are requested, although they are read in pages', async () => {
-    const { partnerOrgId } = await makePartner(world.store);
+  it('SNP-3 each month has one task, and the selection shows how many snapshots are left after each step', async () => {
+    const { partnerOrgId } = await makeStagedPartner(world.store);
     const months = Array.from({ length: 12 }, (_, at) => `2025-${String(at + 1).padStart(2, '0')}`);
-    // 100 stations × 12 months are more than a page of 1,000, which ends in the middle of a station.
+    // 100 stations × 12 months are more than the 1,000 of a step, so each month gets 84 in the first.
     const stations = Array.from({ length: 100 }, (_, at) => `${partnerOrgId}${100_000 + at}`);
     const rows = stations.flatMap((station_id) =>
       months.map((share_month) => ({
@@ -118,25 +135,35 @@ describe('payment: missing snapshots', () => {
       })),
     );
     await insertRows(world.store, Differences, rows);
-    expect((await ask(world, '/snapshots', { partnerOrgId, months, mode: 'CREATE' })).stations).to.equal(100);
-    const asked = await listTasks<{ months: string[] }>(world.store, {
-      partnerOrgId,
-      stage: 'bill-snapshot',
-    });
-    expect(asked.flatMap(({ taskData }) => taskData.months)).to.have.length(rows.length);
+    const session = await ask(world, '/payment-sessions', { partnerOrgId, months });
+    expect([session.missingSnapshots, session.snapshotStations]).to.deep.equal([1200, 100]);
+    expect(await listTasks(world.store, { partnerOrgId, stage: 'bill-snapshot' })).to.have.length(12);
+    const left = async () =>
+      (await world.plane.ask('GET', `/payment-sessions/${session.id}`)).body.missingSnapshots;
+    await world.step('bill-snapshot', partnerOrgId);
+    expect(await left()).to.equal(12 * 16);
+    await world.turn('bill-snapshot', partnerOrgId);
+    expect(await left()).to.equal(0);
+    expect((await ask(world, '/snapshots', { partnerOrgId, months, mode: 'CREATE' })).stations).to.equal(0);
   });
 
-  it('SNP-1 SNP-3 a request to create snapshots stores its mode and only its months in the station’s task', async () => {
-    const { platformStationId } = roofs.bills[0]!;
-    await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
+  it('SNP-1 SNP-3 a station’s own task that was asked to create snapshots runs in one batch with that of its month', async () => {
+    await requestForStation([JANUARY]);
     const { taskData } = await getTask<{ mode: string; createMonths: string[] }>(world.store, {
-      taskCode: snapshotTaskCode(roofs.partnerOrgId, platformStationId),
+      taskCode: snapshotTaskCode(roofs.partnerOrgId, roofs.bills[0]!.platformStationId),
     });
     expect([taskData.mode, taskData.createMonths]).to.deep.equal(['CREATE', [JANUARY]]);
+    await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
+    await world.step('bill-snapshot', roofs.partnerOrgId);
+    expect((await snapshots()).map(({ mode, payable }) => [mode, payable])).to.deep.equal([
+      ['CREATE', '110.00'],
+      ['CREATE_MONTH', '110.00'],
+      ['CREATE_MONTH', '110.00'],
+    ]);
   });
 
   it('SNP-3 after a task has created snapshots, it refreshes them', async () => {
-    await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
+    await requestForStation([JANUARY]);
     await world.turn('bill-snapshot', roofs.partnerOrgId);
     // If the task were still in the mode CREATE, the refresh after the verdict would bring a snapshot back.
     await world.store.change(

@@ -51,6 +51,8 @@ const VIEWS = {
 } as const;
 type View = keyof typeof VIEWS;
 
+export const REFRESH_MS = 1_000;
+
 type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
 
 /**
@@ -78,6 +80,14 @@ function useMaySelect({ creatorUserId }: PaymentSessionDetail): boolean {
   return useHasRole('clerk') && isOwn;
 }
 
+/** The server adds up a large month in the background. Until it is done, the totals are `outdated`. */
+function useCandidateTotals(sessionId: string, query: FilteredProps['filter']) {
+  return useQuery({
+    ...showCandidateTotalsOptions({ path: { id: sessionId }, query }),
+    refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : false),
+  });
+}
+
 export function SelectBills({ session }: { session: PaymentSessionDetail }) {
   const { payments, filters: labels } = useTexts();
   const { select: words } = payments;
@@ -90,8 +100,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
     ...(billYearMonth === undefined ? {} : { billYearMonth }),
     ...(stationSelection === undefined ? {} : { stationSelection }),
   };
-  const path = { id: session.id };
-  const totals = useQuery(showCandidateTotalsOptions({ path, query: listFilters }));
+  const totals = useCandidateTotals(session.id, listFilters);
   const notPayableCount = totals.data?.notSelectable.reduce((sum, { bills }) => sum + bills, 0);
   const count = (bills: number | undefined) => (bills === undefined ? '…' : formats.count(bills));
   const belongsToOtherClerk = useHasRole('clerk') && !maySelect;
@@ -128,7 +137,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
           onChange={(selection) => change({ stationSelection: selection })}
         />
       </div>
-      {totals.data === undefined || session.missingSnapshots > 0 ? null : (
+      {totals.data === undefined || session.missingSnapshots > 0 || totals.data.outdated ? null : (
         <>
           <UnfinishedBillsWarning session={session} bills={totals.data.unfinishedBills} />
           <NothingPayable session={session} totals={totals.data} />
@@ -208,16 +217,18 @@ function BlockedBills({ session }: { session: PaymentSessionDetail }) {
   const formats = useFormats();
   const select = useSelect(session.id, 'all');
   const path = { id: session.id };
+  // Without such a bill, the list would search the whole selection in vain.
+  const hasBlocked = (useCandidateTotals(session.id, {}).data?.blockedChosen ?? 0) > 0;
   const query = useInfiniteQuery({
     ...listPaymentCandidatesInfiniteOptions({ path, query: { chosen: 'true', selectable: 'false' } }),
     ...PAGED,
     initialPageParam: { path },
     // A failed submit releases its bills in a moment. Until then, they would wrongly be listed here.
-    enabled: session.selection.chosen > 0 && session.locks.held === 0,
+    enabled: hasBlocked && session.selection.chosen > 0 && session.locks.held === 0,
   });
   const maySelect = useMaySelect(session);
   const blocked = query.data?.pages[0]?.items ?? [];
-  if (blocked.length === 0 || session.selection.chosen === 0) return null;
+  if (!hasBlocked || blocked.length === 0 || session.selection.chosen === 0) return null;
   const more = query.hasNextPage ? '+' : '';
   return (
     <Alert
@@ -342,7 +353,10 @@ function SelectAll({
   };
   return (
     <Flex gap={8} wrap>
-      <Button loading={select.isPending} onClick={() => select.mutate({ change: 'ADD', ...requested })}>
+      <Button
+        loading={select.isPending || totals.outdated}
+        onClick={() => select.mutate({ change: 'ADD', ...requested })}
+      >
         {words.all(formats.count(bills), formats.money(amount))}
       </Button>
       {session.selection.chosen === 0 ? null : (

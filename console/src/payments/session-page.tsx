@@ -11,10 +11,8 @@ import { PauseNotice, SELECTION_STAGES } from '../tasks/pause-notice.tsx';
 import type { SessionStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
-import { SelectBills } from './select-bills.tsx';
+import { REFRESH_MS, SelectBills } from './select-bills.tsx';
 import { SubmitState } from './submit-state.tsx';
-
-const REFRESH_MS = 1_000;
 
 /** The position in the bar of steps: 0 select, 1 submit, 2 done. */
 const STEP_BY_STATUS: Readonly<Record<SessionStatus, number>> = {
@@ -84,8 +82,9 @@ function workStateOf({ status, locks, missingSnapshots }: PaymentSessionDetail):
   return [status, locks.held > 0, missingSnapshots > 0].join();
 }
 
-/** Whether the server is still working on the session: a submit, a release of locks, or snapshots for its months. */
-function isInProgress({ status, locks, missingSnapshots }: PaymentSessionDetail): boolean {
+/** Whether the server is still working on the session: a submit, a release of locks, snapshots or totals. */
+function isInProgress({ status, locks, missingSnapshots, outdated }: PaymentSessionDetail): boolean {
+  if (outdated) return true;
   if (status === 'SELECTING') return missingSnapshots > 0;
   if (status === 'SUBMIT_FAILED' || status === 'CANCELLED') return locks.held > 0;
   return status !== 'PUBLISHED';

@@ -5,7 +5,9 @@
  * whether a cancelled task can be resumed (`canResume`), and why a task cannot be cancelled (`cannotCancel`, else
  * null).
  */
+
 import { Flex } from 'antd';
+import { isSnapshotCreationCode } from '../../../src/domain/tasks/task-codes.ts';
 import { cancelTask, type ListedTask, resumeTask, runTasks, stopTask } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -19,7 +21,8 @@ export function TaskActions({ task }: { task: ListedTask }) {
   const common = { role: 'operator', button: { size: 'small' } } as const;
   const isCancelled = status === 'CANCELLED';
   const isStopped = activation === 'STOPPED';
-  const isForSnapshots = stage === 'bill-snapshot';
+  // Cancelling the task that creates a month's snapshots does not block any station.
+  const isForSnapshots = stage === 'bill-snapshot' && !isSnapshotCreationCode(taskCode);
   const runsByItself = status !== 'FAILED' || task.retryCount < task.maxRetryCount;
   const retry = async (reason: string) => {
     const body = { stage: stage as never, taskCode, ...optionalReason(reason) };

@@ -25,13 +25,14 @@ import { findPublishedBefore, findVersion, type VersionRow } from '../../store/p
 import { recordProgressIfRunning } from '../../store/tasks/running-tasks.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
+import { addHeldLocks } from './session-figures.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
 import { createPhaseTask } from './submit-task.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 /** About how many locks one transaction changes. The kept bills of a station stay together. */
-const LOCKS_PER_STEP = 500;
+const LOCKS_PER_STEP = 2000;
 
 /**
  * Called before the submit's own version is locked, because versions are locked in ascending order. Returns null if no
@@ -64,6 +65,7 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
   const kept = await listKeptBills(tx, version.id, progress.lastItemId, locksMax);
   if (kept.length > 0) {
     await moveKeptLocks(tx, version, earlier, kept);
+    await addHeldLocks(tx, version.sessionId, kept.length);
     return saveProgress(tx, task, submit, {
       lastItemId: kept.at(-1)!.platformStationId,
       processed: kept.length,

@@ -4,7 +4,7 @@
  * is BUILT.
  *
  * Reads: selected bills, partner bills, differences, payments, work that is not finished.
- * Writes: order bills with their names, bill locks, the reasons of bills that are left out.
+ * Writes: order bills with their names, bill locks, the reasons of bills that are left out, the session's figures.
  * Next: `publishOrder` in `publish-order.ts`.
  * Protected by: the version's row, then the guards of the platform stations.
  */
@@ -35,13 +35,14 @@ import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../store/tasks/running-tasks.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { findWorkUnderWay } from './find-work-under-way.ts';
+import { addHeldLocks, changeChosenBills } from './session-figures.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
 import { createPhaseTask } from './submit-task.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 /** About how many bills one transaction reserves. The bills of a station stay together. */
-const BILLS_PER_STEP = 200;
+const BILLS_PER_STEP = 1000;
 
 /** Does one step. `progress.lastItemId` is the last platform station that is done. */
 export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
@@ -99,7 +100,10 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   await keepOrderDifferences(tx, version.id, stations);
   await keepNames(tx, version.id, stations, reserved.length + kept.length);
   await insertReservedLocks(tx, version, reserved);
-  await dropBills(tx, session.id, drops);
+  const droppedIds = drops.map((bill) => bill.partnerBillId);
+  if (drops.length > 0)
+    await changeChosenBills(tx, session, droppedIds, () => dropBills(tx, session.id, drops));
+  await addHeldLocks(tx, session.id, reserved.length);
 
   // Rare: a bill was reserved with the approval of a second payment, which this order now uses.
   await markApprovalsUsed(

@@ -14,9 +14,9 @@ import type { Db } from '../../store/db.ts';
 import { SelectionSession } from '../../store/entities/payment.ts';
 import { findOrder } from '../../store/payments/payment-orders.ts';
 import type { SelectingSession } from '../../store/payments/selectable-bills.ts';
+import type { ChosenGroup } from '../../store/payments/session-bill-lists.ts';
 import {
   clearSelection,
-  countSelection,
   deselectFiltered,
   deselectNamed,
   deselectUnpayable,
@@ -28,6 +28,7 @@ import {
 import { findSession, type SessionRow } from '../../store/payments/sessions.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { noSuchSession, refuse } from './refusals.ts';
+import { changeChosenBills, forgetDifferingFigures, storeSelectionFigures } from './session-figures.ts';
 
 export const SELECTION_CHANGES = ['REPLACE', 'ADD', 'REMOVE'] as const;
 
@@ -67,13 +68,11 @@ export async function selectBills(
         en: `The selection of session ${sessionId} can no longer be changed: its status is ${session.status}.`,
         zh: `选单会话 ${sessionId} 的状态为 ${session.status}，不能再更改所选账单。`,
       });
-    const selecting = await selectingSession(tx, session);
-    if (request.change === 'REPLACE') await clearSelection(tx, sessionId);
-    if (request.change === 'REMOVE') await deselect(tx, session, selecting, request.bills);
-    else await select(tx, session, selecting, request.bills);
+    const chosen = await changeSelection(tx, session, request);
+    await forgetDifferingFigures(tx, sessionId);
     // Only records the time of the session's last activity (`heartbeatTime`).
     session.changeSelection();
-    const { selected } = await countSelection(tx, sessionId);
+    const selected = Number(chosen.find(({ reason }) => reason === null)?.bills ?? 0);
     await recordOperation(tx, {
       actor,
       action: 'PAYMENT_SESSION_SELECT',
@@ -84,6 +83,20 @@ export async function selectBills(
     });
     return selected;
   });
+}
+
+/** @returns the sums of the selection afterwards */
+async function changeSelection(
+  tx: Transaction,
+  session: SessionRow,
+  { change, bills }: SelectionRequest,
+): Promise<readonly ChosenGroup[]> {
+  const selecting = await selectingSession(tx, session);
+  const apply = () => (change === 'REMOVE' ? deselect : select)(tx, session, selecting, bills);
+  if (change === 'REPLACE') await clearSelection(tx, session.id);
+  else if ('partnerBillIds' in bills) return changeChosenBills(tx, session, bills.partnerBillIds, apply);
+  await apply();
+  return storeSelectionFigures(tx, session);
 }
 
 async function select(

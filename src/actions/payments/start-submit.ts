@@ -10,17 +10,19 @@ import { randomUUID } from 'node:crypto';
 import { amount } from '../../domain/money.ts';
 import { takesSelection } from '../../domain/payments/payment-submit.ts';
 import { isInvalidRevise } from '../../domain/payments/revise.ts';
+import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { PaymentOrder, SelectionSession } from '../../store/entities/payment.ts';
 import { takeOrderNo } from '../../store/installation/short-numbers.ts';
 import { addNextVersion, lockOrder } from '../../store/payments/payment-orders.ts';
-import { type SelectionTotal, sumChosen, totalOfChosen } from '../../store/payments/session-bill-lists.ts';
-import { countSelection, forgetDrops } from '../../store/payments/session-bills.ts';
+import { type SelectionTotal, totalOfChosen } from '../../store/payments/session-bill-lists.ts';
+import { forgetDrops } from '../../store/payments/session-bills.ts';
 import { findSession, type SessionRow } from '../../store/payments/sessions.ts';
 import { insertSubmitBatches } from '../../store/payments/submit-batches.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { noSuchOrder, noSuchSession, refuse, requireOpenOrder } from './refusals.ts';
 import { requireNotAtBank } from './sent-to-bank.ts';
+import { storeSelectionFigures } from './session-figures.ts';
 import { createPhaseTask } from './submit-task.ts';
 
 export interface StartedSubmit {
@@ -36,12 +38,18 @@ export async function submitSession(
   actor: string,
   options: { readonly batchSize?: number | undefined; readonly expected?: SelectionTotal | undefined } = {},
 ): Promise<StartedSubmit> {
-  return store.transaction('start submit', async (tx) => {
+  const outcome = await store.transaction('start submit', async (tx) => {
     // 1. Lock and check the session. `order` is null at the first submit of a new order.
     const { session, order } = await lockForSubmit(tx, sessionId);
-    await requireSubmittable(tx, session, order);
+    requireSubmittable(session, order);
+    const figures = await storeSelectionFigures(tx, session);
+    const found = totalOfChosen(figures);
+    if (found.billCount === 0) throw nothingChosen(session);
     if (order !== null) await requireNotAtBank(tx, order, [actor, session.creatorUserId]);
-    if (options.expected !== undefined) await requireExpected(tx, session, options.expected);
+    // This refusal is committed, so that the clerk's page shows the figures that were just stored.
+    const { expected = found } = options;
+    if (found.billCount !== expected.billCount || !amount(found.amount).equals(expected.amount))
+      return selectionChanged(found, expected);
 
     // 2. Create the order, its next version (BUILDING), and the progress rows.
     const { id: paymentOrderId } = order ?? (await createOrder(tx, session));
@@ -51,7 +59,10 @@ export async function submitSession(
     session.startSubmit(version);
     await insertSubmitBatches(tx, { versionId, sessionId, batchSize: options.batchSize ?? null });
     // If an earlier submit of this session has left out (dropped) bills, they are tried again.
-    await forgetDrops(tx, sessionId);
+    if (figures.some(({ reason }) => reason !== null)) {
+      await forgetDrops(tx, sessionId);
+      await storeSelectionFigures(tx, session);
+    }
 
     // 3. Create the task of the first phase, and record who has submitted.
     const { partnerOrgId } = session;
@@ -67,6 +78,8 @@ export async function submitSession(
     });
     return started;
   });
+  if (outcome instanceof RefusedError) throw outcome;
+  return outcome;
 }
 
 /**
@@ -88,11 +101,7 @@ async function lockForSubmit(
   return { session, order };
 }
 
-async function requireSubmittable(
-  tx: Transaction,
-  session: SelectionSession,
-  order: PaymentOrder | null,
-): Promise<void> {
+function requireSubmittable(session: SelectionSession, order: PaymentOrder | null): void {
   if (session.invalidatedFlag === 1)
     throw refuse('SESSION_INVALIDATED', {
       en: `Session ${session.id} is invalid: ${session.invalidatedReason}. Open a new session.`,
@@ -110,32 +119,22 @@ async function requireSubmittable(
         zh: `付款单 ${order.orderNo} 已移交给 ${order.createUserId}，请由其提交。`,
       });
   }
-  if ((await countSelected(tx, session.id)) === 0)
-    throw refuse('NOTHING_CHOSEN', {
-      en: `Session ${session.id} has no selected bills. Select bills first.`,
-      zh: `选单会话 ${session.id} 没有所选账单。请先选择账单。`,
-    });
 }
 
-/** This includes bills that an earlier submit has left out, because they are tried again. */
-async function countSelected(tx: Transaction, sessionId: string): Promise<number> {
-  const { selected, dropped } = await countSelection(tx, sessionId);
-  return dropped.reduce((sum, { bills }) => sum + bills, selected);
+function nothingChosen(session: SessionRow): RefusedError {
+  return refuse('NOTHING_CHOSEN', {
+    en: `Session ${session.id} has no selected bills. Select bills first.`,
+    zh: `选单会话 ${session.id} 没有所选账单。请先选择账单。`,
+  });
 }
 
-/** @throws RefusedError `SELECTION_CHANGED` (LST-9) */
-async function requireExpected(
-  tx: Transaction,
-  session: SessionRow,
-  expected: SelectionTotal,
-): Promise<void> {
-  const found = totalOfChosen(await sumChosen(tx, session.id, session.partnerOrgId));
-  if (found.billCount === expected.billCount && amount(found.amount).equals(expected.amount)) return;
+/** The selection is not the one that the clerk has seen (LST-9). */
+function selectionChanged(found: SelectionTotal, expected: SelectionTotal): RefusedError {
   const detail = {
     en: `The selection has changed. Its number of bills is now ${found.billCount} and its amount ${found.amount}, not ${expected.billCount} and ${expected.amount}. Check it, then submit again.`,
     zh: `所选账单已变化：现为 ${found.billCount} 张、${found.amount} 元，而不是 ${expected.billCount} 张、${expected.amount} 元。请核对后重新提交。`,
   };
-  throw refuse('SELECTION_CHANGED', detail, { ...found });
+  return refuse('SELECTION_CHANGED', detail, { ...found });
 }
 
 async function createOrder(

@@ -8,8 +8,10 @@
 import { z } from 'zod';
 import { cancelPaymentSession } from '../../actions/payments/cancel-session.ts';
 import { openSession } from '../../actions/payments/open-session.ts';
+import type { FiguresReader } from '../../actions/payments/read-figures.ts';
 import { noSuchSession } from '../../actions/payments/refusals.ts';
 import { SELECTION_CHANGES, selectBills } from '../../actions/payments/select-bills.ts';
+import { readSelectionFigures } from '../../actions/payments/session-figures.ts';
 import { submitSession } from '../../actions/payments/start-submit.ts';
 import {
   BATCH_PHASES,
@@ -21,9 +23,9 @@ import { SESSION_STATUS_WORDS } from '../../domain/payments/payment-words.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { isoTimes } from '../../store/instant.ts';
+import { countSnapshotsToCreate } from '../../store/ledger/missing-snapshots.ts';
 import { findListedSession, type ListedSession, listSessions } from '../../store/payments/payment-lists.ts';
-import { countSessionLocks, sumChosen, totalOfChosen } from '../../store/payments/session-bill-lists.ts';
-import { countMissingSnapshots } from '../../store/payments/session-bills.ts';
+import { type ChosenGroup, totalOfChosen } from '../../store/payments/session-bill-lists.ts';
 import { findSession } from '../../store/payments/sessions.ts';
 import { listBatches } from '../../store/payments/submit-batches.ts';
 import type { Operator } from '../access/signed-in.ts';
@@ -36,7 +38,7 @@ import { reasonBody } from '../reason-body.ts';
 import { requireStationList } from '../refusals.ts';
 import { command, list, show } from '../route.ts';
 import { CREATOR_USER_ID_COLUMN } from './columns.ts';
-import { listCandidatesRoute, listChosenRoute, showCandidateTotals } from './session-bills.ts';
+import { listCandidatesRoute, listChosenRoute, outdated, showCandidateTotals } from './session-bills.ts';
 
 const BILL_IDS_MAX = 5000;
 const BATCH_SIZE_MAX = 5000;
@@ -79,7 +81,8 @@ const sessionDetailFields = {
     description:
       'The selected bills, with those that the last submit left out. A submit can name it as `expected`.',
   }),
-  /** How many differences of the session's months have no snapshot yet. */
+  outdated,
+  /** How many of the snapshots that were requested for the session's months are not created yet. */
   missingSnapshots: count,
   locks: z
     .strictObject({ held: count, released: count })
@@ -149,10 +152,10 @@ const openRoute = command('POST /payment-sessions', {
   }),
   // `snapshotStations` is the number of stations for which missing snapshots were requested.
   answer: namedSchema('OpenedPaymentSession', session.extend({ snapshotStations: count })),
-  async run({ store }, { creatorUserId, paymentOrderId = null, ...body }, { operator }) {
+  async run({ store, observer }, { creatorUserId, paymentOrderId = null, ...body }, { operator }) {
     const requested = { ...body, creatorUserId: creatorOf(operator, creatorUserId), paymentOrderId };
     const { sessionId, snapshotStations } = await openSession(store, requested, operator.name);
-    return { ...(await showSession(store, sessionId)), snapshotStations };
+    return { ...(await showSession({ store, observer }, sessionId)), snapshotStations };
   },
 });
 
@@ -173,7 +176,7 @@ const showRoute = show('GET /payment-sessions/{id}', {
   summary: 'Show a selection session',
   ids: { id: noSuchSession },
   answer: session,
-  read: ({ store }, { path }) => showSession(store, path.id),
+  read: (context, { path }) => showSession(context, path.id),
 });
 
 const change = z.enum(SELECTION_CHANGES).default('REPLACE').meta({
@@ -213,12 +216,12 @@ const selectRoute = command('POST /payment-sessions/{id}/bills', {
       })),
   ]),
   answer: session,
-  async run({ store }, { change, ...bills }, { path, operator }) {
+  async run({ store, observer }, { change, ...bills }, { path, operator }) {
     await requireOwnSession(store, operator, path.id);
     if ('stationSelection' in bills && bills.stationSelection !== null)
       await requireStationList(store, bills.stationSelection);
     await selectBills(store, path.id, { change, bills }, operator.name);
-    return showSession(store, path.id);
+    return showSession({ store, observer }, path.id);
   },
 });
 
@@ -257,9 +260,9 @@ const cancelRoute = command('POST /payment-sessions/{id}/cancel', {
   ids: { id: noSuchSession },
   body: reasonBody,
   answer: session,
-  async run({ store }, { reason = null }, { path, operator }) {
+  async run({ store, observer }, { reason = null }, { path, operator }) {
     await cancelPaymentSession(store, path.id, { actor: operator.name, reason });
-    return showSession(store, path.id);
+    return showSession({ store, observer }, path.id);
   },
 });
 
@@ -296,20 +299,24 @@ async function requireOwnSession(db: Db, { name, userId }: Operator, id: string)
   throw new RefusedError('forbidden', 'OTHER_CREATOR', detail);
 }
 
-async function showSession(db: Db, id: string) {
+async function showSession(reader: FiguresReader, id: string) {
+  const { store: db } = reader;
   const session = await findListedSession(db, id);
   if (session === null) throw noSuchSession(id);
   const { partnerOrgId, paymentOrderId, paymentOrderVersionId: versionId, months } = session;
-  const chosen = await sumChosen(db, id, partnerOrgId);
+  const { figures, outdated } = await readSelectionFigures(reader, {
+    ...session,
+    targetPaymentOrderId: paymentOrderId,
+  });
   return {
     ...sessionView(session),
-    selection: selectionView(chosen),
-    toSubmit: totalOfChosen(chosen),
-    missingSnapshots: await countMissingSnapshots(db, partnerOrgId, months),
+    selection: selectionView(figures.chosen),
+    toSubmit: totalOfChosen(figures.chosen),
+    outdated,
+    missingSnapshots: await countSnapshotsToCreate(db, partnerOrgId, months),
     // A session has no version before it is submitted.
     phases: versionId === null ? [] : await listBatches(db, versionId),
-    locks:
-      paymentOrderId === null ? { held: 0, released: 0 } : await countSessionLocks(db, paymentOrderId, id),
+    locks: figures.locks,
   };
 }
 
@@ -317,7 +324,7 @@ async function showSession(db: Db, id: string) {
  * The group without a reason has the selected bills; `named` counts those that were selected by id. The other groups
  * have the bills that the last submit left out, by reason.
  */
-function selectionView(groups: Awaited<ReturnType<typeof sumChosen>>) {
+function selectionView(groups: readonly ChosenGroup[]) {
   const chosen = groups.find((group) => group.reason === null);
   return {
     chosen: Number(chosen?.bills ?? 0),

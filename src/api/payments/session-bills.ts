@@ -8,6 +8,7 @@
 import { z } from 'zod';
 import { noSuchSession } from '../../actions/payments/refusals.ts';
 import { getSelectingSession } from '../../actions/payments/select-bills.ts';
+import { readCandidateFigures } from '../../actions/payments/session-figures.ts';
 import { isId } from '../../domain/ids.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { isMonth } from '../../domain/month.ts';
@@ -21,15 +22,12 @@ import {
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import { readVerifiedDespite } from '../../store/ledger/differing-verifications.ts';
 import { withHolder } from '../../store/ledger/holders.ts';
-import { sumDifferingChosen } from '../../store/payments/differing-bills.ts';
 import { sumOverpaymentsByStation } from '../../store/payments/overpayments.ts';
 import {
   type CandidateGroup,
   type ChosenCursor,
-  countPartnerBills,
   listCandidates,
   listChosen,
-  sumCandidates,
 } from '../../store/payments/session-bill-lists.ts';
 import { billsAndAmount, count, holder, id, money, month, namedSchema, stationFields } from '../fields.ts';
 import { type FilterValues, filter } from '../filters.ts';
@@ -42,6 +40,9 @@ import { type Answer, list, show } from '../route.ts';
 const reason = namedSchema('ReasonAgainstPayment', z.enum(REASONS_AGAINST));
 const overpaidAtStation = money.nullable().meta({
   description: 'The open overpayments of this station and partner, in any month. Null: there is none.',
+});
+export const outdated = z.boolean().meta({
+  description: 'True: the totals of this large selection are being added up again. Ask again for the result.',
 });
 const OVERPAID_COLUMN = amountColumn('overpaidAtStation', 'Overpaid in other months', '其他账期多付');
 const candidateFilters = { billYearMonth: filter.billYearMonth, stationSelection: filter.stationSelection };
@@ -138,25 +139,34 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
       differingChosen: billsAndAmount.meta({
         description: 'All selected bills that were verified despite a difference, whatever the filters.',
       }),
+      blockedChosen: count.meta({
+        description: 'How many of the bills that cannot be selected are selected.',
+      }),
+      outdated,
       unfinishedBills: count.meta({
         description: 'Bills that are in neither list, because their processing has not ended or has failed.',
       }),
     }),
   ),
-  async read({ store }, { path }, given) {
+  async read({ store, observer }, { path }, given) {
     if (given.stationSelection !== null) await requireStationList(store, given.stationSelection);
     const session = await getSelectingSession(store, path.id);
-    const groups = await sumCandidates(store, session, filterOf(session, given));
-    const billCount = await countPartnerBills(store, session, filterOf(session, given));
+    const figures = await readCandidateFigures({ store, observer }, session, filterOf(session, given));
+    const { groups } = figures;
     const byReason = Map.groupBy(groups, reasonOf);
     return {
       selectable: totalOf(byReason.get(null) ?? [], 'payable'),
       notSelectable: [...byReason]
         .flatMap(([reason, ofReason]) => (reason === null ? [] : { reason, ...totalOf(ofReason, 'rent') }))
         .sort((one, other) => other.bills - one.bills),
-      differingChosen: await sumDifferingChosen(store, session),
+      differingChosen: figures.differingChosen,
+      blockedChosen: groups.reduce(
+        (sum, group) => sum + (reasonOf(group) === null ? 0 : Number(group.chosenBills)),
+        0,
+      ),
+      outdated: figures.outdated,
       // Bills that have no snapshot yet. The two counts are read at different moments, so 0 is the lower limit.
-      unfinishedBills: Math.max(0, billCount - totalOf(groups, 'rent').bills),
+      unfinishedBills: Math.max(0, figures.partnerBills - totalOf(groups, 'rent').bills),
     };
   },
 });
@@ -251,7 +261,7 @@ const NO_OWN_ORDER = null;
 function reasonOf({
   held,
   ...bill
-}: Omit<CandidateGroup, 'bills' | 'payable' | 'rent'>): ReasonAgainst | null {
+}: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent'>): ReasonAgainst | null {
   const lock = { lockOrderId: Number(held) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
   const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
   return reason === null ? null : codeOfReason(reason);

@@ -118,6 +118,11 @@ export function takesSelection(status: SessionStatus): boolean {
   return status === 'SELECTING' || status === 'SUBMIT_FAILED';
 }
 
+/** From the start of a submit until it has failed, was cancelled, or has active locks. */
+export function isSubmitRunning(status: SessionStatus): boolean {
+  return status === 'SUBMITTING' || status === 'PUBLISHING' || status === 'PUBLISHED_LOCK_SYNCING';
+}
+
 /** Whether the submit can still be cancelled, because it is not published (PAY-7). */
 export function isUnpublished(status: string): status is UnpublishedStatus {
   return UNPUBLISHED_STATUSES.some((unpublished) => unpublished === status);

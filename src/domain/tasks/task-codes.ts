@@ -13,6 +13,22 @@ export function snapshotTaskCode(partnerOrgId: string, platformStationId: string
   return `BDS:${partnerOrgId}:${platformStationId}`;
 }
 
+/** The business key of the tasks that create a month's missing snapshots. */
+export function snapshotCreationKey(partnerOrgId: string, month: string): string {
+  return `SNAPSHOT_CREATION:${partnerOrgId}:${month}`;
+}
+
+const SNAPSHOT_CREATION = 'BDSC:';
+
+/** Each request has such a task of its own. */
+export function snapshotCreationCode(partnerOrgId: string, month: string, requestId: string): string {
+  return `${SNAPSHOT_CREATION}${partnerOrgId}:${month}:${requestId}`;
+}
+
+export function isSnapshotCreationCode(taskCode: string): boolean {
+  return taskCode.startsWith(SNAPSHOT_CREATION);
+}
+
 /** The task that cancels the session of an invalid revision, once it has no locks and no open work (SES-1). */
 export function sessionCleanupCode(sessionId: string): string {
   return `RIPSC:${sessionId}`;

@@ -18,6 +18,7 @@ import * as partner from './partner.ts';
 import * as payment from './payment.ts';
 import * as paymentList from './payment-list.ts';
 import * as push from './push.ts';
+import * as selectionFigures from './selection-figures.ts';
 import * as unmatchedResult from './unmatched-result.ts';
 import * as user from './user.ts';
 
@@ -32,6 +33,7 @@ export const entities = [
   ...Object.values(difference),
   ...Object.values(differingBill),
   ...Object.values(payment),
+  ...Object.values(selectionFigures),
   ...Object.values(unmatchedResult),
   ...Object.values(paymentList),
   ...Object.values(orderFigures),

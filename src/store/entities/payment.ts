@@ -192,7 +192,10 @@ SelectionSessionTable.setClass(SelectionSession);
 export const SelectionSessionBill = defineEntity({
   name: 'SelectionSessionBill',
   tableName: 'selection_session_bill',
-  indexes: [{ name: 'idx_session_bill_station', properties: ['platformStationId'] }],
+  indexes: [
+    { name: 'idx_session_bill_station', properties: ['platformStationId'] },
+    { name: 'idx_session_bill_partner_bill', properties: ['sessionId', 'partnerBillId'] },
+  ],
   properties: {
     sessionId: id().primary(),
     platformStationId: id().primary(),

@@ -12,7 +12,7 @@
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill, PlatformAccount } from '../entities/income.ts';
-import { alias, columnNames, sql, tableName } from '../statement.ts';
+import { alias, assign, columnNames, sql, tableName } from '../statement.ts';
 
 const ownAccount = alias(PlatformAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -70,6 +70,30 @@ const ONLY_PLATFORM_ACCOUNT = sql`(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id})
   WHERE ${ownAccount.partnerOrgId} = ${difference.partnerOrgId}
     AND ${ownAccount.smallStationId} = ${difference.stationId} AND ${ownAccount.delFlag} = 0)`;
 
+/** The values that a snapshot takes from the difference (SQL alias `d`) and from the partner's bill (`b`). */
+export const COPIED_FIGURES = {
+  partnerBillId: difference.partnerBillId,
+  platformBillId: difference.platformBillId,
+  diffId: difference.id,
+  // Our own account of the station, or the partner's if no account of ours is found.
+  canonicalAccountId: sql`COALESCE(${ONLY_PLATFORM_ACCOUNT}, ${difference.platformAccountId},
+    ${difference.partnerAccountId})`,
+  partnerRent: difference.partnerRent,
+  platformRent: difference.platformRent,
+  deductionAmount: difference.partnerDeduction,
+  freezeAmount: difference.partnerFreeze,
+  paymentStatus: difference.paymentStatus,
+  paidAmount: difference.paidAmount,
+  currentPayable: difference.currentPayable,
+  partnerQueryStatus: partnerBill.partnerQueryStatus,
+  preRentCheckResult: difference.preRentCheckResult,
+  acceptNo: difference.acceptNo,
+  dataVersion: difference.dataVersion,
+  financialVersion: difference.financialVersion,
+  snapshotTime: sql`NOW(3)`,
+  updateTime: sql`NOW(3)`,
+};
+
 /**
  * Refreshes existing rows from the current differences and bills. The caller holds the stations' guards. A row accepts
  * only a financial version that is not lower than its own, and stores the task and generation that wrote it.
@@ -82,7 +106,6 @@ export async function refreshExistingSnapshots(
     months.map((month) => [taskId, generation, partnerOrgId, platformStationId, month]),
   );
   if (rows.length === 0) return 0;
-  // The canonical account is our own account of the station, or the partner's if no account of ours is found.
   return db.change(sql`UPDATE JSON_TABLE(${JSON.stringify(rows)}, '$[*]' COLUMNS (taskId BIGINT UNSIGNED PATH '$[0]',
     generation INT PATH '$[1]',
              partnerOrgId BIGINT UNSIGNED PATH '$[2]', stationId BIGINT UNSIGNED PATH '$[3]',
@@ -95,22 +118,8 @@ export async function refreshExistingSnapshots(
         AND ${difference.stationId} = ${snapshot.platformStationId}
         AND ${difference.shareMonth} = ${snapshot.billYearMonth}
       LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
-      SET ${snapshot.partnerBillId} = ${difference.partnerBillId},
-          ${snapshot.platformBillId} = ${difference.platformBillId}, ${snapshot.diffId} = ${difference.id},
-          ${snapshot.canonicalAccountId} = COALESCE(${ONLY_PLATFORM_ACCOUNT}, ${difference.platformAccountId},
-                  ${difference.partnerAccountId}),
-          ${snapshot.partnerRent} = ${difference.partnerRent}, ${snapshot.platformRent} = ${difference.platformRent},
-          ${snapshot.deductionAmount} = ${difference.partnerDeduction},
-          ${snapshot.freezeAmount} = ${difference.partnerFreeze},
-          ${snapshot.paymentStatus} = ${difference.paymentStatus}, ${snapshot.paidAmount} = ${difference.paidAmount},
-          ${snapshot.currentPayable} = ${difference.currentPayable},
-          ${snapshot.partnerQueryStatus} = ${partnerBill.partnerQueryStatus},
-          ${snapshot.preRentCheckResult} = ${difference.preRentCheckResult},
-          ${snapshot.acceptNo} = ${difference.acceptNo},
-          ${snapshot.dataVersion} = ${difference.dataVersion},
-          ${snapshot.financialVersion} = ${difference.financialVersion},
+      SET ${assign(snapshot, COPIED_FIGURES)},
           ${snapshot.taskId} = COALESCE(v.taskId, ${snapshot.taskId}),
-          ${snapshot.requestGeneration} = COALESCE(v.generation, ${snapshot.requestGeneration}),
-          ${snapshot.snapshotTime} = NOW(3), ${snapshot.updateTime} = NOW(3)
+          ${snapshot.requestGeneration} = COALESCE(v.generation, ${snapshot.requestGeneration})
       WHERE ${snapshot.financialVersion} <= ${difference.financialVersion}`);
 }

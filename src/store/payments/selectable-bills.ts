@@ -7,6 +7,7 @@ import { StationSelectionItem } from '../entities/console.ts';
 import { BillSnapshot } from '../entities/difference.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
+import { wanted, wantedStations } from '../ledger/bill-page.ts';
 import { alias, type Statement, sql } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import { isPaidToOther } from './double-payments.ts';
@@ -24,6 +25,13 @@ export interface SelectingSession {
 export interface OwnLocks {
   readonly paymentOrderId: string;
   readonly dataVersion: string;
+}
+
+/** Bills given by month and station, not one by one. */
+export interface BillsOfFilter {
+  readonly months: readonly string[];
+  /** Only stations from a list of numbers pasted by the user; null for all. */
+  readonly stationSelection: string | null;
 }
 
 /** The snapshot to which the conditions refer. */
@@ -53,7 +61,7 @@ export function heldByOther(own: OwnLocks | null): Statement {
       ? sql``
       : sql`AND NOT (${held.paymentOrderId} = ${own.paymentOrderId}
                      AND ${held.dataVersion} = ${own.dataVersion})`;
-  return sql`(SELECT COUNT(*) > 0 FROM ${held}
+  return sql`(SELECT COUNT(*) > 0 FROM ${held} FORCE INDEX (idx_bill_lock_station)
     WHERE ${held.platformStationId} = ${snapshot.platformStationId}
       AND ${held.billYearMonth} = ${snapshot.billYearMonth}
       AND ${isLive(held)} ${notOwn})`;
@@ -70,6 +78,18 @@ export function isSelectable(own: OwnLocks | null): Statement {
     AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
     AND ${openResult} = 0
     AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
+}
+
+/** `FROM … WHERE …` for the snapshots of the partner's bills that match the filter. No other month is read. */
+export function candidatesOf(partnerOrgId: string, { months, stationSelection }: BillsOfFilter): Statement {
+  const from =
+    stationSelection === null
+      ? sql`${snapshot} FORCE INDEX (idx_snapshot_list)`
+      : sql`(${wantedStations({ partnerOrgId, platformStationId: null, stationSelection })}) wanted
+          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+             ON ${snapshot.platformStationId} = ${wanted.platformStationId}`;
+  return sql`FROM ${from} WHERE ${snapshot.partnerOrgId} = ${partnerOrgId} AND ${snapshot.billYearMonth} IN (${months})
+    AND ${snapshot.partnerBillId} IS NOT NULL`;
 }
 
 /** The condition that a platform station is in the list of numbers that the user pasted; null without a list. */

@@ -20,6 +20,8 @@ import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { AS, alias, outerAlias, pick, sql, where } from '../statement.ts';
 import { isDifferingCandidate } from './differing-bills.ts';
 import {
+  type BillsOfFilter,
+  candidatesOf,
   heldByOther,
   isInSelection,
   isSelectable,
@@ -28,7 +30,6 @@ import {
   type SelectingSession,
   snapshot,
 } from './selectable-bills.ts';
-import type { BillsOfFilter } from './session-bills.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -39,8 +40,31 @@ const item = alias(StationSelectionItem, 'item');
 const lock = alias(BillLock, 'l');
 const mapping = alias(StationMappingTable, 'm');
 
+/** Up to this many chosen bills are found from the selection, and not by testing each candidate. */
+const FEW_CHOSEN_MAX = 1_000;
+
+/** 1 if the session has chosen the snapshot's bill, otherwise 0. */
+function countChosen(sessionId: string) {
+  return sql`(SELECT COUNT(*) FROM ${sessionBill} FORCE INDEX (PRIMARY) WHERE ${sessionBill.sessionId} = ${sessionId}
+    AND ${sessionBill.platformStationId} = ${snapshot.platformStationId}
+    AND ${sessionBill.billYearMonth} = ${snapshot.billYearMonth})`;
+}
+
+async function isChosenCandidate(db: Db, { sessionId, partnerOrgId }: SelectingSession) {
+  const few = await db.many(
+    sql`SELECT ${pick(snapshot, 'id')} FROM ${sessionBill} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot) ON ${snapshot.partnerOrgId} = ${partnerOrgId}
+           AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
+           AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth}
+         WHERE ${sessionBill.sessionId} = ${sessionId} LIMIT ${FEW_CHOSEN_MAX + 1}`,
+  );
+  return few.length > FEW_CHOSEN_MAX
+    ? sql`${countChosen(sessionId)} = 1`
+    : sql`${snapshot.id} IN (${few.map(({ id }) => id)})`;
+}
+
 /** The partner's bills of these months, newest first. If `selectable` or `chosen` is null, it does not filter. */
-export function listCandidates(
+export async function listCandidates(
   db: Db,
   session: SelectingSession,
   { months, stationSelection }: BillsOfFilter,
@@ -69,9 +93,9 @@ export function listCandidates(
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
              ${openResult} ${AS.text('openResult')},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
-        FROM ${snapshot} ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
+        FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
              ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
-        LEFT JOIN ${chosen} ON ${chosen.sessionId} = ${session.sessionId}
+        LEFT JOIN ${chosen} FORCE INDEX (PRIMARY) ON ${chosen.sessionId} = ${session.sessionId}
          AND ${chosen.platformStationId} = ${snapshot.platformStationId}
          AND ${chosen.billYearMonth} = ${snapshot.billYearMonth}
        WHERE ${snapshot.id} IN (${ids})`,
@@ -89,11 +113,8 @@ export function listCandidates(
     sql`${snapshot.partnerBillId} IS NOT NULL`,
     differing === null ? null : sql`(${isDifferingCandidate}) = ${differing ? 1 : 0}`,
     selectable === null ? null : sql`${isSelectable(session.ownLocks)} = ${selectable ? 1 : 0}`,
-    isChosen === null
-      ? null
-      : sql`(SELECT COUNT(*) FROM ${sessionBill} WHERE ${sessionBill.sessionId} = ${session.sessionId}
-          AND ${sessionBill.platformStationId} = ${snapshot.platformStationId}
-          AND ${sessionBill.billYearMonth} = ${snapshot.billYearMonth}) = ${isChosen ? 1 : 0}`,
+    isChosen === true ? await isChosenCandidate(db, session) : null,
+    isChosen === false ? sql`${countChosen(session.sessionId)} = 0` : null,
   ];
   return readBillPage(db, source, filter, filters, page);
 }
@@ -102,25 +123,15 @@ export function listCandidates(
 export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 
 /** Groups by the first seven columns. `deduction`, `held`, `paidToOther` and `openResult` are 1 for yes and 0 for no. */
-export function sumCandidates(
-  db: Db,
-  session: SelectingSession,
-  { months, stationSelection }: BillsOfFilter,
-) {
+export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOfFilter) {
   return db.many(
     sql`SELECT ${pick(snapshot, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
                IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
                  ${heldByOther(session.ownLocks)} ${AS.text('held')},
                  ${paidToOther} ${AS.text('paidToOther')}, ${openResult} ${AS.text('openResult')},
-               COUNT(*) ${AS.text('bills')},
+               COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
                SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')}
-          FROM ${snapshot}
-        ${where([
-          sql`${snapshot.partnerOrgId} = ${session.partnerOrgId}`,
-          sql`${snapshot.billYearMonth} IN (${months})`,
-          sql`${snapshot.partnerBillId} IS NOT NULL`,
-          isInSelection(snapshot.platformStationId, session.partnerOrgId, stationSelection),
-        ])}
+        ${candidatesOf(session.partnerOrgId, filter)}
          GROUP BY 1, 2, 3, 4, 5, 6, 7`,
   );
 }
@@ -136,7 +147,8 @@ export async function countPartnerBills(
       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
   const { bills } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${bill}
+    sql`SELECT COUNT(*) ${AS.text('bills')}
+          FROM ${bill} FORCE INDEX (${stationSelection === null ? sql`idx_partner_bill_list` : sql`uk_partner_bill`})
         ${where([
           sql`${bill.partnerOrgId} = ${partnerOrgId}`,
           sql`${bill.billYearMonth} IN (${months})`,
@@ -167,8 +179,8 @@ export function listChosen(
   return db.many(
     sql`SELECT ${pick(sessionBill, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
                ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
-          FROM ${sessionBill}
-          LEFT JOIN ${snapshotOfChosen} ON ${snapshotOfChosen.partnerOrgId} = ${partner}
+          FROM ${sessionBill} FORCE INDEX (PRIMARY)
+          LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot) ON ${snapshotOfChosen.partnerOrgId} = ${partner}
            AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
            AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
           ${joinByPlatformStation(partner, sessionBill.platformStationId)}
@@ -187,20 +199,32 @@ export function listChosen(
   );
 }
 
+export type ChosenGroup = Awaited<ReturnType<typeof sumChosen>>[number];
+
 /**
  * The sum of the chosen bills (`reason` null), and the sums of those that the last submit left out, by reason. `named`
  * counts the bills that were chosen one by one, not by a filter.
+ * @param partnerBillIds only these bills; null for all
  */
-export function sumChosen(db: Db, sessionId: string, partnerOrgId: string) {
+export function sumChosen(
+  db: Db,
+  sessionId: string,
+  partnerOrgId: string,
+  partnerBillIds: readonly string[] | null = null,
+) {
+  const index = partnerBillIds === null ? sql`PRIMARY` : sql`idx_session_bill_partner_bill`;
+  const ofBills =
+    partnerBillIds === null ? sql`` : sql`AND ${sessionBill.partnerBillId} IN (${partnerBillIds})`;
   return db.many(
     sql`SELECT ${sessionBill.dropReason.as('reason')},
                COUNT(*) ${AS.text('bills')}, SUM(${sessionBill.named}) ${AS.text('named')},
                  COALESCE(SUM(${snapshotOfChosen.currentPayable}), 0.00) ${AS.text('amount')}
-          FROM ${sessionBill}
-          LEFT JOIN ${snapshotOfChosen} ON ${snapshotOfChosen.partnerOrgId} = ${partnerOrgId}
+          FROM ${sessionBill} FORCE INDEX (${index})
+          LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot)
+            ON ${snapshotOfChosen.partnerOrgId} = ${partnerOrgId}
            AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
            AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
-         WHERE ${sessionBill.sessionId} = ${sessionId} GROUP BY ${sessionBill.dropReason}
+         WHERE ${sessionBill.sessionId} = ${sessionId} ${ofBills} GROUP BY ${sessionBill.dropReason}
          ORDER BY ${sessionBill.dropReason}`,
   );
 }
@@ -211,7 +235,7 @@ export interface SelectionTotal {
 }
 
 /** The bills with which a submit begins. It also tries those again that the last submit left out. */
-export function totalOfChosen(groups: Awaited<ReturnType<typeof sumChosen>>): SelectionTotal {
+export function totalOfChosen(groups: readonly ChosenGroup[]): SelectionTotal {
   return {
     billCount: groups.reduce((sum, group) => sum + Number(group.bills), 0),
     amount: moneyText(sumOf(groups.map((group) => group.amount))),
@@ -225,7 +249,8 @@ export async function countSessionLocks(
   sessionId: string,
 ): Promise<{ readonly held: number; readonly released: number }> {
   const rows = await db.many(
-    sql`SELECT ${lock.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')} FROM ${lock}
+    sql`SELECT ${lock.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')}
+          FROM ${lock} FORCE INDEX (idx_bill_lock_submit)
          WHERE ${lock.paymentOrderId} = ${paymentOrderId} AND ${lock.sessionId} = ${sessionId}
          GROUP BY ${lock.lockStatus}`,
   );

@@ -1,6 +1,6 @@
 /**
- * Statements on the bills that a clerk has selected for payment in a session (DEC-11), and on the snapshots that are
- * still missing for selecting. A selected bill has no amounts of its own; they are read from its snapshot.
+ * Statements on the bills that a clerk has selected for payment in a session (DEC-11). A selected bill has no
+ * amounts of its own; they are read from its snapshot.
  * - `named` is 1 if the bill was selected by its id. The submit then fails if the bill cannot be paid.
  * - Any other bill that cannot be paid is dropped from the submit, and `dropReason` says why.
  *
@@ -8,11 +8,7 @@
  * something else: a pasted list of stations that serves as a filter.
  */
 import type { BillToSelect } from '../../domain/payments/reservation.ts';
-import { snapshotTaskCode } from '../../domain/tasks/task-codes.ts';
-import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
-import { IncomeDifference } from '../entities/difference.ts';
-import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, SelectionSessionBill } from '../entities/payment.ts';
@@ -27,9 +23,10 @@ import {
   tableName,
   where,
 } from '../statement.ts';
-import { textInSql } from '../text-in-sql.ts';
 import { isLive } from './bill-locks.ts';
 import {
+  type BillsOfFilter,
+  candidatesOf,
   isInSelection,
   isSelectable,
   type OwnLocks,
@@ -42,24 +39,15 @@ import {
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
 const sessionBills = alias(SelectionSessionBill);
-const difference = alias(IncomeDifference, 'd');
 const lock = alias(BillLock, 'l');
 const locks = alias(BillLock);
 const mapping = alias(StationMappingTable, 'm');
 /** `DELETE c FROM` names this alias. */
 const sessionBill = alias(SelectionSessionBill, 'c');
-const task = alias(Task, 't');
 
-const LIVE_LOCK = sql`${lock}
+const LIVE_LOCK = sql`${lock} FORCE INDEX (idx_bill_lock_station)
   ON ${lock.platformStationId} = ${snapshot.platformStationId} AND ${lock.billYearMonth} = ${snapshot.billYearMonth}
  AND ${isLive(lock)}`;
-
-/** Bills given by month and station, not one by one. */
-export interface BillsOfFilter {
-  readonly months: readonly string[];
-  /** Only stations from a list of numbers pasted by the user; null for all. */
-  readonly stationSelection: string | null;
-}
 
 export async function clearSelection(db: Db, sessionId: string): Promise<void> {
   await db.change(sql`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ${sessionId}`);
@@ -69,7 +57,7 @@ export async function clearSelection(db: Db, sessionId: string): Promise<void> {
 export async function selectFiltered(
   db: Db,
   { sessionId, partnerOrgId, ownLocks }: SelectingSession,
-  { months, stationSelection }: BillsOfFilter,
+  filter: BillsOfFilter,
 ): Promise<void> {
   await db.change(sql`
     INSERT INTO ${tableName(SelectionSessionBill)}
@@ -77,13 +65,7 @@ export async function selectFiltered(
        ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
     SELECT ${sessionId}, ${snapshot.platformStationId}, ${snapshot.billYearMonth}, ${snapshot.partnerBillId},
            0
-      FROM ${snapshot}
-    ${where([
-      sql`${snapshot.partnerOrgId} = ${partnerOrgId}`,
-      sql`${snapshot.billYearMonth} IN (${months})`,
-      isInSelection(snapshot.platformStationId, partnerOrgId, stationSelection),
-      isSelectable(ownLocks),
-    ])}
+      ${candidatesOf(partnerOrgId, filter)} AND ${isSelectable(ownLocks)}
     ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`);
 }
 
@@ -93,7 +75,8 @@ export async function selectHeld(db: Db, sessionId: string, own: OwnLocks): Prom
     sql`INSERT INTO ${tableName(SelectionSessionBill)}
        (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
         ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
-     SELECT ${sessionId}, ${locks.platformStationId}, ${locks.billYearMonth}, ${locks.partnerBillId}, 0 FROM ${locks}
+     SELECT ${sessionId}, ${locks.platformStationId}, ${locks.billYearMonth}, ${locks.partnerBillId}, 0
+       FROM ${locks} FORCE INDEX (idx_bill_lock_submit)
       WHERE ${locks.paymentOrderId} = ${own.paymentOrderId} AND ${locks.dataVersion} = ${own.dataVersion}
         AND ${isLive(locks)}
          ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`,
@@ -120,7 +103,7 @@ export async function deselectUnpayable(
   { sessionId, partnerOrgId, ownLocks }: SelectingSession,
 ): Promise<void> {
   await db.change(sql`DELETE c FROM ${sessionBill}
-    LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
+    LEFT JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot) ON ${snapshot.partnerOrgId} = ${partnerOrgId}
      AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
      AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth} AND ${isSelectable(ownLocks)}
    WHERE ${sessionBill.sessionId} = ${sessionId} AND ${snapshot.id} IS NULL`);
@@ -132,8 +115,8 @@ export async function deselectNamed(
   partnerBillIds: readonly string[],
 ): Promise<void> {
   await db.change(
-    sql`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ${sessionId}
-       AND ${sessionBills.partnerBillId} IN (${partnerBillIds})`,
+    sql`DELETE c FROM ${sessionBill} FORCE INDEX (idx_session_bill_partner_bill)
+         WHERE ${sessionBill.sessionId} = ${sessionId} AND ${sessionBill.partnerBillId} IN (${partnerBillIds})`,
   );
 }
 
@@ -158,11 +141,12 @@ export async function listNamedBills(
             ${lock.dataVersion.as('lockDataVersion')},
             ${openResult} ${AS.numeric('openResult')},
             ${paidToOther} ${AS.numeric('paidToOther')}
-       FROM ${partnerBill}
-       JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
-       JOIN ${mapping} ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+       FROM ${partnerBill} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
+       STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+         ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
         AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-       JOIN ${snapshot}
+       STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
          ON ${snapshot.partnerOrgId} = ${partnerBill.partnerOrgId}
         AND ${snapshot.platformStationId} = ${mapping.platformStationId}
         AND ${snapshot.billYearMonth} = ${partnerBill.billYearMonth} AND ${snapshot.partnerBillId} = ${partnerBill.id}
@@ -203,7 +187,7 @@ export async function selectNamed(db: Db, sessionId: string, bills: readonly Sel
 export async function forgetDrops(db: Db, sessionId: string): Promise<void> {
   await db.change(
     sql`UPDATE ${sessionBill} SET ${sessionBill.dropReason} = NULL
-    WHERE ${sessionBill.sessionId} = ${sessionId}`,
+    WHERE ${sessionBill.sessionId} = ${sessionId} AND ${sessionBill.dropReason} IS NOT NULL`,
   );
 }
 
@@ -221,7 +205,7 @@ export async function dropBills(
     sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
                                           billMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]',
                                           reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$[2]')) v
-       STRAIGHT_JOIN ${sessionBill} ON ${sessionBill.sessionId} = ${sessionId}
+       STRAIGHT_JOIN ${sessionBill} FORCE INDEX (PRIMARY) ON ${sessionBill.sessionId} = ${sessionId}
          AND ${sessionBill.platformStationId} = v.stationId
         AND ${sessionBill.billYearMonth} = v.billMonth COLLATE utf8mb4_bin
         SET ${sessionBill.dropReason} = v.reason`,
@@ -238,7 +222,7 @@ export async function countSelection(db: Db, sessionId: string): Promise<Selecti
   const rows = await db.many(
     sql`SELECT ${sessionBill.dropReason.as('reason')}, COUNT(*) ${AS.text('bills')},
                  SUM(${sessionBill.named}) ${AS.text('named')}
-            FROM ${sessionBill}
+            FROM ${sessionBill} FORCE INDEX (PRIMARY)
       WHERE ${sessionBill.sessionId} = ${sessionId} GROUP BY ${sessionBill.dropReason}
         ORDER BY ${sessionBill.dropReason}`,
   );
@@ -248,47 +232,4 @@ export async function countSelection(db: Db, sessionId: string): Promise<Selecti
     named: Number(notDropped?.named ?? 0),
     dropped: rows.flatMap(({ reason, bills }) => (reason === null ? [] : [{ reason, bills: Number(bills) }])),
   };
-}
-
-/** Counts differences of these months that have no snapshot yet but will get one. */
-export async function countMissingSnapshots(
-  db: Db,
-  partnerOrgId: string,
-  months: readonly string[],
-): Promise<number> {
-  const row = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('missing')} ${missingSnapshots(partnerOrgId, months)}`,
-  );
-  return Number(row.missing);
-}
-
-/**
- * Leaves out stations whose snapshot task a person has cancelled,
- * because it accepts no request (SNP-1). `textInSql` builds the code of this task from the difference's columns;
- * COALESCE keeps stations that have no such task.
- */
-const missingSnapshots = (partnerOrgId: string, months: readonly string[]) => sql`FROM ${difference}
-  LEFT JOIN ${snapshot}
-    ON ${snapshot.partnerOrgId} = ${difference.partnerOrgId} AND ${snapshot.platformStationId} = ${difference.stationId}
-   AND ${snapshot.billYearMonth} = ${difference.shareMonth}
- WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.shareMonth} IN (${months})
-   AND ${snapshot.id} IS NULL
-   AND COALESCE((SELECT ${task.status} FROM ${task} FORCE INDEX (uk_task_code_business)
-                  WHERE ${task.taskCode} =
-                        ${textInSql(snapshotTaskCode, difference.partnerOrgId, difference.stationId)}),
-                        0) <> ${TaskStatus.CANCELLED}`;
-
-/** Stations in ascending order, with the months that have no snapshot. */
-export async function listMissingSnapshots(
-  db: Db,
-  partnerOrgId: string,
-  months: readonly string[],
-  page: { afterStationId: string; limit: number },
-): Promise<{ platformStationId: string; month: string }[]> {
-  return db.many(
-    sql`SELECT ${difference.stationId.as('platformStationId')},
-                 ${difference.shareMonth.as('month')} ${missingSnapshots(partnerOrgId, months)}
-        AND ${difference.stationId} > ${page.afterStationId}
-      ORDER BY ${difference.stationId}, ${difference.shareMonth} LIMIT ${page.limit}`,
-  );
 }
