@@ -30,6 +30,7 @@ const DOCUMENTS = [
   'docs/partners/push.md',
   'docs/partners/files.md',
   'docs/partners/progress.md',
+  'docs/partners/callbacks.md',
   'docs/operations/admin-api.md',
   'docs/operations/failed-work.md',
   'docs/demo.md',

@@ -119,7 +119,7 @@ describe('settings', () => {
     for (const [path, name, text, value = text] of SETTINGS) {
       expect(before.get(path), `${name}: the default`).to.not.equal(after.get(path));
       const found = after.get(path);
-      expect(typeof found === 'number' ? String(found) : found, name).to.equal(value);
+      expect(typeof found === 'number' ? String(found) : found, name).to.deep.equal(value);
     }
   });
 
