@@ -67,7 +67,7 @@ const mayImport = {
 /** The actions of a subject use those of another one only along these edges. */
 const actionsMayUse = {
   pushes: ['ledger'],
-  ledger: ['events'],
+  ledger: ['events', 'statements'],
   payments: ['ledger', 'stations', 'events'],
   stations: ['ledger'],
   bulk: ['ledger'],

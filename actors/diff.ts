@@ -16,6 +16,7 @@ import { moveSummariesAtEnd } from '../src/actions/ledger/move-summaries.ts';
 import { findOutdatedChecks, requestChecks } from '../src/actions/ledger/recheck-pre-rent.ts';
 import { acceptRefreshes } from '../src/actions/ledger/refresh-accounts.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../src/actions/ledger/request-snapshots.ts';
+import { bookBillsAtEnd } from '../src/actions/statements/book-bills.ts';
 import { type AccountScope, scopeOf } from '../src/domain/ledger/account-refresh.ts';
 import {
   type AnyDifferenceRequest,
@@ -229,6 +230,11 @@ class DiffActor implements StageHandler {
     await writeProjections(
       tx,
       comparisons.map((comparison, at) => notApplicable(comparison, paid[at]!)),
+    );
+    // A bill that we have paid may have changed.
+    bookBillsAtEnd(
+      tx,
+      comparisons.flatMap(({ difference }, at) => (paid[at] === '0.00' ? [] : difference.id)),
     );
     // Removes the results of payment checks, such as the pre-rent check, from the differences.
     await clearPaymentConclusions(

@@ -37,6 +37,7 @@ import { findInvalidSessions } from './actions/payments/jobs/find-invalid-sessio
 import { findForgottenPushes } from './actions/pushes/jobs/find-forgotten-pushes.ts';
 import { numberCompletions } from './actions/pushes/jobs/number-completions.ts';
 import { removeOldRows } from './actions/retention/jobs/remove-old-rows.ts';
+import { closeStatementMonths } from './actions/statements/jobs/close-statement-months.ts';
 import { forgetWrongPasswords } from './actions/users/jobs/forget-wrong-passwords.ts';
 import type { Mount } from './control/app.ts';
 import { createOpsApp } from './control/ops-app.ts';
@@ -416,6 +417,7 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
     forgetNonces(),
     forgetWrongPasswords(),
     askPreRentChecks(),
+    closeStatementMonths(),
     inspection,
     ...(config.retention.enabled ? [retention, forgetEvents()] : []),
     ...(hasWebhooks ? [messages, forgetMessages()] : []),

@@ -27,6 +27,7 @@ import { UNMATCHED_RESULT_ROUTES } from './payments/unmatched-results.ts';
 import { PUSH_ROUTES } from './pushes/pushes.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
+import { STATEMENT_ROUTES } from './statements/statements.ts';
 import { MAPPING_ROUTES } from './stations/mappings.ts';
 import { NOTE_ROUTES } from './stations/notes.ts';
 import { COMPANY_ROUTES } from './stations/project-companies.ts';
@@ -75,6 +76,7 @@ const DECLARED = [
   ...UNMATCHED_RESULT_ROUTES,
   ...EARLIER_PAYMENT_ROUTES,
   ...OVERPAYMENT_ROUTES,
+  ...STATEMENT_ROUTES,
   ...OWN_STATION_ROUTES,
   ...COMPANY_ROUTES,
   ...IMPORT_KIND_ROUTES,

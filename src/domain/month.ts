@@ -52,6 +52,10 @@ export function earlierMonth(one: string, other: string): string {
   return one < other ? one : other;
 }
 
+export function laterMonth(one: string, other: string): string {
+  return one > other ? one : other;
+}
+
 /** @param epochMs milliseconds since 1970 in UTC */
 export function shanghaiMonth(epochMs: number): string {
   return new Date(epochMs + SHANGHAI_OFFSET_MS).toISOString().slice(0, 7);

@@ -12,6 +12,7 @@ import {
   stationLinesSchema,
   TOTAL_FIELDS,
 } from '../domain/pushes/pushed-fields.ts';
+import { FIGURES } from '../domain/statements/figures.ts';
 import {
   header,
   type Json,
@@ -23,6 +24,7 @@ import {
   ref,
   reply,
 } from '../http/openapi-parts.ts';
+import { statementBillsSchema, statementSchema } from './get-statement.ts';
 import {
   acceptedPushSchema,
   billResultsSchema,
@@ -38,6 +40,8 @@ import {
 
 const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   Push: pushSchema,
+  Statement: statementSchema,
+  StatementBills: statementBillsSchema,
   StationLines: stationLinesSchema,
   BillLines: billLinesSchema,
   AcceptedPush: acceptedPushSchema,
@@ -66,6 +70,7 @@ export function openApiDocument(): Json {
     tags: [
       { name: 'pushes', description: 'Send bills and follow their processing.' },
       { name: 'results', description: 'Verdicts, payments and events.' },
+      { name: 'statements', description: 'The amounts that are owed for your bills, month by month.' },
       { name: 'operation', description: 'Health checks.' },
     ],
     paths: {
@@ -75,6 +80,8 @@ export function openApiDocument(): Json {
       '/api/v1/bills': { get: listBillResults() },
       '/api/v1/events': { get: listEvents() },
       '/api/v1/completeness': { get: getCompleteness() },
+      '/api/v1/statement': { get: getStatement() },
+      '/api/v1/statement/bills': { get: listBillsOfStatement() },
       '/healthz': { get: getHealth() },
       '/readyz': { get: getReadiness() },
     },
@@ -340,6 +347,38 @@ function getCompleteness(): Json {
         ...COMMON_PROBLEMS,
       }),
     },
+  };
+}
+
+const STATEMENT_MONTH = query('month', 'The month of booking, YYYY-MM. Default: the current month.');
+const STATEMENT_PROBLEMS = problems({
+  400: 'A query parameter is invalid or unknown.',
+  ...COMMON_PROBLEMS,
+  404: 'The month is before the first statement, or in the future.',
+});
+
+function getStatement(): Json {
+  return {
+    operationId: 'getStatement',
+    tags: ['statements'],
+    summary: 'Show your statement of a month',
+    parameters: [STATEMENT_MONTH, ...signatureHeaders()],
+    responses: { 200: reply('The figures of the month.', 'Statement'), ...STATEMENT_PROBLEMS },
+  };
+}
+
+function listBillsOfStatement(): Json {
+  return {
+    operationId: 'listBillsOfStatement',
+    tags: ['statements'],
+    summary: 'List the bills behind the figures of your statement',
+    parameters: [
+      STATEMENT_MONTH,
+      query('figure', 'Only bills for which this figure is not 0.', { type: 'string', enum: [...FIGURES] }),
+      ...paging(),
+      ...signatureHeaders(),
+    ],
+    responses: { 200: reply('A page of bills.', 'StatementBills'), ...STATEMENT_PROBLEMS },
   };
 }
 

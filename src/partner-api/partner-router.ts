@@ -5,6 +5,7 @@ import { authenticatePartner, partnerOf } from './authenticate.ts';
 import { limitConcurrency } from './concurrency-limit.ts';
 import { getCompleteness } from './get-completeness.ts';
 import { getPush } from './get-push.ts';
+import { getStatement, listBillsOfStatement } from './get-statement.ts';
 import { listOwnBillResults } from './list-bill-results.ts';
 import { listBills } from './list-bills.ts';
 import { listOwnEvents } from './list-events.ts';
@@ -52,6 +53,14 @@ export function partnerRouter(dependencies: PartnerApiDependencies): Router {
   router
     .route('/events')
     .get(listOwnEvents(dependencies.store))
+    .all(refuseOtherMethods(['GET']));
+  router
+    .route('/statement')
+    .get(getStatement(dependencies.store))
+    .all(refuseOtherMethods(['GET']));
+  router
+    .route('/statement/bills')
+    .get(listBillsOfStatement(dependencies.store))
     .all(refuseOtherMethods(['GET']));
   router
     .route('/completeness')

@@ -13,9 +13,13 @@
  * row to id 2, station S2 or 2026-09. `sent` is a pushed row, `open` marks a push as in progress, `selected` puts a
  * station into a station selection, `chosen` puts a bill into a selection session, and `upload` is an import.
  */
+
 import { ItemState } from '../../src/domain/bulk/bulk-action.ts';
+import { shanghaiMonth } from '../../src/domain/month.ts';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
+import { NO_FIGURES } from '../../src/domain/statements/figures.ts';
 import { sql } from '../../src/store/statement.ts';
+import { saveEntries } from '../../src/store/statements/entries.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -63,6 +67,19 @@ export function setUpLists(): void {
     await makeMapping(test.store, rows.partnerOrgId);
     await makeMapping(test.store, other.partnerOrgId, { platform_station_id: rows.platformStationId });
     await makePaidToOther(test.store, rows, other);
+    const entry = {
+      bookedMonth: shanghaiMonth(Date.now()),
+      projectCompanyId: '1',
+      figures: { ...NO_FIGURES, unverified: '1.00' },
+    };
+    await saveEntries(
+      test.store,
+      [rows, other].map(({ partnerOrgId, differenceId }) => ({
+        ...entry,
+        partnerOrgId,
+        diffId: differenceId,
+      })),
+    );
   });
   after(async () => {
     await plane.close();

@@ -134,9 +134,9 @@ describe('a bulk verification of many bills', function () {
       );
       return Number(payable) === ITEMS ? true : null;
     });
-    // `npm test` measures nothing and ends here. SUMMARY_TOTALS has findings, because the bills have no monthly sums.
+    // `npm test` measures nothing and ends here. The bills were made without monthly sums and statements.
     if (waitsBefore === null || waitsDuring === null)
-      return assertNoFindings(system.store, ['SUMMARY_TOTALS']);
+      return assertNoFindings(system.store, ['SUMMARY_TOTALS', 'STATEMENT_NOT_BILLS']);
 
     noteFigure(
       `preview of ${ITEMS} among ${ITEMS + OTHER_STATIONS * MONTHS.length} bills, s`,

@@ -182,6 +182,7 @@ describe('our own bills in the complete system', () => {
       'PLATFORM_BILL_GIVEN_UP 1',
       // The change has reset the verdict, but the cancelled task would have led to the new payment status.
       'PROJECTION_NOT_FACTS 1',
+      'STATEMENT_NOT_BILLS 1',
     ]);
     await setStagePaused(system.store, 'income-diff', false, 'test');
     // A further change of both bills has them compared again, which solves the findings.

@@ -8,7 +8,7 @@
  * minus a deduction of 10.00. Numbers such as 77, 7.77 and 999 are arbitrary wrong values.
  */
 import { expect } from 'chai';
-import { rules } from '../../src/actions/inspection/all.ts';
+import { rules as allRules } from '../../src/actions/inspection/all.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import type { FindingReference } from '../../src/domain/inspection/inspection.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
@@ -47,6 +47,8 @@ const REFERENCES: Readonly<Record<string, FindingReference[]>> = {
   COVERAGE_CONSERVED: ['pushId', 'partnerStationNo', 'billYearMonth'],
 };
 
+/** Plants verify and pay by hand, and book nothing. `test/statements/` tries the rule of the statements. */
+const rules = allRules.filter(({ code }) => code !== 'STATEMENT_NOT_BILLS');
 /** The rules that need all data, and therefore do not run in the daytime. */
 const AT_NIGHT = new Set(rules.flatMap(({ code, onlyAtNight }) => (onlyAtNight ? [code] : [])));
 

@@ -7,11 +7,13 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { environmentSchema } from '../../config/settings.ts';
 import { buildProgram } from '../../src/cli/program.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { addFigures } from '../../src/domain/statements/figures.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
 import { openApiDocument } from '../../src/partner-api/openapi.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { compareWithBooking } from '../statements/unbooked.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
 import { spawnRooftally } from '../support/served.ts';
 import { listTasks } from '../support/tasks.ts';
@@ -27,6 +29,7 @@ for (const commit of RELEASES)
     let dumped: Map<string, Table>;
     let migrated: Map<string, Table>;
     let unfinished: { status: number }[];
+    let opening: Awaited<ReturnType<typeof compareWithBooking>>;
     let store: Store;
     let running: Running;
 
@@ -43,6 +46,7 @@ for (const commit of RELEASES)
         mikroOrmOptions({ databaseUrl: database.environment.DATABASE_URL, poolMax: 2 }),
       );
       unfinished = await listUnfinished();
+      opening = await compareWithBooking(store);
       const config = readConfig(database.environment);
       running = await startRooftally({ config, roles: ['api', 'worker', 'scheduler'] });
     });
@@ -80,6 +84,14 @@ for (const commit of RELEASES)
       const orders = await askControlOrThrow(running.address, 'GET', '/payment-orders');
       expect(orders.items[0]!.currentPublishVersion, 'the latest order').to.not.equal(null);
       await run('verify');
+    });
+
+    it('STM-6 the opening entry has each bill as a booking would, and begins the first statement', async () => {
+      expect(opening.stored).to.have.length.above(100);
+      expect(opening.missing.slice(0, 3)).to.deep.equal([]);
+      const { closing } = addFigures(opening.stored.map(({ figures }) => figures));
+      const { items, firstMonth } = await askControlOrThrow(running.address, 'GET', '/statement-lines');
+      expect(items[0]).to.include({ month: firstMonth, figure: 'opening', amount: closing });
     });
 
     it('RUN-16 every route, field, command, flag, variable and metric of the release still exists', async () => {

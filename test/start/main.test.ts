@@ -38,6 +38,7 @@ describe('the jobs of a scheduler process', () => {
       'forget-nonces': 60_000,
       'forget-wrong-passwords': 60_000,
       'ask-pre-rent-checks': 5_000,
+      'close-statement-months': 60_000,
       inspect: 102,
       'remove-old-rows': 103,
       'forget-events': 60_000,

@@ -36,6 +36,8 @@ const WITHOUT_STATIONS = [
   '/station-mapping-imports',
   '/partners',
   '/project-companies',
+  '/statements',
+  '/statement-lines',
   '/slots',
   '/leases',
   '/users',

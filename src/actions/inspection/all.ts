@@ -24,6 +24,7 @@ import { pushTotals } from './checks/push-totals.ts';
 import { runningWithoutSlot } from './checks/running-without-slot.ts';
 import { slotWithoutOwner } from './checks/slot-without-owner.ts';
 import { snapshotBehind } from './checks/snapshot-behind.ts';
+import { statementNotBills } from './checks/statement-not-bills.ts';
 import { submitWithoutTask } from './checks/submit-without-task.ts';
 import { summaryTotals } from './checks/summary-totals.ts';
 import { taskStuck } from './checks/task-stuck.ts';
@@ -52,6 +53,7 @@ export const rules: readonly InvariantRule[] = [
   projectionTablesDiffer,
   preRentNotChecked,
   overpaid,
+  statementNotBills,
   snapshotBehind,
   summaryTotals,
   taskStuck,

@@ -1,4 +1,7 @@
-/** Moves the differences of stations, and their monthly sums, to the new project companies of their mappings (DIF-9). */
+/**
+ * Moves the differences of stations, their monthly sums and their balances in the statement to the new project companies
+ * of their mappings (DIF-9, STM-4).
+ */
 import type { MappingFields } from '../../domain/stations/station-mapping.ts';
 import {
   listDifferencesOfStation,
@@ -6,6 +9,7 @@ import {
   setProjectCompany,
 } from '../../store/ledger/differences.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { bookBillsAtEnd } from '../statements/book-bills.ts';
 import { moveSummariesAtEnd } from './move-summaries.ts';
 
 /** The caller holds the guards of the platform stations. Summaries are locked last (ENG-17). */
@@ -24,4 +28,8 @@ export async function moveToCompanies(
     moved.push(...ofStation.map((difference) => ({ ...difference, projectCompanyId })));
   }
   moveSummariesAtEnd(tx, { before: differences, after: moved });
+  bookBillsAtEnd(
+    tx,
+    moved.map(({ id }) => id),
+  );
 }

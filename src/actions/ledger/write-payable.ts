@@ -10,6 +10,7 @@ import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { recalculateAccounts, writeProjections } from '../../store/ledger/projections.ts';
 import { listPaidAmounts, monthOfDifference } from '../../store/payments/paid-amounts.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { bookBillsAtEnd } from '../statements/book-bills.ts';
 import { makePreRentChecks, type PreRentChecks } from './make-pre-rent-checks.ts';
 import type { AccountToRefresh } from './read-accounts.ts';
 
@@ -37,6 +38,10 @@ export async function writePayable(
         preRentCheck,
       };
     }),
+  );
+  bookBillsAtEnd(
+    tx,
+    allDifferences.flatMap(({ diffId, partnerBillId }) => (partnerBillId === null ? [] : diffId)),
   );
 }
 

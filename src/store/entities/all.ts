@@ -11,6 +11,7 @@ import * as income from './income.ts';
 import * as inspection from './inspection.ts';
 import * as installation from './installation.ts';
 import * as message from './message.ts';
+import * as monthlyStatement from './monthly-statement.ts';
 import * as numbers from './numbers.ts';
 import * as orderFigures from './order-figures.ts';
 import * as overpayment from './overpayment.ts';
@@ -38,6 +39,7 @@ export const entities = [
   ...Object.values(paymentList),
   ...Object.values(orderFigures),
   ...Object.values(overpayment),
+  ...Object.values(monthlyStatement),
   ...Object.values(inspection),
   ...Object.values(console),
   ...Object.values(message),

@@ -49,6 +49,7 @@ import { Migration20261228BulkSums } from './20261228-bulk-sums.ts';
 import { Migration20261228Events } from './20261228-events.ts';
 import { Migration20261228OrderFigures } from './20261228-order-figures.ts';
 import { Migration20261228SelectionFigures } from './20261228-selection-figures.ts';
+import { Migration20261228Statements } from './20261228-statements.ts';
 import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
 
 export const migrations = [
@@ -101,5 +102,6 @@ export const migrations = [
   Migration20261228Events,
   Migration20261228OrderFigures,
   Migration20261228SelectionFigures,
+  Migration20261228Statements,
   Migration20261228UnusedIndexes,
 ];

@@ -75,7 +75,7 @@ function sumOfEntries(
        AND ${entry.partnerOrgId} ${verbatim(partnerComparison)} ${columns.partner}), 0.00)`;
 }
 
-function paidEarlier(columns: Omit<BillColumns, 'bill'>, partnerComparison: '=' | '<>'): Statement {
+export function paidEarlier(columns: Omit<BillColumns, 'bill'>, partnerComparison: '=' | '<>'): Statement {
   return sql`COALESCE((SELECT ${earlier.amount} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
      WHERE ${isValidFor(earlier, columns)}
        AND ${earlier.partnerOrgId} ${verbatim(partnerComparison)} ${columns.partner}), 0)`;

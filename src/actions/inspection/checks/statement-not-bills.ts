@@ -1,0 +1,113 @@
+/** Inspection rule. It checks the entries of each bill: against each other, and against the bill and its payments (STM-7). */
+import { MOVEMENT_SIGNS, MOVEMENTS } from '../../../domain/statements/figures.ts';
+import { IncomeDifference } from '../../../store/entities/difference.ts';
+import { PartnerBill } from '../../../store/entities/income.ts';
+import { StatementEntry, StatementPeriod } from '../../../store/entities/monthly-statement.ts';
+import { PushedRowPlace } from '../../../store/entities/push.ts';
+import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
+import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
+import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
+import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
+import { paidForMonth, writtenOffForMonth } from '../../../store/payments/paid-amounts.ts';
+import { alias, joined, type Statement, sql } from '../../../store/statement.ts';
+import { hasBalance } from '../../../store/statements/entries.ts';
+import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
+
+const bill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const entry = alias(StatementEntry, 'e');
+const next = alias(StatementEntry, 'n');
+const period = alias(StatementPeriod, 'p');
+const rowPlace = alias(PushedRowPlace, 'w');
+
+export const statementNotBills: InvariantRule = {
+  code: 'STATEMENT_NOT_BILLS',
+  targetType: 'DIFFERENCE',
+  shortName: { en: 'Statements that do not match the bills', zh: '月度对账单与账单不符' },
+  title: {
+    en: 'The monthly statements add up to what the bills owe',
+    zh: '月度对账单的合计等于账单的应付',
+  },
+  looksFor: {
+    en: 'Bills whose statements do not end with what bill and payments say, or where a month does not begin with the end of the month before',
+    zh: '对账单的期末数与账单及付款不符，或某月期初不等于上月期末的账单',
+  },
+  why: { en: 'Accounting would book wrong amounts', zh: '会计会按错误的金额记账' },
+  whatToDo: {
+    en: 'Request a full refresh of the partner, which books what is missing in the current month; if the finding remains, report it as a software error',
+    zh: '请求全量刷新该合作方，缺少的金额会记入当月；如仍有此发现，请作为程序错误上报',
+  },
+  inConsole: {
+    problem: { en: 'The monthly statement does not match a bill', zh: '月度对账单与账单不符' },
+    advice: ADVICE_TO_REFRESH,
+    isCorrectedByRefresh: true,
+  },
+  find: (reader) => findInRanges(reader, DIFFERENCES, listWrongBills),
+};
+
+const orZero = (figure: Statement) => sql`COALESCE(${figure}, 0)`;
+const MOVED_BY = joined(
+  MOVEMENTS.map((name) => sql`+ ${MOVEMENT_SIGNS[name]} * ${orZero(entry[name])}`),
+  ' ',
+);
+const NEXT_MONTH = sql`INSERT(PERIOD_ADD(REPLACE(${entry.bookedMonth}, '-', ''), 1), 5, 0, '-')`;
+/** The entry does not add up, or the next month does not begin with its balance. */
+const IS_BROKEN = sql`${orZero(entry.opening)} ${MOVED_BY} <> ${orZero(entry.closing)}
+  OR IF(${next.diffId} IS NULL, ${hasBalance(entry)} AND ${entry.bookedMonth} < ${period.carriedToMonth},
+        NOT ${next.opening} <=> ${entry.closing})`;
+/** Only the last entry under a company says where the bill stands there. */
+const sumOfLast = (figure: Statement) => sql`COALESCE(SUM(IF(${next.diffId} IS NULL, ${figure}, 0)), 0)`;
+
+const MONTH = {
+  partner: difference.partnerOrgId,
+  station: difference.stationId,
+  month: difference.shareMonth,
+  bill: bill.id,
+};
+const WORTH = payableValueOf(bill);
+const PAID = difference.paidAmount;
+const IS_BY_US = sql`${difference.paymentStatus} <> 'NOT_APPLICABLE'`;
+const IS_VERIFIED = sql`(${IS_BY_US} AND ${bill.partnerQueryStatus} <=> 'VERIFIED')`;
+const FROZEN = sql`IF(${IS_VERIFIED} OR ${PAID} > 0,
+  GREATEST(0, ${bill.rent} - ${orZero(bill.deductionAmount)}) - ${WORTH}, 0)`;
+const UNPAID = sql`GREATEST(0, ${WORTH} - ${PAID})`;
+const OVERPAID = sql`IF(${PAID} > ${WORTH}, GREATEST(0, ${PAID} - ${WORTH} - ${writtenOffForMonth(MONTH)}), 0)`;
+/** Independent of the booking: a bill owes what is payable or frozen, less an open overpayment. */
+const OWED = sql`IF(${IS_VERIFIED}, ${UNPAID}, GREATEST(0, -${PAID})) + ${FROZEN} - ${OVERPAID}`;
+const WAITING = sql`IF(${IS_VERIFIED} OR NOT ${IS_BY_US}, 0, IF(${PAID} > 0, ${UNPAID}, ${bill.rent}))`;
+
+/**
+ * A bill that waits for its refresh is left out. So is a bill whose difference does not have its amounts or payments,
+ * because other rules report that.
+ */
+const IS_AT_REST = sql`(${rowPlace.place} IS NULL OR ${rowPlace.place} NOT IN (${NOT_REFRESHED}))
+  AND ${difference.partnerRent} = ${bill.rent} AND ${PAID} = ${paidForMonth(MONTH)} AND NOT ${isRefreshDue(difference)}`;
+
+function listWrongBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  const booked = sql`SELECT ${difference.id} diffId, COALESCE(SUM(${IS_BROKEN}), 0) broken,
+         ${sumOfLast(entry.closing)} owed, ${sumOfLast(entry.frozen)} frozen, ${sumOfLast(entry.overpaid)} overpaid,
+         ${sumOfLast(entry.unverified)} + ${sumOfLast(entry.rejected)} waiting,
+         ${sumOfLast(sql`${hasBalance(entry)} AND ${entry.projectCompanyId} <> ${difference.projectCompanyId}`)} elsewhere
+    FROM ${difference} FORCE INDEX (PRIMARY)
+    LEFT JOIN ${entry} FORCE INDEX (idx_statement_entry_bill) ON ${entry.diffId} = ${difference.id}
+    LEFT JOIN ${next} FORCE INDEX (PRIMARY)
+      ON ${next.bookedMonth} = ${NEXT_MONTH} AND ${next.partnerOrgId} = ${entry.partnerOrgId}
+     AND ${next.projectCompanyId} = ${entry.projectCompanyId} AND ${next.diffId} = ${entry.diffId}
+    LEFT JOIN ${period} ON ${period.id} = 1
+   WHERE ${inRange([difference.id], range)} GROUP BY ${difference.id}`;
+  return reader.many<FoundRow>(
+    sql`SELECT ${difference.id.as('targetId')}, ${TOTAL_COUNT}, ${difference.partnerOrgId} partnerOrgId,
+            ${difference.stationId} platformStationId, ${difference.shareMonth} billYearMonth,
+            ${bill.id} partnerBillId, booked.owed owedByStatement, ${OWED} owedByBill, booked.broken brokenMonths
+       FROM (${booked}) booked
+       STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = booked.diffId
+       STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+       LEFT JOIN ${placeOfBill(bill, rowPlace)}
+      WHERE booked.broken > 0
+         OR ((booked.owed <> ${OWED} OR booked.waiting <> ${WAITING} OR booked.frozen <> ${FROZEN}
+              OR booked.overpaid <> ${OVERPAID} OR booked.elsewhere > 0) AND ${IS_AT_REST})
+      ORDER BY ${difference.id} ${FINDINGS_LIMIT}`,
+  );
+}

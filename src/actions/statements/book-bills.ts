@@ -1,0 +1,50 @@
+/**
+ * Books the changes of bills for the monthly statement (STM-2). Every change of an amount, a verdict or a payment ends in
+ * the refresh of an account, so the refresh calls this, and no cause has to.
+ *
+ * Protected by: the guards of the platform stations, which the caller holds, and the shared lock of the period.
+ */
+import { monthTimeMs } from '../../domain/clocks.ts';
+import { laterMonth, shanghaiMonth } from '../../domain/month.ts';
+import { bookBill } from '../../domain/statements/booking.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import { listBillFacts, listEntriesOfBills, saveEntries } from '../../store/statements/entries.ts';
+import { holdPeriod, insertPeriodIfMissing, type Period } from '../../store/statements/period.ts';
+import type { Transaction } from '../../store/transaction.ts';
+
+const BILLS_AT_ONCE = 2_000;
+
+/** Books just before the commit. The period is then held only for a moment, and all other writes are done. */
+export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[]): void {
+  for (let from = 0; from < diffIds.length; from += BILLS_AT_ONCE)
+    tx.atEnd((atEnd) => bookBills(atEnd, diffIds.slice(from, from + BILLS_AT_ONCE)));
+}
+
+async function bookBills(tx: Transaction, diffIds: readonly string[]): Promise<void> {
+  const bills = await listBillFacts(tx, diffIds);
+  if (bills.length === 0) return;
+  const entries = await listEntriesOfBills(tx, diffIds);
+  const entriesOf = Map.groupBy(entries, ({ diffId }) => diffId);
+  // After midnight, and before the month is closed, a process with a slow clock must not book behind a bill's last entry.
+  const month = entries.map(({ bookedMonth }) => bookedMonth).reduce(laterMonth, await holdCurrentMonth(tx));
+  await saveEntries(
+    tx,
+    bills.flatMap((bill) => {
+      const { diffId, partnerOrgId } = bill;
+      const changed = bookBill(bill, entriesOf.get(diffId) ?? [], month);
+      return changed.map((entry) => ({ ...entry, diffId, partnerOrgId }));
+    }),
+  );
+}
+
+async function holdCurrentMonth(tx: Transaction): Promise<string> {
+  const period = await holdPeriod(tx);
+  if (period !== null) return currentMonthOf(period);
+  await insertPeriodIfMissing(tx, shanghaiMonth(await readMonthTimeMs(tx)));
+  return holdCurrentMonth(tx);
+}
+
+/** The month of the clock, unless that one is closed already. */
+export function currentMonthOf({ openMonth, databaseMs }: Period): string {
+  return laterMonth(openMonth, shanghaiMonth(monthTimeMs(Number(databaseMs))));
+}

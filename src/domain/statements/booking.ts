@@ -1,0 +1,130 @@
+/**
+ * Works out what to book for a bill: the difference between what the bill and its payments say now, and what its entries
+ * say (STM-2 to STM-4). So it does not matter which event has changed the bill, and booking twice changes nothing.
+ */
+import type { PaymentStatus } from '../ledger/payment-status.ts';
+import { type Amount, amount, maxOfZeroAnd, moneyText } from '../money.ts';
+import {
+  addFigures,
+  BALANCES,
+  closingOf,
+  FIGURES,
+  type Figures,
+  minus,
+  NO_FIGURES,
+  plus,
+  ZERO,
+} from './figures.ts';
+
+/** A partner's bill as it is now, with the sums of all its payments and settlements. */
+export interface BillFacts
+  extends Pick<Figures, 'paid' | 'earlierPayments' | 'returned' | 'refunded' | 'offsets' | 'writtenOff'> {
+  readonly projectCompanyId: string;
+  readonly rent: string;
+  readonly deductionAmount: string | null;
+  readonly freezeAmount: string | null;
+  readonly partnerQueryStatus: string | null;
+  readonly paymentStatus: PaymentStatus;
+}
+
+/** The statement of one bill for one month, under one project company. */
+export interface Entry {
+  readonly bookedMonth: string;
+  readonly projectCompanyId: string;
+  readonly figures: Figures;
+}
+
+/**
+ * @param entries all entries of the bill, oldest first; none is later than `bookedMonth`
+ * @returns the entries of `bookedMonth` that are new or have changed
+ */
+export function bookBill(facts: BillFacts, entries: readonly Entry[], bookedMonth: string): Entry[] {
+  const latest = new Map(entries.map((entry) => [entry.projectCompanyId, entry]));
+  const changed: Entry[] = [];
+  let movedIn = ZERO;
+  for (const entry of latest.values()) {
+    const { projectCompanyId, figures } = entry;
+    if (projectCompanyId === facts.projectCompanyId || BALANCES.every((name) => figures[name] === ZERO))
+      continue;
+    const before = figuresIn(bookedMonth, entry);
+    const moved = minus(before.moved, before.closing);
+    changed.push({ bookedMonth, projectCompanyId, figures: { ...before, moved, ...balancesOf(NO_FIGURES) } });
+    movedIn = plus(movedIn, before.closing);
+  }
+
+  const { projectCompanyId } = facts;
+  const before = figuresIn(bookedMonth, latest.get(projectCompanyId));
+  const due = figuresOf(facts);
+  const movements = movementsUpTo(due, addFigures(entries.map(({ figures }) => figures)));
+  const after = { ...addFigures([before, { ...movements, moved: movedIn }]), ...balancesOf(due) };
+  const figures = { ...after, closing: closingOf(after) };
+  if (FIGURES.some((name) => figures[name] !== before[name]))
+    changed.push({ bookedMonth, projectCompanyId, figures });
+  return changed;
+}
+
+/** The figures that a bill has in this month so far. An entry of an earlier month only passes on its balances. */
+function figuresIn(bookedMonth: string, latest: Entry | undefined): Figures {
+  if (latest === undefined) return NO_FIGURES;
+  if (latest.bookedMonth === bookedMonth) return latest.figures;
+  return { ...NO_FIGURES, opening: latest.figures.closing, ...balancesOf(latest.figures) };
+}
+
+function balancesOf({ closing, unverified, rejected, frozen, overpaid }: Figures) {
+  return { closing, unverified, rejected, frozen, overpaid };
+}
+
+/** The figures that the bill would get if it were booked for the first time, without `closing`. */
+function figuresOf(facts: BillFacts): Figures {
+  const { paid, earlierPayments, returned, refunded, offsets, partnerQueryStatus } = facts;
+  const rent = amount(facts.rent);
+  const deductions = smallerOf(amount(facts.deductionAmount), rent);
+  const frozen = smallerOf(amount(facts.freezeAmount), rent.minus(deductions));
+  const worth = rent.minus(deductions).minus(frozen);
+  const paidNet = amount(plus(minus(minus(plus(paid, earlierPayments), returned), refunded), offsets));
+  const excess = maxOfZeroAnd(paidNet.minus(worth));
+  // A correction upwards does not pay again what was written off, so it takes the write-off back (OVP-4).
+  const writtenOff = smallerOf(amount(facts.writtenOff), excess);
+
+  const isPaidByUs = facts.paymentStatus !== 'NOT_APPLICABLE';
+  const isVerified = isPaidByUs && partnerQueryStatus === 'VERIFIED';
+  // A push ends the verification, but not the payment (VER-10). Such a bill counts as far as it is paid.
+  const counts = isVerified || paidNet.greaterThan(0);
+  const unpaid = isVerified ? amount(ZERO) : maxOfZeroAnd(worth.minus(paidNet));
+  const uncounted = counts ? unpaid : rent;
+  const waiting = isPaidByUs ? moneyText(uncounted) : ZERO;
+  return {
+    ...NO_FIGURES,
+    rent: moneyText(rent.minus(uncounted)),
+    ...(counts ? { deductions: moneyText(deductions), frozen: moneyText(frozen) } : {}),
+    paid,
+    earlierPayments,
+    returned,
+    refunded,
+    offsets,
+    writtenOff: moneyText(writtenOff),
+    [partnerQueryStatus === 'UNQUALIFIED' ? 'rejected' : 'unverified']: waiting,
+    overpaid: moneyText(excess.minus(writtenOff)),
+  };
+}
+
+/** Rent and deductions are booked once. Each later change of them is a correction. */
+function movementsUpTo(due: Figures, booked: Figures): Figures {
+  const bookedNet = plus(minus(booked.rent, booked.deductions), booked.corrections);
+  return {
+    ...NO_FIGURES,
+    ...(booked.rent === ZERO
+      ? { rent: due.rent, deductions: due.deductions }
+      : { corrections: minus(minus(due.rent, due.deductions), bookedNet) }),
+    paid: minus(due.paid, booked.paid),
+    earlierPayments: minus(due.earlierPayments, booked.earlierPayments),
+    returned: minus(due.returned, booked.returned),
+    refunded: minus(due.refunded, booked.refunded),
+    offsets: minus(due.offsets, booked.offsets),
+    writtenOff: minus(due.writtenOff, booked.writtenOff),
+  };
+}
+
+function smallerOf(one: Amount, other: Amount): Amount {
+  return one.lessThan(other) ? one : other;
+}
