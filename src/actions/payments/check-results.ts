@@ -4,7 +4,9 @@
  * Before the rows are judged, the file is searched for what depends on other rows: results in a column that was not
  * read, and bills with several rows. Only one number for each bill stays in memory.
  */
+
 import type { ImportStatements } from '../../domain/imports/import.ts';
+import { orderBillIdOf } from '../../domain/payments/name-bill.ts';
 import { RepeatedBills } from '../../domain/payments/repeated-bills.ts';
 import { type ResultColumn, type ResultFile, readClaim } from '../../domain/payments/result-claim.ts';
 import { fileOfOtherOrder } from '../../domain/payments/result-refusals.ts';
@@ -15,7 +17,7 @@ import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findOrderOfFile } from '../../store/payments/result-files.ts';
 import type { CheckedRow } from '../imports/import-kind.ts';
-import { findNamedBills } from './find-named-bills.ts';
+import { findBillsById, findNamedBills } from './find-named-bills.ts';
 import { type Check, judgeRows } from './judge-result-rows.ts';
 import type { PublishedOrder } from './published-order.ts';
 import { refuse } from './refusals.ts';
@@ -90,8 +92,14 @@ async function findRepeatedBills(
       db,
       group.map((row) => resultRowOf(row, table.layout)),
     );
-    for (const [at, { bill }] of (await findNamedBills(db, order, rows)).entries())
-      if (bill !== null) repeated.add(readClaim(rows[at]!, file), bill);
+    const { withId = [], others = [] } = Object.groupBy(rows, (row) =>
+      orderBillIdOf(row) === null ? 'others' : 'withId',
+    );
+    const named = [...(await findBillsById(db, order, withId)), ...(await findNamedBills(db, order, others))];
+    for (const [at, row] of [...withId, ...others].entries()) {
+      const { bill } = named[at]!;
+      if (bill !== null) repeated.add(readClaim(row, file), bill);
+    }
   }
   return repeated;
 }

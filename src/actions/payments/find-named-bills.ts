@@ -1,4 +1,5 @@
 /** Finds the order bills that some rows of a file of payment results name (PAY-15). */
+
 import { type NamedBill, nameBill, orderBillIdOf } from '../../domain/payments/name-bill.ts';
 import type { ResultRow } from '../../domain/payments/result-claim.ts';
 import type { Db } from '../../store/db.ts';
@@ -9,6 +10,7 @@ import {
   listOrderBillsByStation,
   listOrdersOfBills,
 } from '../../store/payments/named-order-bills.ts';
+import { listBillsOfOrder } from '../../store/payments/payment-facts.ts';
 import type { PublishedOrder } from './published-order.ts';
 
 /** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */
@@ -52,6 +54,22 @@ export async function findNamedBills(
         : byTheirNo.get(`${partnerStationNo}/${billYearMonth}`);
     return nameBill(row, order, (orderBillId === null ? ofStation : byId.get(id)) ?? [], owners.get(id)?.[0]);
   });
+}
+
+/** Finds the same bills as `findNamedBills` for rows with an order bill's id, but reads one row for each, without names. */
+export async function findBillsById(db: Db, order: PublishedOrder, rows: readonly ResultRow[]) {
+  const bills = await listBillsOfOrder(
+    db,
+    order.paymentOrderId,
+    rows.flatMap((row) => orderBillIdOf(row) ?? []),
+  );
+  const byId = Map.groupBy(
+    bills
+      .filter((bill) => bill.paymentOrderVersionId === order.versionId)
+      .map((bill) => ({ ...bill, partnerStationNo: null, platformStationNo: null })),
+    (bill): string | null => bill.orderBillId,
+  );
+  return rows.map((row) => nameBill(row, order, byId.get(orderBillIdOf(row)) ?? [], undefined));
 }
 
 /** The bank may have paid an earlier version of the order. @returns the bills of such rows, by row */

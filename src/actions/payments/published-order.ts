@@ -6,7 +6,7 @@ import { isLiveLockStatus } from '../../domain/payments/lock-status.ts';
 import { PAYMENT_REASONS } from '../../domain/payments/payment-result.ts';
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import type { Db } from '../../store/db.ts';
-import type { FoundOrderBill } from '../../store/payments/named-order-bills.ts';
+import type { UnnamedOrderBill } from '../../store/payments/named-order-bills.ts';
 import { listExcludedOrderBills } from '../../store/payments/payment-facts.ts';
 import { findOrder, listVersions } from '../../store/payments/payment-orders.ts';
 import { getPublishedTime, listResultsOfBills } from '../../store/payments/result-files.ts';
@@ -66,13 +66,13 @@ export async function getPublishedOrder(
 export async function readBillStates(
   db: Db,
   paymentOrderId: string,
-  bills: readonly FoundOrderBill[],
+  bills: readonly UnnamedOrderBill[],
 ): Promise<Map<string, BillState>> {
   const ids = bills.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(db, paymentOrderId, ids));
   const partnerBillIds = bills.map((bill) => bill.partnerBillId);
   const results = Map.groupBy(await listResultsOfBills(db, partnerBillIds), (one) => one.partnerBillId);
-  const stateOf = (bill: FoundOrderBill): BillState => {
+  const stateOf = (bill: UnnamedOrderBill): BillState => {
     const all = results.get(bill.partnerBillId) ?? [];
     const own = all.filter((one) => one.orderBillId === bill.orderBillId);
     const isHeld = isLiveLockStatus(bill.lockStatus);

@@ -23,7 +23,7 @@ import {
 import { assert, RefusedError } from '../../errors/errors.ts';
 import { readClock } from '../../store/clock.ts';
 import { isoInstant } from '../../store/instant.ts';
-import { listOrderBillsById } from '../../store/payments/named-order-bills.ts';
+import { listUnnamedOrderBills } from '../../store/payments/named-order-bills.ts';
 import { listBillsOfOrder, listEvents, listLockedOrderBills } from '../../store/payments/payment-facts.ts';
 import { findOrderOfFile, insertFileIfNew } from '../../store/payments/result-files.ts';
 import { readHistories } from '../../store/payments/result-history.ts';
@@ -136,7 +136,7 @@ async function judgeAgain(
   requests: readonly FittingRequest[],
 ): Promise<Judged[]> {
   const ids = requests.map((request) => request.orderBillId);
-  const bills = await listOrderBillsById(tx, version.id, ids);
+  const bills = await listUnnamedOrderBills(tx, version.id, ids);
   const states = await readBillStates(tx, order.id, bills);
   const histories = await readHistories(tx, bills);
   const held = await listLockedOrderBills(tx, version, ids);
