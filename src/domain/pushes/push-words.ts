@@ -15,8 +15,8 @@ export const PUSH_STATE_WORDS: Words<PushState> = {
 export const PLACE_WORDS: Words<PlaceName> = {
   INVALID: { en: 'Refused', zh: '拒收' },
   LOCKED: { en: 'Refused: being paid', zh: '拒收：正在付款' },
-  STATION_PENDING: { en: 'Waits to be stored', zh: '等待入账' },
-  STATION_FAILED: { en: 'Could not be stored', zh: '入账失败' },
+  STATION_PENDING: { en: 'Waits to be stored', zh: '等待保存' },
+  STATION_FAILED: { en: 'Could not be stored', zh: '保存失败' },
   STALE: { en: 'Older than what is there', zh: '早于已有的推送' },
   SUPERSEDED: { en: 'Replaced by a later push', zh: '已被后来的推送替换' },
   DIFF_PENDING: { en: 'Waits for comparison', zh: '等待比对' },

@@ -8,7 +8,7 @@
  */
 
 import { type CodedText, errorTextIn } from '../tasks/task-error.ts';
-import type { Language } from '../text.ts';
+import type { Language, Text } from '../text.ts';
 import { FUNNEL_STAGES, type FunnelStage, funnelStageNumber, type PlaceName, placeName } from './place.ts';
 import type { ReceiptKind } from './receipt.ts';
 import { refusalTextIn, type StoredRefusalText } from './refusal.ts';
@@ -57,6 +57,9 @@ export interface TracedRow extends StoredRefusalText {
   /** The push that wrote the current bill. */
   readonly billPushId: string | null;
   readonly billPushNo: string | null;
+  readonly sentDataVersion: string | null;
+  /** That of the current bill; 0 if the partner's terms have no versions. */
+  readonly billDataVersion: string | null;
   readonly pushId: string;
   readonly station: TracedTask;
   readonly difference: TracedTask;
@@ -79,7 +82,7 @@ export interface RowTrace {
   readonly leftAt: FunnelStage | null;
   readonly reason: string | null;
   readonly pointer: string | null;
-  /** Why the row was refused, or the last error of the task that it waits for or failed in. */
+  /** Why the row was refused or lost to a higher version, or the last error of the task that it waits for or failed in. */
   readonly message: string | null;
   readonly lastError: { readonly code: string; readonly message: string | null } | null;
   readonly billId: string | null;
@@ -116,7 +119,8 @@ export function traceOf(row: TracedRow, language: Language): RowTrace {
     leftAt: row.leftAt === null ? null : (FUNNEL_STAGES[row.leftAt] ?? null),
     reason: row.reason,
     pointer: row.pointer,
-    message: refusalTextIn(language, row) ?? lastError?.message ?? null,
+    message:
+      refusalTextIn(language, row) ?? explainLowerVersion(row)?.[language] ?? lastError?.message ?? null,
     lastError,
     billId: row.billId,
     diffId: row.diffId,
@@ -192,4 +196,15 @@ function cancelledTaskOf(row: TracedRow): TracedTask {
     default:
       return row.station;
   }
+}
+
+/** A partner expects its latest push to win, so it must learn when the version has decided instead (STA-11). */
+function explainLowerVersion({ place, sentDataVersion, billDataVersion }: TracedRow): Text | null {
+  const sent = sentDataVersion ?? '0';
+  const hasLost = ['STALE', 'SUPERSEDED'].includes(placeName(place));
+  if (!hasLost || BigInt(billDataVersion ?? 0) <= BigInt(sent)) return null;
+  return {
+    en: `The stored bill has a higher dataVersion (${billDataVersion}) than this row (${sent}). To replace it, push with a dataVersion of at least ${billDataVersion}.`,
+    zh: `已保存账单的 dataVersion（${billDataVersion}）高于本行（${sent}）。如需替换，请用不低于 ${billDataVersion} 的 dataVersion 重推。`,
+  };
 }

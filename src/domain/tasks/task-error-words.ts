@@ -35,7 +35,7 @@ export const TASK_TEXTS = {
   ],
   NO_BATCH_DEDUCTION: [
     'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
-    '电站入账时尚无平台电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计核对预付租金',
+    '保存账单时尚无平台电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计核对预付租金',
   ],
   NO_EVENT_MONTH: [
     'Neither startTime, taskMainId nor the record timestamp is an instant between 2000 and 2100',

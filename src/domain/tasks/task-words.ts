@@ -6,7 +6,7 @@ import type { StageName } from './stage.ts';
 import type { TaskStatus } from './task-status.ts';
 
 export const STAGE_WORDS: Words<StageName> = {
-  'bill-station': { en: 'Store bills', zh: '账单入账' },
+  'bill-station': { en: 'Store bills', zh: '保存账单' },
   'income-diff': { en: 'Compare bills', zh: '差异比对' },
   'account-shard': { en: 'Update payable', zh: '更新应付' },
   'account-full': { en: 'Refresh all payable', zh: '全量刷新应付' },

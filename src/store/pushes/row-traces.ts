@@ -81,6 +81,7 @@ export async function listTracedRows(db: Db, pushId: string, page: TracePage): P
             ${pick(rowPlace, 'rent')}, ${pick(sent, 'pointer', 'message', 'messageZh')},
             ${pick(rowPlace, 'place', 'leftAt', 'reason')},
             ${pick(rowPlace, 'billId', 'diffId', 'snapshotGeneration', 'supersededByPushId')},
+            ${sent.dataVersion.as('sentDataVersion')}, ${bill.dataVersion.as('billDataVersion')},
             ${bill.pushId.as('billPushId')}, ${pushNoOf(bill.pushId)} ${AS.textOrNull('billPushNo')},
             ${pushNoOf(rowPlace.supersededByPushId)} ${AS.textOrNull('supersededByPushNo')},
             ${stationTask.taskCode.as('stationCode')}, ${stationTask.errorCode.as('stationErrorCode')},

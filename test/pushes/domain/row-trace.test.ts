@@ -35,6 +35,8 @@ const ROW: TracedRow = {
   supersededByPushNo: null,
   billPushId: '1',
   billPushNo: '1',
+  sentDataVersion: null,
+  billDataVersion: '0',
   pushId: '1',
   station: word('STATION'),
   difference: word('DIFF'),
@@ -132,5 +134,14 @@ describe('the last error of a row', () => {
       rent: '100.00',
       lastError: null,
     });
+  });
+});
+
+describe('a row that was not stored', () => {
+  it('STA-11 says that a higher dataVersion is the reason, but not if a later push has the same', () => {
+    const versions = { sentDataVersion: '9', billDataVersion: '10' };
+    expect(at('STALE', versions).message).to.contain('a higher dataVersion (10) than this row (9)');
+    expect(at('STALE', { ...versions, sentDataVersion: '10' }).message).to.equal(null);
+    expect(at('CURRENT', versions).message).to.equal(null);
   });
 });

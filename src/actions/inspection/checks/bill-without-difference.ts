@@ -26,7 +26,7 @@ export const billWithoutDifference: InvariantRule = {
   shortName: { en: 'Bills missing in the difference ledger', zh: '账单未进入差异台账' },
   title: {
     en: 'Every stored bill is in the difference ledger, or will be compared',
-    zh: '每张已入账的账单都在差异台账中，或正在处理',
+    zh: '每张已保存的账单都在差异台账中，或正在处理',
   },
   looksFor: {
     en: 'Partner bills without a difference, although their pushed row does not wait for the comparison and shows no reason',
@@ -43,7 +43,7 @@ export const billWithoutDifference: InvariantRule = {
   inConsole: {
     problem: {
       en: 'A stored bill is missing in the difference ledger',
-      zh: '账单已入账，但没有进入差异台账',
+      zh: '账单已保存，但没有进入差异台账',
     },
     advice: {
       en: 'Ask the partner to push the bill again, and report a fault of the system.',
