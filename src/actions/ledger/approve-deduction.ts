@@ -58,7 +58,7 @@ export function approveDeduction(store: Store, approval: DeductionApproval) {
     const { bill, check } = await readBillWithCheck(tx, partnerBillId);
     if (check.result === 'APPROVED') return check;
     if (stationId === null || check.result !== 'FAIL' || bill.paymentStatus === 'PAID')
-      throw nothingToApprove(partnerBillId);
+      throw nothingToApprove(bill.billYearMonth);
     const { excess } = check;
     if (!amount(excess).equals(amount(approval.excess))) throw changedSince(excess);
 
@@ -72,10 +72,10 @@ export function approveDeduction(store: Store, approval: DeductionApproval) {
   });
 }
 
-function nothingToApprove(partnerBillId: string): RefusedError {
+function nothingToApprove(month: string): RefusedError {
   return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
-    en: `Bill ${partnerBillId} needs no approval: the pre-rent check does not hold it.`,
-    zh: `账单 ${partnerBillId} 无需批准：它没有因预付租金核对而暂缓。`,
+    en: `The bill for ${month} needs no approval: the pre-rent check does not hold it.`,
+    zh: `${month} 账期的账单无需批准：它没有因预付租金核对而暂缓。`,
   });
 }
 

@@ -66,8 +66,8 @@ async function lockBillToApprove(tx: Transaction, partnerBillId: string): Promis
   if (bill === null) throw noSuchBill(partnerBillId);
   if (amount(bill.paidToOthers).greaterThan(0)) return bill;
   const detail = {
-    en: `Bill ${partnerBillId} needs no approval: no other partner was paid for this station in ${bill.billYearMonth}.`,
-    zh: `账单 ${partnerBillId} 无需批准：该电站 ${bill.billYearMonth} 账期未向其他合作方付款。`,
+    en: `This bill needs no approval: no other partner was paid for this station in ${bill.billYearMonth}.`,
+    zh: `这张账单无需批准：该电站 ${bill.billYearMonth} 账期未向其他合作方付款。`,
   };
   throw refuse('NOTHING_TO_APPROVE', detail);
 }
@@ -112,10 +112,10 @@ async function getApproval(tx: Transaction, id: string): Promise<ApprovalRow> {
   return approval;
 }
 
-function inUse({ id, partnerBillId, paymentOrderId }: ApprovalRow, orderNo: string): RefusedError {
+function inUse({ paymentOrderId }: ApprovalRow, orderNo: string): RefusedError {
   const detail = {
-    en: `Payment order ${orderNo} uses approval ${id} for bill ${partnerBillId}. Revise or void the order, or reverse the payment, then withdraw the approval.`,
-    zh: `付款单 ${orderNo} 正在使用账单 ${partnerBillId} 的批准 ${id}。请先修改或作废付款单，或冲销付款，再撤回批准。`,
+    en: `Payment order ${orderNo} uses this approval. Revise or void the order, or reverse the payment, then withdraw the approval.`,
+    zh: `付款单 ${orderNo} 正在使用这项批准。请先修改或作废付款单，或冲销付款，再撤回批准。`,
   };
   return refuse('APPROVAL_IN_USE', detail, { paymentOrderId });
 }

@@ -65,6 +65,8 @@ const findingSubject = namedSchema(
       billYearMonth: text.nullable(),
       amount: money.nullable().meta({ description: 'The amount at stake, or else the rent of the bill.' }),
       orderNo: text.nullable(),
+      pushNo: text.nullable(),
+      projectCompanyName: text.nullable(),
     })
     .meta({
       description: 'What the finding is about, with today’s names. Null: the finding has no such part.',

@@ -15,6 +15,8 @@ export interface FindingSubject {
   /** The amount at stake, in CNY. If the rule names none, it is the rent of the month's bill. */
   readonly amount: string | null;
   readonly orderNo: string | null;
+  readonly pushNo: string | null;
+  readonly projectCompanyName: string | null;
 }
 
 /** The ids and values from which the subject of a finding is looked up. */
@@ -36,7 +38,8 @@ export function referencesOf({ targetType, targetId, detail }: Finding) {
     partnerBillId: id(targetIf('PARTNER_BILL') ?? text('partnerBillId')),
     lockId: id(targetIf('BILL_LOCK')),
     paymentOrderId: id(text('paymentOrderId')),
-    pushId: id(pushId),
+    projectCompanyId: id(text('projectCompanyId')),
+    pushId: id(pushId ?? targetIf('PUSH')),
     rowNo: id(rowNo),
   };
 }

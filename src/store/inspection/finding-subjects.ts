@@ -3,15 +3,17 @@ import { type FindingSubject, referencesOf } from '../../domain/inspection/findi
 import type { Finding } from '../../domain/inspection/inspection.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
-import { StationMappingTable } from '../entities/partner.ts';
+import { ProjectCompanyTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, PaymentOrderTable } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { pushNoOf } from '../installation/short-numbers.ts';
 import { ITS_ACCOUNT, joinByStationNo, stationNames } from '../lists/names.ts';
 import { AS, outerAlias, pick, sql } from '../statement.ts';
 
 const namedAccount = outerAlias(PartnerAccount, 'a');
 const namedBill = outerAlias(PartnerBill, 'b');
 const monthBill = outerAlias(PartnerBill, 'month_bill');
+const company = outerAlias(ProjectCompanyTable, 'company');
 const lock = outerAlias(BillLock, 'l');
 const mapping = outerAlias(StationMappingTable, 'm');
 const aMapping = outerAlias(StationMappingTable, 'a_mapping');
@@ -26,7 +28,8 @@ const GIVEN_PARTNER = sql`COALESCE(asked.partnerOrgId, ${namedBill.partnerOrgId}
   ${push.partnerOrgId}, ${order.partnerOrgId})`;
 const STATION_NO = sql`COALESCE(asked.givenStationNo, ${namedAccount.partnerStationNo},
   ${pushedRow.partnerStationNo}, ${mapping.partnerStationNo})`;
-const MONTH = sql`COALESCE(asked.billYearMonth, ${namedBill.billYearMonth}, ${pushedRow.billYearMonth})`;
+const MONTH = sql`COALESCE(asked.billYearMonth, ${namedBill.billYearMonth}, ${pushedRow.billYearMonth},
+  ${lock.billYearMonth})`;
 
 export type NamedFinding<Given extends Finding = Finding> = Given & { readonly subject: FindingSubject };
 
@@ -37,6 +40,7 @@ export async function nameFindings<Given extends Finding>(
   if (findings.length === 0) return [];
   const subjects = await db.many(
     sql`SELECT ${stationNames}, ${STATION_NO} ${AS.textOrNull('namedStationNo')}, ${pick(order, 'orderNo')},
+               ${pushNoOf(push.pushId)} ${AS.textOrNull('pushNo')}, ${company.name.as('projectCompanyName')},
                ${MONTH} ${AS.textOrNull('billYearMonth')},
                COALESCE(asked.amount, ${orderBill.amount}, ${rowPlace.rent}, ${monthBill.rent})
                  ${AS.textOrNull('amount')}
@@ -46,12 +50,14 @@ export async function nameFindings<Given extends Finding>(
                  billYearMonth ${TEXT} PATH '$.billYearMonth', amount DECIMAL(30, 2) PATH '$.amount',
                  partnerBillId BIGINT UNSIGNED PATH '$.partnerBillId', lockId BIGINT UNSIGNED PATH '$.lockId',
                  paymentOrderId BIGINT UNSIGNED PATH '$.paymentOrderId', pushId BIGINT UNSIGNED PATH '$.pushId',
-                 rowNo BIGINT UNSIGNED PATH '$.rowNo')) asked
+                 rowNo BIGINT UNSIGNED PATH '$.rowNo',
+                 projectCompanyId BIGINT UNSIGNED PATH '$.projectCompanyId')) asked
+          LEFT JOIN ${company} ON ${company.id} = asked.projectCompanyId
           LEFT JOIN ${namedBill} ON ${namedBill.id} = asked.partnerBillId
           LEFT JOIN ${namedAccount} ON ${namedAccount.id} = ${namedBill.customerAccountId}
           LEFT JOIN ${lock} ON ${lock.id} = asked.lockId
           LEFT JOIN ${orderBill} ON ${orderBill.id} = ${lock.orderBillId}
-          LEFT JOIN ${order} ON ${order.id} = asked.paymentOrderId
+          LEFT JOIN ${order} ON ${order.id} = COALESCE(asked.paymentOrderId, ${lock.paymentOrderId})
           LEFT JOIN ${push} ON ${push.pushId} = asked.pushId
           LEFT JOIN ${pushedRow} ON ${pushedRow.pushId} = asked.pushId AND ${pushedRow.rowNo} = asked.rowNo
           LEFT JOIN ${rowPlace} ON ${rowPlace.pushId} = asked.pushId AND ${rowPlace.rowNo} = asked.rowNo
