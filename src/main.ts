@@ -32,6 +32,7 @@ import { announceFindings, announcePush } from './actions/messages/announce.ts';
 import { forgetMessages } from './actions/messages/jobs/forget-messages.ts';
 import { sendMessages } from './actions/messages/jobs/send-messages.ts';
 import { createMonitoring, type Monitoring } from './actions/monitoring/monitoring.ts';
+import { countMonths } from './actions/overview/jobs/count-months.ts';
 import { forgetNonces } from './actions/partners/jobs/forget-nonces.ts';
 import { findInvalidSessions } from './actions/payments/jobs/find-invalid-sessions.ts';
 import { findForgottenPushes } from './actions/pushes/jobs/find-forgotten-pushes.ts';
@@ -418,6 +419,7 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
     forgetWrongPasswords(),
     askPreRentChecks(),
     closeStatementMonths(),
+    countMonths(),
     inspection,
     ...(config.retention.enabled ? [retention, forgetEvents()] : []),
     ...(hasWebhooks ? [messages, forgetMessages()] : []),

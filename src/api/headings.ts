@@ -10,6 +10,8 @@ export interface Column {
   readonly heading: Text;
   /** An XLSX file stores amounts as numbers. */
   readonly isAmount: boolean;
+  /** The cell is empty if this other field is null. */
+  readonly emptyWithout?: string;
 }
 
 export function column(field: string, en: string, zh: string): Column {

@@ -10,6 +10,7 @@ import { IMPORT_ROUTES } from './imports/imports.ts';
 import { MAPPING_IMPORT_ROUTES } from './imports/mapping-imports.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
 import { LEDGER_ROUTES } from './ledger/routes.ts';
+import { listCompanyMonths } from './overview/company-months.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { listMissingStationsRoute } from './overview/missing-stations.ts';
 import { searchRoute } from './overview/search.ts';
@@ -46,6 +47,7 @@ const DECLARED = [
   ...PROGRAM_TOKEN_ROUTES,
   listAudit,
   showToday,
+  listCompanyMonths,
   searchRoute,
   showStationMonths,
   listMissingStationsRoute,

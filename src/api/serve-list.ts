@@ -86,7 +86,12 @@ export function serveList<Spec extends Filters>(db: Db, list: ListDefinition<Spe
         headings: columns.map(({ heading }) => heading[language]),
         hasAmounts: columns.map(({ isAmount }) => isAmount),
         read: (after) => list.read(given, { cursor: after, limit: EXPORT_PAGE_SIZE }, request, language),
-        cellsOf: (item) => columns.map(({ field }) => readCell(item, field, language, list.words)),
+        cellsOf: (item) =>
+          columns.map(({ field, emptyWithout }) =>
+            emptyWithout !== undefined && readCell(item, emptyWithout, language) === null
+              ? null
+              : readCell(item, field, language, list.words),
+          ),
       });
   };
 }

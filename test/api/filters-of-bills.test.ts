@@ -17,7 +17,7 @@ import {
   listSnapshots,
 } from '../../src/store/ledger/bills.ts';
 import { searchStations } from '../../src/store/overview/search.ts';
-import { readOpenMatters } from '../../src/store/overview/today.ts';
+import { readBillsToCheck } from '../../src/store/overview/today.ts';
 import { findListedPartner, searchPartners } from '../../src/store/partners/partner-lists.ts';
 import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
 import { listAnyPushes, loadPushes } from '../../src/store/pushes/push-lists.ts';
@@ -188,7 +188,7 @@ describe('control: filters', () => {
         rows,
         async (db) => [
           (await listPartnerBills(db, filter, FIRST_PAGE)).rows.length,
-          (await readOpenMatters(db, '2026-10')).pushedAgain.bills,
+          (await readBillsToCheck(db, '2026-10')).pushedAgain.bills,
         ],
         [
           [{}, [1, 1]],

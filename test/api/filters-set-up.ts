@@ -37,6 +37,7 @@ import {
   Places,
   PlatformBills,
   ProjectCompanies,
+  ProjectDifferences,
   Sessions,
   Snapshots,
 } from '../support/tables.ts';
@@ -58,6 +59,12 @@ export function setUpLists(): void {
            WHERE ${PlatformBills.partnerOrgId} = ${other.partnerOrgId}`,
     );
     await insertRow(test.store, ProjectCompanies, { id: 1, name: 'Roof company' });
+    for (const month of ['2026-09', '2026-10'])
+      await insertRow(test.store, ProjectDifferences, {
+        project_company_id: 99,
+        share_month: month,
+        difference_count: 1,
+      });
     // Pushed rows that have left the funnel.
     await test.store.change(
       sql`UPDATE ${Places} SET ${Places.place} = ${Place.STALE}, ${Places.leftAt} = ${funnelStageNumber('committed')}`,

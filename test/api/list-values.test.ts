@@ -32,7 +32,7 @@ import { findDefaultMonth } from '../../src/store/ledger/default-month.ts';
 import { withNotes } from '../../src/store/lists/names.ts';
 import { listMissingStations } from '../../src/store/overview/missing-stations.ts';
 import { searchOrders, searchPushIds, searchStations } from '../../src/store/overview/search.ts';
-import { readOpenMatters } from '../../src/store/overview/today.ts';
+import { readBillsToCheck, readOpenMatters } from '../../src/store/overview/today.ts';
 import {
   countLivePartnerKeys,
   getPartnerKey,
@@ -627,7 +627,7 @@ describe('control: filters', () => {
       await expectCases(
         test.store,
         { difference: { status: 'PARTNER_ONLY' }, mapping: {}, session: {}, task: {} },
-        (db) => readOpenMatters(db, '2026-10'),
+        async (db) => ({ ...(await readBillsToCheck(db, '2026-10')), ...(await readOpenMatters(db)) }),
         [
           [{ difference: { ...mismatched, share_month: '2026-09' } }, none],
           [{ difference: mismatched }, { ...none, mismatched: { bills: 1, amount: '3.00' } }],

@@ -39,6 +39,7 @@ describe('the jobs of a scheduler process', () => {
       'forget-wrong-passwords': 60_000,
       'ask-pre-rent-checks': 5_000,
       'close-statement-months': 60_000,
+      'count-months': 5_000,
       inspect: 102,
       'remove-old-rows': 103,
       'forget-events': 60_000,

@@ -38,6 +38,7 @@ const WITHOUT_STATIONS = [
   '/project-companies',
   '/statements',
   '/statement-lines',
+  '/project-company-months',
   '/slots',
   '/leases',
   '/users',

@@ -23,6 +23,7 @@ export const billFilters = {
 
 export const partnerBillFilters = {
   ...billFilters,
+  projectCompanyId: filter.projectCompanyId,
   verification: filter.oneOf(VERIFICATIONS, 'Only bills with this verification.'),
   paymentStatus: filter.oneOf(PAYMENT_STATUSES, 'Only bills in this payment status.'),
   // The start page divides a month's money into parts, such as paid, payable and not verified, and links to this
@@ -41,16 +42,22 @@ export const partnerBillFilters = {
   ),
 };
 
+type GivenMonths = Readonly<Record<'billYearMonth' | 'monthFrom' | 'monthTo', string | null>>;
+
 /** Turns `billYearMonth` into a range of one month. If a range is given too, only their common months count. */
+export function commonMonths({ billYearMonth, monthFrom, monthTo }: GivenMonths) {
+  const starts = [billYearMonth, monthFrom].filter((month) => month !== null).sort();
+  const ends = [billYearMonth, monthTo].filter((month) => month !== null).sort();
+  return { monthFrom: starts.at(-1) ?? null, monthTo: ends[0] ?? null };
+}
+
 export function billFilter<Given extends FilterValues<typeof billFilters>>({
   billYearMonth,
   monthFrom,
   monthTo,
   ...others
 }: Given) {
-  const starts = [billYearMonth, monthFrom].filter((month) => month !== null).sort();
-  const ends = [billYearMonth, monthTo].filter((month) => month !== null).sort();
-  return { ...others, monthFrom: starts.at(-1) ?? null, monthTo: ends[0] ?? null };
+  return { ...others, ...commonMonths({ billYearMonth, monthFrom, monthTo }) };
 }
 
 /** @throws RefusedError 400 if the cursor does not have the form that answers give */

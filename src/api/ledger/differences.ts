@@ -27,6 +27,8 @@ import { message } from '../schema-texts.ts';
 import { billCursor, billFilter, billFilters, billPage } from './bill-filter.ts';
 import {
   differenceStatus,
+  ofOurBill,
+  ofPartnerBill,
   PARTNER_QUERY_STATUS_COLUMN,
   PARTNER_RENT_COLUMN,
   PAYMENT,
@@ -44,6 +46,7 @@ const difference = namedSchema(
     ...stationFields,
     billYearMonth: month,
     projectCompanyId: id,
+    projectCompanyName: text.nullable(),
     /** Null: this side has no bill for the month. */
     partnerBillId: id.nullable(),
     platformBillId: id.nullable(),
@@ -88,6 +91,7 @@ export const listDifferencesRoute = list('GET /differences', {
   summary: 'List the difference ledger, newest month first',
   filters: {
     ...billFilters,
+    projectCompanyId: filter.projectCompanyId,
     status: filter.oneOf(DIFFERENCE_STATUSES, 'Only differences in this status.'),
     diffAtLeast: z
       .string()
@@ -104,26 +108,27 @@ export const listDifferencesRoute = list('GET /differences', {
     columns: [
       'billYearMonth',
       ...STATION,
-      PARTNER_RENT_COLUMN,
-      PLATFORM_RENT_COLUMN,
+      ofPartnerBill(PARTNER_RENT_COLUMN),
+      ofOurBill(PLATFORM_RENT_COLUMN),
       amountColumn('diffRent', 'Difference of rent', '租金差异'),
       'status',
       PARTNER_QUERY_STATUS_COLUMN,
       ...PAYMENT,
       ...LAST_NOTE,
       // Each of these amounts can make two bills different, too.
-      amountColumn('partnerSettlement', 'Partner’s settlement', '合作方结算金额'),
-      amountColumn('platformSettlement', 'Our settlement', '我方结算金额'),
+      ofPartnerBill(amountColumn('partnerSettlement', 'Partner’s settlement', '合作方结算金额')),
+      ofOurBill(amountColumn('platformSettlement', 'Our settlement', '我方结算金额')),
       amountColumn('diffSettlement', 'Difference of settlement', '结算金额差异'),
-      amountColumn('partnerPreRent', 'Partner’s pre-rent', '合作方预付租金'),
-      amountColumn('platformPreRent', 'Our pre-rent', '我方预付租金'),
+      ofPartnerBill(amountColumn('partnerPreRent', 'Partner’s pre-rent', '合作方预付租金')),
+      ofOurBill(amountColumn('platformPreRent', 'Our pre-rent', '我方预付租金')),
       amountColumn('diffPreRent', 'Difference of pre-rent', '预付租金差异'),
-      amountColumn('partnerFreeze', 'Partner’s frozen amount', '合作方冻结金额'),
-      amountColumn('platformFreeze', 'Our frozen amount', '我方冻结金额'),
+      ofPartnerBill(amountColumn('partnerFreeze', 'Partner’s frozen amount', '合作方冻结金额')),
+      ofOurBill(amountColumn('platformFreeze', 'Our frozen amount', '我方冻结金额')),
       amountColumn('diffFreeze', 'Difference of frozen amount', '冻结金额差异'),
-      amountColumn('partnerDeduction', 'Partner’s deduction', '合作方抵扣'),
-      amountColumn('platformDeduction', 'Our deduction', '我方抵扣'),
+      ofPartnerBill(amountColumn('partnerDeduction', 'Partner’s deduction', '合作方抵扣')),
+      ofOurBill(amountColumn('platformDeduction', 'Our deduction', '我方抵扣')),
       amountColumn('diffDeduction', 'Difference of deduction', '抵扣差异'),
+      'projectCompanyName',
     ],
     words: { status: DIFFERENCE_STATUS_WORDS },
   },

@@ -14,13 +14,17 @@ import { PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
 import { REJECTERS, VERIFICATIONS } from '../../domain/ledger/verification.ts';
 import { LOCK_STATUSES } from '../../domain/payments/lock-status.ts';
 import { id, instant, money, namedSchema, text } from '../fields.ts';
-import { amountColumn, column } from '../headings.ts';
+import { amountColumn, type Column, column } from '../headings.ts';
 
 export const DEDUCTION_AMOUNT_COLUMN = amountColumn('deductionAmount', 'Deduction', '抵扣金额');
 export const FREEZE_AMOUNT_COLUMN = amountColumn('freezeAmount', 'Frozen', '冻结金额');
 export const PARTNER_RENT_COLUMN = amountColumn('partnerRent', 'Partner’s rent', '合作方租金');
 export const PLATFORM_RENT_COLUMN = amountColumn('platformRent', 'Our rent', '我方租金');
 export const PARTNER_QUERY_STATUS_COLUMN = column('partnerQueryStatus', 'Verification', '校核状态');
+
+/** The amounts of a missing bill are 0.00 in JSON, but empty in a file. */
+export const ofPartnerBill = (amount: Column): Column => ({ ...amount, emptyWithout: 'partnerBillId' });
+export const ofOurBill = (amount: Column): Column => ({ ...amount, emptyWithout: 'platformBillId' });
 
 export const differenceStatus = namedSchema('DifferenceStatus', z.enum(DIFFERENCE_STATUSES));
 export const paymentStatus = namedSchema('PaymentStatus', z.enum(PAYMENT_STATUSES));

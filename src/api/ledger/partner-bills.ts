@@ -52,6 +52,8 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
     z.strictObject({
       id: id.meta({ description: 'The `partnerBillId` of verifications and payment sessions.' }),
       ...stationFields,
+      projectCompanyId: id.nullable(),
+      projectCompanyName: text.nullable(),
       billYearMonth: month,
       ...amounts,
       ...paymentFields,
@@ -88,6 +90,7 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       ...LAST_NOTE,
       ...VERDICT_MARK_COLUMNS,
       ...BILL_DETAIL_COLUMNS,
+      'projectCompanyName',
     ],
     words: { 'comparison.status': DIFFERENCE_STATUS_WORDS },
   },

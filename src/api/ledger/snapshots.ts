@@ -24,6 +24,8 @@ import { billCursor, billFilter, billFilters, billPage, partnerBillFilters } fro
 import {
   DEDUCTION_AMOUNT_COLUMN,
   FREEZE_AMOUNT_COLUMN,
+  ofOurBill,
+  ofPartnerBill,
   PARTNER_QUERY_STATUS_COLUMN,
   PARTNER_RENT_COLUMN,
   PAYMENT,
@@ -71,8 +73,8 @@ export const listSnapshotsRoute = list('GET /snapshots', {
     columns: [
       'billYearMonth',
       ...STATION,
-      PARTNER_RENT_COLUMN,
-      PLATFORM_RENT_COLUMN,
+      ofPartnerBill(PARTNER_RENT_COLUMN),
+      ofOurBill(PLATFORM_RENT_COLUMN),
       DEDUCTION_AMOUNT_COLUMN,
       FREEZE_AMOUNT_COLUMN,
       PARTNER_QUERY_STATUS_COLUMN,

@@ -1,21 +1,27 @@
 /**
- * The page "Today": a month in bills and amounts, and what needs attention. The answer has codes; the console has their
- * texts.
+ * The page "Today": a month in bills and amounts, what needs attention in all months, and twelve months in brief. The
+ * answer has codes; the console has their texts.
  *
  * The expected bills of the month are either missing or received. The received bills are divided into parts by their
  * state, such as paid, payable or not verified. Each part and each item that needs attention has a link: the list, with
  * its filters, that shows what was counted.
  */
 import { z } from 'zod';
+import { readMonths } from '../../actions/overview/read-months.ts';
+import { monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
+import {
+  type CountedMonth,
+  MONTHS_IN_CHART,
+  type PartnerFigures,
+} from '../../domain/overview/month-counts.ts';
 import {
   ATTENTION_CODES,
   type AttentionCode,
-  type BillGroup,
   type Bills,
   LINKED_LISTS,
   type Link,
   type LinkedList,
-  partsOf,
+  NO_BILLS,
   RECEIVED_PARTS,
   type ReceivedPart,
   sumOfBills,
@@ -24,18 +30,10 @@ import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { listLatestResults } from '../../store/inspection/inspections.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
-import {
-  listBillGroups,
-  listNamedPartners,
-  readExpected,
-  readLockedOrFailed,
-  readOpenMatters,
-  readUnfinishedBills,
-} from '../../store/overview/today.ts';
+import { listNamedPartners, readOpenMatters } from '../../store/overview/today.ts';
 import { ALL_OVERPAYMENTS, sumOverpayments } from '../../store/payments/overpayments.ts';
 import { sumPendingSettlements } from '../../store/payments/settlements.ts';
 import { sumOpenResults } from '../../store/payments/unmatched-results.ts';
-import { countPushes } from '../../store/pushes/push-lists.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
   billsAndAmount,
@@ -52,8 +50,6 @@ import {
 import { type Answer, show } from '../route.ts';
 import { monthOrLatest } from './missing-stations.ts';
 
-const NO_BILLS: Bills = { bills: 0, amount: '0.00' };
-
 const listLink = namedSchema(
   'ListLink',
   z.strictObject({ list: z.enum(LINKED_LISTS), filter: z.record(z.string(), z.string()) }).meta({
@@ -62,11 +58,23 @@ const listLink = namedSchema(
   }),
 );
 
+/** `amount` is null for things that have none, such as failed tasks. */
+const attentionItem = z.strictObject({
+  code: z.enum(ATTENTION_CODES),
+  count,
+  amount: money.nullable(),
+  link: listLink,
+});
+
+const countedAt = instant.meta({
+  description: 'When the month was counted. With many stations, this is some time before the request.',
+});
+
 const today = namedSchema(
   'Today',
   z.strictObject({
     month,
-    asOf: instant,
+    asOf: countedAt,
     expected: billsAndAmount.meta({
       description:
         'The sum of `received` and `missing`. A missing bill counts with the rent of our own bill or, without one, with the last rent that was sent.',
@@ -83,12 +91,33 @@ const today = namedSchema(
         description:
           'The received rent by state. Each bill is counted once, but its rent may be split, for example into paid and payable.',
       }),
-    /** `amount` is null for things that have none, such as failed tasks. */
     attention: z
-      .array(
-        z.strictObject({ code: z.enum(ATTENTION_CODES), count, amount: money.nullable(), link: listLink }),
-      )
+      .array(attentionItem)
       .meta({ description: 'What needs attention. Items with a count of zero are left out.' }),
+    otherMonths: z.array(z.strictObject({ month, asOf: countedAt, attention: z.array(attentionItem) })).meta({
+      description:
+        'All other months with open work, newest first. A differing bill is open work there only until it has a verdict, so it counts as BILLS_NOT_VERIFIED.',
+    }),
+    months: z
+      .array(
+        z.strictObject({
+          month,
+          asOf: countedAt,
+          expected: billsAndAmount,
+          received: billsAndAmount,
+          differing: billsAndAmount.meta({
+            description: 'The amount is the sum of the differences of rent, without their signs.',
+          }),
+          paid: billsAndAmount,
+        }),
+      )
+      .meta({
+        description:
+          'Twelve months that include `month`, newest first. Months before the first bill are left out.',
+      }),
+    uncountedMonths: z.array(month).meta({
+      description: 'These months are being counted for the first time. `otherMonths` and `months` lack them.',
+    }),
     partners: z.array(
       namedSchema(
         'PartnerToday',
@@ -122,54 +151,32 @@ export const showToday = show('GET /today', {
   filters: { month: monthOrLatest },
   answer: today,
   async read({ store: db }, _call, given) {
-    const month = given.month ?? (await findDefaultMonth(db));
-    const asOf = new Date(await readMonthTimeMs(db)).toISOString();
-    // `groups` sums up the stored bills by partner and payment status. The four maps are by partner id:
-    // `missing` was not received, `processing` is accepted but not stored yet, `underWay` has not passed all stages
-    // yet, and `failed` was refused or has failed. `lockedOrFailed` is about payments: bills that are in a payment
-    // order, or whose payment has failed.
-    const [groups, { missing, processing }, lockedOrFailed, { underWay, failed }] = await Promise.all([
-      listBillGroups(db, month),
-      readExpected(db, month),
-      readLockedOrFailed(db, month),
-      readUnfinishedBills(db, month),
-    ]);
-    const parts = partsOf(groups, lockedOrFailed, sumOfBills([...processing.values()]));
-    const received = sumOfBills([...groups.map(rentOf), ...processing.values()]);
-    const allMissing = sumOfBills([...missing.values()]);
+    const defaultMonth = await findDefaultMonth(db);
+    const month = given.month ?? defaultMonth;
+    const { shown, all, uncounted } = await readMonths(db, month, defaultMonth);
+    const { received, missing, parts, partners } = shown.figures;
+    const currentMonth = shanghaiMonth(await readMonthTimeMs(db));
+    const latest = monthsUpTo(defaultMonth, MONTHS_IN_CHART);
+    const charted = latest.includes(month) ? latest : monthsUpTo(month, MONTHS_IN_CHART);
     const stages = await listStageStates(db);
-    const pushesWithExceptions = await countPushes(db, { ...ANY_PUSH, month, needsAttention: true });
     return {
       month,
-      asOf,
-      expected: sumOfBills([received, allMissing]),
-      missing: allMissing,
+      asOf: shown.asOf,
+      expected: sumOfBills([received, missing]),
+      missing,
       received,
       parts: parts.map((part) => ({ ...part, link: linkOfPart(part.code, month) })),
-      attention: await listAttention(db, month, {
-        parts,
-        held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
-        pushes: sumOfCounts(pushesWithExceptions),
-        missing: allMissing,
-        failed: sumOfBills([...failed.values()]),
-      }),
+      attention: mostUrgentFirst([...attentionOf(shown), ...(await listAttentionWithoutMonth(db))]),
+      otherMonths: all
+        .filter((one) => one !== shown)
+        .map((one) => ({ month: one.month, asOf: one.asOf, attention: openWorkOf(one, currentMonth) }))
+        .filter(({ attention }) => attention.length > 0),
+      months: all.filter((one) => charted.includes(one.month)).map(monthInBrief),
+      uncountedMonths: [...uncounted],
       partners: (await listNamedPartners(db)).map(({ partnerOrgId, name, paused }) => {
-        const receivedOfPartner = sumOfBills([
-          ...groups.filter((group) => group.partnerOrgId === partnerOrgId).map(rentOf),
-          processing.get(partnerOrgId) ?? NO_BILLS,
-        ]);
-        const missingOfPartner = missing.get(partnerOrgId) ?? NO_BILLS;
-        return {
-          partnerOrgId,
-          partnerName: name,
-          paused: paused === 1,
-          expected: sumOfBills([receivedOfPartner, missingOfPartner]),
-          received: receivedOfPartner,
-          missing: missingOfPartner,
-          underWay: underWay.get(partnerOrgId) ?? NO_BILLS,
-          failed: failed.get(partnerOrgId) ?? NO_BILLS,
-          pushesWithExceptions: pushesWithExceptions.get(partnerOrgId) ?? 0,
-        };
+        const figures = partners[partnerOrgId] ?? NO_FIGURES;
+        const expected = sumOfBills([figures.received, figures.missing]);
+        return { partnerOrgId, partnerName: name, paused: paused === 1, expected, ...figures };
       }),
       pausedStages: stages.flatMap(({ stage, updatedBy, pause }) =>
         pause === null ? [] : [{ stage, updatedBy, since: pause.since }],
@@ -178,12 +185,26 @@ export const showToday = show('GET /today', {
   },
 });
 
-/** Null turns a filter off. */
-const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
+const NO_FIGURES: PartnerFigures = {
+  received: NO_BILLS,
+  missing: NO_BILLS,
+  underWay: NO_BILLS,
+  failed: NO_BILLS,
+  pushesWithExceptions: 0,
+};
 
-const rentOf = ({ bills, rent }: BillGroup): Bills => ({ bills, amount: rent });
-const sumOfCounts = (counts: ReadonlyMap<string, number>) =>
-  [...counts.values()].reduce((sum, one) => sum + one, 0);
+function partOf({ figures }: CountedMonth, part: ReceivedPart): Bills {
+  const { bills, amount } = figures.parts.find(({ code }) => code === part) ?? NO_BILLS;
+  return { bills, amount };
+}
+
+function monthInBrief(counted: CountedMonth) {
+  const { month, asOf, figures } = counted;
+  const { received, missing, mismatched: differing } = figures;
+  const expected = sumOfBills([received, missing]);
+  return { month, asOf, expected, received, differing, paid: partOf(counted, 'PAID') };
+}
+
 const link = (list: LinkedList, filter: Link['filter']): Link => ({ list, filter });
 
 const linkOfPart = (code: ReceivedPart, month: string): Link =>
@@ -191,40 +212,66 @@ const linkOfPart = (code: ReceivedPart, month: string): Link =>
     ? link('pushes', { month })
     : link('partner-bills', { billYearMonth: month, part: code });
 
-type AttentionItem = Answer<typeof today>['attention'][number];
+type AttentionItem = Answer<typeof attentionItem>;
 
-async function listAttention(
-  db: Db,
-  month: string,
-  totals: {
-    readonly parts: ReturnType<typeof partsOf>;
-    readonly missing: Bills;
-    readonly failed: Bills;
-    /** The bills that the pre-rent check holds, with their rent. */
-    readonly held: Bills;
-    /** The number of pushes with rows that were refused or failed. */
-    readonly pushes: number;
-  },
-): Promise<AttentionItem[]> {
-  const { mismatched, pushedAgain, incompleteMappings, failedSubmits, failedTasks } = await readOpenMatters(
-    db,
-    month,
-  );
+/** Leaves out the items with a count of zero. */
+function mostUrgentFirst(items: readonly AttentionItem[]): AttentionItem[] {
+  return ATTENTION_CODES.flatMap((code) => items.filter((item) => item.code === code && item.count > 0));
+}
+
+/** A paid bill may differ for ever, and the bills of a month that has not ended are not due. */
+function openWorkOf(counted: CountedMonth, currentMonth: string): AttentionItem[] {
+  const isOpen = ({ code }: AttentionItem) =>
+    code !== 'BILLS_MISMATCHED' && (code !== 'MISSING_STATIONS' || counted.month < currentMonth);
+  return mostUrgentFirst(attentionOf(counted).filter(isOpen));
+}
+
+function attentionOf(counted: CountedMonth): AttentionItem[] {
+  const { month, figures } = counted;
+  const item = (code: AttentionCode, { bills, amount }: Bills, link: Link) => ({
+    code,
+    count: bills,
+    amount,
+    link,
+  });
+  const itemOfPart = (code: AttentionCode, part: ReceivedPart) =>
+    item(code, partOf(counted, part), linkOfPart(part, month));
+  const bills = (filter: Link['filter']) => link('partner-bills', { billYearMonth: month, ...filter });
+  return [
+    itemOfPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
+    item('MISSING_STATIONS', figures.missing, link('missing-stations', { month })),
+    {
+      code: 'PUSHES_WITH_EXCEPTIONS',
+      count: figures.pushesWithExceptions,
+      amount: figures.failed.amount,
+      link: link('pushes', { month, needsAttention: 'true' }),
+    },
+    item(
+      'BILLS_MISMATCHED',
+      figures.mismatched,
+      link('differences', { billYearMonth: month, status: 'MISMATCHED' }),
+    ),
+    itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
+    item('VERIFICATIONS_LOST', figures.pushedAgain, bills({ lostVerification: 'PUSHED_AGAIN' })),
+    itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
+    item('BILLS_HELD', figures.held, bills({ paymentStatus: 'PRE_RENT_FAILED' })),
+    itemOfPart('BILLS_PAYABLE', 'PAYABLE'),
+    itemOfPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
+  ];
+}
+
+async function listAttentionWithoutMonth(db: Db): Promise<AttentionItem[]> {
+  const { incompleteMappings, failedSubmits, failedTasks } = await readOpenMatters(db);
   const findings = (await listLatestResults(db)).reduce((sum, result) => sum + result.findingCount, 0);
   const overpaid = await sumOverpayments(db, ALL_OVERPAYMENTS);
-  const itemOfPart = (code: AttentionCode, part: ReceivedPart): AttentionItem => {
-    const { bills, amount } = totals.parts.find((one) => one.code === part) ?? NO_BILLS;
-    return { code, count: bills, amount, link: linkOfPart(part, month) };
-  };
   const unmatched = await sumOpenResults(db);
-  const items: AttentionItem[] = [
+  return [
     {
       code: 'RESULTS_UNMATCHED',
       count: unmatched.results,
       amount: unmatched.amount,
       link: link('unmatched-results', { status: 'OPEN' }),
     },
-    itemOfPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
     {
       code: 'BILLS_OVERPAID',
       count: overpaid.bills,
@@ -237,45 +284,11 @@ async function listAttention(
       link: link('overpayment-settlements', { status: 'PENDING' }),
     },
     {
-      code: 'MISSING_STATIONS',
-      count: totals.missing.bills,
-      amount: totals.missing.amount,
-      link: link('missing-stations', { month }),
-    },
-    {
-      code: 'PUSHES_WITH_EXCEPTIONS',
-      count: totals.pushes,
-      amount: totals.failed.amount,
-      link: link('pushes', { month, needsAttention: 'true' }),
-    },
-    {
       code: 'MAPPINGS_INCOMPLETE',
       count: incompleteMappings,
       amount: null,
       link: link('station-mappings', { incomplete: 'true' }),
     },
-    {
-      code: 'BILLS_MISMATCHED',
-      count: mismatched.bills,
-      amount: mismatched.amount,
-      link: link('differences', { billYearMonth: month, status: 'MISMATCHED' }),
-    },
-    itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
-    {
-      code: 'VERIFICATIONS_LOST',
-      count: pushedAgain.bills,
-      amount: pushedAgain.amount,
-      link: link('partner-bills', { billYearMonth: month, lostVerification: 'PUSHED_AGAIN' }),
-    },
-    itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
-    {
-      code: 'BILLS_HELD',
-      count: totals.held.bills,
-      amount: totals.held.amount,
-      link: link('partner-bills', { billYearMonth: month, paymentStatus: 'PRE_RENT_FAILED' }),
-    },
-    itemOfPart('BILLS_PAYABLE', 'PAYABLE'),
-    itemOfPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
     {
       code: 'SUBMITS_FAILED',
       count: failedSubmits,
@@ -285,5 +298,4 @@ async function listAttention(
     { code: 'TASKS_FAILED', count: failedTasks, amount: null, link: link('tasks', { status: 'FAILED' }) },
     { code: 'INSPECTION_FINDINGS', count: findings, amount: null, link: link('findings', {}) },
   ];
-  return items.filter((item) => item.count > 0);
 }

@@ -24,25 +24,25 @@ export type BillPart = (typeof BILL_PARTS)[number];
 export const RECEIVED_PARTS = [...BILL_PARTS, 'PROCESSING'] as const;
 export type ReceivedPart = (typeof RECEIVED_PARTS)[number];
 
-/** The kinds of entries in the page's list of things to do. */
+/** The kinds of entries in the page's list of things to do, the most urgent first. */
 export const ATTENTION_CODES = [
+  'RESULTS_UNMATCHED',
   'PAYMENTS_FAILED',
+  'BILLS_OVERPAID',
+  'SETTLEMENTS_PENDING',
   'MISSING_STATIONS',
   'PUSHES_WITH_EXCEPTIONS',
   'MAPPINGS_INCOMPLETE',
   'BILLS_MISMATCHED',
   'BILLS_NOT_VERIFIED',
   'VERIFICATIONS_LOST',
-  'BILLS_PAYABLE',
-  'BILLS_IN_PAYMENT',
   'BILLS_UNQUALIFIED',
   'BILLS_HELD',
-  'BILLS_OVERPAID',
-  'SETTLEMENTS_PENDING',
+  'BILLS_PAYABLE',
+  'BILLS_IN_PAYMENT',
   'SUBMITS_FAILED',
   'TASKS_FAILED',
   'INSPECTION_FINDINGS',
-  'RESULTS_UNMATCHED',
 ] as const;
 export type AttentionCode = (typeof ATTENTION_CODES)[number];
 
@@ -73,6 +73,8 @@ export interface Bills {
   /** CNY. */
   readonly amount: string;
 }
+
+export const NO_BILLS: Bills = { bills: 0, amount: '0.00' };
 
 /** The bills of a month with the same payment status, added up. */
 export interface BillGroup {

@@ -12,6 +12,7 @@ import * as inspection from './inspection.ts';
 import * as installation from './installation.ts';
 import * as message from './message.ts';
 import * as monthlyStatement from './monthly-statement.ts';
+import * as monthCount from './month-count.ts';
 import * as numbers from './numbers.ts';
 import * as orderFigures from './order-figures.ts';
 import * as overpayment from './overpayment.ts';
@@ -44,6 +45,7 @@ export const entities = [
   ...Object.values(console),
   ...Object.values(message),
   ...Object.values(event),
+  ...Object.values(monthCount),
   ...Object.values(fileImport),
   ...Object.values(user),
   ...Object.values(bulk),

@@ -12,6 +12,7 @@ export const OrderBillNames = defineEntity({
   tableName: 'order_bill_names',
   indexes: [
     { name: 'idx_order_bill_names_partner', properties: ['paymentOrderVersionId', 'partnerHouseholdName'] },
+    { name: 'idx_order_bill_names_company', properties: ['paymentOrderVersionId', 'projectCompanyId'] },
   ],
   properties: {
     orderBillId: id().primary().autoincrement(false),

@@ -5,8 +5,9 @@
  * of a page are found in this index alone, and only these rows are then read completely. So an old page is as fast as a
  * new one. If a list shows only some stations, their rows are found by station and sorted.
  *
- * `findKeys` chooses one of three ways: for some stations, for one partner, or for all rows. In all functions, `filter`
- * is what these lists have in common, and `ownConditions` are the further SQL conditions of one list (null is skipped).
+ * `findKeys` chooses one of four ways: for some stations, for a small project company, for one partner, or for all rows.
+ * In all functions, `filter` is what these lists have in common, and `ownConditions` are the further SQL conditions of
+ * one list (null is skipped).
  */
 import { addMonths } from '../../domain/month.ts';
 import type { Db } from '../db.ts';
@@ -28,6 +29,8 @@ import {
 } from '../statement.ts';
 
 const MONTHS_AT_ONCE = 12;
+/** All rows of such a company are sorted for each page. A larger one has enough rows to fill a page from the index. */
+const SMALL_COMPANY_STATIONS_MAX = 5_000;
 
 /** Properties that are null do not filter. */
 export interface BillFilter {
@@ -37,6 +40,8 @@ export interface BillFilter {
   readonly monthTo: string | null;
   /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
+  /** For tables with `ofCompany`. `allRowsOf` leaves it to the list's own conditions. */
+  readonly projectCompanyId?: string | null;
 }
 
 /** The sort key of a row. As a cursor, it is the last row of the previous page. */
@@ -63,6 +68,14 @@ export interface BillTable<Row extends object> {
   readonly joinToWanted: Statement;
   /** Set if the table has an index that begins with the platform station. */
   readonly ofPlatformStation?: { readonly index: Statement; readonly column: Column<string> };
+  /** Set if the list can be filtered by project company. */
+  readonly ofCompany?: {
+    /** The company of a row of `table`. */
+    readonly ofRow: Statement;
+    /** The text after `FROM` that finds a company's rows by `column`. */
+    readonly from: Statement;
+    readonly column: Column<string>;
+  };
   /** Reads the complete rows, in any order. */
   rowsOf(ids: readonly string[]): Statement<Row>;
 }
@@ -112,20 +125,42 @@ export function allRowsOf(
 }
 
 /** Reads one row more than the page has, to find out whether there is a next page. */
-function findKeys(
+async function findKeys(
   db: Db,
   source: BillKeys,
   filter: BillFilter,
-  ownConditions: readonly (Statement | null)[],
+  given: readonly (Statement | null)[],
   page: BillPageRequest,
 ): Promise<BillCursor[]> {
+  const { projectCompanyId = null, partnerOrgId } = filter;
+  const ofCompany = projectCompanyId === null ? undefined : source.ofCompany;
+  const ownConditions = [...given, ofCompany ? sql`${ofCompany.ofRow} = ${projectCompanyId}` : null];
   if (filter.platformStationId !== null || filter.stationSelection !== null)
     return db.many(selectKeysOfStations(source, filter, ownConditions, page));
+  if (ofCompany && (await isSmallCompany(db, projectCompanyId!))) {
+    const conditions = [
+      sql`${ofCompany.column} = ${projectCompanyId}`,
+      partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`,
+      ...monthRange(source, filter),
+      afterCursor(source, page.after),
+      ...given,
+    ];
+    return db.many(sql`
+      SELECT ${keyColumns(source)} FROM ${ofCompany.from} ${where(conditions)} ${newestFirst(source, page.limit)}`);
+  }
   if (filter.partnerOrgId !== null)
     return findKeysOfPartner(db, source, filter.partnerOrgId, filter, ownConditions, page);
   return db.many(sql`
     SELECT ${keyColumns(source)} FROM ${source.table} FORCE INDEX (${source.listIndex})
     ${where([...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions])} ${newestFirst(source, page.limit)}`);
+}
+
+async function isSmallCompany(db: Db, projectCompanyId: string): Promise<boolean> {
+  const oneTooMany = await db.maybeOne(
+    sql`SELECT ${pick(mapping, 'id')} FROM ${mapping} FORCE INDEX (idx_mapping_company)
+         WHERE ${mapping.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${SMALL_COMPANY_STATIONS_MAX}`,
+  );
+  return oneTooMany === null;
 }
 
 const keyColumns = ({ month, partnerOrgId, id }: BillKeys): Statement<BillCursor> =>

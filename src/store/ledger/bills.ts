@@ -15,9 +15,11 @@ import { type BillPart, billsOfPart } from '../../domain/overview/today.ts';
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
+import { ProjectCompanyTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import {
+  ITS_COMPANY,
   joinByPlatformStation,
   joinByStationNo,
   mappedStationColumn,
@@ -47,6 +49,7 @@ const PAYMENT = ['paymentStatus', 'paidAmount', 'currentPayable'] as const;
 const TIMES = ['createTime', 'updateTime'] as const;
 
 const difference = alias(IncomeDifference, 'd');
+const company = outerAlias(ProjectCompanyTable, 'company');
 const noteOfDifference = notesOf(difference.shareMonth);
 const DIFFERENCES = {
   table: difference,
@@ -58,6 +61,11 @@ const DIFFERENCES = {
   // If only some stations are shown, the ids come from `FROM (<these stations>) wanted`, followed by this join.
   joinToWanted: sql`STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
     ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}`,
+  ofCompany: {
+    ofRow: difference.projectCompanyId,
+    from: sql`${difference} FORCE INDEX (idx_difference_project)`,
+    column: difference.projectCompanyId,
+  },
   // Loads the rows. `joinBy…` adds the station's mapping, through which names, notes and `mappedStation…` are found.
   // `joinHolder` adds the payment order that has locked the month, for `holderColumns`.
   rowsOf: (ids: readonly string[]) => sql`
@@ -71,11 +79,12 @@ const DIFFERENCES = {
            ${pick(difference, 'partnerQueryStatus', 'preRentCheckResult', 'preRentCheckReason', ...PAYMENT)},
            ${pick(difference, 'acceptNo', 'dataVersion', 'financialVersion', ...TIMES)},
            ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')},
-           ${stationNames},
+           ${stationNames}, ${company.name.as('projectCompanyName')},
            ${noteOfDifference.columns},
            ${holderColumns}
       FROM ${difference} ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
            ${joinHolder(difference.stationId, difference.shareMonth)} ${noteOfDifference.join}
+           LEFT JOIN ${company} ON ${company.id} = ${difference.projectCompanyId}
      WHERE ${difference.id} IN (${ids})`,
 };
 
@@ -96,6 +105,14 @@ export function listDifferences(db: Db, filter: DifferenceFilter, page: BillPage
 
 const partnerBill = alias(PartnerBill, 'b');
 const partnerAccount = alias(PartnerAccount, 'a');
+const companyMapping = alias(StationMappingTable, 'company_mapping');
+const companyAccount = alias(PartnerAccount, 'company_account');
+const IS_MAPPED_ACCOUNT = sql`${companyAccount.partnerOrgId} = ${companyMapping.partnerOrgId}
+  AND ${companyAccount.partnerStationNo} = ${companyMapping.partnerStationNo}`;
+/** The project company of a partner's bill is that of its station's mapping. */
+const COMPANY_OF_BILL = sql`(SELECT ${companyMapping.projectCompanyId} FROM ${companyAccount} FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN ${companyMapping} FORCE INDEX (uk_mapping_partner_station) ON ${IS_MAPPED_ACCOUNT}
+  WHERE ${companyAccount.id} = ${partnerBill.customerAccountId})`;
 const noteOfPartnerBill = notesOf(partnerBill.billYearMonth);
 export const COMPARED = [
   'status',
@@ -127,12 +144,20 @@ export const PARTNER_BILLS = {
        AND ${partnerAccount.partnerStationNo} = ${wanted.partnerStationNo}
     STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
         ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`,
+  ofCompany: {
+    ofRow: COMPANY_OF_BILL,
+    from: sql`${companyMapping} FORCE INDEX (idx_mapping_company)
+      STRAIGHT_JOIN ${companyAccount} FORCE INDEX (uk_partner_account) ON ${IS_MAPPED_ACCOUNT}
+      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+          ON ${partnerBill.customerAccountId} = ${companyAccount.id}`,
+    column: companyMapping.projectCompanyId,
+  },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(partnerBill, 'id', 'partnerOrgId', 'billYearMonth')},
            ${pick(partnerBill, ...BILL_AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
            ${pick(partnerBill, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo')},
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)}, ${verdictMarkColumns(partnerBill)},
-           ${DETAILS},
+           ${DETAILS}, ${ITS_COMPANY.id.as('projectCompanyId')}, ${ITS_COMPANY.name.as('projectCompanyName')},
            ${mappedStationColumn}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns}
       FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
@@ -167,9 +192,11 @@ export async function listPartnerBills(db: Db, filter: PartnerBillFilter, page: 
  */
 export async function listPartnerBillIds(db: Db, filter: PartnerBillFilter, page: BillPageRequest) {
   const { comparison = null } = filter;
-  const ofBill = partnerBillFilters({ ...filter, comparison: null }).filter((one) => one !== null);
+  // `readBillIds` applies the company itself.
+  const own = { ...filter, projectCompanyId: null };
+  const ofBill = partnerBillFilters({ ...own, comparison: null }).filter((one) => one !== null);
   if (comparison === null || (comparison === 'MATCHED' && ofBill.length > 0))
-    return readBillIds(db, PARTNER_BILLS, filter, partnerBillFilters(filter), page);
+    return readBillIds(db, PARTNER_BILLS, filter, partnerBillFilters(own), page);
   const isItsBill = sql`${partnerBill.id} = ${difference.partnerBillId} AND ${partnerBill.acceptNo} = ${difference.acceptNo}`;
   const conditions = [
     sql`${difference.status} IN (${statusesOf(comparison)})`,
@@ -185,7 +212,14 @@ export async function listPartnerBillIds(db: Db, filter: PartnerBillFilter, page
 }
 
 export function partnerBillFilters(filter: PartnerBillFilter) {
-  const { verification, paymentStatus, lostVerification, part, comparison = null } = filter;
+  const {
+    verification,
+    paymentStatus,
+    lostVerification,
+    part,
+    comparison = null,
+    projectCompanyId = null,
+  } = filter;
   return [
     ...(part === null ? [] : filtersOfPart(part)),
     verification === null ? null : sql`${partnerBill.partnerQueryStatus} = ${verification}`,
@@ -194,7 +228,8 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
       ? null
       : sql`${partnerBill.partnerQueryStatus} = 'NOT_VERIFIED'
         AND ${partnerBill.lostVerification} = ${lostVerification} AND ${partnerBill.paymentStatus} <> 'PAID'`,
-    // Last, because it reads other tables.
+    // Last, because they read other tables.
+    projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
   ];
 }

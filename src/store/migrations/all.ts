@@ -47,6 +47,7 @@ import { Migration20261227UnmatchedResults } from './20261227-unmatched-results.
 import { Migration20261227VerdictTerms } from './20261227-verdict-terms.ts';
 import { Migration20261228BulkSums } from './20261228-bulk-sums.ts';
 import { Migration20261228Events } from './20261228-events.ts';
+import { Migration20261228MonthCounts } from './20261228-month-counts.ts';
 import { Migration20261228OrderFigures } from './20261228-order-figures.ts';
 import { Migration20261228SelectionFigures } from './20261228-selection-figures.ts';
 import { Migration20261228Statements } from './20261228-statements.ts';
@@ -100,6 +101,7 @@ export const migrations = [
   Migration20261227Overpayments,
   Migration20261228BulkSums,
   Migration20261228Events,
+  Migration20261228MonthCounts,
   Migration20261228OrderFigures,
   Migration20261228SelectionFigures,
   Migration20261228Statements,

@@ -3,6 +3,7 @@
  * amount. `domain/today.ts` combines them.
  */
 
+import type { MonthFigures } from '../../domain/overview/month-counts.ts';
 import type { BillGroup, Bills, LockedOrFailed } from '../../domain/overview/today.ts';
 import { Place, placesOf } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
@@ -111,7 +112,7 @@ export async function listBillGroups(
                  SUM(${monthBill.rent}) ${AS.text('rent')},
                  SUM(GREATEST(0, ${monthBill.paidAmount} - ${monthBill.rent})) ${AS.text('paidBeyondRent')},
                  SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
-            FROM ${monthBill} WHERE ${monthBill.billYearMonth} = ${month}
+            FROM ${monthBill} FORCE INDEX (idx_partner_bill_list) WHERE ${monthBill.billYearMonth} = ${month}
            GROUP BY ${monthBill.partnerOrgId}, ${monthBill.paymentStatus}`,
     ),
   );
@@ -194,27 +195,12 @@ export async function readUnfinishedBills(
   };
 }
 
-/** Things that need a person's attention. Only the first two depend on the month. */
-export interface OpenMatters {
-  /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
-  readonly mismatched: Bills;
-  /** Unpaid bills that were pushed again after they had been verified. */
-  readonly pushedAgain: Bills;
-  /** Mappings without a platform station. */
-  readonly incompleteMappings: number;
-  readonly failedSubmits: number;
-  readonly failedTasks: number;
-}
-
-export async function readOpenMatters(db: Db, month: string): Promise<OpenMatters> {
-  const counted = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('mismatched')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')},
-                 (SELECT COUNT(*) FROM ${mapping}
-                    WHERE ${mapping.platformStationId} IS NULL) ${AS.text('incompleteMappings')},
-                 (SELECT COUNT(*) FROM ${session}
-                    WHERE ${session.status} = 'SUBMIT_FAILED') ${AS.text('failedSubmits')},
-                 (SELECT COUNT(*) FROM ${task} FORCE INDEX (idx_task_failed) WHERE ${task.failed} = 1)
-                         ${AS.text('failedTasks')}
+export async function readBillsToCheck(
+  db: Db,
+  month: string,
+): Promise<Pick<MonthFigures, 'mismatched' | 'pushedAgain'>> {
+  const mismatched = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')}
             FROM ${difference} FORCE INDEX (idx_difference_list)
            WHERE ${difference.shareMonth} = ${month} AND ${difference.status} = 'MISMATCHED'`,
   );
@@ -226,7 +212,20 @@ export async function readOpenMatters(db: Db, month: string): Promise<OpenMatter
   );
   return {
     pushedAgain: { bills: Number(pushedAgain.bills), amount: pushedAgain.amount ?? '0.00' },
-    mismatched: { bills: Number(counted.mismatched), amount: counted.amount ?? '0.00' },
+    mismatched: { bills: Number(mismatched.bills), amount: mismatched.amount ?? '0.00' },
+  };
+}
+
+/** Things that need a person's attention and belong to no month. An incomplete mapping has no platform station. */
+export async function readOpenMatters(db: Db) {
+  const counted = await db.one(
+    sql`SELECT (SELECT COUNT(*) FROM ${mapping}
+                 WHERE ${mapping.platformStationId} IS NULL) ${AS.text('incompleteMappings')},
+               (SELECT COUNT(*) FROM ${session} WHERE ${session.status} = 'SUBMIT_FAILED') ${AS.text('failedSubmits')},
+               (SELECT COUNT(*) FROM ${task} FORCE INDEX (idx_task_failed)
+                 WHERE ${task.failed} = 1) ${AS.text('failedTasks')}`,
+  );
+  return {
     incompleteMappings: Number(counted.incompleteMappings),
     failedSubmits: Number(counted.failedSubmits),
     failedTasks: Number(counted.failedTasks),

@@ -73,7 +73,7 @@ export interface GuardWithFence {
 const CHUNK_SIZE_MAX = 500;
 
 /** `last_period` is the five-minute period of the last lock. It shows the inspection what may have changed (INV-1). */
-const PERIOD_SECONDS = 300;
+export const PERIOD_SECONDS = 300;
 export const periodOf = (time: Statement) => sql`FLOOR(UNIX_TIMESTAMP(${time}) / ${PERIOD_SECONDS})`;
 
 /**

@@ -1,0 +1,51 @@
+/** Counts the figures of one month from its stations, bills and pushes. The time grows with the number of stations. */
+import type { MonthFigures, PartnerFigures } from '../../domain/overview/month-counts.ts';
+import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
+import type { Db } from '../../store/db.ts';
+import {
+  listBillGroups,
+  readBillsToCheck,
+  readExpected,
+  readLockedOrFailed,
+  readUnfinishedBills,
+} from '../../store/overview/today.ts';
+import { countPushes } from '../../store/pushes/push-lists.ts';
+
+/** Null turns a filter off. */
+const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
+
+export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
+  // The stored bills, by partner and payment status.
+  const groups = await listBillGroups(db, month);
+  // The maps are by partner id: `missing` was not received, `processing` is accepted but not stored yet, `underWay` has
+  // not passed all stages yet, and `failed` was refused or has failed.
+  const { missing, processing } = await readExpected(db, month);
+  const { underWay, failed } = await readUnfinishedBills(db, month);
+  const pushes = await countPushes(db, { ...ANY_PUSH, month, needsAttention: true });
+  const figuresOf = (id: string): PartnerFigures => ({
+    received: sumOfBills([
+      ...groups.filter(({ partnerOrgId }) => partnerOrgId === id).map(rentOf),
+      processing.get(id) ?? NO_BILLS,
+    ]),
+    missing: missing.get(id) ?? NO_BILLS,
+    underWay: underWay.get(id) ?? NO_BILLS,
+    failed: failed.get(id) ?? NO_BILLS,
+    pushesWithExceptions: pushes.get(id) ?? 0,
+  });
+  const partnerIds = new Set([
+    ...groups.map(({ partnerOrgId }) => partnerOrgId),
+    ...[missing, processing, underWay, failed, pushes].flatMap((map) => [...map.keys()]),
+  ]);
+  return {
+    received: sumOfBills([...groups.map(rentOf), ...processing.values()]),
+    missing: sumOfBills([...missing.values()]),
+    parts: partsOf(groups, await readLockedOrFailed(db, month), sumOfBills([...processing.values()])),
+    failed: sumOfBills([...failed.values()]),
+    pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
+    held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
+    ...(await readBillsToCheck(db, month)),
+    partners: Object.fromEntries([...partnerIds].map((id) => [id, figuresOf(id)])),
+  };
+}
+
+const rentOf = ({ bills, rent }: BillGroup): Bills => ({ bills, amount: rent });

@@ -1,0 +1,83 @@
+/**
+ * The figures of a month, and when they are counted (CON-14). Counting reads every station of the month, so a request
+ * counts only a small month. A job counts the others and stores the result.
+ */
+import { monthsUpTo } from '../month.ts';
+import type { Bills, ReceivedPart } from './today.ts';
+
+/** A request counts the month that it shows if there are at most this many stations. */
+export const STATIONS_IN_REQUEST_MAX = 10_000;
+/** A request also counts all other months if stations × months is at most this. */
+export const STATION_MONTHS_IN_REQUEST_MAX = 1_000;
+export const MONTHS_IN_CHART = 12;
+
+export interface PartnerFigures {
+  readonly received: Bills;
+  readonly missing: Bills;
+  readonly underWay: Bills;
+  readonly failed: Bills;
+  readonly pushesWithExceptions: number;
+}
+
+export interface MonthFigures {
+  readonly received: Bills;
+  readonly missing: Bills;
+  readonly parts: readonly (Bills & { readonly code: ReceivedPart })[];
+  /** Pushed rows that were refused or have failed. */
+  readonly failed: Bills;
+  readonly pushesWithExceptions: number;
+  /** The bills that the pre-rent check holds, with their rent. */
+  readonly held: Bills;
+  /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
+  readonly mismatched: Bills;
+  /** Unpaid bills that were pushed again after they had been verified. */
+  readonly pushedAgain: Bills;
+  /** The key is the partner's id. A partner without any figure is left out. */
+  readonly partners: Readonly<Record<string, PartnerFigures>>;
+}
+
+export interface CountedMonth {
+  readonly month: string;
+  /** ISO 8601. */
+  readonly asOf: string;
+  readonly figures: MonthFigures;
+}
+
+/** The amounts of one project company and month that its summary lacks. */
+export interface CompanyPayments {
+  readonly projectCompanyId: string;
+  readonly payable: string;
+  readonly paid: string;
+}
+
+/**
+ * The months that can have open work, newest first: those with bills, and recent ones for which no partner has sent any.
+ * @param withBills oldest first
+ */
+export function monthsToCount(withBills: readonly string[], defaultMonth: string): string[] {
+  const [first = defaultMonth] = withBills;
+  const recent = monthsUpTo(defaultMonth, MONTHS_IN_CHART).filter((month) => month >= first);
+  return [...new Set([...withBills, ...recent, defaultMonth])].sort().reverse();
+}
+
+const PAUSE_MIN_MS = 10_000;
+/** The pause after a count, in multiples of its duration. This limits the share of the database's time. */
+const PAUSE_FACTOR = { recent: 30, older: 200 };
+/** Work goes on for a while after the last known change: it is known only to five minutes, and tasks follow it. */
+const SETTLED_AFTER_MS = 15 * 60_000;
+/** Some changes leave no sign, such as the start of a new month. */
+const AGE_MAX_MS = 60 * 60_000;
+
+export interface CountAge {
+  readonly ageMs: number;
+  readonly durationMs: number;
+}
+
+/** @param quietMs the time since anything was last known to change */
+export function isCountDue(count: CountAge | undefined, isRecent: boolean, quietMs: number): boolean {
+  // A negative age means that the clock was set back.
+  if (count === undefined || count.ageMs < 0 || count.ageMs >= AGE_MAX_MS) return true;
+  if (quietMs - count.ageMs >= SETTLED_AFTER_MS) return false;
+  const factor = isRecent ? PAUSE_FACTOR.recent : PAUSE_FACTOR.older;
+  return count.ageMs >= Math.max(PAUSE_MIN_MS, count.durationMs * factor);
+}

@@ -1,0 +1,106 @@
+/** Stores the counted figures of months, and reads what decides whether they are counted again (CON-14). */
+import type {
+  CompanyPayments,
+  CountAge,
+  CountedMonth,
+  MonthFigures,
+} from '../../domain/overview/month-counts.ts';
+import type { Db } from '../db.ts';
+import { OperationAudit, StationGuard } from '../entities/engine.ts';
+import { PartnerBill } from '../entities/income.ts';
+import { MonthCount } from '../entities/month-count.ts';
+import { StationMappingTable } from '../entities/partner.ts';
+import { Push } from '../entities/push.ts';
+import { isoInstant } from '../instant.ts';
+import { AS, alias, insertInto, pick, type Statement, sql } from '../statement.ts';
+import { PERIOD_SECONDS } from '../tasks/guards.ts';
+
+const audit = alias(OperationAudit);
+const bill = alias(PartnerBill, 'b');
+const counts = alias(MonthCount);
+const guard = alias(StationGuard);
+const mapping = alias(StationMappingTable);
+const push = alias(Push);
+
+/** Oldest first. Each month takes one look-up in the index; DISTINCT may read all its entries. */
+export async function listBillMonths(db: Db): Promise<string[]> {
+  const months: string[] = [];
+  for (;;) {
+    const next = await db.maybeOne(
+      sql`SELECT ${pick(bill, 'billYearMonth')} FROM ${bill} FORCE INDEX (idx_partner_bill_list)
+           WHERE ${bill.billYearMonth} > ${months.at(-1) ?? ''} ORDER BY ${bill.billYearMonth} LIMIT 1`,
+    );
+    if (next === null) return months;
+    months.push(next.billYearMonth);
+  }
+}
+
+/** The number of station mappings, but at most `limit`. */
+export async function countStationsUpTo(db: Db, limit: number): Promise<number> {
+  const { stations } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('stations')} FROM (SELECT 1 FROM ${mapping} LIMIT ${limit}) some_stations`,
+  );
+  return Number(stations);
+}
+
+export async function listCountedMonths(db: Db): Promise<CountedMonth[]> {
+  const rows = await db.many<{ billYearMonth: string; countTime: string; figures: MonthFigures }>(
+    sql`SELECT ${pick(counts, 'billYearMonth', 'countTime', 'figures')} FROM ${counts}`,
+  );
+  return rows.map(({ billYearMonth, countTime, figures }) => ({
+    month: billYearMonth,
+    asOf: isoInstant(countTime),
+    figures,
+  }));
+}
+
+export async function findCountedCompanies(db: Db, month: string) {
+  const row = await db.maybeOne<{ countTime: string; companies: CompanyPayments[] }>(
+    sql`SELECT ${pick(counts, 'countTime', 'companies')} FROM ${counts} WHERE ${counts.billYearMonth} = ${month}`,
+  );
+  return row && { asOf: isoInstant(row.countTime), companies: row.companies };
+}
+
+/** The key is the month. */
+export async function readCountAges(db: Db): Promise<ReadonlyMap<string, CountAge>> {
+  const rows = await db.many(
+    sql`SELECT ${pick(counts, 'billYearMonth', 'durationMs')},
+               TIMESTAMPDIFF(MICROSECOND, ${counts.countTime}, NOW(3)) DIV 1000 ${AS.text('ageMs')} FROM ${counts}`,
+  );
+  return new Map(rows.map((row) => [row.billYearMonth, { ...row, ageMs: Number(row.ageMs) }]));
+}
+
+/** The time since a station was last written, a push accepted, or a person has changed something. */
+export async function readQuietMs(db: Db): Promise<number> {
+  const seconds = (select: Statement) => sql`COALESCE((${select}), 0)`;
+  const { quietSeconds } = await db.one(
+    sql`SELECT UNIX_TIMESTAMP() - GREATEST(
+          ${seconds(sql`SELECT MAX(${guard.lastPeriod}) * ${PERIOD_SECONDS} FROM ${guard}`)},
+          ${seconds(sql`SELECT UNIX_TIMESTAMP(MAX(${audit.createTime})) FROM ${audit}`)},
+          ${seconds(sql`SELECT UNIX_TIMESTAMP(${push.acceptedAt}) FROM ${push} ORDER BY ${push.pushId} DESC LIMIT 1`)}
+        ) ${AS.text('quietSeconds')}`,
+  );
+  return Number(quietSeconds) * 1_000;
+}
+
+interface NewCount {
+  readonly month: string;
+  readonly figures: MonthFigures;
+  readonly companies: readonly CompanyPayments[];
+  readonly durationMs: number;
+}
+
+export async function saveCount(db: Db, { month, figures, companies, durationMs }: NewCount): Promise<void> {
+  const row = {
+    billYearMonth: month,
+    figures: JSON.stringify(figures),
+    companies: JSON.stringify(companies),
+    countTime: sql`NOW(3) - INTERVAL ${durationMs * 1_000} MICROSECOND`,
+    durationMs,
+  };
+  await db.change(
+    sql`${insertInto(MonthCount, row)} ON DUPLICATE KEY UPDATE
+          ${counts.figures} = VALUES(${counts.figures}), ${counts.companies} = VALUES(${counts.companies}),
+          ${counts.countTime} = VALUES(${counts.countTime}), ${counts.durationMs} = VALUES(${counts.durationMs})`,
+  );
+}
