@@ -8,6 +8,8 @@ export interface Formats {
   count(value: number): string;
   /** 2026年9月, September 2026 */
   month(month: string): string;
+  /** 9月, Sept */
+  shortMonth(month: string): string;
   day(instant: string): string;
   time(instant: string): string;
 }
@@ -25,6 +27,7 @@ export function formatsFor(locale: string): Formats {
   });
   const count = new Intl.NumberFormat(locale);
   const month = new Intl.DateTimeFormat(locale, { year: 'numeric', month: 'long', timeZone: 'UTC' });
+  const shortMonth = new Intl.DateTimeFormat(locale, { month: 'short', timeZone: 'UTC' });
   const day = new Intl.DateTimeFormat(locale, {
     year: 'numeric',
     month: 'long',
@@ -44,6 +47,7 @@ export function formatsFor(locale: string): Formats {
     money: (amount) => money.format(amount as Intl.StringNumericLiteral),
     count: (value) => count.format(value),
     month: (text) => month.format(new Date(`${text}-01T00:00:00Z`)),
+    shortMonth: (text) => shortMonth.format(new Date(`${text}-01T00:00:00Z`)),
     day: (instant) => day.format(new Date(instant)),
     time: (instant) => time.format(new Date(instant)),
   };

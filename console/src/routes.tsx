@@ -125,6 +125,12 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'project-company-months',
+          lazy: async () => ({
+            Component: (await import('./overview/company-months-page.tsx')).CompanyMonthsPage,
+          }),
+        },
+        {
           path: 'operations',
           lazy: async () => ({ Component: (await import('./tasks/operations-page.tsx')).OperationsPage }),
         },

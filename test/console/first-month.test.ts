@@ -220,7 +220,7 @@ describe('console: the first months of a new company', () => {
       (dialog) => dialog.getByRole('radio', { name: '通过', exact: true }).check(),
       auditor,
     );
-    await auditor.getByText('审核通过。银行付款后').waitFor();
+    await auditor.getByText('审核通过。下一步：生成付款清单').waitFor();
     await page.reload();
   }
 

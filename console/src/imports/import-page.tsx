@@ -1,7 +1,8 @@
 /** One import: what was read, what will happen or has happened to each row, and the button that confirms it. */
 import { DownloadOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Button } from 'antd';
+import { useEffect } from 'react';
 import { useParams } from 'react-router';
 import { type Import, type ImportKind, showImportOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
@@ -39,6 +40,7 @@ export function ImportPage() {
   });
   const one = query.data;
   useReloadOnChange(one === undefined ? null : `${one.state} ${one.checkNo}`);
+  useForgetOtherPages(one?.startedBy != null);
   return (
     <Page
       title={one === undefined ? words.title : words.kinds[one.kind].action}
@@ -72,6 +74,14 @@ export function ImportPage() {
       </Loaded>
     </Page>
   );
+}
+
+/** A cached page would show its state before the import until it is loaded again. */
+function useForgetOtherPages(hasStarted: boolean): void {
+  const queries = useQueryClient();
+  useEffect(() => {
+    if (hasStarted) queries.removeQueries({ type: 'inactive' });
+  }, [hasStarted, queries]);
 }
 
 function Parts({ one, kind }: { one: Import; kind: ImportKind }) {

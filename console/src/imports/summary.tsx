@@ -185,14 +185,17 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
   const unread = unreadMoneyOf(one);
   const { id, checkNo, rows } = one;
   const leftOut = rowsLeftOut(one);
+  const keepsOnly = rowsToWrite(one) === 0;
   return (
     <ActionButton
       role={kind.role}
       label={words.confirm}
-      title={words.confirmTitle(extent)}
+      title={keepsOnly ? words.keepTitle(formats.count(one.keptRows)) : words.confirmTitle(extent)}
       about={
         <Flex vertical gap={8}>
-          <span>{words.confirmAbout(formats.count(rows.CREATED), formats.count(rows.CHANGED))}</span>
+          {keepsOnly ? null : (
+            <span>{words.confirmAbout(formats.count(rows.CREATED), formats.count(rows.CHANGED))}</span>
+          )}
           {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
           {leftOut === 0 ? null : <span>{words.refusedToo(formats.count(leftOut))}</span>}
           <KeptRows one={one} />

@@ -117,6 +117,7 @@ export const imports: typeof zh.imports = {
   uploadAnother: 'Upload another file',
   confirm: 'Confirm import',
   confirmTitle: (extent) => `Import ${extent}?`,
+  keepTitle: (rows) => `Keep ${counted(rows, 'row')} for a person to decide?`,
   confirmAbout: (created, changed) =>
     `${created} new, ${changed} changed. Each row is checked again when it is saved.`,
   billsReplaced: 'A changed bill replaces the former one and must be verified again.',

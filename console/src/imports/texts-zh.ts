@@ -107,6 +107,7 @@ export const imports = {
   uploadAnother: '上传其他文件',
   confirm: '确认导入',
   confirmTitle: (extent: string) => `导入 ${extent}？`,
+  keepTitle: (rows: string) => `保留这 ${rows} 行，等待人工处理？`,
   confirmAbout: (created: string, changed: string) =>
     `新建 ${created} 行，更改 ${changed} 行。写入时会再检查一次。`,
   billsReplaced: '被更改的账单将替换原账单，需要重新校核。',

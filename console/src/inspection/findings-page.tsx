@@ -87,12 +87,19 @@ export function FindingsPage() {
   );
 }
 
-/** A finding without a station or an order, such as a stuck task, is shown with its record. */
+/** A finding shows the id of its record only if it has no name that people know. */
 function Subject({ finding: { subject, targetType, targetId } }: { finding: Finding }) {
-  const hasStation = subject.partnerStationNo !== null;
+  const { findings: words } = useTexts();
+  const hasStation = (subject.partnerStationNo ?? subject.platformStationNo) !== null;
+  const push = subject.pushNo === null ? null : words.push(subject.pushNo);
+  const record = `${words.records[targetType] ?? words.record} ${targetId}`;
   return (
     <>
-      {hasStation ? <StationCell {...subject} /> : (subject.orderNo ?? `${targetType} ${targetId}`)}
+      {hasStation ? (
+        <StationCell {...subject} />
+      ) : (
+        (subject.orderNo ?? subject.projectCompanyName ?? push ?? record)
+      )}
       <div className="soft">
         {subject.partnerName} {hasStation ? subject.orderNo : null}
       </div>

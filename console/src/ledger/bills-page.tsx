@@ -18,6 +18,8 @@ import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { HolderText } from '../payments/holder-text.tsx';
+import { CompanyFilter } from '../stations/company-filter.tsx';
+import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { BillPart, LostVerification, PaymentStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -31,6 +33,7 @@ export function BillsPage() {
   const { bills: words, bulk, parts, payments, filters: labels, verifications, paymentStatuses } = useTexts();
   const [filters, change] = useFilters([
     'partnerOrgId',
+    'projectCompanyId',
     'billYearMonth',
     'verification',
     'paymentStatus',
@@ -60,7 +63,9 @@ export function BillsPage() {
   const ticked = (query.data?.pages.flatMap(({ items }) => items) ?? []).filter(
     (bill) => tickedIds.includes(bill.id) && takesVerdict(bill),
   );
-  const isAllDecided = totals !== undefined && Object.values(totals).every(({ bills }) => bills === 0);
+  const isAllDecided =
+    filters.verification === 'VERIFIED' ||
+    (totals !== undefined && Object.values(totals).every(({ bills }) => bills === 0));
   return (
     <Page
       title={words.title}
@@ -87,6 +92,10 @@ export function BillsPage() {
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
+        <CompanyFilter
+          value={filters.projectCompanyId}
+          onChange={(projectCompanyId) => change({ projectCompanyId })}
+        />
         <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
         <ChoiceField
           label={labels.verification}
@@ -151,7 +160,7 @@ export function BillsPage() {
           : {})}
         columns={[
           { title: words.station, render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} /> },
-          { title: labels.partner, dataIndex: 'partnerName' },
+          { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
           { title: words.month, dataIndex: 'billYearMonth' },
           { title: words.rent, align: 'right', render: (_, bill) => <Amount value={bill.rent} /> },
           {
@@ -229,9 +238,14 @@ function PayThese({
   const paymentFilters = ['partnerOrgId', 'billYearMonth', 'stationSelection'].flatMap((name) =>
     filters[name] === undefined ? [] : [[name, filters[name]]],
   );
+  const ofCompany = filters.projectCompanyId !== undefined;
   return (
-    <LinkButton type={isMain ? 'primary' : 'default'} to={`/pay?${new URLSearchParams(paymentFilters)}`}>
-      {label}
-    </LinkButton>
+    <Tooltip title={ofCompany ? payments.start.anyCompany : null}>
+      <span>
+        <LinkButton type={isMain ? 'primary' : 'default'} to={`/pay?${new URLSearchParams(paymentFilters)}`}>
+          {ofCompany ? payments.start.pay : label}
+        </LinkButton>
+      </span>
+    </Tooltip>
   );
 }

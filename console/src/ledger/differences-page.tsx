@@ -17,6 +17,8 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { HolderText } from '../payments/holder-text.tsx';
+import { CompanyFilter } from '../stations/company-filter.tsx';
+import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { DifferenceStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -48,6 +50,7 @@ export function DifferencesPage() {
   const mayVerify = useHasRole('clerk');
   const [filters, change] = useFilters([
     'partnerOrgId',
+    'projectCompanyId',
     'billYearMonth',
     'monthFrom',
     'monthTo',
@@ -55,7 +58,7 @@ export function DifferencesPage() {
     'diffAtLeast',
     'stationSelection',
   ]);
-  const { partnerOrgId, billYearMonth, stationSelection, status } = filters;
+  const { partnerOrgId, projectCompanyId, billYearMonth, stationSelection, status } = filters;
   const listFilters = { ...filters, status: filters.status as DifferenceStatus | undefined };
   const query = useInfiniteQuery({ ...listDifferencesInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
@@ -69,6 +72,7 @@ export function DifferencesPage() {
               type="primary"
               to={billsPath({
                 partnerOrgId,
+                projectCompanyId,
                 billYearMonth,
                 stationSelection,
                 verification: 'NOT_VERIFIED',
@@ -86,6 +90,10 @@ export function DifferencesPage() {
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
+        <CompanyFilter
+          value={filters.projectCompanyId}
+          onChange={(projectCompanyId) => change({ projectCompanyId })}
+        />
         <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
         <ChoiceField
           label={labels.differenceStatus}
@@ -115,7 +123,7 @@ export function DifferencesPage() {
         expandable={{ expandedRowRender: (difference) => <BothSides sides={difference} /> }}
         columns={[
           { title: words.station, render: (_, row) => <StationCell {...row} month={row.billYearMonth} /> },
-          { title: labels.partner, dataIndex: 'partnerName' },
+          { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
           { title: words.month, dataIndex: 'billYearMonth' },
           {
             title: words.partnerRent,

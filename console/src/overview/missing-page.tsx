@@ -119,7 +119,7 @@ function CopyLetters({ stations, month, complete }: CopyLettersProps) {
     message.success(complete ? missing.copied : missing.copyIncomplete(formats.count(stations.length)));
   };
   return (
-    <Button icon={<CopyOutlined />} disabled={stations.length === 0} onClick={copy}>
+    <Button type="primary" icon={<CopyOutlined />} disabled={stations.length === 0} onClick={copy}>
       {missing.copy}
     </Button>
   );

@@ -159,18 +159,18 @@ function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
   );
 }
 
-/** Formats the values of an outcome for its sentence. A difference is shown without its sign. */
+/** Formats the values of an outcome for its sentence. A difference is shown without its sign, and only if rents differ. */
 function formatOutcome(month: StationMonth, formats: Formats): OutcomeParameters {
-  const { parameters } = month.outcome;
+  const { difference, ...parameters } = month.outcome.parameters;
   return {
     ...parameters,
     ...(parameters.at === undefined ? {} : { at: formats.day(parameters.at) }),
     ...(parameters.month === undefined ? {} : { month: formats.month(parameters.month) }),
     ...(parameters.amount === undefined ? {} : { amount: formats.money(parameters.amount) }),
     ...(parameters.remaining === undefined ? {} : { remaining: formats.money(parameters.remaining) }),
-    ...(parameters.difference === undefined
+    ...(difference === undefined || Number(difference) === 0
       ? {}
-      : { difference: formats.money(parameters.difference.replace('-', '')) }),
+      : { difference: formats.money(difference.replace('-', '')) }),
   };
 }
 
@@ -223,6 +223,7 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
           </Tooltip>
         </Flex>
       </div>
+      {open ? null : <EarlierRefusals month={month} />}
       {month.notes.map((note) => (
         <Note key={note.id} note={note} />
       ))}
@@ -232,6 +233,24 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
         </div>
       ) : null}
     </article>
+  );
+}
+
+/** The refused pushes that the month's sentence does not name. */
+function EarlierRefusals({ month: { pushes, outcome } }: { month: StationMonth }) {
+  const { station: words, refusal } = useTexts();
+  const formats = useFormats();
+  const named = ['REFUSED', 'PUSH_BLOCKED_BY_PAYMENT'].includes(outcome.code)
+    ? outcome.parameters.pushId
+    : null;
+  const refused = pushes.filter(({ receipt, pushId }) => receipt === 'REFUSED' && pushId !== named);
+  const [last] = refused;
+  if (last === undefined) return null;
+  const why = refusal({ reason: last.reason ?? '', pointer: last.pointer ?? '' });
+  return (
+    <div className="soft refusals">
+      {words.refusedBefore(formats.day(last.acceptedAt), why, refused.length)}
+    </div>
   );
 }
 
@@ -304,9 +323,12 @@ function MonthHistory({ month, station }: MonthHistoryProps) {
         {payments.length + failedPayments.length + month.earlierPayments.length === 0
           ? words.noPayments
           : null}
-        {failedPayments.map((failure) => (
-          <FailedPaymentLine key={failure.eventId} failure={failure} />
-        ))}
+        {/* The return of a booked payment is among the payments, with its amount. */}
+        {failedPayments
+          .filter((failure) => !payments.some(({ eventId }) => eventId === failure.eventId))
+          .map((failure) => (
+            <FailedPaymentLine key={failure.eventId} failure={failure} />
+          ))}
         {payments.map((payment) => (
           <PaymentLine key={payment.eventId} payment={payment} month={month} />
         ))}
@@ -341,6 +363,9 @@ function PushLine({ push }: { push: StationMonth['pushes'][number] }) {
   const { station: words, search, places, reason, needsErrorText } = useTexts();
   const formats = useFormats();
   const refused = push.receipt === 'REFUSED';
+  // The place says where the processing ended at that time. The month may have been opened for payment since.
+  const isThrough = push.place === 'NO_SNAPSHOT';
+  const end = push.reason === null ? places[push.place] : reason(push.reason);
   return (
     <div>
       {formats.time(push.acceptedAt)} <Link to={pushPath(push.pushId)}>{search.push(push.pushNo)}</Link>{' '}
@@ -348,7 +373,7 @@ function PushLine({ push }: { push: StationMonth['pushes'][number] }) {
       {push.isCurrent ? (
         <Tag className="state good">{words.current}</Tag>
       ) : (
-        `· ${push.reason === null ? places[push.place] : reason(push.reason)}`
+        `· ${isThrough ? places.CURRENT : end}`
       )}
       {push.message !== null && needsErrorText(push.reason) ? (
         <div className="soft">{push.message}</div>

@@ -9,7 +9,10 @@ const amountSuffix = (amount: string | null) => (amount === null ? '' : `, ${amo
 
 /** How the partner's bill compares with our own bill. If they are equal, there is no text. */
 const COMPARED: Readonly<Record<string, (difference: string | undefined) => string>> = {
-  MISMATCHED: (difference) => `, ${difference} different from our bill`,
+  MISMATCHED: (difference) =>
+    difference === undefined
+      ? ', the same rent as in our bill, but another amount differs'
+      : `, ${difference} different from our bill`,
   PARTNER_ONLY: () => ', for which we have no bill',
 };
 
@@ -27,6 +30,12 @@ export const today: typeof zh.today = {
   whereIsIt: 'Where the money is',
   attention: 'Needs somebody',
   allMonths: 'All months',
+  moreMonths: (count) => `${counted(String(count), 'more month')} with open work`,
+  counting: (count) => `Still counting ${counted(String(count), 'other month')}. The page updates by itself.`,
+  twelveMonths: 'Twelve months',
+  chart:
+    'Bar chart of the expected, received, paid and differing amounts of each month. The table below has the figures.',
+  differing: 'Differing',
   pushes: (count) => counted(count, 'push', 'pushes'),
   allDone: 'Nothing needs attention.',
   partners: 'Partners',
@@ -76,6 +85,8 @@ export const station: typeof zh.station = {
   received: 'accepted',
   refused: 'refused',
   current: 'in force',
+  refusedBefore: (day, why, count) =>
+    `Refused ${count > 1 ? `${count} times before, last` : 'before,'} on ${day}${why === '' ? '' : `: ${why}`}`,
   amounts: 'Amounts',
   lock: 'Bill lock',
   noLock: 'No payment order holds this bill; it can be pushed again.',
@@ -200,4 +211,14 @@ export const firstSteps: typeof zh.firstSteps = {
   earlier: 'Import earlier payments (optional)',
   fold: 'Hide',
   unfold: 'Show',
+};
+
+export const companyMonths: typeof zh.companyMonths = {
+  title: 'Months of project companies',
+  about:
+    'For each project company and month: the rent of both sides, the difference, and what is payable and paid.',
+  empty: 'There are no such bills yet. A month appears with the first bill of either side.',
+  stations: 'Stations',
+  differing: (count) => `${count} different`,
+  asOf: (time) => `Payable and paid as of ${time}`,
 };

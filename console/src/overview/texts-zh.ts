@@ -11,7 +11,8 @@ const textSuffix = (reason: string | undefined) =>
 
 /** How the partner's bill compares with our own bill. If they are equal, there is no text. */
 const COMPARED: Readonly<Record<string, (difference: string | undefined) => string>> = {
-  MISMATCHED: (difference) => `，与我方账单相差 ${difference}`,
+  MISMATCHED: (difference) =>
+    difference === undefined ? '，租金与我方一致，但其他金额不一致' : `，与我方账单相差 ${difference}`,
   PARTNER_ONLY: () => '，我方尚无可比对的账单',
 };
 
@@ -26,6 +27,11 @@ export const today = {
   whereIsIt: '钱在哪里',
   attention: '需要有人处理',
   allMonths: '不分账期',
+  moreMonths: (count: number) => `还有 ${count} 个账期有待办事项`,
+  counting: (count: number) => `正在统计另外 ${count} 个账期，稍后自动显示。`,
+  twelveMonths: '近十二个月',
+  chart: '各账期应到、收到、已付和不一致金额的柱状图。数字见下表。',
+  differing: '不一致',
   pushes: (count: string) => `${count} 次推送`,
   allDone: '没有需要处理的事。',
   partners: '合作方',
@@ -74,6 +80,8 @@ export const station = {
   received: '接收',
   refused: '拒收',
   current: '当前采用',
+  refusedBefore: (day: string, why: string, count: number) =>
+    `${count > 1 ? `曾被拒收 ${count} 次，最近一次是` : '曾于'}${day}${count > 1 ? '' : '被拒收'}${textSuffix(why)}`,
   amounts: '金额',
   lock: '账单占用',
   noLock: '没有付款单占用这张账单，可以重推。',
@@ -190,4 +198,13 @@ export const firstSteps = {
   earlier: '导入历史付款（可选）',
   fold: '收起',
   unfold: '展开',
+};
+
+export const companyMonths = {
+  title: '项目公司汇总',
+  about: '每个项目公司每个账期的双方租金、差额、应付和已付。',
+  empty: '还没有符合条件的账单。导入任何一方的账单后，这里会显示汇总。',
+  stations: '电站数',
+  differing: (count: string) => `${count} 张不一致`,
+  asOf: (time: string) => `应付和已付截至 ${time}`,
 };

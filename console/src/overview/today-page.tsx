@@ -1,8 +1,8 @@
-/** The start page: the month's amounts, the work that waits for a person, and the state of each partner. */
+/** The start page: the month's amounts, the open work of all months, each partner, and twelve months in brief. */
 import { ArrowRightOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
-import { Card, Col, Empty, Flex, Row, Statistic, Table, Typography } from 'antd';
-import type { ReactNode } from 'react';
+import { Button, Card, Col, Empty, Flex, Row, Statistic, Table, Typography } from 'antd';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { showTodayOptions, type Today } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
@@ -12,19 +12,28 @@ import { Amount, AmountWithCount } from '../parts/amount.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
+import { withHeadingsInCells } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import type { AttentionCode, BillPart } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { FirstStepsGuide, useFirstSteps } from './first-steps.tsx';
+import { TwelveMonths } from './twelve-months.tsx';
 
-const REFRESH_MS = 60_000;
+const REFRESH_MS = 30_000;
+const WHILE_COUNTING_REFRESH_MS = 3_000;
+/** The open work of further months is shown after a click. */
+const OTHER_MONTHS_SHOWN = 3;
 
 export function TodayPage() {
   const { today, shell, states } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['month']);
-  const query = useQuery({ ...showTodayOptions({ query: filters }), refetchInterval: REFRESH_MS });
+  const query = useQuery({
+    ...showTodayOptions({ query: filters }),
+    refetchInterval: ({ state }) =>
+      state.data?.uncountedMonths.length ? WHILE_COUNTING_REFRESH_MS : REFRESH_MS,
+  });
   const { data } = query;
   const firstSteps = useFirstSteps();
   return (
@@ -46,14 +55,20 @@ function MonthOverview({ answer }: { answer: Today }) {
       <PauseNotice />
       <Totals answer={answer} />
       <Row gutter={[12, 12]}>
-        <Col xs={24} xl={16}>
+        <Col xs={{ span: 24, order: 2 }} xl={{ span: 16, order: 0 }}>
           <Flex vertical gap={12}>
             <Card size="small" title={today.whereIsIt}>
               <Parts answer={answer} />
             </Card>
-            <Card size="small" title={today.partners} styles={{ body: { padding: '0 4px 4px' } }}>
+            <Card
+              size="small"
+              title={today.partners}
+              className="records"
+              styles={{ body: { padding: '0 4px 4px' } }}
+            >
               <Partners answer={answer} />
             </Card>
+            <TwelveMonths months={answer.months} />
           </Flex>
         </Col>
         <Col xs={24} xl={8}>
@@ -146,6 +161,8 @@ function Parts({ answer }: { answer: Today }) {
 /** These entries concern all months, not only the month that the page shows. */
 const OF_ALL_MONTHS: readonly AttentionCode[] = [
   'RESULTS_UNMATCHED',
+  'BILLS_OVERPAID',
+  'SETTLEMENTS_PENDING',
   'MAPPINGS_INCOMPLETE',
   'SUBMITS_FAILED',
   'TASKS_FAILED',
@@ -155,8 +172,14 @@ const OF_ALL_MONTHS: readonly AttentionCode[] = [
 function Attention({ answer }: { answer: Today }) {
   const { today } = useTexts();
   const formats = useFormats();
-  const items = answer.attention;
-  if (items.length === 0) {
+  const [showsAll, setShowsAll] = useState(false);
+  const { attention: items, otherMonths, uncountedMonths } = answer;
+  // A failed payment is never behind the click.
+  const shown = otherMonths.filter(
+    ({ attention }, at) =>
+      showsAll || at < OTHER_MONTHS_SHOWN || attention.some(({ code }) => code === 'PAYMENTS_FAILED'),
+  );
+  if (items.length + otherMonths.length + uncountedMonths.length === 0) {
     return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={today.allDone} />;
   }
   const isOfMonth = ({ code }: AttentionItem) => !OF_ALL_MONTHS.includes(code);
@@ -164,6 +187,17 @@ function Attention({ answer }: { answer: Today }) {
     <Flex vertical gap={16}>
       <AttentionList title={formats.month(answer.month)} items={items.filter(isOfMonth)} />
       <AttentionList title={today.allMonths} items={items.filter((item) => !isOfMonth(item))} />
+      {shown.map(({ month, attention }) => (
+        <AttentionList key={month} title={formats.month(month)} items={attention} />
+      ))}
+      {shown.length === otherMonths.length ? null : (
+        <Button onClick={() => setShowsAll(true)}>
+          {today.moreMonths(otherMonths.length - shown.length)}
+        </Button>
+      )}
+      {uncountedMonths.length === 0 ? null : (
+        <span className="soft">{today.counting(uncountedMonths.length)}</span>
+      )}
     </Flex>
   );
 }
@@ -204,10 +238,10 @@ function Partners({ answer }: { answer: Today }) {
       aria-label={today.partners}
       rowKey="partnerOrgId"
       pagination={false}
-      scroll={{ x: 'max-content' }}
+      className="wide"
       dataSource={partners}
       locale={{ emptyText: today.noPartners }}
-      columns={[
+      columns={withHeadingsInCells<Today['partners'][number]>([
         {
           title: filters.partner,
           dataIndex: 'partnerName',
@@ -269,7 +303,7 @@ function Partners({ answer }: { answer: Today }) {
               </Link>
             ),
         },
-      ]}
+      ])}
     />
   );
 }

@@ -17,7 +17,7 @@ import { Refusal } from './refusal.tsx';
 const PARTNERS_AT_ONCE = 200;
 
 /** `value` is undefined while the filter is not set. `onChange(null)` removes the filter. */
-interface FieldProps {
+export interface FieldProps {
   readonly value: string | undefined;
   readonly onChange: (value: string | null) => void;
 }

@@ -1,7 +1,10 @@
-/** A table for a list that the API returns page by page, with a loading, an empty and an error state. */
+/**
+ * A table for a list that the API returns page by page, with a loading, an empty and an error state. On a phone, each row
+ * is a block whose cells have their headings beside them (base.css).
+ */
 import type { UseInfiniteQueryResult } from '@tanstack/react-query';
 import { Button, Empty, Flex, Skeleton, Table, type TableProps, Typography } from 'antd';
-import type { ReactNode } from 'react';
+import type { HTMLAttributes, ReactNode } from 'react';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
 import { LoadingFailed } from './loaded.tsx';
@@ -21,7 +24,7 @@ interface RecordTableProps<Item>
 }
 
 export function RecordTable<Item extends object>(props: RecordTableProps<Item>) {
-  const { query, emptyText, label, actions, ...table } = props;
+  const { query, emptyText, label, actions, columns = [], ...table } = props;
   const { states } = useTexts();
   const formats = useFormats();
   if (query.isError && query.data === undefined) {
@@ -31,14 +34,15 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
   return (
     <Flex vertical gap={12}>
       {actions === undefined ? null : (
-        <Flex gap={8} justify="end">
+        <Flex gap={8} justify="end" wrap>
           {actions}
         </Flex>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
-      <section className="wide" aria-label={label} tabIndex={0}>
+      <section className="wide records" aria-label={label} tabIndex={0}>
         <Table<Item>
           {...table}
+          columns={withHeadingsInCells(columns)}
           size="small"
           bordered={false}
           dataSource={items}
@@ -65,5 +69,16 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
         </Flex>
       )}
     </Flex>
+  );
+}
+
+type Columns<Item> = NonNullable<TableProps<Item>['columns']>;
+
+/** A table within an element of the class `records` needs these columns. */
+export function withHeadingsInCells<Item>(columns: Columns<Item>): Columns<Item> {
+  return columns.map((column) =>
+    typeof column.title === 'string' && column.title !== ''
+      ? { ...column, onCell: () => ({ 'data-heading': column.title }) as HTMLAttributes<HTMLElement> }
+      : column,
   );
 }

@@ -9,7 +9,6 @@ import { Alert, Checkbox, Descriptions, Select } from 'antd';
 import { useState } from 'react';
 import { useParams } from 'react-router';
 import { isLiveLockStatus } from '../../../src/domain/payments/lock-status.ts';
-import { PAYMENT_REASONS } from '../../../src/domain/payments/payment-result.ts';
 import {
   listOrderBillsInfiniteOptions,
   type PaymentOrderBill,
@@ -27,17 +26,16 @@ import { StationsField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
-import { StateTag, type Tone } from '../parts/state-tag.tsx';
+import { StateTag } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { PAYMENT_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
-import type { LockStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { AuditorNotice } from './auditor-notice.tsx';
 import { DifferingNotice, useDifferingFilter } from './differing-bills.tsx';
-import { LockReleasesButton } from './lock-releases-button.tsx';
 import { OrderActions } from './order-actions.tsx';
+import { OrderBillState } from './order-bill-state.tsx';
 import { OrderDoubts } from './order-doubts.tsx';
 import { AuditResult, PaymentResults } from './order-results.tsx';
 import { OrderState } from './order-state.tsx';
@@ -47,12 +45,6 @@ const VOID_REFRESH_MS = 1_000;
 const APPROVED_REFRESH_MS = 5_000;
 
 type Version = PaymentOrderDetail['versions'][number];
-
-const LOCK_TONES: Readonly<Record<LockStatus, Tone>> = {
-  RESERVED: 'warn',
-  ACTIVE: 'warn',
-  RELEASED: 'neutral',
-};
 
 export function OrderPage() {
   const { orders: words } = useTexts();
@@ -151,7 +143,7 @@ interface BillsProps {
 }
 
 function Bills({ order, version, acceptsResults }: BillsProps) {
-  const { orders: words, payments, bills, lockStatuses, releaseReason, reason, needsErrorText } = useTexts();
+  const { orders: words, payments, bills, reason, needsErrorText } = useTexts();
   const [ticked, setTicked] = useState<readonly PaymentOrderBill[]>([]);
   const { paymentList } = useTexts();
   const formats = useFormats();
@@ -257,33 +249,7 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
             title: bills.verification,
             render: (_, bill) => <DespiteDifference despite={bill.verifiedDespite} />,
           },
-          {
-            title: words.lock,
-            render: (_, { lockStatus, releaseReason: why, failureReason, paymentResult, orderBillId }) =>
-              lockStatus === null ? (
-                '–'
-              ) : (
-                <>
-                  <StateTag tone={LOCK_TONES[lockStatus]}>{lockStatuses[lockStatus]}</StateTag>
-                  {why === null ? null : (
-                    <span className="soft">
-                      {/* A failure after a payment is a return. The release keeps its first reason. */}
-                      {[
-                        paymentResult === 'FAILED' &&
-                        why !== 'PAYMENT_FAIL' &&
-                        (PAYMENT_REASONS as readonly string[]).includes(why)
-                          ? words.returned
-                          : releaseReason(why),
-                        failureReason,
-                      ]
-                        .filter(Boolean)
-                        .join(' · ')}
-                    </span>
-                  )}
-                  {lockStatus === 'RELEASED' ? <LockReleasesButton lock={{ orderBillId }} /> : null}
-                </>
-              ),
-          },
+          { title: words.result, render: (_, bill) => <OrderBillState bill={bill} /> },
         ]}
       />
     </>

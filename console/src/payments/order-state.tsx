@@ -53,7 +53,10 @@ export function OrderState({ order }: { order: PaymentOrderDetail }) {
     );
   if (order.auditStatus !== 'APPROVED') return null;
   if (order.paymentList?.status === 'WITHDRAWN' && order.locks.held > 0) return null;
-  if (order.locks.held > 0) return <Alert type="info" showIcon title={words.toPay} />;
+  if (order.locks.held > 0)
+    return (
+      <Alert type="info" showIcon title={order.paymentList?.status === 'SENT' ? words.toPay : words.toList} />
+    );
   const isPaid = order.paidAmount === order.approvedAmount;
   return (
     <Alert type={isPaid ? 'success' : 'warning'} showIcon title={isPaid ? words.allDone : words.partly} />

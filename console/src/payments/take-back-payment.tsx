@@ -19,8 +19,8 @@ interface PaymentProps {
 export function TakeBackPayment({ payment, month }: PaymentProps & { readonly month: StationMonth }) {
   const { takeBack: words } = useTexts();
   if (payment.reversedEventId !== null) {
-    const isReturn = month.failedPayments.some(({ eventId }) => eventId === payment.eventId);
-    return <span className="soft">{isReturn ? words.returned(null) : words.reversal}</span>;
+    const returned = month.failedPayments.find(({ eventId }) => eventId === payment.eventId);
+    return <span className="soft">{returned ? words.returned(returned.reason) : words.reversal}</span>;
   }
   if (month.payments.some(({ reversedEventId }) => reversedEventId === payment.eventId)) return null;
   return (

@@ -19,7 +19,11 @@ export const orders: typeof zh.orders = {
   amount: 'Amount',
   version: 'Version',
   versionStatuses: WORDS.versionStatuses,
-  lock: 'Bill lock',
+  result: 'Result',
+  paid: 'Paid',
+  partlyPaid: 'Partially paid',
+  failed: 'Payment failed',
+  reversed: 'Reversed',
   returned: 'The payment came back',
   noBills: 'This version has no bills yet.',
 };
@@ -59,6 +63,7 @@ export const payments: typeof zh.payments = {
     unfinished: 'Unfinished selections',
     continueSelecting: 'Continue',
     notPayable: 'The bills of this filter cannot be paid now. Filter by those that can be paid.',
+    anyCompany: 'A selection has the bills of all project companies. The payment list separates them.',
     payThese: 'Pay these bills',
   },
   steps: ['Select bills', 'Submit', 'Payment order'],
@@ -131,6 +136,7 @@ export const payments: typeof zh.payments = {
     held: 'Locked bills',
     toAudit: 'The payment order waits for its audit.',
     toAuditByOther: 'You submitted it, so another clerk must record the audit result.',
+    toList: 'The audit was passed. Next, make the payment list and give it to the treasury.',
     toPay: 'The audit was passed. Record the payment results when the bank has paid.',
     rejected: 'The audit was not passed. Revise the payment order or void it.',
     rejectedBy: (person, reason) =>

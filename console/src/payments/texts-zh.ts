@@ -17,7 +17,11 @@ export const orders = {
   amount: '金额',
   version: '版本',
   versionStatuses: WORDS.versionStatuses,
-  lock: '账单占用',
+  result: '结果',
+  paid: '已付款',
+  partlyPaid: '部分付款',
+  failed: '付款失败',
+  reversed: '已冲销',
   returned: '已退票',
   noBills: '这个版本还没有账单。',
 };
@@ -55,6 +59,7 @@ export const payments = {
     unfinished: '未完成的选单',
     continueSelecting: '继续',
     notPayable: '筛选出的账单现在不能付款。请筛选可以付款的账单。',
+    anyCompany: '选单不按项目公司筛选。付款清单会按项目公司分开。',
     payThese: '付这些账单',
   },
   steps: ['选择账单', '提交', '付款单'],
@@ -126,6 +131,7 @@ export const payments = {
     held: '占用中的账单',
     toAudit: '付款单等待审核。',
     toAuditByOther: '付款单由您提交，请由其他财务人员录入审核结果。',
+    toList: '审核通过。下一步：生成付款清单，交给出纳。',
     toPay: '审核通过。银行付款后，请录入付款结果。',
     rejected: '审核未通过。请修改付款单，或将其作废。',
     rejectedBy: (person: string, reason: string | null) =>

@@ -9,7 +9,13 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex } from 'antd';
 import { Link, useParams } from 'react-router';
-import { listPushRowsInfiniteOptions, type Push, type PushRow, showPushOptions } from '../api/client.ts';
+import {
+  listPushRowsInfiniteOptions,
+  listPushRowsOptions,
+  type Push,
+  type PushRow,
+  showPushOptions,
+} from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
@@ -108,10 +114,18 @@ function Summary({ push }: { push: Push }) {
       description={losses.map((loss) => (
         <div key={loss.reason}>
           {words.ended(formats.count(loss.rows), formats.money(loss.amount), reason(loss.reason))}
+          {loss.reason === 'STALE' ? <LowerVersion pushId={push.pushId} /> : null}
         </div>
       ))}
     />
   );
+}
+
+/** Says so if the first bill that was not stored has lost to a higher `dataVersion`. Only then has it a message. */
+function LowerVersion({ pushId }: { pushId: string }) {
+  const { push: words } = useTexts();
+  const { data } = useQuery(listPushRowsOptions({ path: { pushId }, query: { place: 'STALE', limit: 1 } }));
+  return data?.items[0]?.message ? <div>{words.lowerVersion}</div> : null;
 }
 
 /** The choice of rows that a number in the funnel counts. */
@@ -264,7 +278,7 @@ function Rows({ push }: { push: Push }) {
             render: (_, row) => (
               <div style={{ maxWidth: 420 }}>
                 {row.reason === null ? places[row.place] : reason(row.reason)}
-                {row.message !== null && needsErrorText(row.reason) ? (
+                {row.message !== null && (needsErrorText(row.reason) || row.supersededByPushId !== null) ? (
                   <div className="soft">{row.message}</div>
                 ) : null}
                 {row.replacedByPushId === null ? null : (

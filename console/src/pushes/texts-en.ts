@@ -20,6 +20,8 @@ export const push: typeof zh.push = {
   doneWithSomeEnded: (bills, amount) =>
     `Done: ${counted(bills, 'bill')} can be selected for payment, ${amount}.`,
   allStale: 'This push changed no bill: all were older than those that are there.',
+  lowerVersion:
+    'The reason: the stored bills have a higher dataVersion. To replace them, the partner pushes again with a higher one.',
   nothingNew: 'Done. This push did not change what is payable.',
   ended: (bills, amount, why) => `${counted(bills, 'bill')} (${amount}): ${why}`,
   partly: (bills, amount) => `${counted(bills, 'bill')} did not get through, ${amount} in total.`,

@@ -1,6 +1,7 @@
 /** The frame around every page: navigation, search box, language, light or dark theme, sign-out. */
 import {
   AlertOutlined,
+  BankOutlined,
   CalendarOutlined,
   CarryOutOutlined,
   DashboardOutlined,
@@ -38,6 +39,7 @@ const PAGES = [
   { path: '/differences?diffAtLeast=1', text: 'differences', icon: <DiffOutlined /> },
   { path: '/bills', text: 'bills', icon: <FileTextOutlined /> },
   { path: '/payment-orders', text: 'orders', icon: <PayCircleOutlined /> },
+  { path: '/project-company-months', text: 'companyMonths', icon: <BankOutlined /> },
   { path: '/bulk-actions', text: 'bulkActions', icon: <CarryOutOutlined /> },
   { path: '/audit', text: 'audit', icon: <HistoryOutlined /> },
   { path: '/operations', text: 'operations', icon: <DashboardOutlined /> },

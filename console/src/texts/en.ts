@@ -26,6 +26,7 @@ export const en: Texts = {
     differences: 'Differences',
     bills: 'Bills',
     orders: 'Payment orders',
+    companyMonths: 'Companies',
     audit: 'Audit',
     users: 'Users',
     operations: 'Operations',
@@ -58,6 +59,7 @@ export const en: Texts = {
   filters: {
     month: 'Month',
     partner: 'Partner',
+    partnerAndCompany: 'Partner / project company',
     state: 'State',
     verification: 'Verification',
     paymentStatus: 'Payment status',

@@ -28,6 +28,7 @@ export const zh = {
     differences: '差异',
     bills: '账单',
     orders: '付款单',
+    companyMonths: '项目公司汇总',
     audit: '操作记录',
     users: '用户',
     operations: '运行状况',
@@ -60,6 +61,7 @@ export const zh = {
   filters: {
     month: '账期',
     partner: '合作方',
+    partnerAndCompany: '合作方 / 项目公司',
     state: '状态',
     verification: '校核',
     paymentStatus: '付款状态',

@@ -1,0 +1,88 @@
+/** The months of project companies. Each figure leads to the list that it adds up. */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { Link } from 'react-router';
+import { type CompanyMonth, listCompanyMonthsInfiniteOptions } from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
+import { withQuery } from '../links.ts';
+import { Amount } from '../parts/amount.tsx';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { MonthField } from '../parts/filter-fields.tsx';
+import { Page } from '../parts/page.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { CompanyFilter } from '../stations/company-filter.tsx';
+import { useTexts } from '../texts/language.ts';
+
+const pathOf = (list: string, { projectCompanyId, billYearMonth }: CompanyMonth, more = {}) =>
+  withQuery(list, { projectCompanyId, billYearMonth, ...more });
+
+export function CompanyMonthsPage() {
+  const { companyMonths: words, ownStations, differences, bills } = useTexts();
+  const formats = useFormats();
+  const [filters, change] = useFilters(['projectCompanyId', 'billYearMonth']);
+  const query = useInfiniteQuery({ ...listCompanyMonthsInfiniteOptions({ query: filters }), ...PAGED });
+  const [oldestCount] = (
+    query.data?.pages.flatMap(({ items }) => items.flatMap(({ asOf }) => asOf ?? [])) ?? []
+  ).sort();
+  const amountColumn = (title: string, amountOf: (row: CompanyMonth) => string, list: string, more = {}) => ({
+    title,
+    align: 'right' as const,
+    render: (_: unknown, row: CompanyMonth) => (
+      <Link to={pathOf(list, row, more)}>
+        <Amount value={amountOf(row)} />
+      </Link>
+    ),
+  });
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={<ExportButtons list="project-company-months" filters={filters} />}
+    >
+      <div className="filters">
+        <CompanyFilter
+          value={filters.projectCompanyId}
+          onChange={(projectCompanyId) => change({ projectCompanyId })}
+        />
+        <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
+        {oldestCount === undefined ? null : (
+          <span className="soft">{words.asOf(formats.time(oldestCount))}</span>
+        )}
+      </div>
+      <RecordTable<CompanyMonth>
+        query={query}
+        label={words.title}
+        emptyText={words.empty}
+        rowKey={({ billYearMonth, projectCompanyId }) => `${billYearMonth}.${projectCompanyId}`}
+        columns={[
+          { title: differences.month, dataIndex: 'billYearMonth' },
+          { title: ownStations.company, render: (_, row) => row.projectCompanyName ?? row.projectCompanyId },
+          { title: words.stations, align: 'right', render: (_, row) => formats.count(row.differenceCount) },
+          amountColumn(differences.partnerRent, (row) => row.partnerRent, '/bills'),
+          amountColumn(differences.ourRent, (row) => row.platformRent, '/differences'),
+          {
+            title: differences.difference,
+            align: 'right',
+            render: (_, row) => (
+              <>
+                <Link to={pathOf('/differences', row)}>
+                  <Amount value={row.diffRent} strong />
+                </Link>
+                {row.mismatchedCount === 0 ? null : (
+                  <div>
+                    <Link className="soft" to={pathOf('/differences', row, { status: 'MISMATCHED' })}>
+                      {words.differing(formats.count(row.mismatchedCount))}
+                    </Link>
+                  </div>
+                )}
+              </>
+            ),
+          },
+          amountColumn(bills.payable, (row) => row.currentPayable, '/bills', { verification: 'VERIFIED' }),
+          amountColumn(bills.paid, (row) => row.paidAmount, '/bills', { part: 'PAID' }),
+        ]}
+      />
+    </Page>
+  );
+}

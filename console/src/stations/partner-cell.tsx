@@ -1,0 +1,14 @@
+interface PartnerCellProps {
+  readonly partnerName: string | null;
+  readonly projectCompanyName: string | null;
+}
+
+/** The partner's name, with the project company below. */
+export function PartnerCell({ partnerName, projectCompanyName }: PartnerCellProps) {
+  return (
+    <div>
+      {partnerName}
+      {projectCompanyName === null ? null : <div className="soft">{projectCompanyName}</div>}
+    </div>
+  );
+}
