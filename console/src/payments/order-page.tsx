@@ -28,6 +28,7 @@ import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
+import { CompanyFilter } from '../stations/company-filter.tsx';
 import { PAYMENT_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
@@ -145,17 +146,21 @@ interface BillsProps {
 function Bills({ order, version, acceptsResults }: BillsProps) {
   const { orders: words, payments, bills, reason, needsErrorText } = useTexts();
   const [ticked, setTicked] = useState<readonly PaymentOrderBill[]>([]);
-  const { paymentList } = useTexts();
+  const { paymentList, ownStations } = useTexts();
   const formats = useFormats();
   const [{ otherName }, changeOtherName] = useFilters(['otherName']);
   const mayPay = useHasRole('clerk');
   const path = { id: order.id };
-  const [{ stationSelection }, change] = useFilters(['stationSelection']);
+  const [{ stationSelection, projectCompanyId }, change] = useFilters([
+    'stationSelection',
+    'projectCompanyId',
+  ]);
   const filters = {
     paymentOrderVersionId: version.paymentOrderVersionId,
     ...useDifferingFilter(),
     otherName: otherName === 'true' ? ('true' as const) : undefined,
     stationSelection,
+    projectCompanyId,
   };
   const query = useInfiniteQuery({
     ...listOrderBillsInfiniteOptions({ path, query: filters }),
@@ -205,6 +210,10 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
         rowKey="orderBillId"
         actions={
           <>
+            <CompanyFilter
+              value={projectCompanyId}
+              onChange={(chosen) => change({ projectCompanyId: chosen })}
+            />
             <StationsField
               value={stationSelection}
               onChange={(chosen) => change({ stationSelection: chosen })}
@@ -242,6 +251,7 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
             ),
           },
           ...(order.paymentList?.paymentOrderVersionId === versionId ? [referenceColumn] : []),
+          { title: ownStations.company, dataIndex: 'projectCompanyName' },
           { title: bills.month, dataIndex: 'billYearMonth' },
           { title: words.amount, align: 'right', render: (_, bill) => <Amount value={bill.amount} /> },
           { title: bills.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },

@@ -14,6 +14,8 @@ import { WithRole } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
+import { CompanyFilter } from '../stations/company-filter.tsx';
+import { PartnerCell } from '../stations/partner-cell.tsx';
 import { PAYMENT_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { OrderState, OrderStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -31,6 +33,13 @@ function OrderStateTag({ state }: { state: OrderState }) {
   return <StateTag tone={TONES[state]}>{orderStates[state]}</StateTag>;
 }
 
+const COMPANIES_NAMED = 2;
+
+function companiesInBrief(names: readonly string[]): string {
+  const more = names.length - COMPANIES_NAMED;
+  return names.slice(0, COMPANIES_NAMED).join(', ') + (more > 0 ? ` +${more}` : '');
+}
+
 export function OrdersPage() {
   const {
     approvals,
@@ -45,7 +54,7 @@ export function OrdersPage() {
     auditStatus,
   } = useTexts();
   const formats = useFormats();
-  const [filters, change] = useFilters(['partnerOrgId', 'status', 'stationSelection']);
+  const [filters, change] = useFilters(['partnerOrgId', 'projectCompanyId', 'status', 'stationSelection']);
   // The filter uses the stored status, OPEN or VOID. The table shows `orderState`, which also tells how the submit of
   // an unpublished order stands.
   const listFilters = { ...filters, status: filters.status as OrderStatus | undefined };
@@ -75,6 +84,10 @@ export function OrdersPage() {
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={PAYMENT_STAGES} />
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
+        <CompanyFilter
+          value={filters.projectCompanyId}
+          onChange={(projectCompanyId) => change({ projectCompanyId })}
+        />
         <ChoiceField
           label={labels.state}
           choices={orderStatuses}
@@ -93,7 +106,15 @@ export function OrdersPage() {
         rowKey="id"
         columns={[
           { title: words.order, render: (_, order) => <Link to={orderPath(order.id)}>{order.orderNo}</Link> },
-          { title: labels.partner, dataIndex: 'partnerName' },
+          {
+            title: labels.partnerAndCompany,
+            render: (_, { partnerName, projectCompanyNames }) => (
+              <PartnerCell
+                partnerName={partnerName}
+                projectCompanyName={companiesInBrief(projectCompanyNames)}
+              />
+            ),
+          },
           { title: words.creator, dataIndex: 'creatorUserId' },
           {
             title: labels.state,

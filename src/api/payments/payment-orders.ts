@@ -24,6 +24,7 @@ import type { Db } from '../../store/db.ts';
 import { instantOrNull, isoInstant, isoTimes } from '../../store/instant.ts';
 import { readOrderDifferences } from '../../store/payments/differing-bills.ts';
 import { type ListedOrderBill, listOrderBills } from '../../store/payments/order-bill-lists.ts';
+import { withCompanyNames } from '../../store/payments/order-companies.ts';
 import { readOrderFigures } from '../../store/payments/order-figures.ts';
 import {
   findListedOrder,
@@ -171,10 +172,11 @@ const listRoute = list('GET /payment-orders', {
   summary: 'List payment orders',
   filters: {
     partnerOrgId: filter.partnerOrgId,
+    projectCompanyId: filter.id('Only orders whose published version has bills of this project company.'),
     status: filter.oneOf(ORDER_STATUSES, 'Only orders in this status.'),
     stationSelection: filter.id('Only orders that have had bills of the stations of this selection.'),
   },
-  item: namedSchema('PaymentOrder', z.strictObject(orderFields)),
+  item: namedSchema('PaymentOrder', z.strictObject({ ...orderFields, projectCompanyNames: z.array(text) })),
   pageName: 'PaymentOrders',
   file: {
     name: { en: 'payment-orders', zh: '付款单' },
@@ -189,11 +191,12 @@ const listRoute = list('GET /payment-orders', {
       'createTime',
       amountColumn('approvedAmount', 'Approved', '审核通过金额'),
       column('sentToBank', 'Sent to the bank', '已送银行'),
+      column('projectCompanyNames', 'Project companies', '项目公司'),
     ],
   },
   async read({ store }, given, { cursor, limit }) {
     const { items, nextCursor } = await listOrders(store, given, { beforeId: readIdCursor(cursor), limit });
-    return { items: items.map(orderView), nextCursor };
+    return { items: await withCompanyNames(store, items.map(orderView)), nextCursor };
   },
 });
 
@@ -216,6 +219,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
       'True: only bills that were verified despite a difference; false: only the others.',
     ),
     stationSelection: filter.stationSelection,
+    projectCompanyId: filter.projectCompanyId,
     otherName: filter.flag('True: only bills for which the partner had pushed another household name.'),
   },
   item: orderBill,
@@ -235,11 +239,12 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
       LOCK_STATUS_COLUMN,
       RELEASE_REASON_COLUMN,
       ...VERIFIED_DESPITE_COLUMNS,
+      'projectCompanyName',
     ],
     words: { paymentResult: PAYMENT_RESULT_WORDS },
   },
   async read({ store }, given, { cursor, limit }, { path }) {
-    const { paymentOrderVersionId: requestedId, stationSelection } = given;
+    const { paymentOrderVersionId: requestedId, stationSelection, projectCompanyId } = given;
     const order = await findOrder(store, path.id);
     if (order === null) throw noSuchOrder(path.id);
     const versionId = (await listVersions(store, order.id)).find((one) =>
@@ -249,7 +254,13 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
     const page = { afterId: readIdCursor(cursor) ?? BEFORE_FIRST_ID, limit: limit + 1 };
     const rows = await listOrderBills(
       store,
-      { versionId, stationSelection, differing: given.differing, otherName: given.otherName === true },
+      {
+        versionId,
+        stationSelection,
+        projectCompanyId,
+        differing: given.differing,
+        otherName: given.otherName === true,
+      },
       page,
     );
     const despite = await readOrderDifferences(

@@ -46,6 +46,7 @@ export interface OrderBillFilter {
   readonly stationSelection: string | null;
   readonly differing?: boolean | null;
   readonly otherName?: boolean;
+  readonly projectCompanyId?: string | null;
 }
 
 /** In ascending order of their ids. */
@@ -55,18 +56,20 @@ export async function listOrderBills(
   page: { readonly afterId: string; readonly limit: number },
 ): Promise<ListedOrderBill[]> {
   const { from, condition, id } = sourceOf(filter);
-  const { versionId, differing = null, otherName = false } = filter;
+  const { versionId, differing = null, otherName = false, projectCompanyId = null } = filter;
   // A count cannot become a semi-join, so the plan is one look-up for each bill.
   const differs = sql`(SELECT COUNT(*) FROM ${differingBill}
     WHERE ${differingBill.paymentOrderVersionId} = ${versionId} AND ${differingBill.orderBillId} = ${id})`;
   const hasOtherName = sql`(SELECT ${keptNames.partnerHouseholdName} FROM ${keptNames}
     WHERE ${keptNames.orderBillId} = ${id}) IS NOT NULL`;
+  const company = sql`(SELECT ${keptNames.projectCompanyId} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
   const found = await db.many(
     sql`SELECT ${id} ${AS.text('id')} FROM ${from} ${where([
       condition,
       sql`${id} > ${page.afterId}`,
       differing === null ? null : sql`${differs} = ${differing ? 1 : 0}`,
       otherName ? hasOtherName : null,
+      projectCompanyId === null ? null : sql`${company} = ${projectCompanyId}`,
     ])} ORDER BY ${id} LIMIT ${page.limit}`,
   );
   if (found.length === 0) return [];
@@ -81,7 +84,13 @@ export async function listOrderBills(
 }
 
 /** The search begins in the table that has only the wanted bills, so that a rare filter does not read the others. */
-function sourceOf({ versionId, stationSelection, differing, otherName }: OrderBillFilter) {
+function sourceOf({
+  versionId,
+  stationSelection,
+  differing,
+  otherName,
+  projectCompanyId = null,
+}: OrderBillFilter) {
   const source = (from: Statement, condition: Statement, id: Statement) => ({ from, condition, id });
   const ofVersion = sql`${bill.paymentOrderVersionId} = ${versionId}`;
   if (stationSelection !== null)
@@ -101,6 +110,12 @@ function sourceOf({ versionId, stationSelection, differing, otherName }: OrderBi
     return source(
       sql`${names} FORCE INDEX (idx_order_bill_names_partner)`,
       sql`${names.paymentOrderVersionId} = ${versionId} AND ${names.partnerHouseholdName} IS NOT NULL`,
+      names.orderBillId,
+    );
+  if (projectCompanyId !== null)
+    return source(
+      sql`${names} FORCE INDEX (idx_order_bill_names_company)`,
+      sql`${names.paymentOrderVersionId} = ${versionId} AND ${names.projectCompanyId} = ${projectCompanyId}`,
       names.orderBillId,
     );
   return source(sql`${bill} FORCE INDEX (idx_order_bill_version)`, ofVersion, bill.id);

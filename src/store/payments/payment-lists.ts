@@ -31,6 +31,8 @@ export interface PaymentFilter {
   readonly stationSelection: string | null;
 }
 
+import { hasCompany } from './order-companies.ts';
+
 const session = alias(SelectionSessionTable, 's');
 const order = alias(PaymentOrderTable, 'o');
 const targetOrder = outerAlias(PaymentOrderTable, 'target_order');
@@ -95,12 +97,17 @@ export async function findListedSession(db: Db, id: string): Promise<ListedSessi
   return (await loadSessions(db, [id]))[0] ?? null;
 }
 
-export async function listOrders(db: Db, filter: PaymentFilter, page: IdPageRequest) {
-  const { partnerOrgId, status, stationSelection } = filter;
+export async function listOrders(
+  db: Db,
+  filter: PaymentFilter & { readonly projectCompanyId?: string | null },
+  page: IdPageRequest,
+) {
+  const { partnerOrgId, status, stationSelection, projectCompanyId = null } = filter;
   const filters: (Statement | null)[] = [
     partnerOrgId === null ? null : sql`${order.partnerOrgId} = ${partnerOrgId}`,
     status === null ? null : sql`${order.orderStatus} = ${status}`,
     sql`${order.deleted} = 0`,
+    projectCompanyId === null ? null : hasCompany(order, projectCompanyId),
   ];
   const from =
     stationSelection === null
