@@ -137,7 +137,7 @@ describe('console: bulk actions', () => {
         await pushBills(partner, mappings, words.month);
 
         await visit.open(`/today?month=${words.month}`);
-        await page.getByRole('link', { name: words.lost }).click();
+        await page.getByRole('link', { name: words.lost }).first().click();
         await settle(page);
         await page.getByRole('combobox', { name: words.comparison }).click();
         await page.locator('.ant-select-item-option').filter({ hasText: words.onlyPartner }).click();

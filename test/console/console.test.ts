@@ -369,10 +369,12 @@ describe('console', () => {
       this.timeout(PAGES_TIMEOUT_MS);
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await open('/today');
-      const linkTexts = await page.locator('main ul.links a').allTextContents();
+      // The shown month, and the work without a month. Other months may be counted some seconds later (CON-14).
+      const links = page.locator('main section:nth-of-type(-n + 2) ul.links a');
+      const linkTexts = await links.allTextContents();
       expect(linkTexts.length).to.be.greaterThan(4);
       for (const linkText of linkTexts) {
-        await page.getByRole('link', { name: linkText }).click();
+        await links.filter({ hasText: linkText }).click();
         const count = Number(/^[\d,]+/.exec(linkText)![0].replace(',', ''));
         // A list says "50 shown" if it has more pages, and otherwise "… in total".
         const shown = count > PAGE_SIZE ? `已显示 ${PAGE_SIZE} 条` : `共 ${count} 条`;
