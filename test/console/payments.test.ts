@@ -68,7 +68,7 @@ const LANGUAGES = [
     void: '作废',
     reason: '原因',
     voided: '付款单已作废，账单占用已释放。',
-    toPay: /审核通过。银行/,
+    toPay: /审核通过。下一步/,
     passes: '通过',
     rejects: '不通过',
     noReason: '请填写原因。',
