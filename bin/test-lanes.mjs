@@ -49,6 +49,7 @@ const SLOW_FILES = [
   'test/faults/restored-backup.test.ts',
   'test/console/people.test.ts',
   'test/ledger/console.test.ts',
+  'test/statements/console.test.ts',
   'test/ledger/rent-console.test.ts',
   'test/payments/payment-results.test.ts',
   'test/payments/unmatched-results-console.test.ts',

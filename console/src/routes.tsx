@@ -107,6 +107,14 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'statements',
+          lazy: async () => ({ Component: (await import('./statements/statement-page.tsx')).StatementPage }),
+        },
+        {
+          path: 'statements/bills',
+          lazy: async () => ({ Component: (await import('./statements/bills-page.tsx')).StatementBillsPage }),
+        },
+        {
           path: 'double-payment-approvals',
           lazy: async () => ({ Component: (await import('./payments/approvals-page.tsx')).ApprovalsPage }),
         },

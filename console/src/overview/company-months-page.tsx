@@ -9,6 +9,7 @@ import { withQuery } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
+import { LinkButton } from '../parts/link-button.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
@@ -18,7 +19,7 @@ const pathOf = (list: string, { projectCompanyId, billYearMonth }: CompanyMonth,
   withQuery(list, { projectCompanyId, billYearMonth, ...more });
 
 export function CompanyMonthsPage() {
-  const { companyMonths: words, ownStations, differences, bills } = useTexts();
+  const { companyMonths: words, ownStations, differences, bills, monthlyStatement } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['projectCompanyId', 'billYearMonth']);
   const query = useInfiniteQuery({ ...listCompanyMonthsInfiniteOptions({ query: filters }), ...PAGED });
@@ -38,7 +39,19 @@ export function CompanyMonthsPage() {
     <Page
       title={words.title}
       about={words.about}
-      actions={<ExportButtons list="project-company-months" filters={filters} />}
+      actions={
+        <>
+          <LinkButton
+            to={withQuery('/statements', {
+              projectCompanyId: filters.projectCompanyId,
+              by: 'PROJECT_COMPANY',
+            })}
+          >
+            {monthlyStatement.title}
+          </LinkButton>
+          <ExportButtons list="project-company-months" filters={filters} />
+        </>
+      }
     >
       <div className="filters">
         <CompanyFilter

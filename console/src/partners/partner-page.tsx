@@ -49,7 +49,7 @@ export function PartnerPage() {
 }
 
 function Figures({ partner }: { partner: ListedPartner }) {
-  const { partners: words } = useTexts();
+  const { partners: words, monthlyStatement } = useTexts();
   const formats = useFormats();
   const { partnerOrgId, paused, stationCount, incompleteStationCount, lastPushAt } = partner;
   const ofPartner = `partnerOrgId=${partnerOrgId}`;
@@ -75,6 +75,7 @@ function Figures({ partner }: { partner: ListedPartner }) {
           )}
         </span>
         <Link to={`/bills?${ofPartner}`}>{words.seeBills}</Link>
+        <Link to={`/statements?${ofPartner}`}>{monthlyStatement.title}</Link>
       </Flex>
     </Card>
   );

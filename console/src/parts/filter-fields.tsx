@@ -22,13 +22,13 @@ export interface FieldProps {
   readonly onChange: (value: string | null) => void;
 }
 
-export function MonthField({ value, onChange }: FieldProps) {
+export function MonthField({ value, onChange, label }: FieldProps & { readonly label?: string }) {
   const { filters } = useTexts();
   return (
     <DatePicker
       picker="month"
-      aria-label={filters.month}
-      placeholder={filters.month}
+      aria-label={label ?? filters.month}
+      placeholder={label ?? filters.month}
       value={value === undefined ? null : dayjs(`${value}-01`)}
       onChange={(chosen) => onChange(chosen?.format('YYYY-MM') ?? null)}
       style={{ width: 150 }}

@@ -1,5 +1,6 @@
 /** The frame around every page: navigation, search box, language, light or dark theme, sign-out. */
 import {
+  AccountBookOutlined,
   AlertOutlined,
   BankOutlined,
   CalendarOutlined,
@@ -40,6 +41,7 @@ const PAGES = [
   { path: '/bills', text: 'bills', icon: <FileTextOutlined /> },
   { path: '/payment-orders', text: 'orders', icon: <PayCircleOutlined /> },
   { path: '/project-company-months', text: 'companyMonths', icon: <BankOutlined /> },
+  { path: '/statements', text: 'statements', icon: <AccountBookOutlined /> },
   { path: '/bulk-actions', text: 'bulkActions', icon: <CarryOutOutlined /> },
   { path: '/audit', text: 'audit', icon: <HistoryOutlined /> },
   { path: '/operations', text: 'operations', icon: <DashboardOutlined /> },

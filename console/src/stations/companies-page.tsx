@@ -15,7 +15,7 @@ import { useTexts } from '../texts/language.ts';
 import { CreateCompany, RenameCompany } from './company-dialogs.tsx';
 
 export function ProjectCompaniesPage() {
-  const { ownStations } = useTexts();
+  const { ownStations, monthlyStatement } = useTexts();
   const { companies: words } = ownStations;
   const formats = useFormats();
   const [search, setSearch] = useState('');
@@ -62,6 +62,12 @@ export function ProjectCompaniesPage() {
             title: words.mappings,
             align: 'right',
             render: (_, { mappingCount }) => <span className="figure">{formats.count(mappingCount)}</span>,
+          },
+          {
+            title: '',
+            render: (_, { projectCompanyId }) => (
+              <Link to={`/statements?projectCompanyId=${projectCompanyId}`}>{monthlyStatement.title}</Link>
+            ),
           },
           { title: '', align: 'right', render: (_, company) => <RenameCompany company={company} /> },
         ]}

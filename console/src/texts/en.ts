@@ -12,6 +12,7 @@ import * as overpayments from '../payments/overpayment-texts-en.ts';
 import * as results from '../payments/results-texts-en.ts';
 import * as payments from '../payments/texts-en.ts';
 import * as pushes from '../pushes/texts-en.ts';
+import * as statements from '../statements/texts-en.ts';
 import * as stations from '../stations/texts-en.ts';
 import * as tasks from '../tasks/texts-en.ts';
 import * as users from '../users/texts-en.ts';
@@ -27,6 +28,7 @@ export const en: Texts = {
     bills: 'Bills',
     orders: 'Payment orders',
     companyMonths: 'Companies',
+    statements: 'Statements',
     audit: 'Audit',
     users: 'Users',
     operations: 'Operations',
@@ -118,6 +120,7 @@ export const en: Texts = {
   ...payments,
   ...results,
   ...pushes,
+  ...statements,
   ...stations,
   ...tasks,
   ...users,

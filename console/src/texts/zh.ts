@@ -15,6 +15,7 @@ import * as overpayments from '../payments/overpayment-texts-zh.ts';
 import * as results from '../payments/results-texts-zh.ts';
 import * as payments from '../payments/texts-zh.ts';
 import * as pushes from '../pushes/texts-zh.ts';
+import * as statements from '../statements/texts-zh.ts';
 import * as stations from '../stations/texts-zh.ts';
 import * as tasks from '../tasks/texts-zh.ts';
 import * as users from '../users/texts-zh.ts';
@@ -29,6 +30,7 @@ export const zh = {
     bills: '账单',
     orders: '付款单',
     companyMonths: '项目公司汇总',
+    statements: '月度对账',
     audit: '操作记录',
     users: '用户',
     operations: '运行状况',
@@ -119,6 +121,7 @@ export const zh = {
   ...payments,
   ...results,
   ...pushes,
+  ...statements,
   ...stations,
   ...tasks,
   ...users,

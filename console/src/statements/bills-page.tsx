@@ -1,0 +1,68 @@
+/** The bills behind one figure of a statement, or behind all. */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { FIGURES } from '../../../src/domain/statements/figures.ts';
+import { listStatementBillsInfiniteOptions, type StatementBill } from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFilters } from '../filters.ts';
+import { Amount } from '../parts/amount.tsx';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { LinkButton } from '../parts/link-button.tsx';
+import { Page } from '../parts/page.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { StationCell } from '../parts/station-cell.tsx';
+import { useTexts } from '../texts/language.ts';
+import { SCOPE, ScopeFields, statementPath } from './scope.tsx';
+
+export function StatementBillsPage() {
+  const { monthlyStatement: words, filters: labels } = useTexts();
+  const [given, change] = useFilters([...SCOPE, 'figure', 'stationSelection']);
+  const figure = FIGURES.find((name) => name === given.figure);
+  const filters = { ...given, figure };
+  const query = useInfiniteQuery({ ...listStatementBillsInfiniteOptions({ query: filters }), ...PAGED });
+  return (
+    <Page
+      title={words.bills}
+      actions={
+        <>
+          <LinkButton to={statementPath(given)}>{words.back}</LinkButton>
+          <ExportButtons list="statement-bills" filters={filters} />
+        </>
+      }
+    >
+      <div className="filters">
+        <ScopeFields shownMonth={query.data?.pages[0]?.items[0]?.month} />
+        <ChoiceField
+          label={words.line}
+          choices={words.figures}
+          value={figure}
+          onChange={(chosen) => change({ figure: chosen })}
+        />
+        <StationsField
+          value={given.stationSelection}
+          onChange={(stationSelection) => change({ stationSelection })}
+        />
+      </div>
+      <RecordTable<StatementBill>
+        query={query}
+        label={words.bills}
+        emptyText={words.noBills}
+        rowKey={(bill) => `${bill.partnerBillId}.${bill.projectCompanyId}`}
+        columns={[
+          {
+            title: words.household,
+            render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} />,
+          },
+          { title: labels.month, dataIndex: 'billYearMonth' },
+          { title: labels.partner, dataIndex: 'partnerName', responsive: ['md'] },
+          { title: words.company, dataIndex: 'projectCompanyName', responsive: ['md'] },
+          ...(figure === undefined ? FIGURES : [figure]).map((name) => ({
+            title: words.figures[name],
+            align: 'right' as const,
+            render: (_: unknown, bill: StatementBill) => <Amount value={bill[name]} />,
+          })),
+        ]}
+      />
+    </Page>
+  );
+}

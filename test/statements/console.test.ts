@@ -1,0 +1,59 @@
+/** The monthly statement in the browser. Each bill has a rent of 120.00 and a deduction of 10.00. */
+import { expect } from 'chai';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
+import { makeRoofs } from '../support/roofs.ts';
+import { askControlOrThrow, push, until, untilDone } from '../support/rooftally.ts';
+
+/** The first start on a machine may have to download a browser. */
+const START_TIMEOUT_MS = 10 * 60_000;
+
+describe('console: the monthly statement', function () {
+  this.timeout(START_TIMEOUT_MS);
+  let world: ConsoleWorld;
+  before(async () => {
+    world = await startConsoleWorld({ withPushes: false });
+  });
+  after(() => world?.stop());
+
+  it('STM-1 a clerk goes from the menu to a partner’s statement, to the bills of an amount, and to Excel', async () => {
+    const { url, store } = world.system;
+    const { partner, pushOf } = await makeRoofs(store, { stations: 3, months: ['2026-09'] });
+    await untilDone(url, partner.key, (await push(url, partner.key, pushOf())).body.pushId);
+    const { items } = await askControlOrThrow(
+      url,
+      'GET',
+      `/partner-bills?partnerOrgId=${partner.partnerOrgId}`,
+    );
+    const verifications = items
+      .slice(1)
+      .map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED' }));
+    await askControlOrThrow(url, 'POST', '/verifications', { verifications });
+    await until('the bills to be booked', 60_000, async () => {
+      const statements = await askControlOrThrow(url, 'GET', '/statements');
+      return statements.items[0]!.closing === '220.00' || null;
+    });
+
+    const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+    await page.getByRole('link', { name: '月度对账', exact: true }).click();
+    await page.getByRole('link', { name: items[0]!.partnerName! }).waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await page.getByRole('link', { name: items[0]!.partnerName! }).click();
+    await page.getByText(`· ${items[0]!.partnerName}`).waitFor();
+    expect(await page.locator('.statement .closing').textContent()).to.match(/期末应付\s*¥220\.00/);
+    const download = page.waitForEvent('download');
+    await page.getByRole('link', { name: '导出 Excel' }).click();
+    expect((await download).suggestedFilename()).to.match(/^月度对账单-\d{4}-\d\d\.xlsx$/);
+
+    await page.locator('.statement .unverified a').click();
+    await page.getByText('共 1 条').waitFor();
+    expect(await page.locator('tbody').textContent())
+      .to.include(items[0]!.partnerStationNo)
+      .and.include('¥120.00');
+
+    await open('/statements?month=2020-01');
+    await page.getByText('没有对账单').waitFor();
+    expect(browserErrors).to.deep.equal([]);
+  });
+});
