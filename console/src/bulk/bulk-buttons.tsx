@@ -83,7 +83,7 @@ function StillPreparing() {
   }, []);
   if (!isLate) return null;
   return (
-    <Typography.Text type="secondary" role="status">
+    <Typography.Text type="secondary" role="status" style={{ alignSelf: 'center' }}>
       {bulk.preparing}
     </Typography.Text>
   );
