@@ -18,6 +18,7 @@ import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
 import { DyingStore } from '../support/dying-store.ts';
+import { countRows } from '../support/effects.ts';
 import {
   type MadeMapping,
   makeMapping,
@@ -239,6 +240,12 @@ class World {
       reason: 'looked at',
     }));
     return this.#isPaymentEnabled ? (await verifyBills(store, requests, 'clerk')).taskCodes : [];
+  }
+
+  countSkippedVerdicts(): Promise<number> {
+    const skipped = sql`${Tasks} WHERE ${Tasks.stage} = 'account-shard' AND ${Tasks.pushId} = ${NO_PUSH}
+      AND ${Tasks.finalResult} = 'PARTIAL_SUCCESS'`;
+    return countRows(this.#stages.store, skipped);
   }
 
   /** Publishes an order with all payable bills. */
@@ -597,7 +604,12 @@ describe('the chain: stages in one transaction have the same result as separate 
           await world.settle();
         }
         await expectSameRows(combinedWorld, separateWorld);
-        await assertConsistent(combined.store);
+        // If a verdict's account was skipped because of a cancelled snapshot task, the inspection reports this.
+        const skipped = await combinedWorld.countSkippedVerdicts();
+        await assertConsistent(
+          combined.store,
+          skipped > 0 ? ['PROJECTION_NOT_FACTS', 'SNAPSHOT_BEHIND'] : [],
+        );
       },
     );
   });

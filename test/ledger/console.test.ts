@@ -100,7 +100,7 @@ describe('ledger: verifying in the console', () => {
       .filter({ hasText: /¥122\.00\s*¥120\.00\s*¥2\.00/ })
       .waitFor();
     await dialog.getByRole('radio', { name: '不合格' }).check();
-    await dialog.getByRole('textbox').fill('单价有误');
+    await dialog.getByRole('textbox', { name: '原因' }).fill('单价有误');
     await isAccessible(page);
     await confirm('保存结论');
     expect(await countBills('verification=UNQUALIFIED')).to.equal(2);
