@@ -435,7 +435,6 @@ describe('console: partners', () => {
       await dialog.getByRole('radio').last().check();
       await dialog.getByLabel('Explanation for the partner').fill('No such contract');
       await dialog.getByLabel('Reason', { exact: true }).fill('Ask Ms Lin');
-      await page.screenshot({ path: '/tmp/events-reject.png', animations: 'disabled' });
       await dialog.getByRole('button', { name: /^Save/ }).click();
       await until('both events', PUSH_DEADLINE_MS, async () => receiver.received.length === 3 || null);
       const bills = await fetch(`${url}/api/v1/bills?month=2026-09`, {
@@ -446,7 +445,6 @@ describe('console: partners', () => {
       await open('/callbacks');
       await page.getByRole('row').filter({ hasText: 'Bills rejected' }).getByText('HTTP 204').waitFor();
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
-      await page.screenshot({ path: '/tmp/events-page.png' });
       await act('Replay');
       await until('the replay', PUSH_DEADLINE_MS, async () => receiver.received.length === 4 || null);
       expect(receiver.received[3]).to.deep.equal(receiver.received[2]);
