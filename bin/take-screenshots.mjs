@@ -1,7 +1,7 @@
 // `npm run screenshots`: takes pictures of the console for the documents, with the data of the example.
 //
-// The script starts the demo's servers with fresh data, pushes the example, verifies and pays a part of October, and opens
-// the pages in a browser. A running demo must be stopped first.
+// The script starts the demo's servers with fresh data, pushes the example, and works through a part of October as a clerk
+// would. On the way it takes each picture in both languages. A running demo must be stopped first.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,10 +10,11 @@ import { PROJECT_FOLDER } from './launch.mjs';
 const IMAGES = join(PROJECT_FOLDER, 'docs', 'images');
 const MONTH = '2026-10';
 const PAYING_PARTNER = '860101';
-const PICTURES = [
-  { file: 'today.png', locale: 'en-GB', path: '/today' },
-  { file: 'today.zh-CN.png', locale: 'zh-CN', path: '/today' },
-  { file: 'household.png', locale: 'en-GB', path: '/stations/33#2026-10' },
+const EARLIER_MONTH = '2026-09';
+const PAID_TIME = '2026-11-05T02:00:00.000Z';
+const LANGUAGES = [
+  { locale: 'en-GB', ending: '.png' },
+  { locale: 'zh-CN', ending: '.zh-CN.png' },
 ];
 const WINDOW = { width: 1280, height: 720 };
 
@@ -27,18 +28,43 @@ const { findBrowser } = await import('../src/stack/browser.ts');
 const { chromium } = await import('playwright-core');
 
 const world = await bringUpWorld({ fresh: true, say: (text) => console.log(text.en ?? text) });
+const { admin } = world;
+const windows = [];
+let browser;
 try {
   console.log('pushing the example');
   await tellStory({ world, lines: new LiveLines({ write: () => {} }), say: () => {} });
-  console.log('verifying and paying a part of the month');
-  await payPartOfMonth();
-  await takePictures();
+  await openWindows();
+  await take('first-month', '/today', 480);
+  await take('verify', `/bills?billYearMonth=${MONTH}&partnerOrgId=${PAYING_PARTNER}`, 600);
+  const { order, paid } = await payPartOfMonth();
+  await take('pay', `/payment-orders/${order.orderId}`, 760);
+  await take('household', `/stations/${paid[0].stationId}#${MONTH}`, 600);
+  await reportOtherAmount(order, paid[1]);
+  await take('returns', '/unmatched-results?status=OPEN', 400);
+  const importId = await uploadEarlierPayments();
+  await take('files', `/imports/${importId}`, 600);
+  await admin.post(`${ADMIN_API}/imports/${importId}/start`, {});
+  await waitFor(
+    'the overpayment',
+    () => listAll(admin, 'overpayments?'),
+    (rows) => rows.length > 0,
+  );
+  await take('overpayments', '/overpayments', 400);
+  // With this many stations, a job counts the other months.
+  const lastChange = new Date().toISOString();
+  await waitFor(
+    'the months to be counted',
+    () => admin.get(`${ADMIN_API}/today`),
+    ({ months }) => months.every(({ asOf }) => asOf > lastChange),
+  );
+  await take('today', '/today', 990);
 } finally {
+  await browser?.close();
   await world.stop();
 }
 
 async function payPartOfMonth() {
-  const { admin } = world;
   const bills = await listAll(
     admin,
     `differences?billYearMonth=${MONTH}&partnerOrgId=${PAYING_PARTNER}&status=MATCHED`,
@@ -58,7 +84,7 @@ async function payPartOfMonth() {
     // A few of the verified bills never appear in this list.
     (rows) => rows.length >= bills.length - 10,
   );
-  const chosen = verified.slice(0, 30).map(({ partnerBillId }) => partnerBillId);
+  const chosen = verified.slice(0, 12).map(({ partnerBillId }) => partnerBillId);
   const request = {
     partnerOrgId: PAYING_PARTNER,
     months: [MONTH],
@@ -72,7 +98,7 @@ async function payPartOfMonth() {
     () => showSession(admin, sessionId),
     ({ status }) => status === 'PUBLISHED',
   );
-  const paid = (await listBills(admin, order)).slice(0, 22);
+  const paid = (await listBills(admin, order)).slice(0, 9);
   const version = { paymentOrderVersionId: order.versionId };
   await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/audit-results`, {
     ...version,
@@ -80,6 +106,7 @@ async function payPartOfMonth() {
     result: 'APPROVED',
     unqualifiedBills: [],
   });
+  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-list`, version);
   await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-results`, {
     ...version,
     results: paid.map(({ orderBillId, amount }) => ({
@@ -87,7 +114,7 @@ async function payPartOfMonth() {
       outcome: 'PAID',
       orderBillId,
       amount,
-      paidTime: new Date().toISOString(),
+      paidTime: PAID_TIME,
     })),
   });
   await waitFor(
@@ -95,31 +122,67 @@ async function payPartOfMonth() {
     () => listAll(admin, payable.replace('PAYABLE', 'PAID')),
     (rows) => rows.length === paid.length,
   );
+  return { order, paid };
 }
 
-async function takePictures() {
+/** The bank reports a second payment for a paid bill. The result is refused, and kept for a clerk. */
+async function reportOtherAmount(order, { orderBillId }) {
+  const result = { eventId: 'again', outcome: 'PAID', orderBillId, amount: '50.00', paidTime: PAID_TIME };
+  const body = { paymentOrderVersionId: order.versionId, results: [result] };
+  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-results`, body).catch((error) => {
+    if (error.status === undefined || error.status >= 500) throw error;
+  });
+}
+
+/** The first two rows are above their bills' rent, so their months become overpaid. */
+async function uploadEarlierPayments() {
+  const query = `billYearMonth=${EARLIER_MONTH}&partnerOrgId=${PAYING_PARTNER}&limit=6`;
+  const { items } = await admin.get(`${ADMIN_API}/partner-bills?${query}`);
+  const rows = items.map(
+    ({ partnerStationNo, rent }, at) => `${partnerStationNo},${EARLIER_MONTH},${at < 2 ? '400.00' : rent}`,
+  );
+  const { body } = await admin.send(
+    `${ADMIN_API}/imports?kind=earlier-payments&partner=${PAYING_PARTNER}`,
+    ['合作方站号,账期,已付金额', ...rows].join('\n'),
+    { 'content-type': 'text/csv' },
+  );
+  await waitFor(
+    'the check of the file',
+    () => admin.get(`${ADMIN_API}/imports/${body.id}`),
+    ({ state }) => state === 'CHECKED',
+  );
+  return body.id;
+}
+
+async function openWindows() {
   mkdirSync(IMAGES, { recursive: true });
   const program = await findBrowser({
     root: join(PROJECT_FOLDER, '.stack'),
     environment: process.env,
     log: console.log,
   });
-  const browser = await chromium.launch(program);
-  for (const { file, locale, path } of PICTURES) {
-    const context = await browser.newContext({ locale, viewport: WINDOW, colorScheme: 'light' });
-    const page = await context.newPage();
+  // Grey edges of letters make the files smaller than coloured ones.
+  browser = await chromium.launch({ ...program, args: ['--disable-lcd-text'] });
+  for (const { locale, ending } of LANGUAGES) {
+    const page = await browser.newPage({ locale, colorScheme: 'light' });
     await page.goto(`${world.url}/admin/login`);
     await page.locator('input[name=name]').fill('demo');
     await page.locator('input[name=password]').fill(world.userPassword);
     await page.locator('button').click();
+    await page.waitForURL(/console/);
+    windows.push({ page, ending });
+  }
+}
+
+async function take(name, path, height = WINDOW.height) {
+  for (const { page, ending } of windows) {
+    await page.setViewportSize({ ...WINDOW, height });
     await page.goto(`${world.url}/console${path}`, { waitUntil: 'networkidle' });
     // Not with waitForFunction: the page's security policy forbids to evaluate text.
     await page.locator('h1').first().waitFor();
     await page.locator('.ant-skeleton-active').first().waitFor({ state: 'detached' });
-    await page.evaluate('document.fonts.ready');
-    await page.screenshot({ path: join(IMAGES, file), animations: 'disabled' });
-    await context.close();
-    console.log(`docs/images/${file}`);
+    await page.evaluate('scrollTo(0, 0); document.fonts.ready');
+    await page.screenshot({ path: join(IMAGES, `${name}${ending}`), animations: 'disabled' });
+    console.log(`docs/images/${name}${ending}`);
   }
-  await browser.close();
 }
