@@ -14,6 +14,7 @@ COPY bin bin
 COPY queues queues
 COPY src src
 COPY console console
+COPY docs docs
 RUN node bin/build-console.mjs
 
 FROM node:24-slim

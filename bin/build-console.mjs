@@ -15,6 +15,10 @@ const SOURCES = [
   'console/vite.config.ts',
   'console/public/**/*',
   'console/src/**/*.{ts,tsx,css}',
+  // The manual.
+  'docs/clerks/*.md',
+  'docs/glossary.md',
+  'docs/images/*.png',
   // Sources of the OpenAPI document.
   'src/api/**/*.ts',
   'src/control/**/*.ts',

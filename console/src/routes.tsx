@@ -174,6 +174,10 @@ export const router = createBrowserRouter(
           path: 'account',
           lazy: async () => ({ Component: (await import('./users/account-page.tsx')).AccountPage }),
         },
+        {
+          path: 'manual/*',
+          lazy: async () => ({ Component: (await import('./manual/manual-page.tsx')).ManualPage }),
+        },
         { path: '*', element: <NotFoundPage /> },
       ],
     },

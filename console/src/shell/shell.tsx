@@ -1,4 +1,4 @@
-/** The frame around every page: navigation, search box, language, light or dark theme, sign-out. */
+/** The frame around every page: navigation, search box, manual, language, light or dark theme, sign-out. */
 import {
   AccountBookOutlined,
   AlertOutlined,
@@ -25,6 +25,7 @@ import { Button, Flex, Tooltip } from 'antd';
 import type { ReactNode } from 'react';
 import { Link, NavLink, Outlet } from 'react-router';
 import type { UserRole } from '../api/client.ts';
+import { ManualLink } from '../manual/manual-link.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import type { Texts } from '../texts/zh.ts';
 import { useMe } from '../use-has-role.ts';
@@ -108,6 +109,7 @@ function Preferences() {
   const dark = colours.mode === 'dark';
   return (
     <Flex gap={4}>
+      <ManualLink />
       <Button type="text" icon={<GlobalOutlined />} onClick={() => choose(language === 'zh' ? 'en' : 'zh')}>
         {texts.shell.otherLanguage}
       </Button>

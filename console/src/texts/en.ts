@@ -36,6 +36,8 @@ export const en: Texts = {
     bulkActions: 'Bulk actions',
     ownStations: 'Our stations',
     partners: 'Partners',
+    manual: 'Manual',
+    contents: 'Contents',
     signOut: 'Sign out',
     navigation: 'Main navigation',
     skipToContent: 'Skip to content',

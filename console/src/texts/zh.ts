@@ -38,6 +38,8 @@ export const zh = {
     bulkActions: '批量操作',
     ownStations: '我方电站',
     partners: '合作方',
+    manual: '手册',
+    contents: '目录',
     signOut: '退出',
     navigation: '主导航',
     skipToContent: '跳到正文',

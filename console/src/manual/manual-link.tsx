@@ -1,0 +1,28 @@
+/** Opens the page of the manual that explains the current page, in a new tab, so that no input is lost. */
+import { QuestionCircleOutlined } from '@ant-design/icons';
+import { Link, useLocation } from 'react-router';
+import { useTexts } from '../texts/language.ts';
+
+/** For each page in docs/clerks/, the first parts of the addresses that it explains. Others lead to the contents. */
+const EXPLAINS: Readonly<Record<string, readonly string[]>> = {
+  'first-month': ['partners', 'own-stations', 'station-mappings', 'project-companies', 'earlier-payments'],
+  'each-month': ['today', 'pushes', 'missing', 'project-company-months'],
+  verify: ['bills', 'differences', 'bulk-actions'],
+  pay: ['pay', 'payment-orders', 'payment-sessions', 'double-payment-approvals'],
+  returns: ['unmatched-results'],
+  overpayments: ['overpayments', 'overpayment-settlements'],
+  statement: ['statements'],
+  rent: ['stations'],
+  files: ['imports'],
+};
+
+export function ManualLink() {
+  const { shell } = useTexts();
+  const [, address = ''] = useLocation().pathname.split('/');
+  const page = Object.keys(EXPLAINS).find((name) => EXPLAINS[name]!.includes(address)) ?? '';
+  return (
+    <Link to={`/manual/${page}`} target="_blank" className="account">
+      <QuestionCircleOutlined aria-hidden /> <span>{shell.manual}</span>
+    </Link>
+  );
+}
