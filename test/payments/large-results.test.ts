@@ -107,15 +107,13 @@ describe('payments: the list and the results of a large order', () => {
       takePaymentResults(store, { paymentOrderId, paymentOrderVersionId: versionId, results }, BANK);
     for (let from = 0; from < BILLS; from += STEP)
       await report(
-        ids
-          .slice(from, from + STEP)
-          .map((orderBillId) => ({
-            eventId: `paid-${orderBillId}`,
-            outcome: 'PAID',
-            orderBillId,
-            amount: '100.00',
-            paidTime,
-          })),
+        ids.slice(from, from + STEP).map((orderBillId) => ({
+          eventId: `paid-${orderBillId}`,
+          outcome: 'PAID',
+          orderBillId,
+          amount: '100.00',
+          paidTime,
+        })),
       );
 
     const before = await countRowsRead(store);

@@ -397,6 +397,18 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await waiting()).to.deep.equal(['PAID 110.00 OTHER_VERSION']);
   });
 
+  it('RES-3 a later order that has the month already shows the result', async () => {
+    await voidOrder();
+    const next = await publish();
+    const ordersOf = async ({ orderId }: OpenSubmit) =>
+      (
+        await world.plane.ask('GET', `/unmatched-results?status=OPEN&inMonthsOfOrder=${orderId}`)
+      ).body.items.map(({ paymentOrderId }) => paymentOrderId);
+    expect(await ordersOf(next)).to.deep.equal([]);
+    await send(paid());
+    expect([await ordersOf(next), await ordersOf(submit)]).to.deep.equal([[submit.orderId], []]);
+  });
+
   it('RES-2 a dismissed payment without a time does not hide a later one that has a time', async () => {
     await voidOrder();
     const mistaken = [line(0, '110.00,成功,,')];

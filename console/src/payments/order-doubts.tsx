@@ -1,6 +1,6 @@
 /** Warnings on an order's page: results that wait for a clerk, and bills that may have been paid before (RES-5). */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { Alert } from 'antd';
+import { Alert, Skeleton } from 'antd';
 import {
   type DoubtfulBill,
   listDoubtfulBillsInfiniteOptions,
@@ -21,7 +21,12 @@ export function OrderDoubts({ order }: { order: PaymentOrderDetail }) {
   return (
     <>
       <OpenResults paymentOrderId={order.id} />
-      {order.orderStatus === 'OPEN' ? <DoubtfulBills paymentOrderId={order.id} /> : null}
+      {order.orderStatus === 'OPEN' ? (
+        <>
+          <ResultsOfOtherOrders paymentOrderId={order.id} />
+          <DoubtfulBills paymentOrderId={order.id} />
+        </>
+      ) : null}
     </>
   );
 }
@@ -36,6 +41,17 @@ function OpenResults({ paymentOrderId }: { paymentOrderId: string }) {
   return <Alert type="warning" showIcon title={words.openOfOrder} action={action} />;
 }
 
+function ResultsOfOtherOrders({ paymentOrderId }: { paymentOrderId: string }) {
+  const { unmatched: words } = useTexts();
+  const { data } = useQuery(
+    listUnmatchedResultsOptions({ query: { inMonthsOfOrder: paymentOrderId, status: 'OPEN', limit: 1 } }),
+  );
+  const result = data?.items[0];
+  if (result === undefined) return null;
+  const action = <LinkButton to={unmatchedResultsPath(result.paymentOrderId)}>{words.handle}</LinkButton>;
+  return <Alert type="warning" showIcon title={words.openOfOtherOrder(result.orderNo)} action={action} />;
+}
+
 function useDoubtfulBills(paymentOrderId: string) {
   const path = { id: paymentOrderId };
   return useInfiniteQuery({
@@ -48,8 +64,19 @@ function useDoubtfulBills(paymentOrderId: string) {
 /** For the auditor's dialog, which covers the table. */
 export function DoubtfulBillsHint({ paymentOrderId }: { paymentOrderId: string }) {
   const { doubtful: words } = useTexts().unmatched;
-  const { data } = useDoubtfulBills(paymentOrderId);
-  return data?.pages[0]?.items.length ? <Alert type="warning" showIcon title={words.inAudit} /> : null;
+  const { data, error, refetch } = useDoubtfulBills(paymentOrderId);
+  if (data === undefined)
+    return error ? (
+      <LoadingFailed error={error} retry={() => refetch()} />
+    ) : (
+      <Skeleton active paragraph={false} />
+    );
+  return (
+    <>
+      <ResultsOfOtherOrders paymentOrderId={paymentOrderId} />
+      {data.pages[0]?.items.length ? <Alert type="warning" showIcon title={words.inAudit} /> : null}
+    </>
+  );
 }
 
 function DoubtfulBills({ paymentOrderId }: { paymentOrderId: string }) {

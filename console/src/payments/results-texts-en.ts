@@ -41,6 +41,8 @@ export const unmatched: typeof zh.unmatched = {
   decided: (count) => `${counted(count, 'result')} decided`,
   notDecided: (count) => `${counted(count, 'result')} could not be decided`,
   counted: (count, message) => `${counted(count, 'result')}: ${message}`,
+  openOfOtherOrder: (orderNo) =>
+    `The bank has reported a result in payment order ${orderNo} for a month of this order. Decide it first, or the month may be paid twice.`,
   openOfOrder: 'This payment order has open unmatched results.',
   handle: 'Decide them',
   keptRows: (rows) =>

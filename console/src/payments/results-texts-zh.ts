@@ -37,6 +37,8 @@ export const unmatched = {
   decided: (count: string) => `已处理 ${count} 条`,
   notDecided: (count: string) => `${count} 条未能处理`,
   counted: (count: string, message: string) => `${count} 条：${message}`,
+  openOfOtherOrder: (orderNo: string) =>
+    `本付款单中的账期在付款单 ${orderNo} 中有待处理的付款结果。请先处理，否则可能重复付款。`,
   openOfOrder: '这张付款单有不符的付款结果待处理。',
   handle: '去处理',
   keptRows: (rows: string) => `有 ${rows} 行与账面不符，确认导入后保留在“不符的付款结果”中，等待处理。`,

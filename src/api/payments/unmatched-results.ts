@@ -31,11 +31,9 @@ const unmatchedResult = namedSchema(
       billYearMonth: month.nullable(),
       paymentOrderId: id,
       orderNo: text,
-      orderBillId: id
-        .nullable()
-        .meta({
-          description: 'Null: the bill is unknown, or the payment of a reversal has not been reported.',
-        }),
+      orderBillId: id.nullable().meta({
+        description: 'Null: the bill is unknown, or the payment of a reversal has not been reported.',
+      }),
       namedAs: text.nullable().meta({ description: 'How a payment named its unknown bill; otherwise null.' }),
       billAmount: money.nullable(),
       paidAmount: money.meta({ description: 'The amount that is booked for this order bill now.' }),
@@ -67,6 +65,7 @@ const listResults = list('GET /unmatched-results', {
     status: filter.oneOf(UNMATCHED_STATUSES, 'Only results in this status.'),
     partnerOrgId: filter.partnerOrgId,
     paymentOrderId: filter.id('Only results that were reported for this payment order.'),
+    inMonthsOfOrder: filter.id('Only results of other orders for a station and month that this order pays.'),
     billYearMonth: filter.billYearMonth,
     stationSelection: filter.stationSelection,
   },

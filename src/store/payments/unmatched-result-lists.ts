@@ -1,7 +1,7 @@
 /** Lists of unmatched results for people (RES-3). */
 import type { UnmatchedStatus } from '../../domain/payments/unmatched-result.ts';
 import type { Db } from '../db.ts';
-import { OrderBill, PaymentOrderTable } from '../entities/payment.ts';
+import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../entities/payment.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { wanted } from '../ledger/bill-page.ts';
@@ -14,6 +14,8 @@ import { paidFor } from './payment-facts.ts';
 
 const itsBill = outerAlias(OrderBill, 'its_bill');
 const order = alias(PaymentOrderTable, 'o');
+const version = alias(PaymentOrderVersionTable, 'v');
+const held = alias(OrderBill, 'held');
 const unmatched = alias(UnmatchedResult, 'u');
 
 /** Null: any. */
@@ -21,17 +23,19 @@ export interface UnmatchedFilter {
   readonly status: UnmatchedStatus | null;
   readonly partnerOrgId: string | null;
   readonly paymentOrderId: string | null;
+  readonly inMonthsOfOrder: string | null;
   readonly billYearMonth: string | null;
   readonly stationSelection: string | null;
 }
 
 /** Newest first. */
 export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page: IdPageRequest) {
-  const { status, partnerOrgId, paymentOrderId, billYearMonth, stationSelection } = filter;
+  const { status, partnerOrgId, paymentOrderId, inMonthsOfOrder, billYearMonth, stationSelection } = filter;
   const filters = [
     status === null ? null : sql`${unmatched.status} = ${status}`,
     partnerOrgId === null ? null : sql`${unmatched.partnerOrgId} = ${partnerOrgId}`,
     paymentOrderId === null ? null : sql`${unmatched.paymentOrderId} = ${paymentOrderId}`,
+    inMonthsOfOrder === null ? null : isForMonthOf(inMonthsOfOrder),
     billYearMonth === null ? null : sql`${unmatched.billYearMonth} = ${billYearMonth}`,
     stationSelection === null ? null : isOfStations(unmatched, stationSelection),
   ];
@@ -59,6 +63,16 @@ export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page
     decidedTime: instantOrNull(row.decidedTime),
   }));
   return { items, nextCursor };
+}
+
+/** The result was reported for another order, and this order's published version has the same station and month. */
+function isForMonthOf(orderId: string): Statement {
+  return sql`${unmatched.paymentOrderId} <> ${orderId} AND (SELECT COUNT(*) FROM ${order}
+      STRAIGHT_JOIN ${version} FORCE INDEX (uk_order_version)
+         ON ${version.paymentOrderId} = ${order.id} AND ${version.targetDataVersion} = ${order.currentPublishVersion}
+      STRAIGHT_JOIN ${held} FORCE INDEX (uk_order_bill) ON ${held.paymentOrderVersionId} = ${version.id}
+      WHERE ${order.id} = ${orderId} AND ${held.platformStationId} = ${unmatched.platformStationId}
+        AND ${held.billYearMonth} = ${unmatched.billYearMonth}) > 0`;
 }
 
 export function isOfStations(
