@@ -7,6 +7,7 @@
  * `{ requestparams: { stations: [{ platformStationId, bills: [{ billYearMonth }] }] } }`
  */
 
+import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
@@ -36,6 +37,13 @@ export function isPlatformChange(key: KeyColumns, statuses: readonly number[]): 
         AND ${task.status} IN (${statuses})
         AND ${task.partnerOrgId} = ${key.partner}
         AND JSON_CONTAINS(${task.taskData}, ${stationMonth}, '$.requestparams.stations'))`;
+}
+
+/** Usually no such task was ever cancelled, and then no bill needs to be read to find those that it names. */
+export async function hasCancelledPlatformChange(db: Pick<Db, 'maybeOne'>): Promise<boolean> {
+  const found = await db.maybeOne(sql`SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
+      WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff' AND ${task.status} = ${TaskStatus.CANCELLED} LIMIT 1`);
+  return found !== null;
 }
 
 /** Returns those of these stations and months for which a change is due, as `platform station/month`. */

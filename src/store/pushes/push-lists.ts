@@ -49,13 +49,13 @@ const STATE = narrowed<{ state: PushState }>(
     ${AS.unknown('state')}`,
 );
 /**
- * Whether all bills of the push are `STALE`: they were not written, because newer data was already stored. The first
- * bill is checked separately, so that MySQL usually need not read the others.
+ * Whether all bills of the push are `STALE`: they were not written, because newer data was already stored. One
+ * bill is checked separately, so that MySQL usually need not read the others. With an ORDER BY, it may sort them all.
  */
 const IS_STALE = sql`
-  (SELECT ${place.place} FROM ${place} WHERE ${place.pushId} = ${push.pushId} ORDER BY ${place.rowNo}
+  (SELECT ${place.place} FROM ${place} FORCE INDEX (PRIMARY) WHERE ${place.pushId} = ${push.pushId}
     LIMIT 1) = ${Place.STALE}
-  AND NOT EXISTS (SELECT 1 FROM ${place}
+  AND NOT EXISTS (SELECT 1 FROM ${place} FORCE INDEX (PRIMARY)
                    WHERE ${place.pushId} = ${push.pushId} AND ${place.place} <> ${Place.STALE})
                        ${AS.numberOrNull('isStale')}`;
 /** The exceptions of a completion include the refused rows. Before the first completion, only these are known. */

@@ -6,10 +6,20 @@ import { TaskStatus } from '../../../domain/tasks/task-status.ts';
 import { IncomeDifference } from '../../../store/entities/difference.ts';
 import { PlatformBill } from '../../../store/entities/income.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
-import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
+import {
+  FINDINGS_LIMIT,
+  type FoundRow,
+  foundOf,
+  type Reader,
+  TOTAL_COUNT,
+} from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { PLATFORM_BILLS } from '../../../store/inspection/scan-keys.ts';
-import { isPlatformChange, isPlatformChangeDue } from '../../../store/ledger/platform-changes.ts';
+import {
+  hasCancelledPlatformChange,
+  isPlatformChange,
+  isPlatformChangeDue,
+} from '../../../store/ledger/platform-changes.ts';
 import { alias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
@@ -43,7 +53,10 @@ export const platformBillGivenUp: InvariantRule = {
     },
     advice: { en: 'Save our own bill again, or delete it.', zh: '重新保存这张我方账单，或将其删除。' },
   },
-  find: (reader) => findInRanges(reader, PLATFORM_BILLS, listPlatformBillsGivenUp),
+  find: async (reader) =>
+    (await hasCancelledPlatformChange(reader))
+      ? findInRanges(reader, PLATFORM_BILLS, listPlatformBillsGivenUp)
+      : foundOf([]),
 };
 
 /**
