@@ -2,6 +2,7 @@
  * A company's month through the operators' API, from its files to the bank's results: one upload of each file, one
  * verification, one payment order. The benchmark and `test/growth/` run these steps, and measure each in their own way.
  */
+import { countDueMonths } from '../src/actions/overview/jobs/count-months.ts';
 import type { ImportView } from '../src/api/imports/import-view.ts';
 import { amount } from '../src/domain/money.ts';
 import type { Db } from '../src/store/db.ts';
@@ -45,6 +46,11 @@ export async function addStations({ api, db, roofs }: Company, watcher: Watcher)
 export async function runMonth(company: Company, month: string, watcher: Watcher): Promise<void> {
   const { api, db, roofs } = company;
   const step = stepsOf(db, watcher);
+  const pagesWithToday = async (after: string, paths: readonly string[]) => {
+    // The job that does this in production is turned off, so that it falls into no step.
+    await countDueMonths(db);
+    await watcher.pages(after, paths);
+  };
   const [ownBills, bills] = [ownBillsFile(roofs, month), billsFile(roofs, month)];
 
   await step('our own bills', () => importFile(api, `kind=own-bills&partner=${partnerOrgId}`, ownBills));
@@ -52,7 +58,7 @@ export async function runMonth(company: Company, month: string, watcher: Watcher
     checkFile(api, `kind=bills&partner=${partnerOrgId}`, bills),
   );
   const pushId = await step(PUSH_STEP, () => push(company, importId));
-  await watcher.pages(PUSH_STEP, [
+  await pagesWithToday(PUSH_STEP, [
     ...importPages(importId),
     ...pushPages(pushId),
     ...billPages(partnerOrgId, month),
@@ -70,7 +76,7 @@ export async function runMonth(company: Company, month: string, watcher: Watcher
   const results = resultsFile(paymentList);
   await step('results', () => importFile(api, `kind=results&order=${order.paymentOrderId}`, results));
   await checkMoney(company, month, order);
-  await watcher.pages('results', [
+  await pagesWithToday('results', [
     ...orderPages(order.paymentOrderId),
     ...billPages(partnerOrgId, month),
     ...otherPages(partnerOrgId, month),

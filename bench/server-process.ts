@@ -3,7 +3,13 @@ import { readConfig } from '../config/config.ts';
 import { startRooftally } from '../src/main.ts';
 
 /** These jobs run rarely and read much, so they would fall into one step or another by chance. */
-export const RARE_JOBS = ['inspect', 'ask-pre-rent-checks', 'remove-old-rows', 'read the month in yuan'];
+export const RARE_JOBS = [
+  'inspect',
+  'ask-pre-rent-checks',
+  'remove-old-rows',
+  'read the month in yuan',
+  'count-months',
+];
 
 export interface Usage {
   readonly processorMs: number;

@@ -27,6 +27,7 @@ const SLOW_FILES = [
   'test/faults/outages.test.ts',
   'test/imports/first-month.test.ts',
   'test/console/payments.test.ts',
+  'test/growth/rows-read.test.ts',
   'test/payments/bank.property.test.ts',
   'test/console/viewer.test.ts',
   'test/payments/overpayments-in-console.test.ts',

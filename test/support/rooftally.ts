@@ -36,6 +36,8 @@ export interface TestSystem {
 
 export interface TestSystemOptions {
   readonly roles?: readonly Role[];
+  /** Names of scheduler jobs that do not run. */
+  readonly skippedJobs?: readonly string[];
   /** Other servers than those of the test run. */
   readonly stack?: { readonly databaseUrl: string; readonly redisUrl: string };
   /** Environment variables of config/config.ts. */
@@ -43,7 +45,7 @@ export interface TestSystemOptions {
 }
 
 export async function startTestSystem(options: TestSystemOptions = {}): Promise<TestSystem> {
-  const { stack } = options;
+  const { stack, skippedJobs = [] } = options;
   const database = await openTestStore({}, stack === undefined ? {} : { serverUrl: stack.databaseUrl });
   const environment = {
     DATABASE_URL: database.databaseUrl,
@@ -61,7 +63,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
   };
   const config: Config = readConfig(environment);
   const roles = options.roles ?? ['api', 'worker', 'scheduler'];
-  let running: Running = await startRooftally({ config, roles });
+  let running: Running = await startRooftally({ config, roles, skippedJobs });
   return {
     store: database.store,
     database,
@@ -72,7 +74,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
     restart: async (meanwhile) => {
       await running.stop();
       await meanwhile();
-      running = await startRooftally({ config, roles });
+      running = await startRooftally({ config, roles, skippedJobs });
     },
     stop: async () => {
       await running.stop();
