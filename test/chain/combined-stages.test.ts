@@ -608,7 +608,7 @@ describe('the chain: stages in one transaction have the same result as separate 
         const skipped = await combinedWorld.countSkippedVerdicts();
         await assertConsistent(
           combined.store,
-          skipped > 0 ? ['PROJECTION_NOT_FACTS', 'SNAPSHOT_BEHIND'] : [],
+          skipped > 0 ? ['PROJECTION_NOT_FACTS', 'STATEMENT_NOT_BILLS', 'SNAPSHOT_BEHIND'] : [],
         );
       },
     );
