@@ -116,7 +116,7 @@ describe('loading the example', () => {
       order: null,
       fileName,
       content: [readFileSync(join(EXAMPLES_FOLDER, 'files', fileName))],
-      importer: { name: 'test', isProgram: true },
+      importer: { name: 'test', isAdminToken: true },
     });
     const { groups } = (await showImport(database.store, importId))!;
     expect(groups.map(({ outcome, rows }) => [outcome, rows])).to.deep.equal([['CREATED', 20]]);

@@ -124,7 +124,7 @@ describe('payment: results of audits', () => {
         unqualifiedBills: [{ orderBillId: orderBills[0]!, reason: 'wrong roof' }],
         reason: null,
       },
-      { name: 'admin-token', isProgram: true },
+      { name: 'admin-token', isAdminToken: true },
     );
     expect([...locked]).to.deep.equal(tables);
   });

@@ -56,7 +56,7 @@ describe('earlier payments', () => {
   const contextOf = (partnerOrgId: string | null) => ({
     partnerOrgId,
     paymentOrderId: null,
-    importer: { name: 'Lin', isProgram: false },
+    importer: { name: 'Lin', isAdminToken: false },
     importId: '1',
     fileDigest: '0'.repeat(64),
     statements: {},

@@ -341,7 +341,7 @@ describe('payment: two operations at the same time', () => {
       });
       await steps(2);
       const first = await stopCommand(world.store, (store) =>
-        handOverOrder(store, submit.orderId, 'wang', { name: 'test', isProgram: true }),
+        handOverOrder(store, submit.orderId, 'wang', { name: 'test', isAdminToken: true }),
       );
       await inOrder(first, () => world.turn('payment-submit', roofs.partnerOrgId));
       expect(await stateOf(world.store, revise)).to.deep.include({

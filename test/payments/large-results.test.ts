@@ -24,7 +24,7 @@ import { Locks, OrderBills } from '../support/tables.ts';
 const BILLS = sizeOf({ short: 2_000, full: 20_000 });
 const STEP = 500;
 const MEASURED_STEP = 10;
-const BANK = { name: 'bank', isProgram: true };
+const BANK = { name: 'bank', isAdminToken: true };
 
 describe('payments: the list and the results of a large order', () => {
   let world: Payments;

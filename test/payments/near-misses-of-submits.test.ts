@@ -166,7 +166,7 @@ describe('payment: rows that miss one condition', () => {
 
   /** Each test has a new order whose version 2 is published, but has no bills and no audit result yet. */
   describe('results for the second version of an order', () => {
-    const BANK = { name: 'bank', isProgram: true };
+    const BANK = { name: 'bank', isAdminToken: true };
     let submit: MadeSubmit;
     beforeEach(async () => {
       submit = await makeRevise(world.store, {
@@ -238,7 +238,7 @@ describe('payment: rows that miss one condition', () => {
     const voidIt = () => voidOrder(world.store, submit.orderId, { actor: 'Lin', reason: null });
 
     it('PAY-12 a person cannot record a failed payment before the approval either', async () => {
-      expect(await record(await makeFailure(), { name: 'Lin', isProgram: false })).to.equal(
+      expect(await record(await makeFailure(), { name: 'Lin', isAdminToken: false })).to.equal(
         'AUDIT_NOT_APPROVED',
       );
     });

@@ -752,7 +752,7 @@ describe('payment: rows that miss one condition', () => {
       }));
 
     it('PAY-12 a person records payments only after an approval, and may audit an order after submitting another', async () => {
-      const person = { name: 'Lin', isProgram: false };
+      const person = { name: 'Lin', isAdminToken: false };
       await expectFound(
         isAllowed(async (tx) => requireApproved(await orderOf(tx), person)),
         {

@@ -74,7 +74,7 @@ describe('payments: the import of payment results', () => {
       importId: '1',
       partnerOrgId: roofs.partnerOrgId,
       paymentOrderId: submit.orderId,
-      importer: { name: 'bank', isProgram: true },
+      importer: { name: 'bank', isAdminToken: true },
       fileDigest: createHash('sha256').update(bytes).digest('hex'),
       statements,
       reason: null,
@@ -293,7 +293,7 @@ describe('payments: the import of payment results', () => {
     const subject = {
       partnerOrgId: roofs.partnerOrgId,
       paymentOrderId: submit.orderId,
-      importer: { name: 'Lin', isProgram: false },
+      importer: { name: 'Lin', isAdminToken: false },
     };
     expect(await resultsImport.admit!(world.store, subject).catch(({ code }) => code)).to.equal(
       'AUDIT_NOT_APPROVED',

@@ -61,7 +61,7 @@ describe('importing a partner’s bills', () => {
     const context: ImportContext = {
       partnerOrgId: partner.partnerOrgId,
       paymentOrderId: null,
-      importer: { name: 'Lin', isProgram: false },
+      importer: { name: 'Lin', isAdminToken: false },
       importId: String(++lastImportId),
       fileDigest: '',
       statements: {},

@@ -45,7 +45,7 @@ describe('stations: kinds of import', () => {
       importId: '1',
       partnerOrgId,
       paymentOrderId: null,
-      importer: { name: 'Lin', isProgram: false },
+      importer: { name: 'Lin', isAdminToken: false },
       fileDigest: '',
       statements: {},
       reason: 'First month',

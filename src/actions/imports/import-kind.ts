@@ -19,7 +19,7 @@ export interface Importer {
   /** The name in the audit. */
   readonly name: string;
   /** True for the admin token. */
-  readonly isProgram: boolean;
+  readonly isAdminToken: boolean;
 }
 
 /** The partner or payment order of an import, and its importer. */

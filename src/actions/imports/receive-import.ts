@@ -37,7 +37,7 @@ export async function receiveImport(store: Store, upload: Upload): Promise<strin
     paymentOrderId: subject.paymentOrderId,
     fileName: upload.fileName?.slice(-FILE_NAME_LENGTH_MAX).toWellFormed() ?? null,
     createdBy: upload.importer.name,
-    isProgram: upload.importer.isProgram ? 1 : 0,
+    isAdminToken: upload.importer.isAdminToken ? 1 : 0,
   });
   try {
     await recordFile(store, importId, await keepFile(store, importId, upload.content));

@@ -121,7 +121,7 @@ export async function startWith(
     if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
     await startIfChecked(tx, importId, {
       startedBy: importer.name,
-      isProgram: importer.isProgram ? 1 : 0,
+      isAdminToken: importer.isAdminToken ? 1 : 0,
       reason,
     });
     await arrange(tx, stored);

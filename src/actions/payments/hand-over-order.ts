@@ -27,7 +27,7 @@ export async function handOverOrder(
     const order = await lockOrder(tx, orderId);
     if (order === null) throw noSuchOrder(orderId);
     requireOpenOrder(order);
-    const creatorUserId = requester.isProgram ? receiver : await getActiveClerk(tx, receiver);
+    const creatorUserId = requester.isAdminToken ? receiver : await getActiveClerk(tx, receiver);
     const before = { creatorUserId: order.createUserId };
     // The transaction saves the changes of a locked entity by itself.
     order.createUserId = creatorUserId;

@@ -14,12 +14,12 @@ import { refuse } from './refusals.ts';
 export interface Requester {
   readonly name: string;
   /** Sends the admin token with each request. False for a program token. */
-  readonly isProgram: boolean;
+  readonly isAdminToken: boolean;
 }
 
 /** @throws RefusedError `SECOND_PERSON_REQUIRED` */
 export async function requireSecondPerson(db: Db, order: OrderRow, requester: Requester): Promise<void> {
-  if (requester.isProgram) return;
+  if (requester.isAdminToken) return;
   const submitters = await listSubmitters(db, order.id);
   if (!submitters.some((name) => isSamePerson(name, requester.name))) return;
   throw new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
@@ -36,7 +36,7 @@ export function requireApproved(order: OrderRow, requester: Requester): void {
 
 /** Null if the requester may record payment results of the order. */
 export function refuseUnapproved(order: OrderRow, requester: Requester): RefusedError | null {
-  if (requester.isProgram || order.auditStatus === 'APPROVED') return null;
+  if (requester.isAdminToken || order.auditStatus === 'APPROVED') return null;
   return refuse('AUDIT_NOT_APPROVED', {
     en: `Payment order ${order.orderNo} has not passed its audit. Record payment results after another clerk has approved it.`,
     zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后录入付款结果。`,

@@ -177,7 +177,7 @@ async function check(tx: Transaction, terms: Terms, step: SettlementStep): Promi
 }
 
 function requireOtherPerson({ requestedBy }: StoredSettlement, approver: Requester): void {
-  if (!approver.isProgram && !isSamePerson(requestedBy, approver.name)) return;
+  if (!approver.isAdminToken && !isSamePerson(requestedBy, approver.name)) return;
   throw new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
     en: `${requestedBy} asked for this settlement. Another clerk must sign in and approve it.`,
     zh: `此项处理由 ${requestedBy} 申请，须由另一位财务人员登录后批准。`,

@@ -23,7 +23,7 @@ import { findSignedIn, type Operator } from './signed-in.ts';
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 /** The token consists of printable ASCII characters without spaces. */
 const BEARER_TOKEN = /^Bearer +([\x21-\x7e]{1,512})$/i;
-export const PROGRAM: Operator = { name: 'admin-token', roles: USER_ROLES, userId: null, isProgram: true };
+export const PROGRAM: Operator = { name: 'admin-token', roles: USER_ROLES, userId: null, isAdminToken: true };
 const operatorsByRequest = new WeakMap<object, Operator>();
 
 export interface Authentication {
@@ -76,7 +76,7 @@ async function authenticateByToken(
     if (found === null || stateOfToken(found) !== 'VALID')
       throw wrongTokens.refuse(request, invalidProgramToken());
     const { roles, userId } = found;
-    return { name: actorOfToken(found), roles, userId, isProgram: false, isProgramToken: true };
+    return { name: actorOfToken(found), roles, userId, isAdminToken: false, isProgramToken: true };
   }
   if (token === null) throw noTokenConfigured();
   throw wrongTokens.refuse(

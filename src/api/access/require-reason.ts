@@ -20,8 +20,8 @@ export const requireReason: RequestHandler = (request, _response, next) => {
  * @throws RefusedError 400
  */
 export function checkReason(request: object, reason: unknown): void {
-  const { isProgram, isProgramToken } = getOperator(request);
-  if (isProgram || isProgramToken) return;
+  const { isAdminToken, isProgramToken } = getOperator(request);
+  if (isAdminToken || isProgramToken) return;
   if (typeof reason === 'string' && !isBlank(reason)) return;
   const detail = {
     en: 'Send a reason. It is kept in the audit with your name.',

@@ -26,7 +26,7 @@ export interface Operator {
   /** Null if the admin token was used. For a program token, its creator. */
   readonly userId: string | null;
   /** True only for a program that sends the admin token. It alone is exempt from the rules about a second person. */
-  readonly isProgram: boolean;
+  readonly isAdminToken: boolean;
   /** True for a program that sends a token with a name (USR-19). */
   readonly isProgramToken?: true;
 }
@@ -37,7 +37,7 @@ export async function findSignedIn(db: Db, keys: SessionKeys, request: Request):
   if (session.kind === 'token') return (await hasUsers(db)) ? null : tokenOperator(session.name);
   const user = await findSessionUser(db, session.secret);
   if (user === null || user.signInNumber !== session.signInNumber) return null;
-  return { name: user.name, roles: user.roles, userId: user.id, isProgram: false };
+  return { name: user.name, roles: user.roles, userId: user.id, isAdminToken: false };
 }
 
 /**
@@ -54,7 +54,7 @@ export function tokenOperator(typed: string): Operator {
     name: typed === '' ? 'console' : `${TOKEN_NAME_PREFIX}${typed}`,
     roles: USER_ROLES,
     userId: null,
-    isProgram: false,
+    isAdminToken: false,
   };
 }
 

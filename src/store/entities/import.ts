@@ -27,8 +27,8 @@ export const FileImport = defineEntity({
     reason: text(500).nullable(),
     kind: text(24).default('mappings'),
     paymentOrderId: id().nullable(),
-    /** 1: the uploader, or after the start the starter, is a program. */
-    isProgram: flag(),
+    /** 1: the uploader, or after the start the starter, sent the admin token. */
+    isAdminToken: flag().fieldName('is_program'),
     fileName: text(255).nullable(),
     /** Null while the file is being received, and for imports from before files were kept. */
     fileBytes: p.integer().nullable(),

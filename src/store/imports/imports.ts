@@ -24,7 +24,7 @@ export interface StoredLayout {
   readonly notes: readonly Text[];
 }
 
-export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isProgram')},
+export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isAdminToken')},
   ${pick(i, 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason', 'endTime', 'pushId')},
   ${pick(i, 'fileName', 'fileBytes', 'fileDigest', 'checkNo', 'isComplete', 'choices', 'layout')},
   ${pick(i, 'ignoredHeadings', 'rowCount', 'progress', 'totals', 'refusal')}`;
@@ -44,13 +44,13 @@ export const IS_SHOWN = sql`(${i.isComplete} = 1 OR ${i.checkNo} > 0)`;
 
 export type NewImport = Pick<
   StoredImport,
-  'kind' | 'partnerOrgId' | 'paymentOrderId' | 'fileName' | 'createdBy' | 'isProgram'
+  'kind' | 'partnerOrgId' | 'paymentOrderId' | 'fileName' | 'createdBy' | 'isAdminToken'
 >;
 
 /** @returns the id of the import, which is not shown yet */
 export function insertImport(db: Db, one: NewImport): Promise<string> {
-  const { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isProgram } = one;
-  const row = { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isProgram, ignoredHeadings: '[]' };
+  const { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isAdminToken } = one;
+  const row = { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isAdminToken, ignoredHeadings: '[]' };
   return db.insert(insertInto(FileImport, row));
 }
 
@@ -132,9 +132,9 @@ export function endCheckIfChecking(
 export function startIfChecked(
   db: Db,
   id: string,
-  start: Pick<StoredImport, 'startedBy' | 'isProgram' | 'reason'>,
+  start: Pick<StoredImport, 'startedBy' | 'isAdminToken' | 'reason'>,
 ): Promise<void> {
-  const set = sql`${imports.startedBy} = ${start.startedBy}, ${imports.isProgram} = ${start.isProgram},
+  const set = sql`${imports.startedBy} = ${start.startedBy}, ${imports.isAdminToken} = ${start.isAdminToken},
     ${imports.reason} = ${start.reason}, ${imports.startTime} = NOW(3)`;
   return changeImport(
     db,
