@@ -17,7 +17,7 @@ import { isoInstant } from '../../src/store/instant.ts';
 import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
 import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
 import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
-import { findListedOrder } from '../../src/store/payments/payment-lists.ts';
+import { findListedOrder } from '../../src/store/payments/session-and-order-lists.ts';
 import {
   countPartnerBills,
   countSessionLocks,

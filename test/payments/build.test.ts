@@ -24,7 +24,7 @@ import {
   SubmitBatchTable,
 } from '../../src/store/entities/payment.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
-import { listOrderVersions } from '../../src/store/payments/payment-lists.ts';
+import { listOrderVersions } from '../../src/store/payments/session-and-order-lists.ts';
 import { listReservableBills } from '../../src/store/payments/reservations.ts';
 import { alias, pick, row, sql } from '../../src/store/statement.ts';
 import { endLease, readTask } from '../support/engine.ts';

@@ -28,7 +28,7 @@ import {
   listOrders,
   listOrderVersions,
   listSessions,
-} from '../../src/store/payments/payment-lists.ts';
+} from '../../src/store/payments/session-and-order-lists.ts';
 import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
 import { sql } from '../../src/store/statement.ts';
 import { callRoute, routeOn } from '../support/call-route.ts';

@@ -31,7 +31,7 @@ import {
   type ListedOrder,
   listOrders,
   listOrderVersions,
-} from '../../store/payments/payment-lists.ts';
+} from '../../store/payments/session-and-order-lists.ts';
 import { findOrder, listSubmitters, listVersions } from '../../store/payments/payment-orders.ts';
 import * as fields from '../body-fields.ts';
 import {
