@@ -5,11 +5,12 @@
 import { AS, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { monthAt } from './company-files.ts';
-import { type Cost, measureCost, readDatabaseBytes, takeCostliestStatements } from './cost.ts';
+import { measureCost, readDatabaseBytes, takeCostliestStatements } from './cost.ts';
 import { addStations, runMonth, type Watcher } from './month.ts';
-import { measurePushSpeed, type PushSpeed } from './push-speed.ts';
+import { measurePushSpeed } from './push-speed.ts';
 import { listRareWork } from './rare-work.ts';
 import { companyEndText, monthEndText, pushSpeedText, stepHeadText, stepText } from './report.ts';
+import type { BenchResult, CompanyResult, MonthResult, PageResult, StepResult } from './results.ts';
 import { type BenchServer, type Servers, withServer } from './server.ts';
 
 export interface BenchOptions extends Servers {
@@ -26,40 +27,6 @@ export interface BenchOptions extends Servers {
   /** Gets each line of the report as soon as it is measured. */
   readonly report: (...lines: readonly string[]) => void;
   readonly log: (line: string) => void;
-}
-
-export interface StepResult {
-  readonly name: string;
-  readonly cost: Cost;
-}
-
-export interface PageResult {
-  readonly path: string;
-  /** The step after which the page was asked. */
-  readonly after: string;
-  readonly cost: Cost;
-}
-
-export interface MonthResult {
-  readonly month: string;
-  readonly steps: readonly StepResult[];
-  readonly pages: readonly PageResult[];
-  readonly addedBytes: number;
-}
-
-export interface CompanyResult {
-  readonly roofs: number;
-  readonly stations: StepResult;
-  readonly months: readonly MonthResult[];
-  readonly rareWork: readonly StepResult[];
-  readonly databaseBytes: number;
-  readonly peakMemoryMb: number;
-}
-
-export interface BenchResult {
-  readonly database: string;
-  readonly pushSpeed: PushSpeed | null;
-  readonly companies: readonly CompanyResult[];
 }
 
 export async function runBench(options: BenchOptions): Promise<BenchResult> {

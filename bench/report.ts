@@ -1,10 +1,10 @@
 /** The benchmark's results as lines of text. Columns have fixed widths, because each line is printed at once. */
 import { grouped } from '../src/cli/figures.ts';
 import { table } from '../src/cli/table.ts';
-import type { BenchResult, CompanyResult, MonthResult, PageResult, StepResult } from './bench.ts';
 import { type Cost, costOf, sumCosts } from './cost.ts';
 import { PUSH_STEP } from './month.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
+import type { BenchResult, CompanyResult, MonthResult, PageResult, StepResult } from './results.ts';
 
 const NAME_WIDTH = 30;
 const COLUMNS = ['seconds', 'Node ms', 'MySQL ms', 'rows read', 'statements', 'commits', 'binlog KB'];

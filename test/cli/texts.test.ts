@@ -1,7 +1,7 @@
 import { expect } from 'chai';
-import type { MonthResult } from '../../bench/bench.ts';
 import { costOf } from '../../bench/cost.ts';
 import { targetsText } from '../../bench/report.ts';
+import type { MonthResult } from '../../bench/results.ts';
 import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
 import { invitation } from '../../examples/demo/invitation.ts';

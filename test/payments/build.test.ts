@@ -24,8 +24,8 @@ import {
   SubmitBatchTable,
 } from '../../src/store/entities/payment.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
-import { listOrderVersions } from '../../src/store/payments/session-and-order-lists.ts';
 import { listReservableBills } from '../../src/store/payments/reservations.ts';
+import { listOrderVersions } from '../../src/store/payments/session-and-order-lists.ts';
 import { alias, pick, row, sql } from '../../src/store/statement.ts';
 import { endLease, readTask } from '../support/engine.ts';
 import { type Columns, changeRow, insertRows, makeBillLock, releaseBillLock } from '../support/factory.ts';

@@ -22,6 +22,7 @@ import { listHeldBackBills } from '../../src/store/payments/double-payment-lists
 import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
 import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
 import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
+import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
 import {
   findListedOrder,
   findListedSession,
@@ -29,7 +30,6 @@ import {
   listOrderVersions,
   listSessions,
 } from '../../src/store/payments/session-and-order-lists.ts';
-import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
 import { sql } from '../../src/store/statement.ts';
 import { callRoute, routeOn } from '../support/call-route.ts';
 import type { Columns } from '../support/factory.ts';

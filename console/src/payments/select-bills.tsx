@@ -217,7 +217,7 @@ function BlockedBills({ session }: { session: PaymentSessionDetail }) {
   const formats = useFormats();
   const select = useSelect(session.id, 'all');
   const path = { id: session.id };
-  // Without such a bill, the list would search the whole selection in vain.
+  // Without such a bill, the list would read the whole selection in vain.
   const hasBlocked = (useCandidateTotals(session.id, {}).data?.blockedChosen ?? 0) > 0;
   const query = useInfiniteQuery({
     ...listPaymentCandidatesInfiniteOptions({ path, query: { chosen: 'true', selectable: 'false' } }),

@@ -26,13 +26,13 @@ import { readOrderDifferences } from '../../store/payments/differing-bills.ts';
 import { type ListedOrderBill, listOrderBills } from '../../store/payments/order-bill-lists.ts';
 import { withCompanyNames } from '../../store/payments/order-companies.ts';
 import { readOrderFigures } from '../../store/payments/order-figures.ts';
+import { findOrder, listSubmitters, listVersions } from '../../store/payments/payment-orders.ts';
 import {
   findListedOrder,
   type ListedOrder,
   listOrders,
   listOrderVersions,
 } from '../../store/payments/session-and-order-lists.ts';
-import { findOrder, listSubmitters, listVersions } from '../../store/payments/payment-orders.ts';
 import * as fields from '../body-fields.ts';
 import {
   billsAndAmount,

@@ -24,7 +24,11 @@ import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { isoTimes } from '../../store/instant.ts';
 import { countSnapshotsToCreate } from '../../store/ledger/missing-snapshots.ts';
-import { findListedSession, type ListedSession, listSessions } from '../../store/payments/session-and-order-lists.ts';
+import {
+  findListedSession,
+  type ListedSession,
+  listSessions,
+} from '../../store/payments/session-and-order-lists.ts';
 import { type ChosenGroup, totalOfChosen } from '../../store/payments/session-bill-lists.ts';
 import { findSession } from '../../store/payments/sessions.ts';
 import { listBatches } from '../../store/payments/submit-batches.ts';

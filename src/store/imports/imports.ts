@@ -50,7 +50,15 @@ export type NewImport = Pick<
 /** @returns the id of the import, which is not shown yet */
 export function insertImport(db: Db, one: NewImport): Promise<string> {
   const { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isAdminToken } = one;
-  const row = { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isAdminToken, ignoredHeadings: '[]' };
+  const row = {
+    kind,
+    partnerOrgId,
+    paymentOrderId,
+    fileName,
+    createdBy,
+    isAdminToken,
+    ignoredHeadings: '[]',
+  };
   return db.insert(insertInto(FileImport, row));
 }
 
