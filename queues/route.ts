@@ -2,8 +2,8 @@
  * The map of the system: the stages in the order in which a bill passes them. Everything that works for all stages
  * (queues, workers, slots, scan, metrics, board) is built from this list.
  *
- * `actor` names the file in `actors/`. `capDefault` is the number of slots of each partner, `claimSizeMax` the size of
- * a batch, and `goesOnAt` lists the stages that may follow in the same transaction. `stage-route.ts` has the details.
+ * `capDefault` is the number of slots of each partner, `claimSizeMax` the size of a batch, and `goesOnAt` lists the
+ * stages that may follow in the same transaction. `stage-route.ts` has the details.
  * Abbreviations such as STA name groups of rules in docs/development/rules/.
  */
 
@@ -22,7 +22,6 @@ export const route: readonly StageRoute[] = [
   /** Writes the account and the bills of a pushed station, and hands them over to the comparison (STA rules). */
   {
     stage: 'bill-station',
-    actor: 'station',
     taskType: 'PARTNER_STATION_BILL',
     capDefault: 4,
     claimSizeMax: 50,
@@ -35,7 +34,6 @@ export const route: readonly StageRoute[] = [
   /** Compares the partner's bills with our own bills, and writes the differences (DIF rules). */
   {
     stage: 'income-diff',
-    actor: 'diff',
     taskType: 'UPDATE_FI_MONTHLY_INCOME_DIFF',
     capDefault: 4,
     claimSizeMax: 1,
@@ -46,7 +44,6 @@ export const route: readonly StageRoute[] = [
   /** Works out what is payable for up to 25 accounts of a partner, and requests their snapshots (ACC rules). */
   {
     stage: 'account-shard',
-    actor: 'account-shard',
     taskType: REFRESH_TASK_TYPE,
     capDefault: 4,
     claimSizeMax: 1,
@@ -59,7 +56,6 @@ export const route: readonly StageRoute[] = [
    */
   {
     stage: 'account-full',
-    actor: 'account-shard',
     taskType: REFRESH_TASK_TYPE,
     capDefault: 1,
     claimSizeMax: 1,
@@ -69,7 +65,6 @@ export const route: readonly StageRoute[] = [
   /** Updates the figures of a platform station from which bills are selected for payment (SNP rules). */
   {
     stage: 'bill-snapshot',
-    actor: 'snapshot',
     taskType: 'RESIDENT_INCOME_PAYMENT_BILL_SNAPSHOT',
     capDefault: 4,
     claimSizeMax: 50,
@@ -82,7 +77,6 @@ export const route: readonly StageRoute[] = [
    */
   {
     stage: 'payment-submit',
-    actor: 'payment-submit',
     taskType: 'RESIDENT_INCOME_PAYMENT_SUBMIT',
     capDefault: 4,
     claimSizeMax: 1,
@@ -96,7 +90,6 @@ export const route: readonly StageRoute[] = [
    */
   {
     stage: 'lock-release',
-    actor: 'lock-release',
     taskType: LOCK_RELEASE_TASK_TYPE,
     capDefault: 4,
     claimSizeMax: 1,
@@ -106,7 +99,6 @@ export const route: readonly StageRoute[] = [
   /** Cancels a session whose revision of an order became invalid, once nothing of it is active any more (SES-1). */
   {
     stage: 'session-cleanup',
-    actor: 'session-cleanup',
     taskType: 'RESIDENT_INCOME_PAYMENT_SESSION_CLEANUP',
     capDefault: 1,
     claimSizeMax: 1,
@@ -119,7 +111,6 @@ export const route: readonly StageRoute[] = [
    */
   {
     stage: 'bulk-action',
-    actor: 'bulk-action',
     taskType: 'BULK_ACTION',
     capDefault: 2,
     claimSizeMax: 1,
@@ -132,7 +123,6 @@ export const route: readonly StageRoute[] = [
    */
   {
     stage: 'mapping-import',
-    actor: 'import',
     taskType: 'STATION_MAPPING_IMPORT',
     capDefault: 1,
     claimSizeMax: 1,
@@ -142,7 +132,6 @@ export const route: readonly StageRoute[] = [
   /** Checks uploaded files, and imports those of all other kinds. A large file leaves slots for small ones (IMP rules). */
   {
     stage: 'import',
-    actor: 'import',
     taskType: 'FILE_IMPORT',
     capDefault: 3,
     claimSizeMax: 1,

@@ -13,17 +13,6 @@ export interface SmallTasks {
 export interface StageRoute {
   /** Also the name of the BullMQ queue. */
   readonly stage: StageName;
-  /** The file in `actors/` that does the work. */
-  readonly actor:
-    | 'station'
-    | 'diff'
-    | 'account-shard'
-    | 'snapshot'
-    | 'payment-submit'
-    | 'lock-release'
-    | 'session-cleanup'
-    | 'bulk-action'
-    | 'import';
   /** Stored in each task's row. Two stages may share a type. */
   readonly taskType: string;
   /** How many slots a partner has at this stage, unless it is configured otherwise (ENG-5). */
