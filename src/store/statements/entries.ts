@@ -91,19 +91,21 @@ export async function listEntriesOfBills(db: Db, diffIds: readonly string[]): Pr
   });
 }
 
-const REPLACE_FIGURES = joined(
-  FIGURES.map((name) => sql`${entry[name]} = VALUES(${entry[name]})`),
-  ', ',
-);
-
 /** The caller holds the guards of the bills' stations, and the period. */
 export async function saveEntries(db: Db, entries: readonly StoredEntry[]): Promise<void> {
   if (entries.length === 0) return;
+  // Reading the values is a large part of the cost, and the bills of a push have only one figure.
+  const used = FIGURES.filter((name) => entries.some(({ figures }) => figures[name] !== ZERO));
   const rows = entries.map(({ figures, ...key }) => ({
     ...key,
-    ...figuresFrom((name) => (figures[name] === ZERO ? null : figures[name])),
+    ...(Object.fromEntries(
+      used.map((name) => [name, figures[name] === ZERO ? null : figures[name]]),
+    ) as object),
   }));
-  await db.change(sql`${insertInto(StatementEntry, rows)} ON DUPLICATE KEY UPDATE ${REPLACE_FIGURES}`);
+  const replaced = FIGURES.map((name) =>
+    used.includes(name) ? sql`${entry[name]} = VALUES(${entry[name]})` : sql`${entry[name]} = NULL`,
+  );
+  await db.change(sql`${insertInto(StatementEntry, rows)} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')}`);
 }
 
 /** Each column is compared by itself, because MySQL uses no index for `(a, b) > (1, 2)`. */
