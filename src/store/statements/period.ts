@@ -17,7 +17,7 @@ export function findPeriod(db: Db): Promise<Period | null> {
 
 /** The open month cannot be closed until the transaction ends. The lock is shared, so bookings do not wait for each other. */
 export function holdPeriod(db: Db): Promise<Period | null> {
-  return db.maybeOne(sql`${SELECT_PERIOD} FOR SHARE`);
+  return db.maybeOne(sql`${SELECT_PERIOD} LOCK IN SHARE MODE`);
 }
 
 export async function insertPeriodIfMissing(db: Db, month: string): Promise<void> {
