@@ -2,10 +2,17 @@
  * The guards of callbacks (EVT-6). Other addresses than that of this file's receiver are given only to pure functions.
  * Every request, and every answer of the resolver, names the receiver, so a broken guard reaches nothing else.
  */
+import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
 import { expect } from 'chai';
 import { callbackNetworks } from '../../config/webhooks.ts';
 import { sealTarget } from '../../src/actions/events/callback-target.ts';
-import { type CallbackSettings, postCallback } from '../../src/actions/events/post-callback.ts';
+import {
+  type CallbackSettings,
+  postCallback,
+  resolveBySystem,
+} from '../../src/actions/events/post-callback.ts';
 import { isAllowedAddress, namesForbiddenAddress } from '../../src/domain/events/address.ts';
 import { retryDelayMs } from '../../src/domain/events/delivery.ts';
 import { type CallbackReceiver, LOOPBACK, refusing, startCallbackReceiver } from './receiver.ts';
@@ -108,6 +115,17 @@ describe('events: the request of a callback', () => {
     expect(await post('localhost', { networks: [LOOPBACK], resolve })).to.equal('HTTP 204');
     expect(await post('localhost', { networks: [], resolve })).to.equal('ADDRESS_NOT_ALLOWED');
     expect({ lookups, connections: receiver.connections }).to.deep.equal({ lookups: 2, connections: 1 });
+  });
+
+  it('EVT-5 a silent name server takes none of the threads that other look-ups need', async () => {
+    const silent = createSocket('udp4').bind(0, '127.0.0.1');
+    await once(silent, 'listening');
+    const probe = new Resolver({ timeout: 20, tries: 1 });
+    probe.setServers([`127.0.0.1:${silent.address().port}`]);
+    // If the system were asked, it would return this address without a query.
+    const outcome = await resolveBySystem('127.0.0.1', probe).catch((error) => error.code);
+    silent.close();
+    expect(outcome).to.equal('ETIMEOUT');
   });
 
   it('EVT-6 a redirect is not followed, and only the status or the code of an error is kept', async () => {

@@ -6,7 +6,7 @@
  * `fetch` does not let its caller check the address that it connects to. It follows no redirect, uses no proxy, and
  * reads nothing but the status of the response.
  */
-import { lookup } from 'node:dns/promises';
+import { lookup, Resolver, TIMEOUT } from 'node:dns/promises';
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
@@ -18,6 +18,8 @@ import type { SecretKey } from '../../store/secret-box.ts';
 import { SEND_TIMEOUT_MS } from '../messages/deliver.ts';
 import { FORMATS, type Request, standardRequest } from '../messages/formats.ts';
 import { openTarget } from './callback-target.ts';
+
+const NAME_SERVER_WAIT_MS = 2_000;
 
 export interface CallbackSettings {
   readonly secretKeys: readonly SecretKey[];
@@ -106,7 +108,19 @@ function checkedLookup({ networks, resolve = resolveBySystem }: CallbackSettings
   };
 }
 
-async function resolveBySystem(host: string): Promise<string[]> {
+/**
+ * The system's look-up cannot be cancelled, and the whole process has two threads for it. So it begins only after the
+ * name server has answered a query that needs no thread (EVT-5).
+ */
+export async function resolveBySystem(
+  host: string,
+  probe = new Resolver({ timeout: NAME_SERVER_WAIT_MS, tries: 2 }),
+): Promise<string[]> {
+  if (host !== 'localhost')
+    await probe.resolve4(host).catch((error) => {
+      // After any other error, the name may still be in the hosts file or under a search domain.
+      if (error.code === TIMEOUT) throw error;
+    });
   return (await lookup(host, { all: true })).map(({ address }) => address);
 }
 
