@@ -37,7 +37,7 @@ export const hasVerification = (db: Db) => hasRow(db, sql`${audit} WHERE ${audit
 export async function hasTwoClerks(db: Db): Promise<boolean> {
   const clerks = await db.many(
     sql`SELECT ${pick(user, 'id')} FROM ${user}
-         WHERE ${user.disabledTime} IS NULL AND 'clerk' MEMBER OF (${user.roles}) LIMIT 2`,
+         WHERE ${user.disabledTime} IS NULL AND JSON_CONTAINS(${user.roles}, '"clerk"') LIMIT 2`,
   );
   return clerks.length === 2;
 }
