@@ -584,6 +584,17 @@ describe('control: platform bills', () => {
   });
 
   describe('the list', () => {
+    it('CON-2 our bills show their project company, and can be chosen by it', async () => {
+      await own.send({ bills: [own.bill(0, JANUARY)] });
+      const path = `/platform-bills?partnerOrgId=${own.partnerOrgId}` as const;
+      const { items } = (await world.plane.ask('GET', path)).body;
+      expect(items[0]!.projectCompanyName).to.be.a('string');
+      const ofCompany = async (id: string | null) =>
+        (await world.plane.ask('GET', `${path}&projectCompanyId=${id}`)).body.items;
+      expect(await ofCompany(items[0]!.projectCompanyId)).to.deep.equal(items);
+      expect(await ofCompany('987654321')).to.deep.equal([]);
+    });
+
     it('DEC-7 our bills are listed by partner, station and month, newest first; deleted ones only on request', async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY), own.bill(0, FEBRUARY)] });
       await own.send({ deletions: [own.deletion(1, JANUARY)] });

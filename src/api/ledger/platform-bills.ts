@@ -37,12 +37,18 @@ import { AMOUNT_COLUMNS, amounts, PAYMENT, paymentFields } from './fields.ts';
 export const listPlatformBillsRoute = list('GET /platform-bills', {
   id: 'listPlatformBills',
   summary: 'List our own bills, newest month first',
-  filters: { ...billFilters, deleted: filter.oneOf(['none', 'all'], 'all: include deleted bills.') },
+  filters: {
+    ...billFilters,
+    projectCompanyId: filter.projectCompanyId,
+    deleted: filter.oneOf(['none', 'all'], 'all: include deleted bills.'),
+  },
   item: namedSchema(
     'PlatformBill',
     z.strictObject({
       id,
       ...stationFields,
+      projectCompanyId: id.nullable(),
+      projectCompanyName: text.nullable(),
       platformAccountId: id,
       billYearMonth: month,
       ...amounts,
@@ -63,6 +69,7 @@ export const listPlatformBillsRoute = list('GET /platform-bills', {
       ...PAYMENT,
       column('deleted', 'Deleted', '已删除'),
       ...LAST_NOTE,
+      'projectCompanyName',
     ],
   },
   async read({ store }, { deleted, ...given }, page) {

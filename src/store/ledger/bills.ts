@@ -259,9 +259,20 @@ const PLATFORM_BILLS = {
     STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
     STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
+  ofCompany: {
+    ofRow: sql`(SELECT ${companyMapping.projectCompanyId} FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
+      WHERE ${companyMapping.partnerOrgId} = ${ownBill.partnerOrgId}
+        AND ${companyMapping.platformStationId} = ${ownBill.smallStationId})`,
+    from: sql`${companyMapping} FORCE INDEX (idx_mapping_company)
+      STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${companyMapping.partnerOrgId}
+       AND ${ownAccount.smallStationId} = ${companyMapping.platformStationId}
+      STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
+    column: companyMapping.projectCompanyId,
+  },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(ownBill, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, ...TIMES)},
            ${ownBill.customerAccountId.as('platformAccountId')}, ${ownBill.smallStationId.as('platformStationId')},
+           ${ITS_COMPANY.id.as('projectCompanyId')}, ${ITS_COMPANY.name.as('projectCompanyName')},
            ${ownBill.delFlag.as('deleted')}, ${stationNames}, ${noteOfPlatformBill.columns}, ${holderColumns}
       FROM ${ownBill} ${joinByPlatformStation(ownBill.partnerOrgId, ownBill.smallStationId)}
            ${joinHolder(ownBill.smallStationId, ownBill.billYearMonth)}
