@@ -433,6 +433,19 @@ describe('payment: the payment list', () => {
       });
     });
 
+  it('RES-8 rows with the same unknown reference are kept apart by their station and month', async () => {
+    await send();
+    const [first] = await references();
+    const names = ['A,2026-01', 'B,2026-01', 'B,2026-02'];
+    const rows = names.map((name) => `RT000000000000,${name},110.00,成功`);
+    for (const _ of [1, 2])
+      await upload(['付款参考号,合作方站号,账期,金额,付款结果', `${first},,,110.00,成功`, ...rows]);
+    const kept = await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${submit.orderId}`);
+    expect(kept.body.items.map((one) => one.namedAs)).to.have.members(
+      names.map((name) => `RT000000000000 ${name.replace(',', ' ')}`),
+    );
+  });
+
   it('LST-6 a reference is found in the bank’s remark, and a mistyped one pays no other bill', async () => {
     await send();
     const [first] = await references();

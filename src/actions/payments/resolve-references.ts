@@ -65,7 +65,8 @@ export async function resolveRows(db: Db, rows: readonly ResultRow[]): Promise<R
   return rows.map((row, at) => {
     const known = found[at]!.flatMap((reference) => lines.get(reference) ?? []);
     const unknown = known.length === 0 ? (row.cells.reference ?? found[at]![0]) : undefined;
-    return resolveRow(unknown === undefined ? row : { ...row, unknownReference: unknown }, known);
+    if (unknown === undefined) return resolveRow(row, known);
+    return resolveRow({ ...row, unknownReference: unknown, monthOfUnknown: row.cells.billYearMonth }, known);
   });
 }
 

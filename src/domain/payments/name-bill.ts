@@ -61,6 +61,8 @@ export function nameBill<Bill extends BillNames>(
 }
 
 const NAME_LENGTH_MAX = 200;
+/** Leaves room for the station and the month. */
+const REFERENCE_LENGTH_MAX = 100;
 
 /**
  * How a row without a bill names it, if the unknown name is the row's only fault; otherwise null (RES-8).
@@ -72,14 +74,15 @@ export function unknownNameOf(
   refusals: readonly RowRefusal[],
 ): string | null {
   const { reference, orderBillId, partnerStationNo, platformStationNo, billYearMonth } = row.cells;
-  const { unknownReference = null } = row;
+  const { unknownReference = null, monthOfUnknown = billYearMonth } = row;
   const isUnknown =
     refusals[0] === why.NO_SUCH_BILL ||
     (unknownReference !== null && refusals.every((one) => one === why.BILL_NOT_NAMED));
   const ownFaults = unknownReference !== null && reference !== null ? 1 : 0;
   if (!isUnknown || claim.refusals.length > ownFaults) return null;
-  const name = unknownReference ?? orderBillId ?? `${partnerStationNo ?? platformStationNo} ${billYearMonth}`;
-  return name.slice(0, NAME_LENGTH_MAX).toWellFormed();
+  const key = unknownReference?.slice(0, REFERENCE_LENGTH_MAX) ?? orderBillId;
+  const parts = [key, partnerStationNo ?? platformStationNo, monthOfUnknown].filter((part) => part !== null);
+  return parts.join(' ').slice(0, NAME_LENGTH_MAX).toWellFormed();
 }
 
 const ORDER_NO = /^RIPO-(\d+-)?\d+$/i;

@@ -31,6 +31,8 @@ export interface ResultRow {
   readonly unread: readonly string[];
   /** A reference that no payment list has. If it stands in its own column, it is also one of the faults. */
   readonly unknownReference?: string;
+  /** The month beside an unknown reference. `cells` may have lost it, so that the row names no other bill. */
+  readonly monthOfUnknown?: string | null;
   /** A fault without a column concerns the whole row. */
   readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
 }
