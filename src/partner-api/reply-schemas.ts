@@ -222,7 +222,9 @@ export const billResultsSchema = z.strictObject({
         .string()
         .regex(/^-?[0-9]+\.[0-9]{2}$/)
         .meta({ description: 'CNY, after returns, reversals, refunds and offsets.' }),
-      paidTime: instant.nullable().meta({ description: 'Of the last payment that was not taken back.' }),
+      paidTime: instant
+        .nullable()
+        .meta({ description: 'Of the last payment or offset that was not taken back.' }),
       returns: z.array(
         z.strictObject({
           amount: money.nullable().meta({ description: 'Null: the payment itself was never recorded.' }),

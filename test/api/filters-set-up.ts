@@ -77,6 +77,7 @@ export function setUpLists(): void {
     const entry = {
       bookedMonth: shanghaiMonth(Date.now()),
       projectCompanyId: '1',
+      wasCounted: 0,
       figures: { ...NO_FIGURES, unverified: '1.00' },
     };
     await saveEntries(

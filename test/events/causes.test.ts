@@ -14,6 +14,7 @@ import {
   type PayableRoofs,
   type Payments,
   type PushedBill,
+  payAll,
   submitAll,
   verify,
 } from '../support/payments.ts';
@@ -185,6 +186,51 @@ describe('events: their causes, and the results of a partner’s bills', () => {
     expect(await reasons()).to.deep.equal([]);
     await reject(roofs.bills.slice(0, 1), {});
     expect(await reasons()).to.deep.equal([null]);
+  });
+
+  it('EVT-1 EVT-9 a corrected internal reason changes nothing for the partner', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 1, verified: false });
+    const partner = await clientOf(roofs);
+    const partnerReason = '租金与合同不符';
+    for (const fields of [{ partnerReason }, { reason: 'second', partnerReason }, { reason: 'third' }])
+      expect((await reject(roofs.bills, fields)).body).to.include({ verified: 1 });
+    expect((await billsOf(partner, `month=${JANUARY}`)).items[0]!.rejection!.reason).to.equal(partnerReason);
+    expect(await eventsOf(partner)).to.have.length(1);
+  });
+
+  it('RES-4 EVT-9 STM-2 a partial return counts with its own amount, and keeps its reason for the partner', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 1 });
+    const partner = await clientOf(roofs);
+    const { orderId, versionId } = (await payAll(world, roofs)).submit;
+    const { orderBillId } = (await locksOf(world.store, orderId))[0]!;
+    const returnPart = async (amount: string, returnedTime: string, attempts: readonly object[]) => {
+      const result = { eventId: `part-${amount}`, outcome: 'RETURNED', orderBillId, amount, returnedTime };
+      for (const fields of attempts)
+        await world.plane.ask('POST', `/payment-orders/${orderId}/payment-results`, {
+          paymentOrderVersionId: versionId,
+          results: [{ ...result, reason: INTERNAL, ...fields }],
+        });
+      const kept = await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${orderId}&status=OPEN`);
+      const ids = kept.body.items.map(({ id }) => id);
+      await ask(world, '/unmatched-results/decisions', { ids, decision: 'BOOK', reason: INTERNAL });
+      await world.settle(roofs.partnerOrgId);
+    };
+    await returnPart('30.00', RETURNED_TIME, [{ partnerReason: '超过限额' }]);
+    await returnPart('5.00', '2026-02-04T08:00:00.000Z', [{}, { partnerReason: '手续费' }]);
+
+    const { paidAmount, returns } = (await billsOf(partner, `month=${JANUARY}`)).items[0]!;
+    const { paid, returned } = (await partner.get('/api/v1/statement')).body;
+    expect({
+      paidAmount,
+      returns: returns.map(({ amount, reason }) => `${amount} ${reason}`),
+      statement: [paid, returned],
+      events: (await eventsOf(partner)).map(({ type }) => type),
+    }).to.deep.equal({
+      paidAmount: '75.00',
+      returns: ['30.00 超过限额', '5.00 手续费'],
+      statement: ['110.00', '35.00'],
+      events: ['bills.paid', 'bills.returned', 'bills.returned'],
+    });
   });
 
   it('EVT-9 bills are listed by month or station, in pages, and a wrong query is refused', async () => {

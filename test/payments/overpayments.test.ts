@@ -3,14 +3,17 @@
  * and then corrected to 132.20. February is verified and payable with 300.00. Lin and Wang are clerks.
  */
 import { expect } from 'chai';
+import { publishNewEvents } from '../../src/actions/events/jobs/publish-events.ts';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { verifyText } from '../../src/cli/verify.ts';
+import { billResultsSchema, eventListSchema } from '../../src/partner-api/reply-schemas.ts';
 import { nameFindings } from '../../src/store/inspection/finding-subjects.ts';
 import { verifyUntouchedBills } from '../../src/store/ledger/rule-verifications.ts';
 import { sql } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../support/control-plane.ts';
-import type { Columns } from '../support/factory.ts';
+import { type Columns, makeCredential } from '../support/factory.ts';
+import { startPartnerApi } from '../support/partner-api.ts';
 import {
   ask,
   FEBRUARY,
@@ -143,6 +146,26 @@ describe('overpayments', () => {
     );
     expect(entries.map(({ reason }) => reason)).to.have.members(['Agreed with the household', equal.reason]);
     await approve(id);
+  });
+
+  it('EVT-9 OVP-4 for the partner, an offset pays its month at the approval, until it is undone', async () => {
+    const api = await startPartnerApi(world.store);
+    try {
+      const partner = api.as({ key: await makeCredential(world.store, roofs.partnerOrgId) });
+      const lastNews = async () => {
+        await publishNewEvents(world.store);
+        const { id, type } = eventListSchema.parse((await partner.get('/api/v1/events')).body).items.at(-1)!;
+        const { items } = billResultsSchema.parse((await partner.get(`/api/v1/bills?eventId=${id}`)).body);
+        return [type, ...items.flatMap((one) => [one.billYearMonth, one.paidTime])];
+      };
+      const { id } = (await request('OFFSET', '300.00')).body;
+      const { decidedTime } = (await postAs('Wang', `/overpayment-settlements/${id}/approve`)).body;
+      expect(await lastNews()).to.deep.equal(['bills.paid', FEBRUARY, decidedTime]);
+      await approve((await undo(id)).body.id);
+      expect(await lastNews()).to.deep.equal(['bills.reversed', FEBRUARY, null]);
+    } finally {
+      await api.close();
+    }
   });
 
   it('VER-14 a month that an offset has paid is not verified automatically', async () => {

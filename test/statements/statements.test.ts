@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { statementNotBills } from '../../src/actions/inspection/checks/statement-not-bills.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { startFullRefresh } from '../../src/actions/ledger/request-full-refresh.ts';
+import { recordEarlierPayments } from '../../src/actions/payments/earlier-payments.ts';
 import { bookBillsAtEnd } from '../../src/actions/statements/book-bills.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { statementBillsSchema, statementSchema } from '../../src/partner-api/get-statement.ts';
@@ -118,6 +119,26 @@ describe('monthly statements', () => {
     await pushAgain(paid, '150.00');
     expect(await linesOf(paid)).to.deep.equal({ ...first, paid: '110.00', unverified: '30.00' });
     expect(await findings()).to.include({ outcome: 'OK' });
+  });
+
+  it('STM-3 the part that an earlier payment has left open is rent at the first verification', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 1, verified: false });
+    const { partnerOrgId } = roofs;
+    const { partnerStationNo, platformStationId, billYearMonth } = roofs.bills[0]!;
+    const month = { partnerOrgId, partnerStationNo, platformStationId, billYearMonth };
+    await world.store.transaction('test', (tx) =>
+      recordEarlierPayments(tx, [{ ...month, amount: '60.00', paidTime: null, remark: null }], {
+        importId: '1',
+        actor: 'Lin',
+      }),
+    );
+    await world.settle(partnerOrgId);
+    const first = { deductions: '10.00', earlierPayments: '60.00' };
+    expect(await linesOf(roofs)).to.deep.equal({ ...first, rent: '70.00', unverified: '50.00' });
+    await verify(world, roofs.bills);
+    expect(await linesOf(roofs)).to.deep.equal({ ...first, rent: '120.00', closing: '50.00' });
+    await pushAgain(roofs, '130.00');
+    expect(await linesOf(roofs)).to.include({ rent: '120.00', corrections: '-50.00' });
   });
 
   it('STM-3 a deduction counts up to the rent, and nothing is owed to a partner that pays its households itself', async () => {

@@ -3,7 +3,7 @@
  * do not wait for each other. `jobs/publish-events.ts` then puts them in order.
  */
 import { COMPANY_FEED } from '../../domain/events/event.ts';
-import type { PaymentResult } from '../../domain/payments/payment-result.ts';
+import { isRestEvent, type PaymentResult } from '../../domain/payments/payment-result.ts';
 import type { Completion } from '../../domain/pushes/completion.ts';
 import type { Db } from '../../store/db.ts';
 import { insertEvent } from '../../store/events/events.ts';
@@ -32,11 +32,14 @@ interface Verdict {
   readonly partnerBillId: string;
   readonly partnerQueryStatus: string;
   readonly partnerReason?: string | undefined;
+  readonly isKnownToPartner?: boolean;
 }
 
 /** Also stores the reasons for the partner. Verdicts that reject nothing cost no statement. */
 export async function announceRejections(tx: Db, verdicts: readonly Verdict[]): Promise<void> {
-  const rejections = verdicts.filter(({ partnerQueryStatus }) => partnerQueryStatus === 'UNQUALIFIED');
+  const rejections = verdicts.filter(
+    (one) => one.partnerQueryStatus === 'UNQUALIFIED' && !one.isKnownToPartner,
+  );
   if (rejections.length === 0) return;
   await saveRejectionReasons(
     tx,
@@ -57,7 +60,9 @@ export async function announceBookings(
   partnerOrgId: string,
   bookings: readonly Booking[],
 ): Promise<void> {
-  const paid = bookings.flatMap(({ payment }) => (payment?.reversedEventId === null ? payment : []));
+  const paid = bookings.flatMap(({ payment }) =>
+    payment?.reversedEventId === null && !isRestEvent(payment.eventId) ? payment : [],
+  );
   const returned = bookings.flatMap(({ failure }) => (failure?.returned === 1 ? failure : []));
   const reversed = bookings.flatMap(({ payment, failure }) =>
     payment?.reversedEventId != null && failure === null ? payment : [],
@@ -65,6 +70,15 @@ export async function announceBookings(
   await announceBills(tx, partnerOrgId, 'bills.paid', paid);
   await announceBills(tx, partnerOrgId, 'bills.returned', returned);
   await announceBills(tx, partnerOrgId, 'bills.reversed', reversed);
+}
+
+/** An offset pays the month against which it counts. */
+export function announceOffset(
+  tx: Db,
+  target: { readonly partnerOrgId: string; readonly partnerBillId: string },
+  isUndoing: boolean,
+): Promise<void> {
+  return announceBills(tx, target.partnerOrgId, isUndoing ? 'bills.reversed' : 'bills.paid', [target]);
 }
 
 export function saveReturnReasons(tx: Db, results: readonly PaymentResult[]): Promise<void> {

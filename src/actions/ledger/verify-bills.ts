@@ -124,7 +124,7 @@ async function verifyAndRecord(
       withNewReason.has(requested.partnerBillId) ||
       !alreadyHasVerdict(bills.get(requested.partnerBillId)!, requested),
   );
-  const taskCodes = await writeVerifications(tx, changed, bills);
+  const taskCodes = await writeVerifications(tx, changed, bills, withNewReason);
   await saveDifferingVerifications(
     tx,
     actor,
@@ -236,6 +236,7 @@ async function writeVerifications(
   tx: Transaction,
   requests: readonly VerdictRequest[],
   bills: BillsById,
+  withNewReason: ReadonlySet<string>,
 ): Promise<string[]> {
   const verdicts = requests.map((requested) => {
     const bill = bills.get(requested.partnerBillId)!;
@@ -245,6 +246,9 @@ async function writeVerifications(
       diffId: bill.diffId!,
       stationId: bill.platformStationId!,
       shareMonth: bill.billYearMonth,
+      isKnownToPartner:
+        bill.partnerQueryStatus === requested.partnerQueryStatus &&
+        !withNewReason.has(requested.partnerBillId),
     };
   });
   return recordVerdicts(tx, 'VERIFICATION', verdicts);

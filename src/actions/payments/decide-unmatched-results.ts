@@ -6,6 +6,7 @@
  */
 
 import { amount, moneyText, sumOf } from '../../domain/money.ts';
+import { restEventId } from '../../domain/payments/payment-result.ts';
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import {
   type ResultHistory,
@@ -254,11 +255,7 @@ function planBookings(
   const rest = moneyText(amount(payment.amount).minus(returned));
   const paid = moneyText(sumOf(standing.map((one) => one.amount)).minus(returned));
   return [
-    bookPayment(
-      { bill, eventId: `unmatched-${result.id}-rest` },
-      { amount: rest, time: payment.time, paid },
-      null,
-    ),
+    bookPayment({ bill, eventId: restEventId(result.id) }, { amount: rest, time: payment.time, paid }, null),
     whole,
   ];
 }

@@ -29,6 +29,7 @@ import {
   listKeptOfEvents,
   listKeptOfNames,
   type NewUnmatchedResult,
+  savePartnerReason,
 } from '../../store/payments/unmatched-results.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -40,6 +41,7 @@ export interface RefusedResult extends ReportedResult {
   readonly orderBillId: string | null;
   /** How a payment names its unknown bill, if not by `orderBillId`. */
   readonly namedAs?: string;
+  readonly partnerReason?: string | undefined;
   /** Both are null for a row of a file. */
   readonly eventId: string | null;
   readonly contentDigest: string | null;
@@ -76,6 +78,7 @@ export async function keepResults(
   );
 
   const fresh: NewUnmatchedResult[] = [];
+  const newReasons = new Map<string, string>();
   const waits = results.map((result) => {
     const namedAs = unknownNameOf(result);
     if (namedAs !== null) {
@@ -96,6 +99,7 @@ export async function keepResults(
     if (bill === undefined) return false;
     const history = histories.get(bill.orderBillId)!;
     const same = findKept(result, history);
+    if (same?.id && result.partnerReason !== undefined) newReasons.set(same.id, result.partnerReason);
     if (same !== undefined) return same.status === 'OPEN';
     if (isBooked(result, history)) return false;
     const mismatch = mismatchOf(result, standingOf(bill), history);
@@ -112,6 +116,7 @@ export async function keepResults(
     return true;
   });
   await insertUnmatchedResults(tx, order, receivedFrom, fresh);
+  for (const [id, reason] of newReasons) await savePartnerReason(tx, id, reason);
   await announceUnmatchedResults(tx, order, fresh.length);
   await attachEarlyReversals(
     tx,

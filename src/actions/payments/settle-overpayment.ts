@@ -32,6 +32,7 @@ import {
 import { findBillOfMonth, findSettlingBill } from '../../store/payments/settling-bills.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { announceOffset } from '../events/announce.ts';
 import { refreshAccounts } from '../ledger/refresh-accounts.ts';
 import { reduceWriteOffs } from './reduce-write-offs.ts';
 import { refuse } from './refusals.ts';
@@ -128,6 +129,7 @@ export function approveSettlement(
     await insertEntries(tx, id, entriesOf({ ...settlement, isUndoing: undoneId !== null }, overpaid, target));
     if (undoneId !== null) await markUndoneIfApproved(tx, undoneId);
     if (undoneId !== null && target !== null) await reduceWriteOffs(tx, [target]);
+    if (target !== null) await announceOffset(tx, target, undoneId !== null);
     const bills = target === null ? [overpaid] : [overpaid, target];
     await refreshAccounts(tx, 'PAYMENT', partnerOrgId, await listDifferencesOfBills(tx, partnerOrgId, bills));
     return audit(tx, id, 'OVERPAYMENT_APPROVE', decidedBy, reason);

@@ -100,6 +100,7 @@ export async function keepRefusedRequest(
   const ofKnown = results
     .map((result) => ({
       ...reportOf(result),
+      partnerReason: result.outcome === 'RETURNED' ? result.partnerReason : undefined,
       orderBillId: 'orderBillId' in result ? result.orderBillId : null,
       eventId: result.eventId,
       contentDigest: digestOf(eventOf(paymentOrderId, paymentOrderVersionId, result)),

@@ -40,7 +40,7 @@ export const partnerEventSchema = z.discriminatedUnion('type', [
     exceptions: count,
   }),
   eventOf('bills.rejected', 'The bills are not paid as they are.', bills),
-  eventOf('bills.paid', 'Payments were recorded for the bills, in full or in part.', bills),
+  eventOf('bills.paid', 'Payments or offsets were recorded for the bills, in full or in part.', bills),
   eventOf('bills.returned', 'The bank has returned payments of the bills.', bills),
   eventOf('bills.reversed', 'Payments of the bills were recorded by mistake, and were taken back.', bills),
 ]);

@@ -93,3 +93,17 @@ export function meaningOfPayment(paidNow: string, bill: OrderBillPaid): PaymentM
 export function reversalOf(paymentAmount: string): string {
   return moneyText(amount(paymentAmount).negated());
 }
+
+/**
+ * A partial return is stored as the reversal of the whole payment, and a payment of the rest (RES-4). The bank has not
+ * paid that rest again. Its event id has the id of the unmatched result between these two texts.
+ */
+export const REST_EVENT = { prefix: 'unmatched-', suffix: '-rest' } as const;
+
+export function restEventId(resultId: string): string {
+  return `${REST_EVENT.prefix}${resultId}${REST_EVENT.suffix}`;
+}
+
+export function isRestEvent(eventId: string): boolean {
+  return eventId.startsWith(REST_EVENT.prefix) && eventId.endsWith(REST_EVENT.suffix);
+}

@@ -32,6 +32,8 @@ export interface Entry {
   readonly bookedMonth: string;
   readonly projectCompanyId: string;
   readonly figures: Figures;
+  /** 1: the whole rent has counted at some time. A carried entry does not repeat this. */
+  readonly wasCounted: number;
 }
 
 /**
@@ -41,6 +43,9 @@ export interface Entry {
 export function bookBill(facts: BillFacts, entries: readonly Entry[], bookedMonth: string): Entry[] {
   const latest = new Map(entries.map((entry) => [entry.projectCompanyId, entry]));
   const changed: Entry[] = [];
+  const due = figuresOf(facts);
+  const countedBefore = entries.some((entry) => entry.wasCounted === 1);
+  const wasCounted = Number(countedBefore || (due.rent !== ZERO && due.rent === facts.rent));
   let movedIn = ZERO;
   for (const entry of latest.values()) {
     const { projectCompanyId, figures } = entry;
@@ -48,18 +53,22 @@ export function bookBill(facts: BillFacts, entries: readonly Entry[], bookedMont
       continue;
     const before = figuresIn(bookedMonth, entry);
     const moved = minus(before.moved, before.closing);
-    changed.push({ bookedMonth, projectCompanyId, figures: { ...before, moved, ...balancesOf(NO_FIGURES) } });
+    changed.push({
+      bookedMonth,
+      projectCompanyId,
+      wasCounted,
+      figures: { ...before, moved, ...balancesOf(NO_FIGURES) },
+    });
     movedIn = plus(movedIn, before.closing);
   }
 
   const { projectCompanyId } = facts;
   const before = figuresIn(bookedMonth, latest.get(projectCompanyId));
-  const due = figuresOf(facts);
-  const movements = movementsUpTo(due, addFigures(entries.map(({ figures }) => figures)));
+  const movements = movementsUpTo(due, addFigures(entries.map(({ figures }) => figures)), countedBefore);
   const after = { ...addFigures([before, { ...movements, moved: movedIn }]), ...balancesOf(due) };
   const figures = { ...after, closing: closingOf(after) };
   if (FIGURES.some((name) => figures[name] !== before[name]))
-    changed.push({ bookedMonth, projectCompanyId, figures });
+    changed.push({ bookedMonth, projectCompanyId, wasCounted, figures });
   return changed;
 }
 
@@ -108,14 +117,14 @@ function figuresOf(facts: BillFacts): Figures {
   };
 }
 
-/** Rent and deductions are booked once. Each later change of them is a correction. */
-function movementsUpTo(due: Figures, booked: Figures): Figures {
+/** Once the whole rent has counted, each change of rent or deductions is a correction. */
+function movementsUpTo(due: Figures, booked: Figures, countedBefore: boolean): Figures {
   const bookedNet = plus(minus(booked.rent, booked.deductions), booked.corrections);
   return {
     ...NO_FIGURES,
-    ...(booked.rent === ZERO
-      ? { rent: due.rent, deductions: due.deductions }
-      : { corrections: minus(minus(due.rent, due.deductions), bookedNet) }),
+    ...(countedBefore
+      ? { corrections: minus(minus(due.rent, due.deductions), bookedNet) }
+      : { rent: minus(due.rent, booked.rent), deductions: minus(due.deductions, booked.deductions) }),
     paid: minus(due.paid, booked.paid),
     earlierPayments: minus(due.earlierPayments, booked.earlierPayments),
     returned: minus(due.returned, booked.returned),

@@ -1,7 +1,7 @@
 /** The entries of the monthly statements, and the month that is open for them (STM). */
 import { defineEntity, p } from '@mikro-orm/core';
 import { figuresFrom } from '../../domain/statements/figures.ts';
-import { id, money, month } from './columns.ts';
+import { flag, id, money, month } from './columns.ts';
 
 /**
  * The statement of one bill for one month. It is written under the guard of its platform station, and never changes
@@ -18,6 +18,8 @@ export const StatementEntry = defineEntity({
     diffId: id().primary(),
     // Null stands for 0: it takes no space, and sums skip it.
     ...figuresFrom(() => money().nullable()),
+    /** 1: the bill's whole rent has counted, so later changes are corrections (STM-3). */
+    wasCounted: flag(),
   },
 });
 

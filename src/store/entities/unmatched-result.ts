@@ -31,6 +31,8 @@ export const UnmatchedResult = defineEntity({
     /** Null if the result has no time. */
     resultTime: instant().nullable(),
     bankReason: text(255).nullable(),
+    /** The reason of a return that the partner may read once the return is booked (EVT-9). */
+    partnerReason: text(255).nullable(),
     /** The sender's event and the hash of its content. Null for a row of a file. */
     eventId: text(64).nullable(),
     contentDigest: digest().nullable(),

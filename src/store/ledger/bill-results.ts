@@ -3,11 +3,14 @@
  * own bills, no note and no internal reason.
  */
 import type { Verification } from '../../domain/ledger/verification.ts';
+import { REST_EVENT } from '../../domain/payments/payment-result.ts';
 import type { Db } from '../db.ts';
 import { RejectionReason, ReturnReason } from '../entities/event.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import { OverpaymentSettlement } from '../entities/overpayment.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
@@ -21,6 +24,9 @@ const earlier = outerAlias(EarlierPayment, 'ep');
 const rejection = outerAlias(RejectionReason, 'rr');
 const fact = alias(PaymentFact, 'pf');
 const reversal = outerAlias(PaymentFact, 'rv');
+const rest = outerAlias(PaymentFact, 'rest');
+const kept = outerAlias(UnmatchedResult, 'kept');
+const offset = alias(OverpaymentSettlement, 'os');
 const failure = alias(PaymentFailure, 'f');
 const returnReason = outerAlias(ReturnReason, 'rt');
 const returnedBill = picked(PaymentFailure, 'rb');
@@ -63,7 +69,8 @@ export async function listBillResults(db: Db, filter: BillResultFilter, page: Id
         ? { time: instantOrNull(bill.lastUnqualifiedTime), reason: bill.partnerReason }
         : null,
     paidAmount: bill.paid,
-    paidTime: instantOrNull(payments.get(bill.id)?.at(-1)?.paidTime ?? bill.paidTime),
+    paidTime:
+      latestOf(payments.get(bill.id)?.at(-1)?.paidTime, bill.offsetTime) ?? instantOrNull(bill.paidTime),
     returns: (returns.get(bill.id) ?? []).map(({ amount, failedTime, partnerReason }) => ({
       amount,
       time: isoInstant(failedTime),
@@ -71,6 +78,13 @@ export async function listBillResults(db: Db, filter: BillResultFilter, page: Id
     })),
   }));
   return { items, nextCursor };
+}
+
+function latestOf(...times: readonly (string | null | undefined)[]): string | undefined {
+  return times
+    .flatMap((time) => instantOrNull(time ?? null) ?? [])
+    .sort()
+    .at(-1);
 }
 
 function hasVerdict(verdict: Verification): Statement {
@@ -90,11 +104,16 @@ function sourceOf({ billIds, partnerStationNo, month, isReturned }: BillResultFi
 
 const BILL = { partner: b.partnerOrgId, station: m.platformStationId, month: b.billYearMonth, bill: b.id };
 
+const LAST_OFFSET_TIME = sql`(SELECT MAX(${offset.decidedTime}) FROM ${offset} FORCE INDEX (idx_settlement_station)
+  WHERE ${offset.platformStationId} = ${BILL.station} AND ${offset.status} = 'APPROVED'
+    AND ${offset.partnerOrgId} = ${BILL.partner} AND ${offset.offsetMonth} = ${BILL.month}
+    AND ${offset.undoesSettlementId} IS NULL)`;
+
 /** The paid amount is added up from the payments, so it is right as soon as their event can be read. */
 function billsOf(ids: readonly string[]) {
   return sql`SELECT ${pick(b, 'id', 'billYearMonth', 'pushId', 'rent', 'partnerQueryStatus', 'lastUnqualifiedTime')},
       ${pick(a, 'partnerStationNo')}, ${pick(rejection, 'partnerReason')}, ${pick(earlier, 'paidTime')},
-      ${paidForMonth(BILL)} ${AS.text('paid')}
+      ${paidForMonth(BILL)} ${AS.text('paid')}, ${LAST_OFFSET_TIME} ${AS.textOrNull('offsetTime')}
     FROM ${b} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${a} FORCE INDEX (PRIMARY) ON ${a.id} = ${b.customerAccountId}
     LEFT JOIN ${m} FORCE INDEX (uk_mapping_partner_station)
       ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
@@ -118,11 +137,16 @@ function listStandingPayments(db: Db, billIds: readonly string[]) {
 /** Earliest first. A return has no amount if its payment was never reported. */
 function listReturns(db: Db, billIds: readonly string[]) {
   return db.many(
-    sql`SELECT ${pick(failure, 'partnerBillId', 'failedTime')}, ${pick(returnReason, 'partnerReason')},
-               ABS(${reversal.amount}) ${AS.textOrNull('amount')}
+    sql`SELECT ${pick(failure, 'partnerBillId', 'failedTime')},
+               COALESCE(${returnReason.partnerReason}, ${kept.partnerReason}) ${AS.textOrNull('partnerReason')},
+               ABS(${reversal.amount}) - COALESCE(${rest.amount}, 0) ${AS.textOrNull('amount')}
           FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
           LEFT JOIN ${reversal} FORCE INDEX (uk_payment_event) ON ${reversal.eventId} = ${failure.eventId}
           LEFT JOIN ${returnReason} FORCE INDEX (PRIMARY) ON ${returnReason.eventId} = ${failure.eventId}
+          LEFT JOIN ${kept} FORCE INDEX (idx_unmatched_order_bill)
+            ON ${kept.orderBillId} = ${failure.orderBillId} AND ${kept.bookedEventId} = ${failure.eventId}
+          LEFT JOIN ${rest} FORCE INDEX (idx_payment_partner_bill) ON ${rest.partnerBillId} = ${failure.partnerBillId}
+           AND ${rest.eventId} = CONCAT(${REST_EVENT.prefix}, ${kept.id}, ${REST_EVENT.suffix})
          WHERE ${failure.partnerBillId} IN (${billIds}) AND ${failure.returned} = 1 ORDER BY ${failure.failedTime}`,
   );
 }

@@ -121,6 +121,8 @@ export interface VerdictToWrite {
   readonly reason: string | null;
   /** The reason of a rejection that the partner may read (EVT-9). */
   readonly partnerReason?: string | undefined;
+  /** The bill has this verdict already, and no new reason is given for the partner. */
+  readonly isKnownToPartner?: boolean;
 }
 
 /**

@@ -10,7 +10,9 @@ const FIGURES =
   closing unverified rejected frozen overpaid`.split(/\s+/);
 const BILLS_AT_ONCE = 10_000;
 
-const payments = (condition: string) => `coalesce((select abs(sum(f.amount))
+/** A partial return is a whole reversal and a payment of the rest (RES-4). */
+const IS_TAKEN_BACK = "(f.amount < 0 or f.event_id like 'unmatched-%-rest')";
+const payments = (condition: string) => `coalesce((select sum(f.amount)
   from fi_resident_income_payment_fact f force index (idx_payment_partner_bill)
  where f.partner_bill_id = b.id and ${condition}), 0)`;
 const settled = (column: string, kind: string) => `coalesce((select sum(s.${column})
@@ -24,7 +26,7 @@ const FACTS = `select d.id diff_id, d.partner_org_id, d.project_company_id, b.re
          d.payment_status <> 'NOT_APPLICABLE' and b.partner_query_status <=> 'VERIFIED' is_verified,
          least(coalesce(b.deduction_amount, 0), b.rent) deductions,
          greatest(0, b.rent - coalesce(b.deduction_amount, 0) - coalesce(b.freeze_amount, 0)) worth,
-         ${payments('f.amount > 0')} paid, ${payments('f.amount < 0')} returned,
+         ${payments(`not ${IS_TAKEN_BACK}`)} paid, 0 - ${payments(IS_TAKEN_BACK)} returned,
          coalesce((select e.amount from earlier_payment e force index (uk_earlier_payment)
                     where e.platform_station_id = d.station_id and e.bill_year_month = d.share_month and e.live = 1
                       and e.partner_org_id = d.partner_org_id), 0) earlier_payments,
@@ -38,6 +40,8 @@ const EXCESS = `greatest(0, ${PAID_NET} - worth)`;
 const WRITTEN_OFF = `least(all_written_off, ${EXCESS})`;
 const COUNTS = `(is_verified or ${PAID_NET} > 0)`;
 const UNCOUNTED = `if(is_verified, 0, if(${PAID_NET} > 0, greatest(0, worth - ${PAID_NET}), rent))`;
+/** Only a verified bill is paid by an order. */
+const WAS_COUNTED = `(rent > 0 and ${COUNTS} and (${UNCOUNTED} = 0 or paid > 0))`;
 const OPENING_ENTRY = {
   rent: `rent - ${UNCOUNTED}`,
   deductions: `${COUNTS} * deductions`,
@@ -69,6 +73,7 @@ export class Migration20261228Statements extends Migration {
       project_company_id bigint unsigned not null,
       diff_id bigint unsigned not null,
       ${FIGURES.map((name) => `${name} decimal(18,2) null`).join(', ')},
+      was_counted tinyint not null default 0,
       primary key (booked_month, partner_org_id, project_company_id, diff_id),
       index idx_statement_entry_bill (diff_id)
     ) ${TABLE_OPTIONS}`);
@@ -96,8 +101,9 @@ export class Migration20261228Statements extends Migration {
       before = last!.id;
       await this.execute(
         `insert into statement_entry
-           (booked_month, partner_org_id, project_company_id, diff_id, ${Object.keys(OPENING_ENTRY).join(', ')})
-         select carried_to_month, partner_org_id, project_company_id, diff_id, ${values.join(', ')}
+           (booked_month, partner_org_id, project_company_id, diff_id, was_counted,
+            ${Object.keys(OPENING_ENTRY).join(', ')})
+         select carried_to_month, partner_org_id, project_company_id, diff_id, ${WAS_COUNTED}, ${values.join(', ')}
            from (${FACTS}) facts join statement_period`,
         [before],
       );

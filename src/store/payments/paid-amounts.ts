@@ -7,6 +7,7 @@
  * station and the month instead.
  */
 
+import { restEventId } from '../../domain/payments/payment-result.ts';
 import type { Db } from '../db.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { EarlierPayment, OrderBill, PaymentFact } from '../entities/payment.ts';
@@ -32,6 +33,11 @@ export function isValidFor(
   { station, month }: Pick<BillColumns, 'station' | 'month'>,
 ): Statement {
   return sql`${row.platformStationId} = ${station} AND ${row.billYearMonth} = ${month} AND ${row.live} = 1`;
+}
+
+/** The condition that a payment is a reversal, or the rest of a partial return. Together they are what came back, negated. */
+export function isTakenBack(row: Columns<'amount' | 'eventId'>): Statement {
+  return sql`(${row.amount} < 0 OR ${row.eventId} LIKE ${restEventId('%')})`;
 }
 
 /** The amount that this partner was paid for the month. The bill's id may be null. */

@@ -72,6 +72,7 @@ export async function listKeptOfNames(
 export interface NewUnmatchedResult extends ReportedResult {
   /** Only for a payment of an unknown bill. */
   readonly namedAs?: string | null;
+  readonly partnerReason?: string | undefined;
   readonly bill: BillOfOrder | null;
   readonly eventId: string | null;
   readonly contentDigest: string | null;
@@ -96,6 +97,7 @@ export async function insertUnmatchedResults(
     amount: result.amount,
     resultTime: time === null ? null : toDatetime(time),
     bankReason: result.bankReason,
+    partnerReason: result.partnerReason ?? null,
     eventId: result.eventId,
     contentDigest: result.contentDigest,
     reversedEventId: result.reversedEventId,
@@ -103,6 +105,14 @@ export async function insertUnmatchedResults(
     receivedFrom,
   }));
   await db.changeExactly(rows.length, 'keeping unmatched results', insertInto(UnmatchedResult, rows));
+}
+
+/** For a waiting return that is sent again, with a reason for the partner. */
+export async function savePartnerReason(db: Db, id: string, partnerReason: string): Promise<void> {
+  await db.change(
+    sql`UPDATE ${unmatched} SET ${unmatched.partnerReason} = ${partnerReason}
+         WHERE ${unmatched.id} = ${id} AND ${unmatched.status} = 'OPEN'`,
+  );
 }
 
 /** For a reversal that came before its payment. */

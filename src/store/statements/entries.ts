@@ -14,7 +14,7 @@ import { PartnerBill } from '../entities/income.ts';
 import { StatementEntry } from '../entities/monthly-statement.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { PaymentFact } from '../entities/payment.ts';
-import { paidEarlier, writtenOffForMonth } from '../payments/paid-amounts.ts';
+import { isTakenBack, paidEarlier, writtenOffForMonth } from '../payments/paid-amounts.ts';
 import {
   AS,
   alias,
@@ -41,7 +41,7 @@ const MONTH = {
   month: difference.shareMonth,
 };
 
-const sumOfPayments = (condition: Statement) => sql`COALESCE((SELECT ABS(SUM(${payment.amount}))
+const sumOfPayments = (condition: Statement) => sql`COALESCE((SELECT SUM(${payment.amount})
   FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
  WHERE ${payment.partnerBillId} = ${bill.id} AND ${condition}), 0.00)`;
 const sumOfSettlements = (kind: 'REFUNDED' | 'OFFSET') => sql`COALESCE((SELECT SUM(${settled.paidChange})
@@ -52,8 +52,8 @@ const sumOfSettlements = (kind: 'REFUNDED' | 'OFFSET') => sql`COALESCE((SELECT S
 const SELECT_FACTS = sql`SELECT ${difference.id.as('diffId')},
     ${pick(difference, 'partnerOrgId', 'projectCompanyId', 'paymentStatus')},
     ${pick(bill, 'rent', 'deductionAmount', 'freezeAmount', 'partnerQueryStatus')},
-    ${sumOfPayments(sql`${payment.amount} > 0`)} ${AS.text('paid')},
-    ${sumOfPayments(sql`${payment.amount} < 0`)} ${AS.text('returned')},
+    ${sumOfPayments(sql`NOT ${isTakenBack(payment)}`)} ${AS.text('paid')},
+    0 - ${sumOfPayments(isTakenBack(payment))} ${AS.text('returned')},
     ${paidEarlier(MONTH, '=')} + 0.00 ${AS.text('earlierPayments')},
     0 - ${sumOfSettlements('REFUNDED')} ${AS.text('refunded')}, ${sumOfSettlements('OFFSET')} ${AS.text('offsets')},
     ${writtenOffForMonth(MONTH)} ${AS.text('writtenOff')}
@@ -81,13 +81,13 @@ export function storedFigures(row: Readonly<Record<Figure, string | null>>): Fig
 /** Oldest first. */
 export async function listEntriesOfBills(db: Db, diffIds: readonly string[]): Promise<StoredEntry[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(entry, 'bookedMonth', 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}
+    sql`SELECT ${pick(entry, 'bookedMonth', 'partnerOrgId', 'projectCompanyId', 'diffId', 'wasCounted', ...FIGURES)}
           FROM ${entry} FORCE INDEX (idx_statement_entry_bill) WHERE ${entry.diffId} IN (${diffIds})
          ORDER BY ${entry.diffId}, ${entry.bookedMonth}`,
   );
   return rows.map((row) => {
-    const { bookedMonth, partnerOrgId, projectCompanyId, diffId } = row;
-    return { bookedMonth, partnerOrgId, projectCompanyId, diffId, figures: storedFigures(row) };
+    const { bookedMonth, partnerOrgId, projectCompanyId, diffId, wasCounted } = row;
+    return { bookedMonth, partnerOrgId, projectCompanyId, diffId, wasCounted, figures: storedFigures(row) };
   });
 }
 
@@ -105,7 +105,8 @@ export async function saveEntries(db: Db, entries: readonly StoredEntry[]): Prom
   const replaced = FIGURES.map((name) =>
     used.includes(name) ? sql`${entry[name]} = VALUES(${entry[name]})` : sql`${entry[name]} = NULL`,
   );
-  await db.change(sql`${insertInto(StatementEntry, rows)} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')}`);
+  await db.change(sql`${insertInto(StatementEntry, rows)} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')},
+    ${entry.wasCounted} = VALUES(${entry.wasCounted})`);
 }
 
 /** Each column is compared by itself, because MySQL uses no index for `(a, b) > (1, 2)`. */
