@@ -5,6 +5,8 @@
 import { expect } from 'chai';
 import { readUnmatchedResults } from '../../src/actions/monitoring/figures.ts';
 import { findLastOperation } from '../../src/store/audit/operation-audit.ts';
+import { DoubtfulMonth, OrderVersionFigures } from '../../src/store/entities/order-figures.ts';
+import { alias, sql } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN, type Answer } from '../support/control-plane.ts';
 import { importsOn } from '../support/imports.ts';
 import {
@@ -424,6 +426,22 @@ describe('payments: results that do not fit, returns and reversals', () => {
     await send(paid('200.00'), paid('110.00', DAY_1, 1));
     expect(await upload([line(1, '110.00,成功,,')])).to.deep.equal(['PAID']);
     expect([await waiting(), await booked()]).to.deep.equal([['PAID 200.00 MORE_THAN_THE_BILL'], '110.00']);
+  });
+
+  it('RES-5 a later order shows a reversal that a process of an earlier release has booked, also if that one submits it', async () => {
+    const mistaken = paid();
+    await send(mistaken);
+    await send(reversal(mistaken));
+    await world.store.change(sql`DELETE FROM ${alias(DoubtfulMonth)}`);
+    const { orderId } = await publish();
+    const reversed = async () =>
+      (await world.plane.ask('GET', `/payment-orders/${orderId}/doubtful-bills`)).body.items.map(
+        (one) => one.reversedAmount,
+      );
+    expect(await reversed()).to.deep.equal(['110.00']);
+    for (const table of [alias(DoubtfulMonth), alias(OrderVersionFigures)])
+      await world.store.change(sql`DELETE FROM ${table}`);
+    expect(await reversed()).to.deep.equal(['110.00']);
   });
 
   it('RES-5 RES-7 a later order shows a dismissed payment and a reversal, for which a person must give a reason', async () => {

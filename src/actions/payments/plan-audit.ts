@@ -6,6 +6,7 @@
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import type { ClaimedTask, TaskResult } from '../../engine/stage-handler.ts';
 import { AuditPlan } from '../../store/entities/payment.ts';
+import { markDoubtfulOfVersion } from '../../store/payments/doubtful-bills.ts';
 import { storeVersionFigures } from '../../store/payments/order-figures.ts';
 import { sumOrderBills } from '../../store/payments/payment-orders.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -21,6 +22,7 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
   await storeVersionFigures(tx, order.id, version.id);
+  await markDoubtfulOfVersion(tx, version.id);
   order.startAudit(version);
   if (isCurrentVersion(order, version))
     await announceVersion(tx, 'order.awaiting_audit', order, { paymentOrderVersionId: version.id, bills });

@@ -5,9 +5,21 @@ import { EarlierPayment, OrderBill, PaymentFact } from '../entities/payment.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
-import { AS, alias, insertInto, type Picked, pick, type Statement, sql, where } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  insertInto,
+  type Picked,
+  pick,
+  type Statement,
+  sql,
+  tableName,
+  where,
+} from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
-import { listVersionMonths } from './order-figures.ts';
+import { findStoredFigures } from './order-figures.ts';
+import { isTakenBack } from './paid-amounts.ts';
 import { isOfStations } from './unmatched-result-lists.ts';
 
 const bill = alias(OrderBill, 'b');
@@ -39,10 +51,37 @@ const REVERSED = sql`FROM ${formerBill} FORCE INDEX (idx_order_bill_station)
   STRAIGHT_JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
      ON ${reversal.partnerBillId} = ${formerBill.partnerBillId} AND ${reversal.orderBillId} = ${formerBill.id}
   WHERE ${formerBill.platformStationId} = ${bill.platformStationId}
-    AND ${formerBill.billYearMonth} = ${bill.billYearMonth} AND ${formerBill.id} < ${bill.id} AND ${reversal.amount} < 0`;
+    AND ${formerBill.billYearMonth} = ${bill.billYearMonth} AND ${formerBill.id} < ${bill.id} AND ${isTakenBack(reversal)}`;
 const REVERSED_EARLIER = sql`FROM ${earlier} FORCE INDEX (uk_earlier_payment)
   WHERE ${earlier.platformStationId} = ${bill.platformStationId} AND ${earlier.billYearMonth} = ${bill.billYearMonth}
     AND ${earlier.live} IS NULL`;
+
+const IS_DOUBTFUL = sql`(SELECT COUNT(*) ${DISMISSED}) + (SELECT COUNT(*) ${REVERSED}) + (SELECT COUNT(*) ${REVERSED_EARLIER}) > 0`;
+
+/** Call this when a version's figures are stored. It adds the marks that processes of an earlier release did not write. */
+export async function markDoubtfulOfVersion(db: Db, versionId: string): Promise<void> {
+  await db.change(
+    sql`INSERT IGNORE INTO ${tableName(DoubtfulMonth)} (${columnNames(DoubtfulMonth, 'billYearMonth', 'platformStationId')})
+        SELECT ${bill.billYearMonth}, ${bill.platformStationId} FROM ${bill} FORCE INDEX (uk_order_bill)
+         WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${IS_DOUBTFUL}`,
+  );
+}
+
+/** A version without stored figures may lack marks, so all its bills are read. */
+async function candidatesOf(db: Db, versionId: string) {
+  const isOfVersion = sql`${bill.paymentOrderVersionId} = ${versionId}`;
+  const figures = await findStoredFigures(db, versionId);
+  if (figures === null)
+    return { key: bill, from: sql`${bill} FORCE INDEX (uk_order_bill)`, condition: isOfVersion };
+  return {
+    key: doubtful,
+    from: sql`${doubtful} FORCE INDEX (PRIMARY)
+      STRAIGHT_JOIN ${bill} FORCE INDEX (uk_order_bill) ON ${isOfVersion}
+       AND ${bill.platformStationId} = ${doubtful.platformStationId} AND ${bill.billYearMonth} = ${doubtful.billYearMonth}`,
+    condition:
+      figures.months.length === 0 ? sql`FALSE` : sql`${doubtful.billYearMonth} IN (${figures.months})`,
+  };
+}
 
 /** "Wang: the bank says that …", one for each row. A program may have given no reason. */
 const reasonsOf = (actor: Statement, reason: Statement, rows: Statement) =>
@@ -54,25 +93,21 @@ export async function listDoubtfulBills(
   { versionId, stationSelection }: { readonly versionId: string; readonly stationSelection: string | null },
   page: { readonly afterId: string; readonly limit: number },
 ) {
-  const months = await listVersionMonths(db, versionId);
-  if (months.length === 0) return { items: [], nextCursor: null };
+  const { key, from, condition } = await candidatesOf(db, versionId);
   const last = await db.maybeOne(
     sql`SELECT ${pick(bill, 'billYearMonth', 'platformStationId')} FROM ${bill} WHERE ${bill.id} = ${page.afterId}`,
   );
   const found = await db.many(
-    sql`SELECT ${pick(bill, 'id')} FROM ${doubtful} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_order_bill) ON ${bill.paymentOrderVersionId} = ${versionId}
-           AND ${bill.platformStationId} = ${doubtful.platformStationId}
-           AND ${bill.billYearMonth} = ${doubtful.billYearMonth}
+    sql`SELECT ${pick(bill, 'id')} FROM ${from}
         ${where([
-          sql`${doubtful.billYearMonth} IN (${months})`,
+          condition,
           last &&
-            sql`(${doubtful.billYearMonth} > ${last.billYearMonth} OR (${doubtful.billYearMonth} = ${last.billYearMonth}
-                 AND ${doubtful.platformStationId} > ${last.platformStationId}))`,
+            sql`(${key.billYearMonth} > ${last.billYearMonth} OR (${key.billYearMonth} = ${last.billYearMonth}
+                 AND ${key.platformStationId} > ${last.platformStationId}))`,
           stationSelection === null ? null : isOfStations(bill, stationSelection),
-          sql`(SELECT COUNT(*) ${DISMISSED}) + (SELECT COUNT(*) ${REVERSED}) + (SELECT COUNT(*) ${REVERSED_EARLIER}) > 0`,
+          IS_DOUBTFUL,
         ])}
-         ORDER BY ${doubtful.billYearMonth}, ${doubtful.platformStationId} LIMIT ${page.limit + 1}`,
+         ORDER BY ${key.billYearMonth}, ${key.platformStationId} LIMIT ${page.limit + 1}`,
   );
   const ids = found.slice(0, page.limit).map(({ id }) => id);
   const detail = (member: string) => sql`NULLIF(${memberText(reversal.detail, member)}, 'null')`;

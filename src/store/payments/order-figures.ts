@@ -46,11 +46,6 @@ export async function readOrderFigures(db: Db, orderId: string) {
   };
 }
 
-/** The bill months of a version, ascending. */
-export async function listVersionMonths(db: Db, versionId: string): Promise<readonly string[]> {
-  return (await findStoredFigures(db, versionId))?.months ?? listMonths(db, versionId);
-}
-
 /** The version is published, and has taken over the locks of its kept bills. The caller has locked the order. */
 export async function storeVersionFigures(
   db: Db,
@@ -101,7 +96,7 @@ async function findPublishedId(db: Db, orderId: string): Promise<string | null> 
   return found?.id ?? null;
 }
 
-function findStoredFigures(db: Db, versionId: string): Promise<VersionFigures | null> {
+export function findStoredFigures(db: Db, versionId: string): Promise<VersionFigures | null> {
   return db.maybeOne(
     sql`SELECT ${FIGURES} FROM ${figures} WHERE ${figures.paymentOrderVersionId} = ${versionId}`,
   );
