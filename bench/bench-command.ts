@@ -107,6 +107,7 @@ async function bench(options: CommandOptions): Promise<void> {
       months: options.months,
       pushStations: size.pushStations,
       pushRounds: options.pushRounds,
+      engine: options.json === true,
       inspection: options.inspection === true,
       digests,
       report,

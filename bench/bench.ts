@@ -6,12 +6,23 @@ import { AS, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { monthAt } from './company-files.ts';
 import { measureCost, readDatabaseBytes, takeCostliestStatements } from './cost.ts';
+import { measureEngineFigures } from './engine-figures.ts';
 import { addStations, runMonth, type Watcher } from './month.ts';
+import { makeBenchPartners } from './push-data.ts';
 import { measurePushSpeed } from './push-speed.ts';
 import { listRareWork } from './rare-work.ts';
 import { companyEndText, monthEndText, pushSpeedText, stepHeadText, stepText } from './report.ts';
-import type { BenchResult, CompanyResult, MonthResult, PageResult, StepResult } from './results.ts';
+import type {
+  BenchResult,
+  CompanyResult,
+  Durability,
+  MonthResult,
+  PageResult,
+  StepResult,
+} from './results.ts';
 import { type BenchServer, type Servers, withServer } from './server.ts';
+
+const PUSHING_PARTNERS = 4;
 
 export interface BenchOptions extends Servers {
   readonly databaseVersion: string;
@@ -20,6 +31,8 @@ export interface BenchOptions extends Servers {
   readonly months: number;
   readonly pushStations: number;
   readonly pushRounds: number;
+  /** Measures the figures of `engine-figures.ts` too. */
+  readonly engine: boolean;
   /** Measures inspection rules and monitoring figures too, after each company's last month. */
   readonly inspection: boolean;
   /** Prints the costliest statements of each step and the cost of each page, outside the report. */
@@ -31,22 +44,32 @@ export interface BenchOptions extends Servers {
 
 export async function runBench(options: BenchOptions): Promise<BenchResult> {
   const { pushStations, pushRounds, report } = options;
-  let database = '';
+  let settings: Settings | undefined;
   const onServer = <Result>(work: (server: BenchServer) => Promise<Result>) =>
     withServer(options, async (server) => {
-      if (database === '') {
-        database = `${options.databaseVersion}, ${await describeSettings(server.store)}`;
-        report(database);
+      if (settings === undefined) {
+        settings = await readSettings(server.store);
+        report(`${options.databaseVersion}, ${settings.text}`);
       }
       return work(server);
     });
-  const pushSpeed =
-    pushRounds === 0 ? null : await onServer((server) => measurePushSpeed(server, pushStations, pushRounds));
-  if (pushSpeed !== null) report(...pushSpeedText(pushSpeed));
+  const measurePush = async (server: BenchServer) => {
+    const partners = await makeBenchPartners(server.store, PUSHING_PARTNERS, pushStations / PUSHING_PARTNERS);
+    const pushSpeed = await measurePushSpeed(server, partners, pushRounds);
+    report(...pushSpeedText(pushSpeed));
+    const engine = options.engine ? await measureEngineFigures(server, options, partners, pushSpeed) : {};
+    return { ...engine, pushSpeed };
+  };
+  const ofPush = pushRounds === 0 ? { pushSpeed: null } : await onServer(measurePush);
   const companies: CompanyResult[] = [];
   for (const roofs of options.months === 0 ? [] : options.roofs)
     companies.push(await onServer((server) => measureCompany(server, roofs, options)));
-  return { database, pushSpeed, companies };
+  return {
+    database: options.databaseVersion,
+    durability: settings?.durability ?? null,
+    ...ofPush,
+    companies,
+  };
 }
 
 async function measureCompany(
@@ -113,15 +136,26 @@ function watch(server: BenchServer, roofs: number, { digests, report, log }: Ben
   return { ...watcher, stepResults, pageResults };
 }
 
-async function describeSettings(store: Store): Promise<string> {
+interface Settings {
+  readonly text: string;
+  readonly durability: Durability;
+}
+
+async function readSettings(store: Store): Promise<Settings> {
   const { binaryLog, syncBinlog, flushLog, poolBytes } = await store.one(
     sql`SELECT @@log_bin ${AS.text('binaryLog')}, @@sync_binlog ${AS.text('syncBinlog')},
                @@innodb_flush_log_at_trx_commit ${AS.text('flushLog')},
                @@innodb_buffer_pool_size ${AS.text('poolBytes')}`,
   );
-  return [
-    Number(binaryLog) === 1 ? `binary log, sync_binlog=${syncBinlog}` : 'no binary log',
+  const durability = {
+    binaryLog: Number(binaryLog) === 1,
+    syncBinlog: String(syncBinlog),
+    flushLogAtCommit: String(flushLog),
+  };
+  const text = [
+    durability.binaryLog ? `binary log, sync_binlog=${syncBinlog}` : 'no binary log',
     `innodb_flush_log_at_trx_commit=${flushLog}`,
     `buffer pool ${Number(poolBytes) / 2 ** 20} MB`,
   ].join(', ');
+  return { text, durability };
 }

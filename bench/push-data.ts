@@ -26,6 +26,7 @@ const PROJECT_COMPANIES = 10;
 const STATIONS_PER_TRANSACTION = 500;
 
 export interface BenchPartner {
+  readonly partnerOrgId: string;
   readonly key: string;
   readonly stationNos: readonly string[];
 }
@@ -75,7 +76,7 @@ async function makePartner(store: Store, index: number, stations: number): Promi
       from,
     );
   }
-  return { key, stationNos };
+  return { partnerOrgId, key, stationNos };
 }
 
 /**

@@ -2,13 +2,13 @@
  * Compares a month-end that several partners push through their API with plain upserts of the same bills, in rounds
  * that alternate. Each station already has a year of the partner's bills, and five years of ours.
  */
+import { randomUUID } from 'node:crypto';
 import { type Cost, measureCost } from './cost.ts';
-import { type BenchPartner, EARLIER_MONTHS, makeBenchPartners, NEW_MONTHS, pushBodyOf } from './push-data.ts';
+import { type BenchPartner, EARLIER_MONTHS, NEW_MONTHS, pushBodyOf } from './push-data.ts';
 import { withBillTable, writeBillsOnly } from './references.ts';
 import type { BenchServer } from './server.ts';
 import { untilIdle, untilPushesCompleted } from './wait.ts';
 
-const PUSHING_PARTNERS = 4;
 const STATIONS_OF_BULK_UPSERT = 50;
 
 /** `chain`: everything from the request to the last snapshot. The others write only the bills. */
@@ -23,10 +23,10 @@ export interface PushSpeed {
 
 export async function measurePushSpeed(
   server: BenchServer,
-  stations: number,
+  partners: readonly BenchPartner[],
   roundCount: number,
 ): Promise<PushSpeed> {
-  const partners = await makeBenchPartners(server.store, PUSHING_PARTNERS, stations / PUSHING_PARTNERS);
+  const stations = partners.reduce((sum, { stationNos }) => sum + stationNos.length, 0);
   const [warmUp, ...months] = NEW_MONTHS.slice(0, 1 + roundCount);
   for (const earlier of [[warmUp!], EARLIER_MONTHS]) await pushAll(server, partners, earlier);
   const rounds: Round[] = [];
@@ -58,7 +58,7 @@ function upsertAll(server: BenchServer, stations: number, stationsPerTransaction
 }
 
 /** @throws Error if a push has exceptions */
-async function pushAll(
+export async function pushAll(
   server: BenchServer,
   partners: readonly BenchPartner[],
   months: readonly string[],
@@ -66,9 +66,7 @@ async function pushAll(
   const bodies = partners.map((partner) => pushBodyOf(partner, months));
   let pushIds: string[] = [];
   const cost = await measureCost(server, async () => {
-    pushIds = await Promise.all(
-      partners.map(({ key }, at) => send(server.url, key, months[0]!, bodies[at]!)),
-    );
+    pushIds = await Promise.all(partners.map(({ key }, at) => send(server.url, key, bodies[at]!)));
     await untilIdle(server.store);
   });
   await untilPushesCompleted(server.store);
@@ -80,13 +78,13 @@ async function pushAll(
 }
 
 /** @returns the id of the push */
-async function send(url: string, key: string, idempotencyKey: string, body: string): Promise<string> {
+async function send(url: string, key: string, body: string): Promise<string> {
   const response = await fetch(`${url}/api/v1/pushes`, {
     method: 'POST',
     headers: {
       authorization: `Bearer ${key}`,
       'content-type': 'application/json',
-      'idempotency-key': `bench-${idempotencyKey}`,
+      'idempotency-key': randomUUID(),
     },
     body,
   });

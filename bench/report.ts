@@ -5,6 +5,7 @@ import { type Cost, costOf, sumCosts } from './cost.ts';
 import { PUSH_STEP } from './month.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
 import type { BenchResult, CompanyResult, MonthResult, PageResult, StepResult } from './results.ts';
+import { spreadOf } from './spread.ts';
 
 const NAME_WIDTH = 30;
 const COLUMNS = ['seconds', 'Node ms', 'MySQL ms', 'rows read', 'statements', 'commits', 'binlog KB'];
@@ -20,7 +21,7 @@ const MEASURE_TITLES: Readonly<Record<Measure, string>> = {
 export function pushSpeedText(speed: PushSpeed): string[] {
   const { stations, rounds } = speed;
   const medianCostOf = (measure: Measure) =>
-    costOf((name) => medianOf(rounds.map((one) => one[measure][name])));
+    costOf((name) => spreadOf(rounds.map((one) => one[measure][name])).median);
   return [
     ...stepHeadText(stations, `median of ${rounds.length}`),
     ...MEASURES.map((measure) =>
@@ -63,7 +64,10 @@ export function companyEndText({ roofs, databaseBytes, peakMemoryMb }: CompanyRe
 }
 
 /** The ratios that have a target. Those that this run has not measured are left out. */
-export function targetsText({ pushSpeed, companies }: BenchResult): string[] {
+export function targetsText({
+  pushSpeed,
+  companies,
+}: Pick<BenchResult, 'pushSpeed' | 'companies'>): string[] {
   const bySize = companies.toSorted((one, other) => one.roofs - other.roofs);
   const rows = [
     ...(pushSpeed === null
@@ -130,7 +134,7 @@ function worstText(all: readonly Growth[]): string {
 
 function toUpsertText({ rounds }: PushSpeed): string {
   const ratios = rounds.map(({ upsert, chain }) => upsert.tookMs / chain.tookMs);
-  const [median, lowest, highest] = [medianOf(ratios), Math.min(...ratios), Math.max(...ratios)];
+  const { median, lowest, highest } = spreadOf(ratios);
   return `${figure(median, 2)} (${figure(lowest, 2)} to ${figure(highest, 2)})`;
 }
 
@@ -157,8 +161,4 @@ function lineOf(name: string, cells: readonly string[]): string {
 
 function figure(value: number, decimals: number): string {
   return Number.isFinite(value) ? grouped(value.toFixed(decimals)) : '?';
-}
-
-function medianOf(values: readonly number[]): number {
-  return values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)]!;
 }

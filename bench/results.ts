@@ -30,8 +30,15 @@ export interface CompanyResult {
   readonly peakMemoryMb: number;
 }
 
+export interface Durability {
+  readonly binaryLog: boolean;
+  readonly syncBinlog: string;
+  readonly flushLogAtCommit: string;
+}
+
 export interface BenchResult {
   readonly database: string;
+  readonly durability: Durability | null;
   readonly pushSpeed: PushSpeed | null;
   readonly companies: readonly CompanyResult[];
 }

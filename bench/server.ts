@@ -22,6 +22,8 @@ export interface BenchServer {
   readonly api: AdminClient;
   readonly store: Store;
   readUsage(): Promise<Usage>;
+  /** Ends the process, and leaves the database. */
+  stop(): Promise<void>;
 }
 
 export async function withServer<Result>(
@@ -50,17 +52,20 @@ export async function withServer<Result>(
     },
   });
   const exited = once(child, 'exit');
-  cleanups.defer(async () => {
+  const stop = async () => {
     child.kill('SIGKILL');
     await exited;
-  });
+  };
+  cleanups.defer(stop);
   const url = await nextMessage<string>(child, exited);
   const readUsage = () => {
     child.send('usage');
     return nextMessage<Usage>(child, exited);
   };
-  const server = { url, api: new AdminClient(url, token), store: await open(databaseUrl), readUsage };
-  return await unlessExited(work(server), exited);
+  const server = { url, api: new AdminClient(url, token), store: await open(databaseUrl), readUsage, stop };
+  // An end that `stop` has caused is no failure.
+  const crashed = exited.then((end) => (child.killed ? new Promise<never>(() => {}) : end));
+  return await unlessExited(work(server), crashed);
 }
 
 async function nextMessage<Message>(child: ChildProcess, exited: Promise<unknown[]>): Promise<Message> {

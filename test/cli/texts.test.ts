@@ -121,7 +121,6 @@ describe('texts for the terminal', () => {
       peakMemoryMb: roofs / 4,
     });
     const lines = targetsText({
-      database: 'MySQL',
       pushSpeed: null,
       companies: [
         companyOf(1_000, [monthOf(50_000, 60_000), monthOf(55_000, 60_000)]),
