@@ -15,6 +15,7 @@
 import { moveSummariesAtEnd } from '../src/actions/ledger/move-summaries.ts';
 import { findOutdatedChecks, requestChecks } from '../src/actions/ledger/recheck-pre-rent.ts';
 import { acceptRefreshes } from '../src/actions/ledger/refresh-accounts.ts';
+import { tryRefreshAtOnce } from '../src/actions/ledger/refresh-at-once.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../src/actions/ledger/request-snapshots.ts';
 import { bookBillsAtEnd } from '../src/actions/statements/book-bills.ts';
 import { type AccountScope, scopeOf } from '../src/domain/ledger/account-refresh.ts';
@@ -185,7 +186,9 @@ class DiffActor implements StageHandler {
       acceptNo,
       parentTraceId: request.parentTraceId,
     };
-    const accepted = await acceptRefreshes(tx, source, scopes);
+    // After a change of our own bills, no pushed bill waits for a task (ACC-17).
+    const left = isPartnerRequest(request) ? scopes : await tryRefreshAtOnce(tx, source, scopes);
+    const accepted = await acceptRefreshes(tx, source, left);
     const taskIdByDifference = new Map<string, string>();
     for (const { id, scopes: ofTask } of accepted)
       for (const diffId of ofTask.flatMap((scope) => scope.factIds)) taskIdByDifference.set(diffId, id);

@@ -535,6 +535,28 @@ describe('the chain: stages in one transaction have the same result as separate 
     await expectSameRows(combinedWorld, separateWorld);
   });
 
+  it('ACC-17 the comparison of our changed bills refreshes their accounts, without a task', async () => {
+    const [combinedWorld, separateWorld] = await makeWorldsToVerify();
+    const bills = THREE.map((at) => ({
+      platformStationId: platformOf(at),
+      billYearMonth: MONTHS[0],
+      rent: '90.00',
+    }));
+    for (const [at, world] of [combinedWorld, separateWorld].entries()) {
+      await world.giveVerdict(THREE, 'VERIFIED');
+      await world.settle();
+      const { status, text } = await payments[at]!.plane.ask('POST', '/platform-bills', {
+        partnerOrgId: PARTNER,
+        bills,
+      });
+      expect(status, text).to.equal(200);
+      await world.settle();
+    }
+    expect(await payableInSnapshots()).to.deep.equal(['0.00', '0.00', '0.00']);
+    expect(await listTasks(combined.store, { stage: 'account-shard', pushId: NO_PUSH })).to.deep.equal([]);
+    await expectSameRows(combinedWorld, separateWorld);
+  });
+
   it('VER-13 ENG-20 the transaction that writes a matching bill also verifies it and makes it payable', async () => {
     const [world] = await makeWorlds(true, '120.00');
     await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 10 }] });

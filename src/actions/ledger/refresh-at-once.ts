@@ -1,6 +1,7 @@
 /**
- * Refreshes accounts and snapshots in the transaction of a verdict or a payment, with the functions that the stages
- * `account-shard` and `bill-snapshot` use (ACC-17). It writes no task, and needs no slot.
+ * Refreshes accounts and snapshots in the transaction of a verdict, a payment or the comparison of our own bills, with
+ * the functions that the stages `account-shard` and `bill-snapshot` use (ACC-17). It writes no task, and needs no
+ * slot.
  *
  * Like `src/engine/go-on.ts`, this is only a shortcut. Anything unusual is left to tasks, so that pauses, failures and
  * retries are handled by the stages alone.
