@@ -92,7 +92,7 @@ export async function listPushesToSegment(db: Db, partnerOrgId: string): Promise
  * attempt: no end, retry, crash or stop yet (STA-17, STA-18).
  */
 export async function isAnyStationInFirstAttempt(db: Db, pushId: string): Promise<boolean> {
-  const row = await db.maybeOne(sql`SELECT ${tasks.id} id FROM ${tasks}
+  const row = await db.maybeOne(sql`SELECT ${tasks.id} id FROM ${tasks} FORCE INDEX (idx_task_push)
       WHERE ${tasks.pushId} = ${pushId} AND ${tasks.stage} = 'bill-station'
         AND ${isInFirstAttempt(tasks)} LIMIT 1`);
   return row !== null;
