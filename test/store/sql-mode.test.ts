@@ -94,15 +94,16 @@ describe('store: a server with another SQL mode and character set', function () 
     // Rooftally is stopped meanwhile, because its new sessions would keep the format.
     system.restart(async () => {
       await system.store.change(sql`SET GLOBAL binlog_format = 'STATEMENT'`);
+      const store = await system.database.openAnother();
       try {
-        const store = await system.database.openAnother();
         for (const start of [migrate, checkDatabase]) {
           const refusal = await start(store).catch((error: Error) => error);
           expect(refusal).to.include({ code: 'DATABASE_NOT_READY', retryable: false });
           expect(String(refusal)).to.include('binlog_format=ROW');
         }
       } finally {
-        await system.store.change(sql`SET GLOBAL binlog_format = 'ROW'`);
+        // A session that `system.store` opened now would keep the format, too.
+        await store.change(sql`SET GLOBAL binlog_format = 'ROW'`);
       }
     }));
 
