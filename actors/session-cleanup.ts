@@ -13,7 +13,7 @@ import { isClosedOut } from '../src/domain/payments/payment-submit.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import { codedText, type TaskError, taskError } from '../src/domain/tasks/task-error.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from '../src/engine/stage-handler.ts';
-import { SelectionSession } from '../src/store/entities/payment.ts';
+import { SelectionSession } from '../src/store/entities/selection.ts';
 import { listSessionObstacles } from '../src/store/payments/session-cleanups.ts';
 import { findSession } from '../src/store/payments/sessions.ts';
 import type { Transaction } from '../src/store/transaction.ts';

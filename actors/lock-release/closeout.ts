@@ -9,7 +9,7 @@
 import { INVALID_REVISE } from '../../src/domain/payments/payment-submit.ts';
 import { isInvalidRevise } from '../../src/domain/payments/revise.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
-import { SelectionSession } from '../../src/store/entities/payment.ts';
+import { SelectionSession } from '../../src/store/entities/selection.ts';
 import { countLocks } from '../../src/store/payments/lock-releases.ts';
 import { cancelOpenPhases } from '../../src/store/payments/submit-batches.ts';
 import type { Transaction } from '../../src/store/transaction.ts';

@@ -7,7 +7,7 @@ import { stopsAtPublishBoundary } from '../../src/domain/payments/lock-release.t
 import { isCurrentVersion } from '../../src/domain/payments/payment-submit.ts';
 import { taskError } from '../../src/domain/tasks/task-error.ts';
 import type { TaskResult } from '../../src/engine/stage-handler.ts';
-import { SelectionSession } from '../../src/store/entities/payment.ts';
+import { SelectionSession } from '../../src/store/entities/selection.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ReleaseContext } from './context.ts';
 import type { ReleaseProgress } from './progress.ts';

@@ -17,12 +17,8 @@ import {
 } from '../../src/domain/payments/payment-submit.ts';
 import { Activation } from '../../src/domain/tasks/task-status.ts';
 import type { Db } from '../../src/store/db.ts';
-import {
-  BillLock,
-  PaymentOrderTable,
-  PaymentOrderVersionTable,
-  SelectionSessionTable,
-} from '../../src/store/entities/payment.ts';
+import { BillLock, PaymentOrderTable, PaymentOrderVersionTable } from '../../src/store/entities/payment.ts';
+import { SelectionSessionTable } from '../../src/store/entities/selection.ts';
 import { NEW_VERSION } from '../../src/store/payments/payment-orders.ts';
 import { insertSubmitBatches, listBatches } from '../../src/store/payments/submit-batches.ts';
 import { alias, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';

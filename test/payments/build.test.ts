@@ -18,12 +18,9 @@ import { submitTaskCode } from '../../src/domain/payments/payment-submit.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { errorTextIn } from '../../src/domain/tasks/task-error.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import {
-  PaymentOrderVersionTable,
-  SelectionSessionTable,
-  SubmitBatchTable,
-} from '../../src/store/entities/payment.ts';
+import { PaymentOrderVersionTable, SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { SelectionSessionTable } from '../../src/store/entities/selection.ts';
 import { listReservableBills } from '../../src/store/payments/reservations.ts';
 import { listOrderVersions } from '../../src/store/payments/session-and-order-lists.ts';
 import { alias, pick, row, sql } from '../../src/store/statement.ts';

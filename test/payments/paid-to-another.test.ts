@@ -14,7 +14,8 @@ import {
   approveDoublePayment,
   withdrawDoublePaymentApproval,
 } from '../../src/actions/payments/approve-double-payment.ts';
-import { OrderBill, PaymentFact } from '../../src/store/entities/payment.ts';
+import { OrderBill } from '../../src/store/entities/payment.ts';
+import { PaymentFact } from '../../src/store/entities/payment-result.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {

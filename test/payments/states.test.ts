@@ -20,7 +20,8 @@ import {
   type VersionStatus,
 } from '../../src/domain/payments/payment-submit.ts';
 import { sameText } from '../../src/domain/text.ts';
-import { PaymentOrderVersion, SelectionSession } from '../../src/store/entities/payment.ts';
+import { PaymentOrderVersion } from '../../src/store/entities/payment.ts';
+import { SelectionSession } from '../../src/store/entities/selection.ts';
 import { pick, row, sql } from '../../src/store/statement.ts';
 import {
   ask,

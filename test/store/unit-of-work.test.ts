@@ -6,7 +6,8 @@
  * which each written change raises. `read` uses another connection, so it sees only what is committed.
  */
 import { expect } from 'chai';
-import { PaymentOrder, SelectionSession } from '../../src/store/entities/payment.ts';
+import { PaymentOrder } from '../../src/store/entities/payment.ts';
+import { SelectionSession } from '../../src/store/entities/selection.ts';
 import { lockOrder } from '../../src/store/payments/payment-orders.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';

@@ -13,11 +13,8 @@ import type { HandlerRegistry } from '../../src/engine/stage-handler.ts';
 import { type TurnOutcome, takeTurn } from '../../src/engine/take-turn.ts';
 import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
 import { StationMappingTable } from '../../src/store/entities/partner.ts';
-import {
-  PaymentOrderTable,
-  PaymentOrderVersionTable,
-  SelectionSessionTable,
-} from '../../src/store/entities/payment.ts';
+import { PaymentOrderTable, PaymentOrderVersionTable } from '../../src/store/entities/payment.ts';
+import { SelectionSessionTable } from '../../src/store/entities/selection.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { BodyOf } from './answer-types.ts';

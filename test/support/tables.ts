@@ -46,18 +46,18 @@ import {
   AsyncOperationLog,
   AuditPlanTable,
   BillLock,
+  OrderBill,
+  PaymentOrderTable,
+  PaymentOrderVersionTable,
+  SubmitBatchTable,
+} from '../../src/store/entities/payment.ts';
+import {
   DoublePaymentApproval,
   EarlierPayment,
-  OrderBill,
   PaymentEvent,
   PaymentFact,
   PaymentFailure,
-  PaymentOrderTable,
-  PaymentOrderVersionTable,
-  SelectionSessionBill,
-  SelectionSessionTable,
-  SubmitBatchTable,
-} from '../../src/store/entities/payment.ts';
+} from '../../src/store/entities/payment-result.ts';
 import {
   AccountOutcome,
   DiffHandover,
@@ -69,6 +69,7 @@ import {
   PushIdentity,
   PushMonth,
 } from '../../src/store/entities/push.ts';
+import { SelectionSessionBill, SelectionSessionTable } from '../../src/store/entities/selection.ts';
 import { UnmatchedResult } from '../../src/store/entities/unmatched-result.ts';
 import { ConsoleSession, ConsoleUserTable, WrongPassword } from '../../src/store/entities/user.ts';
 import { alias, type Statement } from '../../src/store/statement.ts';

@@ -7,7 +7,8 @@ import { INVALID_REVISE, isUnpublished } from '../../domain/payments/payment-sub
 import { taskError } from '../../domain/tasks/task-error.ts';
 import { BusyError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
-import { PaymentOrderVersion, SelectionSession } from '../../store/entities/payment.ts';
+import { PaymentOrderVersion } from '../../store/entities/payment.ts';
+import { SelectionSession } from '../../store/entities/selection.ts';
 import { findSession } from '../../store/payments/sessions.ts';
 import { cancelOpenPhases } from '../../store/payments/submit-batches.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';

@@ -7,7 +7,8 @@ import { INVALID_REVISE, type SubmitPhase } from '../../domain/payments/payment-
 import { type TaskError, taskError } from '../../domain/tasks/task-error.ts';
 import type { TaskResult } from '../../engine/stage-handler.ts';
 import { assert } from '../../errors/errors.ts';
-import { PaymentOrderVersion, SelectionSession } from '../../store/entities/payment.ts';
+import { PaymentOrderVersion } from '../../store/entities/payment.ts';
+import { SelectionSession } from '../../store/entities/selection.ts';
 import { lockOrder } from '../../store/payments/payment-orders.ts';
 import { lockBatch } from '../../store/payments/submit-batches.ts';
 import type { Transaction } from '../../store/transaction.ts';

@@ -7,7 +7,7 @@ import { reviseKey, type SessionMode } from '../../domain/payments/payment-submi
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
-import { SelectionSession } from '../../store/entities/payment.ts';
+import { SelectionSession } from '../../store/entities/selection.ts';
 import { readOrderNo } from '../../store/installation/short-numbers.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { lockOrder } from '../../store/payments/payment-orders.ts';

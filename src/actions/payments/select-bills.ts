@@ -11,7 +11,7 @@ import { reasonAgainst } from '../../domain/payments/reservation.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
-import { SelectionSession } from '../../store/entities/payment.ts';
+import { SelectionSession } from '../../store/entities/selection.ts';
 import { findOrder } from '../../store/payments/payment-orders.ts';
 import type { SelectingSession } from '../../store/payments/selectable-bills.ts';
 import type { ChosenGroup } from '../../store/payments/session-bill-lists.ts';

@@ -15,12 +15,8 @@ import { type CodedText, codedText, taskError } from '../../domain/tasks/task-er
 import type { ClaimedTask, TaskResult } from '../../engine/stage-handler.ts';
 import { unreadableTask } from '../../engine/unreadable-task.ts';
 import { TaskFailure } from '../../errors/errors.ts';
-import {
-  type PaymentOrder,
-  PaymentOrderVersion,
-  SelectionSession,
-  type SubmitBatch,
-} from '../../store/entities/payment.ts';
+import { type PaymentOrder, PaymentOrderVersion, type SubmitBatch } from '../../store/entities/payment.ts';
+import { SelectionSession } from '../../store/entities/selection.ts';
 import { lockOrder } from '../../store/payments/payment-orders.ts';
 import { lockBatch } from '../../store/payments/submit-batches.ts';
 import type { Transaction } from '../../store/transaction.ts';

@@ -11,7 +11,8 @@ import { versionOfReleaseKey } from '../../domain/payments/lock-release.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
-import { PaymentOrderTable, PaymentOrderVersionTable, SelectionSessionTable } from '../entities/payment.ts';
+import { PaymentOrderTable, PaymentOrderVersionTable } from '../entities/payment.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
 import { householdOfStation } from '../lists/names.ts';
 import { AS, alias, joined, pick, type Statement, sql } from '../statement.ts';
 

@@ -19,7 +19,9 @@ import * as overpayment from './overpayment.ts';
 import * as partner from './partner.ts';
 import * as payment from './payment.ts';
 import * as paymentList from './payment-list.ts';
+import * as paymentResult from './payment-result.ts';
 import * as push from './push.ts';
+import * as selection from './selection.ts';
 import * as selectionFigures from './selection-figures.ts';
 import * as unmatchedResult from './unmatched-result.ts';
 import * as user from './user.ts';
@@ -34,7 +36,9 @@ export const entities = [
   ...Object.values(income),
   ...Object.values(difference),
   ...Object.values(differingBill),
+  ...Object.values(selection),
   ...Object.values(payment),
+  ...Object.values(paymentResult),
   ...Object.values(selectionFigures),
   ...Object.values(unmatchedResult),
   ...Object.values(paymentList),

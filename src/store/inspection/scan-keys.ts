@@ -12,13 +12,8 @@ import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import {
-  BillLock,
-  EarlierPayment,
-  OrderBill,
-  PaymentFact,
-  PaymentOrderVersionTable,
-} from '../entities/payment.ts';
+import { BillLock, OrderBill, PaymentOrderVersionTable } from '../entities/payment.ts';
+import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { alias, type Column, type Statement, sql } from '../statement.ts';

@@ -9,7 +9,7 @@ import { RejectionReason, ReturnReason } from '../entities/event.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { OverpaymentSettlement } from '../entities/overpayment.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';

@@ -5,7 +5,8 @@
  * The hint `SUBQUERY(INTOEXISTS)` makes MySQL check bill by bill through an index, instead of reading the whole
  * subquery first. So a list stops as soon as its page is full.
  */
-import { BillLock, PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { BillLock } from '../entities/payment.ts';
+import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import { alias, type Statement, sql } from '../statement.ts';
 

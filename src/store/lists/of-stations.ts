@@ -13,8 +13,9 @@ import { snapshotTaskCode, stationTaskCode } from '../../domain/tasks/task-codes
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { OrderBill, SelectionSessionBill } from '../entities/payment.ts';
+import { OrderBill } from '../entities/payment.ts';
 import { DiffHandover, PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { SelectionSessionBill } from '../entities/selection.ts';
 import { wanted, wantedStations } from '../ledger/bill-page.ts';
 import { alias, pick, picked, type Statement, sql } from '../statement.ts';
 import { kindOf } from '../tasks/guards.ts';

@@ -4,7 +4,8 @@ import type { Db } from '../db.ts';
 import { OperationAudit } from '../entities/engine.ts';
 import { PartnerBill, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
-import { PaymentFact, PaymentOrderTable } from '../entities/payment.ts';
+import { PaymentOrderTable } from '../entities/payment.ts';
+import { PaymentFact } from '../entities/payment-result.ts';
 import { ConsoleUserTable } from '../entities/user.ts';
 import { AS, alias, pick, type Statement, sql } from '../statement.ts';
 

@@ -1,7 +1,8 @@
 /** The bills of an order that may have been paid before (RES-5). */
 import type { Db } from '../db.ts';
 import { DoubtfulMonth } from '../entities/order-figures.ts';
-import { EarlierPayment, OrderBill, PaymentFact } from '../entities/payment.ts';
+import { OrderBill } from '../entities/payment.ts';
+import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';

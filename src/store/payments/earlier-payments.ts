@@ -8,7 +8,7 @@ import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { EarlierPayment } from '../entities/payment.ts';
+import { EarlierPayment } from '../entities/payment-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { wanted } from '../ledger/bill-page.ts';
 import { payableValueOf } from '../ledger/partner-bills.ts';

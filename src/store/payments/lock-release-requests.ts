@@ -9,9 +9,9 @@ import {
   OrderBill,
   PaymentOrderTable,
   PaymentOrderVersionTable,
-  SelectionSessionTable,
   SubmitBatchTable,
 } from '../entities/payment.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
 import { AS, alias, insertInto, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 
 const log = alias(AsyncOperationLog);

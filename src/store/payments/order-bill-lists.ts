@@ -1,8 +1,9 @@
 /** The bills of one version of a payment order, page by page. The ids of a page are found first, in one index. */
 import type { Db } from '../db.ts';
 import { DifferingOrderBill } from '../entities/differing-bill.ts';
-import { BillLock, OrderBill, PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { BillLock, OrderBill } from '../entities/payment.ts';
 import { OrderBillNames, PaymentListLine } from '../entities/payment-list.ts';
+import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { wanted } from '../ledger/bill-page.ts';
 import { itsHousehold, joinByPlatformStation, stationNamesWith } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';

@@ -4,12 +4,12 @@ import { OrderPaidSum, OrderVersionFigures } from '../entities/order-figures.ts'
 import {
   BillLock,
   OrderBill,
-  PaymentFact,
   PaymentOrderTable,
   PaymentOrderVersionTable,
-  SelectionSessionTable,
   SubmitBatchTable,
 } from '../entities/payment.ts';
+import { PaymentFact } from '../entities/payment-result.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
 import { AS, alias, insertInto, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 import { sumOrderDifferences } from './differing-bills.ts';
 import { countOtherNames } from './order-bill-names.ts';

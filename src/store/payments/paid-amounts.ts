@@ -10,7 +10,8 @@
 import { restEventId } from '../../domain/payments/payment-result.ts';
 import type { Db } from '../db.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
-import { EarlierPayment, OrderBill, PaymentFact } from '../entities/payment.ts';
+import { OrderBill } from '../entities/payment.ts';
+import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
 import { AS, alias, type Columns, type Statement, sql, verbatim } from '../statement.ts';
 
 /** These have long SQL names, because they occur inside other statements. */

@@ -8,7 +8,8 @@
 import type { Db } from '../db.ts';
 import { hitsUniqueKey } from '../duplicate-key.ts';
 import { IncomeDifference } from '../entities/difference.ts';
-import { BillLock, OrderBill, PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { BillLock, OrderBill } from '../entities/payment.ts';
+import { PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import {
   AS,
   alias,

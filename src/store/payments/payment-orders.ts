@@ -13,8 +13,8 @@ import {
   PaymentOrderTable,
   PaymentOrderVersion,
   PaymentOrderVersionTable,
-  SelectionSessionTable,
 } from '../entities/payment.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
 import { AS, alias, columnNames, pick, sql, tableName } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 

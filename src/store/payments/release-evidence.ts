@@ -6,8 +6,9 @@
 
 import type { PaymentReason } from '../../domain/payments/payment-result.ts';
 import type { Db } from '../db.ts';
-import { OrderBill, PaymentEvent, PaymentOrderVersionTable } from '../entities/payment.ts';
+import { OrderBill, PaymentOrderVersionTable } from '../entities/payment.ts';
 import { PaymentList, PaymentListLine } from '../entities/payment-list.ts';
+import { PaymentEvent } from '../entities/payment-result.ts';
 import { AS, alias, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 import { paidFor } from './payment-facts.ts';

@@ -10,7 +10,8 @@ import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
-import { BillLock, OrderBill, SelectionSessionBill } from '../entities/payment.ts';
+import { BillLock, OrderBill } from '../entities/payment.ts';
+import { SelectionSessionBill } from '../entities/selection.ts';
 import {
   AS,
   alias,

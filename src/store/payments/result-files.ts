@@ -2,13 +2,8 @@
 
 import type { Db } from '../db.ts';
 import { hitsUniqueKey } from '../duplicate-key.ts';
-import {
-  PaymentFact,
-  PaymentFailure,
-  PaymentOrderTable,
-  PaymentOrderVersionTable,
-  PaymentResultFile,
-} from '../entities/payment.ts';
+import { PaymentOrderTable, PaymentOrderVersionTable } from '../entities/payment.ts';
+import { PaymentFact, PaymentFailure, PaymentResultFile } from '../entities/payment-result.ts';
 import { isoInstant } from '../instant.ts';
 import { alias, insertInto, pick, sql } from '../statement.ts';
 

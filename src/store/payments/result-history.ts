@@ -1,7 +1,7 @@
 /** Reads all payments, failures and unmatched results of some order bills (RES-2). */
 import type { BookedPayment, ResultHistory } from '../../domain/payments/result-history.ts';
 import type { Db } from '../db.ts';
-import { PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { isoInstant } from '../instant.ts';
 import { alias, pick, sql } from '../statement.ts';
 import { listKeptOfBills } from './unmatched-results.ts';

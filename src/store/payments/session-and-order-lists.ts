@@ -11,12 +11,12 @@ import type { Db } from '../db.ts';
 import {
   AuditPlanTable,
   OrderBill,
-  PaymentEvent,
   PaymentOrderTable,
   PaymentOrderVersionTable,
-  SelectionSessionTable,
 } from '../entities/payment.ts';
 import { PaymentList, PaymentListWithdrawal } from '../entities/payment-list.ts';
+import { PaymentEvent } from '../entities/payment-result.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';

@@ -11,7 +11,8 @@ import type { BillToSelect } from '../../domain/payments/reservation.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { BillLock, SelectionSessionBill } from '../entities/payment.ts';
+import { BillLock } from '../entities/payment.ts';
+import { SelectionSessionBill } from '../entities/selection.ts';
 import {
   AS,
   alias,

@@ -11,9 +11,9 @@ import {
   AsyncOperationLog,
   BillLock,
   PaymentOrderVersionTable,
-  SelectionSessionTable,
   SubmitBatchTable,
 } from '../entities/payment.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
 import { AS, alias, joined, matches, pick, type Statement, sql } from '../statement.ts';
 import { isOpen, isUnfinished } from '../tasks/task-conditions.ts';
 import { beginningWith, textInSql } from '../text-in-sql.ts';

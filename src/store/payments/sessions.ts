@@ -5,7 +5,7 @@
 
 import { reviseKey } from '../../domain/payments/payment-submit.ts';
 import type { Db } from '../db.ts';
-import { type SelectionSession, SelectionSessionTable } from '../entities/payment.ts';
+import { type SelectionSession, SelectionSessionTable } from '../entities/selection.ts';
 import { alias, pick, sql } from '../statement.ts';
 
 /** A session as it was read, without a lock. */

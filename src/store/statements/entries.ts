@@ -13,7 +13,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { StatementEntry } from '../entities/monthly-statement.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
-import { PaymentFact } from '../entities/payment.ts';
+import { PaymentFact } from '../entities/payment-result.ts';
 import { isTakenBack, paidEarlier, writtenOffForMonth } from '../payments/paid-amounts.ts';
 import {
   AS,

@@ -13,11 +13,8 @@ import { lockReleaseActor } from '../../../actors/lock-release.ts';
 import { paymentSubmitActor } from '../../../actors/payment-submit.ts';
 import { beginPhase, lockSubmit } from '../../../src/actions/payments/submit-context.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
-import {
-  PaymentOrderTable,
-  PaymentOrderVersionTable,
-  SelectionSessionTable,
-} from '../../../src/store/entities/payment.ts';
+import { PaymentOrderTable, PaymentOrderVersionTable } from '../../../src/store/entities/payment.ts';
+import { SelectionSessionTable } from '../../../src/store/entities/selection.ts';
 import { listBatches, lockBatch } from '../../../src/store/payments/submit-batches.ts';
 import { alias, type Statement, sql } from '../../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../../support/database.ts';

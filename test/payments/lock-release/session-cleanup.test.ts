@@ -14,7 +14,7 @@ import { findInvalidSessions } from '../../../src/actions/payments/jobs/find-inv
 import { submitTaskCode } from '../../../src/domain/payments/payment-submit.ts';
 import { sessionCleanupCode } from '../../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../../src/domain/tasks/task-status.ts';
-import { SelectionSession } from '../../../src/store/entities/payment.ts';
+import { SelectionSession } from '../../../src/store/entities/selection.ts';
 import { listSessionObstacles } from '../../../src/store/payments/session-cleanups.ts';
 import { sql } from '../../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../../support/database.ts';

@@ -2,7 +2,8 @@
 
 import { PartnerBill } from '../../../store/entities/income.ts';
 import { StationMappingTable } from '../../../store/entities/partner.ts';
-import { BillLock, EarlierPayment, OrderBill } from '../../../store/entities/payment.ts';
+import { BillLock, OrderBill } from '../../../store/entities/payment.ts';
+import { EarlierPayment } from '../../../store/entities/payment-result.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';

@@ -1,11 +1,11 @@
 /** Inspection rule. Two partners can have bills for the same roof and month, but only one of them should be paid. */
 import { SettlementEntry } from '../../../store/entities/overpayment.ts';
+import { OrderBill } from '../../../store/entities/payment.ts';
 import {
   DoublePaymentApproval,
   EarlierPayment,
-  OrderBill,
   PaymentFact,
-} from '../../../store/entities/payment.ts';
+} from '../../../store/entities/payment-result.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';

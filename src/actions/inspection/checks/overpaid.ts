@@ -3,7 +3,7 @@
 import { PartnerAccount, PartnerBill } from '../../../store/entities/income.ts';
 import { SettlementEntry } from '../../../store/entities/overpayment.ts';
 import { StationMappingTable } from '../../../store/entities/partner.ts';
-import { EarlierPayment, PaymentFact } from '../../../store/entities/payment.ts';
+import { EarlierPayment, PaymentFact } from '../../../store/entities/payment-result.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import {
   bothFound,

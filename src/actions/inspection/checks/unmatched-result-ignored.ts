@@ -1,5 +1,6 @@
 /** Inspection rule. An open result holds its month, and a booked one has its payment or failure (RES-3, RES-4). */
-import { BillLock, PaymentFact, PaymentFailure } from '../../../store/entities/payment.ts';
+import { BillLock } from '../../../store/entities/payment.ts';
+import { PaymentFact, PaymentFailure } from '../../../store/entities/payment-result.ts';
 import { UnmatchedResult } from '../../../store/entities/unmatched-result.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
