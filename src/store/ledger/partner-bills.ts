@@ -126,7 +126,7 @@ const INSERT = sql`INSERT INTO ${tableName(PartnerBill)}
    ${columnNames(PartnerBill, ...WRITTEN.map(([name]) => name))})
   SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
          ${joined(SOURCES, ', ')}
-    FROM ${ROWS_WITH_PARTNER} JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}`;
+    FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}`;
 
 async function insertMissingBills(db: Db, ranges: readonly RowRange[]): Promise<void> {
   await db.change(
@@ -145,7 +145,7 @@ export interface WrittenBill extends Omit<RowOf<typeof WRITTEN_BILLS>, 'won'> {
 
 const WRITTEN_BILLS = sql`SELECT ${partnerBill.id.as('billId')}, ${account.id.as('customerAccountId')},
     ${pick(pushedRow, 'partnerStationNo')}, ${wroteBill(pushedRow)} ${AS.numeric('won')}
-  FROM ${ROWS_WITH_PARTNER} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}`;
+  FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} STRAIGHT_JOIN ${BILL_OF_ROW}`;
 
 /** Reads the bills' ids from the database; ids in the input are never used (STA-12). */
 export async function readBackBills(db: Db, ranges: readonly RowRange[]): Promise<WrittenBill[]> {

@@ -56,8 +56,9 @@ export async function moveCommittedRows(db: Db, ranges: readonly RowRange[]): Pr
   // The imported fragments join `pushedRow` with its push, its account and its `bill`.
   const waiting = await db.many(
     sql`SELECT ${PLACE_COLUMNS}, ${bill.id.as('writtenBillId')}, ${otherWriter(pushedRow)}
-       FROM ${ROWS_WITH_PUSH} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}
-       JOIN ${rowPlace} ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
+       FROM ${ROWS_WITH_PUSH} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} STRAIGHT_JOIN ${BILL_OF_ROW}
+       STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+         ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
       WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
         AND ${rowPlace.place} IN (${placesNamed(WAITING_FOR_STATION)})`,
   );

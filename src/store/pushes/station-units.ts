@@ -65,7 +65,7 @@ export async function listStationsMappedTo(
   const rows = await db.many<MappedStation & { readonly platformStationId: string }>(
     sql`SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
             ${pick(mappings, 'projectCompanyId')}
-       FROM ${mappings} WHERE ${mappings.partnerOrgId} = ${partnerOrgId}
+       FROM ${mappings} FORCE INDEX (uk_mapping_partner_platform) WHERE ${mappings.partnerOrgId} = ${partnerOrgId}
        AND ${mappings.platformStationId} IN (${platformStationIds}) AND ${mappings.platformStationId} > 0`,
   );
   return new Map(rows.map((row) => [row.platformStationId, row]));
@@ -83,7 +83,8 @@ export const ROW_VERSION = versionOfRow(pushedRow, partner);
 export const ACCOUNT_OF_ROW = sql`${account} FORCE INDEX (uk_partner_account)
                              ON ${account.partnerOrgId} = ${push.partnerOrgId}
                             AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}`;
-export const BILL_OF_ROW = sql`${partnerBill} ON ${partnerBill.customerAccountId} = ${account.id}
+export const BILL_OF_ROW = sql`${partnerBill} FORCE INDEX (uk_partner_bill)
+                          ON ${partnerBill.customerAccountId} = ${account.id}
                          AND ${partnerBill.billYearMonth} = ${pushedRow.billYearMonth}`;
 
 /** The row's `dataVersion`; 0 unless its partner is set up to send versions (STA-11). */

@@ -101,7 +101,8 @@ export async function listMappingsOfPlatformStations(
   return db.many<OtherMapping & { readonly platformStationId: string }>(
     sql`SELECT ${pick(stationMapping, 'partnerOrgId')}, ${partner.name.as('partnerName')},
             ${pick(stationMapping, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth')}
-       FROM ${stationMapping} JOIN ${partner} ON ${partner.partnerOrgId} = ${stationMapping.partnerOrgId}
+       FROM ${stationMapping} FORCE INDEX (idx_mapping_platform)
+       STRAIGHT_JOIN ${partner} ON ${partner.partnerOrgId} = ${stationMapping.partnerOrgId}
       WHERE ${stationMapping.platformStationId} IN (${platformStationIds}) ORDER BY ${stationMapping.id}`,
   );
 }

@@ -21,6 +21,7 @@ export async function listStationMappings(
   return db.many(
     sql`SELECT ${pick(m, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
             ${pick(m, 'activeFromMonth', 'activeToMonth')}
-       FROM ${m} WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${stationNos})`,
+       FROM ${m} FORCE INDEX (uk_mapping_partner_station)
+      WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${stationNos})`,
   );
 }
