@@ -51,6 +51,7 @@ try {
     (rows) => rows.length > 0,
   );
   await take('overpayments', '/overpayments', 400);
+  await take('statement', '/statements');
   // With this many stations, a job counts the other months.
   const lastChange = new Date().toISOString();
   await waitFor(
