@@ -197,7 +197,7 @@ export const firstSteps: typeof zh.firstSteps = {
     RESULTS: {
       name: 'Enter the bank’s results',
       about:
-        'Download the order’s bills and have the bank pay them. Then import the bank’s result file on the order’s page.',
+        'Make the order’s payment list and have the bank pay it. Then import the bank’s result file on the order’s page.',
     },
   },
   done: 'Done',

@@ -181,7 +181,7 @@ const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = 
   },
   RESULTS: {
     name: '录入银行的付款结果',
-    about: '导出付款单的账单，交给银行付款。银行返回结果后，在付款单中导入结果文件。',
+    about: '在付款单中生成付款清单，交给银行付款。银行返回结果后，在付款单中导入结果文件。',
   },
 };
 
