@@ -59,6 +59,9 @@ const FULL_IN_LANES = [
   'test/stations/mapping-imports.test.ts',
   'test/pushes/formats.property.test.ts',
   'test/queues/stalled-start.test.ts',
+  'test/statements/six-months.test.ts',
+  'test/events/whole-way.test.ts',
+  'test/files/properties.test.ts',
 ];
 /** These measure time, or the memory of the tests' own process. */
 const FULL_ALONE = [
