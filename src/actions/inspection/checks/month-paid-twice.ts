@@ -55,8 +55,8 @@ export const monthPaidTwice: InvariantRule = {
 /**
  * Months of a platform station for which more than one partner was paid (PAY-8). From the inside out:
  *
- * 1. `shared`: the months whose order bills and earlier payment belong to several partners. A month has at most one
- *    earlier payment, so each such month has an order bill.
+ * 1. `shared`: the months whose order bills, earlier payment and offsets belong to several partners. A month has at most
+ *    one earlier payment, and takes no offset after another partner's payment, so each such month has an order bill.
  * 2. `part`: the payments of these months, by orders or earlier, and their settlements. An earlier payment has no bill id.
  * 3. `paid`: their sum for each partner. A reversal is a negative payment, so the sum decides.
  * 4. The months with paid bills of several partners. A month is left out if all its bills but one have an approval.
@@ -70,10 +70,14 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
        SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
          FROM ${orderBills} FORCE INDEX (idx_order_bill_station)
          LEFT JOIN ${earlier} FORCE INDEX (uk_earlier_payment) ON ${isValidFor(earlier, monthOf(orderBills))}
+         LEFT JOIN ${entry} FORCE INDEX (idx_settlement_entry_month)
+           ON ${entry.platformStationId} = ${orderBills.platformStationId}
+          AND ${entry.billYearMonth} = ${orderBills.billYearMonth}
         WHERE ${inRange([orderBills.platformStationId], range)} GROUP BY ${orderBills.platformStationId},
           ${orderBills.billYearMonth}
        HAVING MIN(${orderBills.partnerOrgId}) <> MAX(${orderBills.partnerOrgId})
-           OR MIN(${orderBills.partnerOrgId}) <> MAX(${earlier.partnerOrgId}))
+           OR MIN(${orderBills.partnerOrgId}) <> MAX(${earlier.partnerOrgId})
+           OR MAX(${entry.partnerOrgId} <> ${orderBills.partnerOrgId}) = 1)
      SELECT ${paid.platformStationId.as('targetId')}, ${TOTAL_COUNT}, ${paid.platformStationId},
             ${paid.billYearMonth},
             JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(${paid.partnerOrgId} AS CHAR), 'partnerBillId',
