@@ -21,6 +21,7 @@ import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { sessionCleanupCode } from '../../src/domain/tasks/task-codes.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
+import { insertEvent, listNewEventIds } from '../../src/store/events/events.ts';
 import { AS, alias, pick, type Statement, sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { countRows } from '../support/effects.ts';
@@ -48,6 +49,7 @@ import {
   PartnerBills,
   Partners,
   Places,
+  PublishedEvents,
   PushCompletions,
   PushedRows,
   Pushes,
@@ -98,6 +100,8 @@ const POINTS = [
   `UPDATE ${OpenPushes.text} written`,
   'complete push before commit',
   'complete push committed',
+  'publish events before commit',
+  'publish events committed',
   'request clean-up session-cleanup before commit',
   'request clean-up session-cleanup committed',
   'DELETE request_nonce written',
@@ -345,6 +349,20 @@ describe('kill -9 of a scheduler', function () {
   });
 
   if (FULL_RUN) {
+    it('EVT-2 while it publishes events: each is published once, or not yet', async () => {
+      const before = await count(PublishedEvents);
+      await insertEvent(system.store, pausedRoofs.partner.partnerOrgId, {
+        type: 'bills.paid',
+        data: { bills: 1, billIds: ['1'] },
+      });
+      const waiting = (await listNewEventIds(system.store, 100)).length;
+      await killSchedulerAt('publish events before commit');
+      expect(await count(PublishedEvents)).to.equal(before);
+      await killSchedulerAt('publish events committed');
+      expect(await count(PublishedEvents)).to.equal(before + waiting);
+      expect(await listNewEventIds(system.store, 1)).to.deep.equal([]);
+    });
+
     it('SES-1 ENG-2 while it processes an invalid selection: there is one clean-up, or none yet', async () => {
       const sessionId = await makeInvalidSession();
       await killSchedulerAt('request clean-up session-cleanup before commit');
@@ -405,10 +423,10 @@ describe('kill -9 of a scheduler', function () {
         await count(sql`${Pushes} WHERE ${Pushes.pushId} = ${pushId} AND ${Pushes.retiredAt} IS NULL`),
       ).to.equal(1);
       const remainingRows: number[][] = [];
-      // The steps are: retire the push, remove rows (twice), outcomes, hand-overs and tasks (twice), and finish. Each
+      // The steps are: retire the push, remove rows (twice), outcomes, tasks with hand-overs (twice), and finish. Each
       // new scheduler first commits once for each table that is already empty. So these numbers select the first commit
       // that makes progress.
-      for (const commitNo of [1, 1, 1, 2, 3, 4, 4, 5]) {
+      for (const commitNo of [1, 1, 1, 2, 2, 2, 3]) {
         expect(await isRemoved(pushId)).to.equal(false);
         await killSchedulerAt('remove old rows committed', commitNo);
         remainingRows.push(await rowsLeftOf(pushId));

@@ -15,8 +15,10 @@ import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeTask } from '../support/engine.ts';
+import { insertRow } from '../support/factory.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN } from '../support/full-run.ts';
+import { makeOrder } from '../support/payment-factory.ts';
 import { plain } from '../support/plain-sql.ts';
 import { RULES_FILE, startTestPrometheus, type TestPrometheus } from '../support/prometheus.ts';
 import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
@@ -31,6 +33,7 @@ import {
   PushIdentities,
   Slots,
   StationNotes,
+  UnmatchedResults,
 } from '../support/tables.ts';
 import { removeTasks } from '../support/tasks.ts';
 import { type ServeOptions, spawnServe, untilStarted } from '../support/worker-process.ts';
@@ -368,6 +371,25 @@ if (FULL_RUN)
           // Only a full inspection finds a change that was made by SQL. Without an earlier full one, the next is full.
           await store.change(sql`UPDATE ${InspectionRuns} SET ${InspectionRuns.scope} = 'CHANGES'`);
           return () => add(-1).then(() => repair('totals-do-not-match.md'));
+        },
+      },
+      {
+        alert: 'RooftallyResultsUnmatched',
+        dueAfterS: 30,
+        runbook: 'results-unmatched.md',
+        what: 'the bank has reversed a payment that is not known',
+        expectedOutput: () => /"mismatch":"NO_SUCH_PAYMENT"/,
+        provoke: async () => {
+          const { partnerOrgId } = otherRoofs.partner;
+          await insertRow(store, UnmatchedResults, {
+            partner_org_id: partnerOrgId,
+            payment_order_id: await makeOrder(store, { partner_org_id: partnerOrgId }),
+            outcome: 'REVERSED',
+            reversed_event_id: 'unknown',
+            mismatch: 'NO_SUCH_PAYMENT',
+            received_from: 'bank',
+          });
+          return () => store.change(sql`DELETE FROM ${UnmatchedResults}`);
         },
       },
       {
