@@ -14,9 +14,10 @@ import { makeRoofs } from '../support/roofs.ts';
 import { askControlOrThrow, push, startTestSystem, type TestSystem } from '../support/rooftally.ts';
 import { Installations } from '../support/tables.ts';
 
-/** Has the effect of a restart of MySQL: the server is no longer the one for which the counters were raised. */
+/** Has the effect of a restart of MySQL: the server is the same, but its start is not the recorded one. */
 const restart = (store: Store) =>
-  store.change(sql`UPDATE ${Installations} SET ${Installations.incarnation} = 'another server'`);
+  store.change(sql`UPDATE ${Installations}
+    SET ${Installations.incarnation} = CONCAT(SUBSTRING_INDEX(${Installations.incarnation}, '/', 1), '/0/0/0')`);
 
 describe('short numbers', function () {
   this.timeout(120_000);

@@ -95,6 +95,11 @@ export async function readIncarnation(db: Db, tables: readonly IdTable[]): Promi
   return [server, created, truncated.Value].join('/');
 }
 
+/** @param recorded null in a new or renumbered database */
+export function isOtherServer(recorded: string | null, incarnation: string): boolean {
+  return recorded !== null && recorded.split('/')[0] !== incarnation.split('/')[0];
+}
+
 /** Whether two incarnations differ at most in their last part, which counts the TRUNCATEs of the whole server. */
 export function differOnlyInTruncates(one: string | null, other: string | null): boolean {
   const withoutCount = (incarnation: string) => incarnation.replace(/\/\d+$/, '');

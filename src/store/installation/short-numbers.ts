@@ -41,6 +41,16 @@ export async function listPushIdsByNumber(db: Db, numbers: readonly string[]): P
  */
 const SKIPPED_ORDERS = 100n;
 
+/** The server before may have skipped numbers after a restart of its own, which this one has never heard of. */
+const SKIPPED_ON_OTHER_SERVER = 1_000;
+
+export async function skipOrderNumbersOfOtherServer(db: Db): Promise<void> {
+  await db.change(
+    sql`UPDATE ${counter} SET ${counter.lastNumber} = ${counter.lastNumber} + ${SKIPPED_ON_OTHER_SERVER}
+         WHERE ${counter.id} = 1`,
+  );
+}
+
 /** Returns `RIPO-12`, or `RIPO-3-12` in installation 3. The counter stays locked until the commit. */
 export async function takeOrderNo(db: Db): Promise<string> {
   await db.change(

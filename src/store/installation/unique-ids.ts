@@ -28,6 +28,7 @@ import {
   findHighestId,
   findInstallation,
   type InstallationRow,
+  isOtherServer,
   lockInstallation,
   readCounters,
   readIncarnation,
@@ -36,6 +37,7 @@ import {
   recordIncarnation,
   recordIncarnationIfStill,
 } from './installations.ts';
+import { skipOrderNumbersOfOtherServer } from './short-numbers.ts';
 
 /** The id counters may have the values of a backup. The transaction runs again after they were raised. */
 export class OldCountersError extends BusyError {
@@ -170,6 +172,7 @@ export class UniqueIds {
       return this.#fullyVerified(incarnation, idsAbove);
     }
 
+    if (isOtherServer(installation.incarnation, incarnation)) await skipOrderNumbersOfOtherServer(tx);
     const highestId = await findHighestId(tx, this.#tables);
     const isNew = installation.incarnation === null && highestId === 0n;
     const above = isNew ? baseOfInstallation(number) : await idAboveAll(tx, number, [highestId, idsAbove]);
