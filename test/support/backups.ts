@@ -45,8 +45,9 @@ export async function dumpDatabase(store: Store): Promise<Backup> {
         await store.change(plain(`DROP TABLE ${name}`));
         await store.change(plain(definition));
         if (isEmpty) continue;
+        // A running scheduler may have written its row already.
         await store.change(
-          plain(`INSERT INTO ${name} (${columns}) SELECT ${columns} FROM ${dumpName}.${name}`),
+          plain(`REPLACE INTO ${name} (${columns}) SELECT ${columns} FROM ${dumpName}.${name}`),
         );
       }
       await store.change(plain(`DROP DATABASE ${dumpName}`));
