@@ -1,5 +1,5 @@
 /** The dialogs that create, test, change and delete callbacks, and replay their deliveries. */
-import { Alert, App, Button, Flex, Input, Modal, Radio } from 'antd';
+import { App, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
 import { CALLBACK_URL_LENGTH_MAX } from '../../../src/domain/events/delivery.ts';
 import {
@@ -17,6 +17,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { CopyableText } from '../parts/copyable-text.tsx';
 import { Field } from '../parts/field.tsx';
 import { PartnerField } from '../parts/filter-fields.tsx';
+import { SecretDialog } from '../parts/secret-dialog.tsx';
 import { useTexts } from '../texts/language.ts';
 
 const SMALL = { size: 'small' } as const;
@@ -90,24 +91,9 @@ function UrlField({ value, onChange }: { value: string; onChange: (url: string) 
 function NewSecret({ secret, close }: { secret: string; close: () => void }) {
   const { callbacks: words } = useTexts();
   return (
-    <Modal
-      open
-      width={720}
-      title={words.created}
-      closable={false}
-      keyboard={false}
-      mask={{ closable: false }}
-      footer={
-        <Button type="primary" onClick={close}>
-          {words.close}
-        </Button>
-      }
-    >
-      <Flex vertical gap={16}>
-        <Alert type="warning" showIcon title={words.shownOnce} />
-        <CopyableText name={words.secret} text={secret} />
-      </Flex>
-    </Modal>
+    <SecretDialog title={words.created} words={words} close={close}>
+      <CopyableText name={words.secret} text={secret} />
+    </SecretDialog>
   );
 }
 

@@ -1,8 +1,8 @@
 /** Shows a new API key once, with an example request that the partner can try immediately. */
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Flex, Modal } from 'antd';
 import { listStationMappingsOptions, type NewCredential } from '../api/client.ts';
 import { CopyableText } from '../parts/copyable-text.tsx';
+import { SecretDialog } from '../parts/secret-dialog.tsx';
 import { nowInShanghai } from '../shanghai-time.ts';
 import { useTexts } from '../texts/language.ts';
 
@@ -18,33 +18,16 @@ export function NewKey({ credential, close }: NewKeyProps) {
   const stationNo = stations.data?.items[0]?.partnerStationNo ?? 'A-0001';
   const isSigned = signing === 'REQUIRED';
   return (
-    <Modal
-      open
-      width={720}
-      title={words.newKey}
-      closable={false}
-      keyboard={false}
-      mask={{ closable: false }}
-      footer={
-        <Button type="primary" onClick={close}>
-          {words.close}
-        </Button>
-      }
-    >
-      <Flex vertical gap={16}>
-        <Alert type="warning" showIcon title={words.shownOnce} />
-        <CopyableText name={words.key} text={key} />
-        {signingSecret === undefined ? null : (
-          <CopyableText name={words.signingSecret} text={signingSecret} />
-        )}
-        {isSigned ? <CopyableText name="key.json" text={JSON.stringify(credential)} /> : null}
-        <CopyableText
-          name={words.example}
-          about={isSigned ? words.signedExampleAbout : words.exampleAbout}
-          text={isSigned ? signedExample() : curlExample(key, stationNo)}
-        />
-      </Flex>
-    </Modal>
+    <SecretDialog title={words.newKey} words={words} close={close}>
+      <CopyableText name={words.key} text={key} />
+      {signingSecret === undefined ? null : <CopyableText name={words.signingSecret} text={signingSecret} />}
+      {isSigned ? <CopyableText name="key.json" text={JSON.stringify(credential)} /> : null}
+      <CopyableText
+        name={words.example}
+        about={isSigned ? words.signedExampleAbout : words.exampleAbout}
+        text={isSigned ? signedExample() : curlExample(key, stationNo)}
+      />
+    </SecretDialog>
   );
 }
 

@@ -1,6 +1,6 @@
 /** The tokens for programs. Admins create and revoke them; a new token is shown once. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Alert, Button, Flex, Input, Modal, Typography } from 'antd';
+import { Flex, Input, Typography } from 'antd';
 import { useState } from 'react';
 import { PROGRAM_NAME_LENGTH_MAX } from '../../../src/domain/users/program-token.ts';
 import {
@@ -16,6 +16,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { CopyableText } from '../parts/copyable-text.tsx';
 import { Field } from '../parts/field.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
+import { SecretDialog } from '../parts/secret-dialog.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
@@ -122,28 +123,13 @@ function CreateToken() {
 function NewToken({ token, close }: { token: string; close: () => void }) {
   const { tokens: words } = useTexts().people;
   return (
-    <Modal
-      open
-      width={720}
-      title={words.created}
-      closable={false}
-      keyboard={false}
-      mask={{ closable: false }}
-      footer={
-        <Button type="primary" onClick={close}>
-          {words.close}
-        </Button>
-      }
-    >
-      <Flex vertical gap={16}>
-        <Alert type="warning" showIcon title={words.shownOnce} />
-        <CopyableText name={words.token} text={token} />
-        <CopyableText
-          name={words.example}
-          text={`curl -sS '${location.origin}/admin/api/v1/me' \\\n  -H 'Authorization: Bearer ${token}'`}
-        />
-      </Flex>
-    </Modal>
+    <SecretDialog title={words.created} words={words} close={close}>
+      <CopyableText name={words.token} text={token} />
+      <CopyableText
+        name={words.example}
+        text={`curl -sS '${location.origin}/admin/api/v1/me' \\\n  -H 'Authorization: Bearer ${token}'`}
+      />
+    </SecretDialog>
   );
 }
 
