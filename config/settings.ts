@@ -23,7 +23,7 @@ const share = () => z.coerce.number().min(0).max(1);
 
 const servers = {
   DATABASE_URL: databaseAddress().describe(
-    '`mysql://user:password@host:3306/rooftally`. MySQL 8.4 or 9.x; MariaDB 10.11 or later works too, TiDB does not. `start` and `demo` run their own server without it.',
+    '`mysql://user:password@host:3306/rooftally`. MySQL 8.4 or 9.x; MySQL 8.0.33 and MariaDB 10.11 or later work too, TiDB does not. `start` and `demo` run their own server without it.',
   ),
   ROOFTALLY_DATABASE_TLS: z
     .enum(['off', 'required'])
@@ -43,7 +43,7 @@ const servers = {
       'Number of this installation, up to 999. All its ids begin with it, so that [several installations](backup.md#several-installations) never create the same id.',
     ),
   REDIS_URL: redisAddress().describe(
-    'Redis 7 or later with `noeviction`: `redis://:password@host:6379/0`, with TLS `rediss://…`, with Sentinel `redis+sentinel://:password@host1:26379,host2:26379/name`, with both `rediss+sentinel://…`. Redis Cluster does not work. `start` and `demo` run their own server without it.',
+    'Redis 6.2 or Valkey 7.2, or later, with `noeviction`: `redis://:password@host:6379/0`, with TLS `rediss://…`, with Sentinel `redis+sentinel://:password@host1:26379,host2:26379/name`, with both `rediss+sentinel://…`. Redis Cluster does not work. `start` and `demo` run their own server without it.',
   ),
   ROOFTALLY_REDIS_CA_FILE: certificateFile()
     .optional()
