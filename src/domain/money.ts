@@ -14,9 +14,12 @@ export const BILL_AMOUNTS = [
   'deductionAmount',
 ] as const;
 
+/** Decimals never change, so the most frequent one is parsed only once. */
+const ZERO = new Decimal(0);
+
 /** A missing amount counts as 0 (DEC-1, DEC-6). */
 export function amount(text: string | null | undefined): Amount {
-  return new Decimal(text ?? '0');
+  return text === null || text === undefined || text === '0.00' ? ZERO : new Decimal(text);
 }
 
 /** The form in the database and in JSON: two decimals, no exponent. */
@@ -25,11 +28,11 @@ export function moneyText(value: Amount): string {
 }
 
 export function sumOf(texts: Iterable<string | null | undefined>): Amount {
-  let total: Amount = new Decimal(0);
+  let total: Amount = ZERO;
   for (const text of texts) total = total.plus(amount(text));
   return total;
 }
 
 export function maxOfZeroAnd(value: Amount): Amount {
-  return value.isNegative() ? new Decimal(0) : value;
+  return value.isNegative() ? ZERO : value;
 }
