@@ -1,5 +1,10 @@
 /** A push changes a station's totals, and with them the pre-rent checks of the station's other unpaid bills (VER-15). */
-import { checkPreRent, hasDeduction, type StationTotals } from '../../domain/ledger/pre-rent-check.ts';
+import {
+  checkPreRent,
+  hasDeduction,
+  PASSED,
+  type StationTotals,
+} from '../../domain/ledger/pre-rent-check.ts';
 import { sumStationAmounts } from '../../store/ledger/partner-bills.ts';
 import { type CheckedBill, listCheckedBills } from '../../store/ledger/pre-rent-checks.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -20,11 +25,18 @@ export async function findOutdatedChecks(
   stations: readonly PushedStation[],
 ): Promise<CheckedBill[]> {
   const withDeductions = stations.filter((station) => station.deduction === null || hasDeduction(station));
-  const bills = await listCheckedBills(
+  const totals = await sumStationAmounts(
     tx,
     withDeductions.map((station) => station.platformStationId),
   );
-  const totals = await sumStationAmounts(tx, [...new Set(bills.map((bill) => bill.stationId))]);
+  const { passing = [], failing = [] } = Object.groupBy(totals.keys(), (id) =>
+    checkPreRent(totals.get(id)!) === PASSED ? 'passing' : 'failing',
+  );
+  // Where the totals pass, a bill that has passed is up to date. That is nearly every bill, so it is not read.
+  const bills = [
+    ...(await listCheckedBills(tx, passing, PASSED)),
+    ...(await listCheckedBills(tx, failing, null)),
+  ];
   return bills.filter((bill) => isOutdated(bill, totals.get(bill.stationId)!));
 }
 

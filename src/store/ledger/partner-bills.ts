@@ -6,9 +6,10 @@
  * A range is a run of row numbers in one push. The imported fragments (`ROWS_WITH_PARTNER`, `ACCOUNT_OF_ROW`,
  * `BILL_OF_ROW`) join a pushed row with its push, partner, account and bill, under the same SQL aliases as below.
  */
+import type { StationTotals } from '../../domain/ledger/pre-rent-check.ts';
 import { TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
 import { BILL_CONTENT, type LostVerification } from '../../domain/ledger/verification.ts';
-import type { Db } from '../db.ts';
+import type { Db, DeferredKind } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
@@ -68,6 +69,7 @@ const ASSIGNMENTS = WRITTEN.map(([name, source]) => sql`${partnerBill[name]} = $
  * would compare every column of every bill.
  */
 export async function upsertPartnerBills(db: Db, ranges: readonly RowRange[]): Promise<void> {
+  await db.withDeferred(KNOWN_TOTALS, async (known) => known.clear());
   const updated = await updateExistingBills(db, ranges);
   const rows = ranges.reduce((sum, { firstRowNo, lastRowNo }) => sum + lastRowNo - firstRowNo + 1, 0);
   // If every row has updated a bill, none can be missing.
@@ -158,16 +160,31 @@ export async function readBackBills(db: Db, ranges: readonly RowRange[]): Promis
 }
 
 /**
- * Sums up deduction and pre-rent of each platform station over its bills of all partners and months (STA-13). The
- * caller holds the stations' guards. A station without bills has no entry. STRAIGHT_JOIN makes the database begin with
- * the stations: with outdated statistics it would read all bills first.
+ * A transaction that runs several stages needs a station's totals in each of them, and keeps them in memory (ENG-20).
+ * Only `upsertPartnerBills` changes them there. They are stored nowhere, so there is nothing to write.
  */
-export async function sumStationAmounts(
+const KNOWN_TOTALS: DeferredKind<StationTotals> = { changes: [], write: async () => {} };
+
+/**
+ * Sums up deduction and pre-rent of each platform station over its bills of all partners and months (STA-13). The
+ * caller holds the stations' guards. A station without bills has no entry.
+ */
+export function sumStationAmounts(
   db: Db,
   platformStationIds: readonly string[],
-): Promise<Map<string, { deduction: string; preRent: string }>> {
-  if (platformStationIds.length === 0) return new Map();
-  const rows = await db.many<{ platformStationId: string; deduction: string; preRent: string }>(
+): Promise<Map<string, StationTotals>> {
+  return db.withDeferred(KNOWN_TOTALS, async (known) => {
+    const unknown = platformStationIds.filter((id) => !known.has(id));
+    for (const { platformStationId, ...totals } of await listStationTotals(db, unknown))
+      known.set(platformStationId, totals);
+    return new Map(platformStationIds.filter((id) => known.has(id)).map((id) => [id, known.get(id)!]));
+  });
+}
+
+/** STRAIGHT_JOIN makes the database begin with the stations: with outdated statistics it would read all bills first. */
+async function listStationTotals(db: Db, platformStationIds: readonly string[]) {
+  if (platformStationIds.length === 0) return [];
+  return db.many<StationTotals & { platformStationId: string }>(
     sql`SELECT ${pick(mapping, 'platformStationId')},
         SUM(COALESCE(${partnerBill.deductionAmount}, 0)) ${AS.text('deduction')},
         SUM(COALESCE(${partnerBill.preRent}, 0)) ${AS.text('preRent')}
@@ -178,9 +195,6 @@ export async function sumStationAmounts(
       STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
          ON ${partnerBill.customerAccountId} = ${account.id} AND ${partnerBill.delFlag} = 0
       WHERE ${mapping.platformStationId} IN (${platformStationIds}) GROUP BY ${mapping.platformStationId}`,
-  );
-  return new Map(
-    rows.map((row) => [row.platformStationId, { deduction: row.deduction, preRent: row.preRent }]),
   );
 }
 

@@ -1,4 +1,5 @@
 /** Statements for checking a station's unpaid bills again, and for a clerk's approval of one (VER-15, VER-16). */
+import type { PreRentCheck } from '../../domain/ledger/pre-rent-check.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -21,10 +22,12 @@ export type CheckedBill = RowOf<typeof CHECKED_BILLS>;
 /**
  * The unpaid bills with a deduction that have a result, of all partners that we pay for at these stations. Bills whose
  * push is not compared or refreshed yet are left out, because their own refresh makes the check.
+ * @param except leaves out the bills that have this result and reason
  */
 export async function listCheckedBills(
   db: Db,
   platformStationIds: readonly string[],
+  except: PreRentCheck | null,
 ): Promise<CheckedBill[]> {
   if (platformStationIds.length === 0) return [];
   // Without `withDeferred`, this statement would make the transaction write its differences twice (ENG-20).
@@ -33,18 +36,20 @@ export async function listCheckedBills(
         FROM ${mapping} FORCE INDEX (idx_mapping_platform)
         STRAIGHT_JOIN ${partner} FORCE INDEX (PRIMARY)
            ON ${partner.partnerOrgId} = ${mapping.partnerOrgId} AND ${partner.paymentFlow} = 'ENABLED'
+        STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+           ON ${difference.partnerOrgId} = ${mapping.partnerOrgId}
+          AND ${difference.stationId} = ${mapping.platformStationId}
         STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
            ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
           AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
         STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
-           ON ${bill.customerAccountId} = ${account.id} AND ${bill.deductionAmount} > 0
-          AND ${bill.paymentStatus} <> 'PAID'
-        STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
-           ON ${difference.partnerOrgId} = ${mapping.partnerOrgId}
-          AND ${difference.stationId} = ${mapping.platformStationId}
-          AND ${difference.shareMonth} = ${bill.billYearMonth}
-       WHERE ${mapping.platformStationId} IN (${platformStationIds}) AND ${difference.acceptNo} = ${bill.acceptNo}
-         AND ${difference.preRentCheckResult} IS NOT NULL`);
+           ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${difference.shareMonth}
+       WHERE ${mapping.platformStationId} IN (${platformStationIds})
+         AND ${difference.preRentCheckResult} IS NOT NULL
+         AND NOT (${difference.preRentCheckResult} <=> ${except?.result ?? null}
+                  AND ${difference.preRentCheckReason} <=> ${except?.reason ?? null})
+         AND ${difference.acceptNo} = ${bill.acceptNo} AND ${bill.deductionAmount} > 0
+         AND ${bill.paymentStatus} <> 'PAID'`);
     return bills.filter(({ diffId }) => !changed.has(diffId));
   });
 }
