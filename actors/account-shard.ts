@@ -39,6 +39,7 @@ import type {
 } from '../src/engine/stage-handler.ts';
 import { type Failure, FencedOutError, TaskFailure } from '../src/errors/errors.ts';
 import { type AccountOutcomeRow, insertAccountOutcomes } from '../src/store/ledger/account-scopes.ts';
+import type { WrittenProjections } from '../src/store/ledger/projections.ts';
 import { lockGuards, platformStationGuard } from '../src/store/tasks/guards.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import { lockSlotWithTask } from '../src/store/tasks/slots.ts';
@@ -134,13 +135,13 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const planned = await planSnapshotRequests(tx, requests);
 
     // 3. Write what is payable (rent − deduction − frozen − paid, if verified) to both bills and the difference.
-    await writePayable(tx, accounts, terms);
+    const written = await writePayable(tx, accounts, terms);
     // Special case: the partner pays its households itself.
     await this.#strategy.clearUnusedChecks(tx, accounts, terms);
 
     // 4. Create the snapshot tasks, and add up the account totals.
     const requested = await submitSnapshotRequests(tx, planned);
-    await this.#writeTotals(tx, loadedSteps);
+    await this.#writeTotals(tx, loadedSteps, written);
 
     // 5. Move the pushed bills to SNAPSHOT_PENDING, and record which accounts were refreshed.
     await this.#recordRefreshed(tx, loadedSteps, requested);
@@ -159,20 +160,29 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     );
     const terms = await requireTerms(tx, steps[0]!.task.partnerOrgId);
     const loadedSteps: LoadedStep<Unit>[] = [];
-    for (const step of steps) {
-      const named = await this.#strategy.read(tx, step.task, step.accounts);
-      loadedSteps.push({ ...step, loaded: await withOutdatedChecks(tx, terms.partnerOrgId, named) });
+    // Only the tasks that a push runs inline come several at once (ENG-20).
+    for (const ofPush of Map.groupBy(steps, ({ task }) => task.pushId).values()) {
+      const accounts = ofPush.flatMap((step) => step.accounts);
+      const named = await this.#strategy.read(tx, ofPush[0]!.task, accounts);
+      const loaded = await withOutdatedChecks(tx, terms.partnerOrgId, named);
+      for (const step of ofPush)
+        loadedSteps.push({ ...step, loaded: loaded.splice(0, step.accounts.length) });
     }
     return { terms, loadedSteps };
   }
 
   /** The totals depend on the current month, which each task has in its data. */
-  async #writeTotals(tx: Transaction, steps: readonly LoadedStep<Unit>[]): Promise<void> {
+  async #writeTotals(
+    tx: Transaction,
+    steps: readonly LoadedStep<Unit>[],
+    written: WrittenProjections,
+  ): Promise<void> {
     for (const [month, ofMonth] of Map.groupBy(steps, ({ task }) => this.#strategy.currentMonth(task)))
       await writeAccountTotals(
         tx,
         ofMonth.flatMap((step) => step.loaded),
         month,
+        written,
       );
   }
 

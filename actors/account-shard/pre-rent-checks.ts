@@ -12,7 +12,7 @@ export async function withOutdatedChecks(
   tx: Transaction,
   partnerOrgId: string,
   accounts: readonly AccountToRefresh[],
-): Promise<readonly AccountToRefresh[]> {
+): Promise<AccountToRefresh[]> {
   const pushed = accounts.flatMap(({ platformStationId, push }) =>
     push === null ? [] : [{ platformStationId, deduction: push.deduction }],
   );

@@ -33,7 +33,10 @@ export interface RefreshStrategy<Unit extends AccountUnit = AccountUnit> {
   next(tx: Transaction, task: TaskRow, after: RefreshProgress, limit: number): Promise<NextAccounts<Unit>>;
   /** Checks what can be checked before anything is locked. @throws Failure */
   check(task: TaskRow, accounts: readonly Unit[]): void;
-  /** Reads the accounts under their guards. @throws Failure if an account cannot be refreshed */
+  /**
+   * Reads the accounts under their guards, in their order. They may also come from other tasks of the task's push.
+   * @throws Failure if an account cannot be refreshed
+   */
   read(tx: Transaction, task: TaskRow, accounts: readonly Unit[]): Promise<AccountToRefresh[]>;
   /** Removes verification and pre-rent check from the differences of a partner that pays its households itself. */
   clearUnusedChecks(tx: Transaction, loaded: readonly AccountToRefresh[], terms: PartnerTerms): Promise<void>;

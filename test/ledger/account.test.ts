@@ -237,6 +237,24 @@ describe('actors: account', () => {
       expect(await totals('fi_customer_account')).to.deep.equal(expected);
     });
 
+    it('DEC-5 ACC-3 a push adds up our own bills only if it changes one, or if the current month’s rent is behind', async () => {
+      const world = await makeWorld(store, { ourMonths: ['2026-01'] });
+      const addsUpOurBills = async (prepare: () => Promise<unknown> = async () => {}) => {
+        await pushAndCompare(world, [bill('2026-01')]);
+        await changeData(world, (refresh) => ({ ...refresh, currentMonth: '2026-01' }));
+        await prepare();
+        const { statements } = await workWithoutEngine(world);
+        return statements.some((text) => /SUM\(.* FROM fi_customer_bill /.test(text));
+      };
+      const ours = { partner_org_id: world.partnerOrgId };
+      expect(await addsUpOurBills(), 'the first refresh').to.equal(true);
+      expect(await addsUpOurBills(), 'nothing has changed').to.equal(false);
+      expect(await addsUpOurBills(() => changeRow(store, PlatformBills, ours, { rent: '1.00' }))).to.equal(
+        true,
+      );
+      expect(await addsUpOurBills(() => verify(world)), 'the bill became payable').to.equal(true);
+    });
+
     it('DEC-5 a refresh of the current month changes only the current month of the accounts, and never sets it back', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const current = () =>

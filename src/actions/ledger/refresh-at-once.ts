@@ -62,8 +62,8 @@ async function refresh(
 ): Promise<void> {
   const { partnerOrgId } = terms;
   const accounts = await readNamedDifferences(tx, partnerOrgId, scopes, null);
-  await writePayable(tx, accounts, terms);
-  await writeAccountTotals(tx, accounts, currentMonth);
+  const written = await writePayable(tx, accounts, terms);
+  await writeAccountTotals(tx, accounts, currentMonth, written);
   await refreshExistingSnapshots(
     tx,
     accounts.map(({ platformStationId, differences }) => ({

@@ -7,7 +7,12 @@
 import { projectMonth } from '../../domain/ledger/projection.ts';
 import type { DifferenceWithBill } from '../../store/ledger/account-scopes.ts';
 import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
-import { recalculateAccounts, writeProjections } from '../../store/ledger/projections.ts';
+import {
+  listOurAccountsAtMonth,
+  recalculateAccounts,
+  type WrittenProjections,
+  writeProjections,
+} from '../../store/ledger/projections.ts';
 import { listPaidAmounts, monthOfDifference } from '../../store/payments/paid-amounts.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { bookBillsAtEnd } from '../statements/book-bills.ts';
@@ -22,13 +27,13 @@ export async function writePayable(
   tx: Transaction,
   accounts: readonly AccountToRefresh[],
   terms: PartnerTerms,
-): Promise<void> {
+): Promise<WrittenProjections> {
   const paymentEnabled = terms.paymentFlow === 'ENABLED';
   const allDifferences = accounts.flatMap(({ differences }) => differences);
   const paid = await listPaidAmounts(tx, allDifferences.map(monthOfDifference));
   const paidOf = new Map(allDifferences.map(({ diffId }, at) => [diffId, paid[at]!]));
   const checks: PreRentChecks = paymentEnabled ? await makePreRentChecks(tx, accounts, paidOf) : new Map();
-  await writeProjections(
+  const written = await writeProjections(
     tx,
     allDifferences.map((difference, at) => {
       const preRentCheck = checks.get(difference.diffId);
@@ -43,6 +48,7 @@ export async function writePayable(
     tx,
     allDifferences.flatMap(({ diffId, partnerBillId }) => (partnerBillId === null ? [] : diffId)),
   );
+  return written;
 }
 
 /** A projection is the payment status, the paid and the payable amount. It is based on the partner's bill. */
@@ -62,16 +68,26 @@ function projectionOf(difference: DifferenceWithBill, paid: string, paymentEnabl
   return { diffId, partnerBillId, platformBillId, ...projectMonth(basis, paid, paymentEnabled) };
 }
 
-/** Recalculates the payable and paid totals of both sides' accounts (ACC-3, DEC-5). */
+/**
+ * Recalculates the payable and paid totals of both sides' accounts (ACC-3, DEC-5). A push normally changes none of our
+ * own bills. Our account is then left as it is, unless its current month is behind: adding it up reads all its years.
+ */
 export async function writeAccountTotals(
   tx: Transaction,
   accounts: readonly AccountToRefresh[],
   currentMonth: string,
+  { changedOurBills }: WrittenProjections,
 ): Promise<void> {
-  const ids = (pick: (account: AccountToRefresh) => string | null) =>
-    accounts.flatMap((account) => pick(account) ?? []).sort();
-  const partnerIds = ids((account) => account.partnerAccountId);
-  await recalculateAccounts(tx, 'partner', partnerIds, currentMonth);
-  const platformIds = ids((account) => account.platformAccountId);
-  await recalculateAccounts(tx, 'platform', platformIds, currentMonth);
+  await recalculateAccounts(tx, 'partner', idsOf(accounts, 'partnerAccountId'), currentMonth);
+  const unchanged = changedOurBills ? [] : accounts.filter(({ push }) => push !== null);
+  const current = await listOurAccountsAtMonth(tx, idsOf(unchanged, 'platformAccountId'), currentMonth);
+  const outdated = idsOf(accounts, 'platformAccountId').filter((id) => !current.has(id));
+  await recalculateAccounts(tx, 'platform', outdated, currentMonth);
+}
+
+function idsOf(
+  accounts: readonly AccountToRefresh[],
+  id: 'partnerAccountId' | 'platformAccountId',
+): string[] {
+  return accounts.flatMap((account) => account[id] ?? []).sort();
 }

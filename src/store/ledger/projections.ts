@@ -15,7 +15,7 @@ import type { PaymentStatus } from '../../domain/ledger/payment-status.ts';
 import type { Db, DeferredKind } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
-import { AS, alias, type Columns, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, pick, type Statement, sql } from '../statement.ts';
 import { CHANGED_DIFFERENCES } from './differences.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
@@ -41,17 +41,20 @@ export interface ProjectionToWrite {
 
 const JSON_COLUMNS = sql`id BIGINT UNSIGNED PATH '$[0]', paymentStatus VARCHAR(24) CHARACTER SET utf8mb4 PATH '$[1]',
   paidAmount DECIMAL(18, 2) PATH '$[2]', currentPayable DECIMAL(18, 2) PATH '$[3]'`;
-const BILL_TABLES = [
-  { bill: alias(PartnerBill, 't'), id: 'partnerBillId' },
-  { bill: alias(PlatformBill, 't'), id: 'platformBillId' },
-] as const;
+const BILL_TABLES = { partnerBillId: alias(PartnerBill, 't'), platformBillId: alias(PlatformBill, 't') };
+
+export interface WrittenProjections {
+  /** False if all our own bills had their values already. */
+  readonly changedOurBills: boolean;
+}
 
 /** Writes in the lock order: bills before differences, and each table by primary key (ENG-17). */
-export async function writeProjections(db: Db, projections: readonly ProjectionToWrite[]): Promise<void> {
-  for (const { bill, id } of BILL_TABLES) {
-    const rows = sortById(projections.flatMap((projection) => valuesOf(projection[id], projection)));
-    if (rows.length > 0) await db.change(billUpdateOf(bill, JSON.stringify(rows)));
-  }
+export async function writeProjections(
+  db: Db,
+  projections: readonly ProjectionToWrite[],
+): Promise<WrittenProjections> {
+  await updateBills(db, 'partnerBillId', projections);
+  const changedOurBills = (await updateBills(db, 'platformBillId', projections)) > 0;
   // If the update of a difference is still in the transaction's memory, the projection is added there.
   await db.withDeferred(CHANGED_DIFFERENCES, async (deferred) => {
     await updateDifferences(
@@ -68,6 +71,17 @@ export async function writeProjections(db: Db, projections: readonly ProjectionT
         });
     }
   });
+  return { changedOurBills };
+}
+
+/** @returns the number of bills that were changed */
+async function updateBills(
+  db: Db,
+  id: keyof typeof BILL_TABLES,
+  projections: readonly ProjectionToWrite[],
+): Promise<number> {
+  const rows = sortById(projections.flatMap((projection) => valuesOf(projection[id], projection)));
+  return rows.length === 0 ? 0 : db.change(billUpdateOf(BILL_TABLES[id], JSON.stringify(rows)));
 }
 
 async function updateDifferences(db: Db, projections: readonly ProjectionToWrite[]): Promise<void> {
@@ -179,6 +193,25 @@ export async function recalculatePushedAccounts(db: Db, accountIds: readonly str
   });
 }
 
+const billOfMonth = alias(PlatformBill, 'b');
+
+/** Returns those of our own accounts that already show this month as their current one, with its present rent. */
+export async function listOurAccountsAtMonth(
+  db: Db,
+  accountIds: readonly string[],
+  month: string,
+): Promise<Set<string>> {
+  if (accountIds.length === 0) return new Set();
+  const rows =
+    await db.many(sql`SELECT ${pick(platformAccount, 'id')} FROM ${platformAccount} FORCE INDEX (PRIMARY)
+      LEFT JOIN ${billOfMonth} FORCE INDEX (uk_platform_bill)
+        ON ${billOfMonth.customerAccountId} = ${platformAccount.id} AND ${billOfMonth.billYearMonth} = ${month}
+       AND ${billOfMonth.delFlag} = 0
+     WHERE ${platformAccount.id} IN (${accountIds}) AND ${platformAccount.currentMonth} = ${month}
+       AND ${platformAccount.currentMonthRent} = COALESCE(${billOfMonth.rent}, 0)`);
+  return new Set(rows.map((row) => row.id));
+}
+
 const totals = alias(PartnerAccount);
 const TOTALS = [
   totals.billCount,
@@ -219,9 +252,9 @@ function selectSums(side: keyof typeof ACCOUNTS, accountIds: readonly string[], 
   const { bills, indexByAccount } = ACCOUNTS[side];
   return sql`SELECT ${bills.customerAccountId.as('accountId')}, COUNT(*) ${AS.text('billCount')},
                       SUM(${bills.rent}) ${AS.text('rent')},
-       SUM(COALESCE(${bills.preRent}, 0)) ${AS.text('preRent')},
-       SUM(COALESCE(${bills.freezeAmount}, 0)) ${AS.text('freeze')},
-       SUM(COALESCE(${bills.deductionAmount}, 0)) ${AS.text('deduction')},
+       SUM(${bills.preRent}) ${AS.textOrNull('preRent')},
+       SUM(${bills.freezeAmount}) ${AS.textOrNull('freeze')},
+       SUM(${bills.deductionAmount}) ${AS.textOrNull('deduction')},
        SUM(${bills.currentPayable}) ${AS.text('payable')}, SUM(${bills.paidAmount}) ${AS.text('paid')},
        MIN(${bills.billYearMonth}) ${AS.text('firstMonth')}, MAX(${bills.billYearMonth}) ${AS.text('lastMonth')},
        SUM(IF(${bills.billYearMonth} = ${month}, ${bills.rent}, 0)) ${AS.text('monthRent')}
