@@ -78,18 +78,20 @@ async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResu
   const isFirstStep = progress.batchCount === 0;
   if (isInvalidRevision && isFirstStep) await refuseActiveLocks(tx, context);
 
-  // 2. Release the next group of locks. If there was one, the engine calls this function again.
+  // 2. Release the next group of locks. If more may follow, the engine calls this function again. A bank's file
+  //    requests many small releases: each ends in one transaction, so that none waits for the batch row of another.
   const outcome = await releaseNextBatch(tx, task, context, progress);
-  if (outcome.kind === 'released') return { kind: 'continues' };
+  if (outcome.kind === 'released' && !outcome.isLast) return { kind: 'continues' };
   if (outcome.kind === 'published') return refuseAtBoundary(tx, context, progress);
 
   // 3. No lock is left: end the release. An invalid revision also has its version and session closed.
-  await finishBatch(tx, task, context, progress);
+  const reached = outcome.kind === 'released' ? outcome.progress : progress;
+  await finishBatch(tx, task, context, reached);
   if (isInvalidRevision) {
     await closeOut(tx, context);
     await acceptSessionCleanup(tx, { ...context.session, partnerOrgId: task.partnerOrgId });
   }
-  return succeeded(context, progress);
+  return succeeded(context, reached);
 }
 
 /** @throws Failure `BAD_TASK_IDENTITY` if the task's data does not match its code. The task is retried (LCK-9). */

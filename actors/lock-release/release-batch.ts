@@ -27,7 +27,8 @@ export const BATCH_SIZE_DEFAULT = 1_000;
 export type BatchOutcome =
   /** No lock is left after the cursor. */
   | { readonly kind: 'nothing-left' }
-  | { readonly kind: 'released'; readonly progress: ReleaseProgress }
+  /** `isLast`: the release names its bills, and this group had room for all of them. */
+  | { readonly kind: 'released'; readonly progress: ReleaseProgress; readonly isLast: boolean }
   /** The submit seemed to have failed, but its version is published now and must keep its locks (LCK-13). */
   | { readonly kind: 'published' };
 
@@ -55,7 +56,8 @@ export async function releaseNextBatch(
   const newProgress = afterBatch(progress, upTo, released);
   await recordProgressIfRunning(tx, task, newProgress);
   batch.advance(task, upTo, released);
-  return { kind: 'released', progress: newProgress };
+  const isLast = scope.orderBillIds !== null && scope.orderBillIds.length <= batchSizeOf(batch);
+  return { kind: 'released', progress: newProgress, isLast };
 }
 
 /** Whether another task is working on the batch. This task then waits until that run has ended (LCK-16). */

@@ -91,19 +91,21 @@ export async function releaseRange(
   range: { readonly after: string; readonly upTo: string },
   release: { readonly reason: LockReleaseReason; readonly onlyIfUnpublished: boolean },
 ): Promise<number> {
+  const locks = sql`${lock} ${indexHintOf(scope)}`;
+  // A joined UPDATE first collects its rows in a temporary table, so the join is left out where it checks nothing.
+  const tables = release.onlyIfUnpublished
+    ? sql`${orderVersion} STRAIGHT_JOIN ${order} ON ${order.id} = ${orderVersion.paymentOrderId}
+          STRAIGHT_JOIN ${locks} ON ${lock.paymentOrderId} = ${orderVersion.paymentOrderId}`
+    : locks;
   // `textInSql` builds each lock's new key in SQL, from its own columns.
   return db.change(
-    sql`UPDATE ${orderVersion}
-       STRAIGHT_JOIN ${order} ON ${order.id} = ${orderVersion.paymentOrderId}
-       STRAIGHT_JOIN ${lock} ${indexHintOf(scope)}
-          ON ${lock.paymentOrderId} = ${orderVersion.paymentOrderId}
+    sql`UPDATE ${tables}
         SET ${lock.lockStatus} = 'RELEASED',
             ${lock.lockKey} =
               ${textInSql(releasedLockKey, lock.platformStationId, lock.billYearMonth, lock.id)},
             ${lock.releaseTime} = NOW(3), ${lock.releaseReason} = ${release.reason}, ${lock.updateTime} = NOW(3)
-      WHERE ${orderVersion.id} = ${scope.version.id} AND ${locksOf(scope)} AND ${lock.id} > ${range.after}
-        AND ${lock.id} <= ${range.upTo}
-        ${release.onlyIfUnpublished ? UNPUBLISHED : sql``}`,
+      WHERE ${locksOf(scope)} AND ${lock.id} > ${range.after} AND ${lock.id} <= ${range.upTo}
+        ${release.onlyIfUnpublished ? sql`AND ${orderVersion.id} = ${scope.version.id} ${UNPUBLISHED}` : sql``}`,
   );
 }
 
