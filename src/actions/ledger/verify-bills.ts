@@ -47,8 +47,8 @@ export async function verifyBills(
 ): Promise<Verified> {
   return store.transaction('verify bills', async (tx) => {
     const bills = await lockBills(tx, requests);
-    refuseFaults(listFaults(requests, bills));
-    refuseFaults(await listRejectionsInOrders(tx, requests, bills));
+    refuseFaults(listFaults(requests, bills), bills);
+    refuseFaults(await listRejectionsInOrders(tx, requests, bills), bills);
     return verifyAndRecord(tx, requests, bills, actor);
   });
 }
@@ -165,18 +165,28 @@ async function listRejectionsInOrders(
 /** If a request has several faults, the first kind in this list decides the error code. */
 const PRECEDENCE = ['not-found', 'conflict', 'invalid'] as const;
 
-function refuseFaults(faults: readonly BillFault[]): void {
+function refuseFaults(faults: readonly BillFault[], bills: BillsById): void {
   const first = PRECEDENCE.flatMap((kind) => faults.find((fault) => fault.kind === kind) ?? [])[0];
   if (first === undefined) return;
   // The text names one bill, and says how many others have a fault. 笔 is the Chinese counting word for bills.
   const others = andOthers(faults.length, 1, '笔');
   const text = FAULT_TEXTS[first.code]!;
+  const name = nameOf(first.partnerBillId, bills.get(first.partnerBillId));
   const detail = {
-    en: `Nothing was verified: ${text.en} (bill ${first.partnerBillId}${others.en}).`,
-    zh: `未校核任何账单：${text.zh}（账单 ${first.partnerBillId}${others.zh}）。`,
+    en: `Nothing was verified: ${text.en} (${name.en}${others.en}).`,
+    zh: `未校核任何账单：${text.zh}（${name.zh}${others.zh}）。`,
   };
   const members = { faults: faults.map(({ partnerBillId, code }) => ({ partnerBillId, code })) };
   throw new RefusedError(first.kind, first.code, detail, members);
+}
+
+function nameOf(id: string, bill: VerifiableBill | undefined): Text {
+  if (bill === undefined) return { en: `bill ${id}`, zh: `账单 ${id}` };
+  const { partnerStationNo, billYearMonth } = bill;
+  return {
+    en: `the ${billYearMonth} bill of station ${partnerStationNo}`,
+    zh: `电站 ${partnerStationNo} 的 ${billYearMonth} 账单`,
+  };
 }
 
 const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
