@@ -132,13 +132,13 @@ export async function endImportRows(db: Db, importId: string, ends: readonly End
     JSON.stringify([end.outcome, end.refusal, end.isKept]),
   ).values()) {
     const { outcome, refusal, isKept = false } = group[0]!;
-    const request = outcome === 'REFUSED' && !isKept ? sql`NULL` : r.requested;
+    const forgetRequest = outcome === 'REFUSED' && !isKept ? sql`${r.requested} = NULL,` : sql``;
     await db.changeExactly(
       group.length,
       'ending rows of an import',
       sql`UPDATE ${r} FORCE INDEX (PRIMARY)
         SET ${r.outcome} = ${outcome}, ${r.isDone} = 1, ${r.code} = ${refusal?.code ?? null},
-            ${r.requested} = ${request},
+            ${forgetRequest}
             ${r.message} = ${cut(refusal?.message.en, REFUSAL_TEXT_LENGTH_MAX)},
             ${r.messageZh} = ${cut(refusal?.message.zh, REFUSAL_TEXT_LENGTH_MAX)}
       WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${group.map((end) => end.rowNo)})
