@@ -6,7 +6,7 @@
  * 120.00 for each bill, or 90.00 after `pushAgain`. `preview()` selects all bills of the partner.
  *
  * No worker runs by itself: `runBulkActions` runs the started actions to their end, and `world.step` runs one step of
- * at most 500 bills. The task of an action has the code `BULK:<id>` and eight attempts. `verify` gives verdicts without
+ * at most 1,000 bills. The task of an action has the code `BULK:<id>` and eight attempts. `verify` gives verdicts without
  * a bulk action.
  */
 

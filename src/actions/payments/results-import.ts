@@ -10,7 +10,7 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
   name: 'results',
   role: 'clerk',
   needs: 'order',
-  rowsPerStep: 500,
+  rowsPerStep: 1000,
   columns: RESULT_COLUMNS,
   hints: {
     reference: {

@@ -62,7 +62,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
   name: 'own-bills',
   role: 'clerk',
   needs: 'partner-or-column',
-  rowsPerStep: 500,
+  rowsPerStep: 1000,
   needsReasonToChange: true,
   columns: COLUMNS,
   hints: {

@@ -134,7 +134,7 @@ export interface BulkActionProgress {
 }
 
 /** A verification needs the same statements for any number of bills. A retry needs some for each task. */
-const ITEMS_PER_STEP_MAX: Readonly<Record<BulkActionKind, number>> = { VERIFY: 500, RETRY: 50 };
+const ITEMS_PER_STEP_MAX: Readonly<Record<BulkActionKind, number>> = { VERIFY: 1000, RETRY: 50 };
 
 /** @param result the progress that the task has stored; null before its first step */
 export function progressOfBulkAction(kind: BulkActionKind, result: unknown): BulkActionProgress {

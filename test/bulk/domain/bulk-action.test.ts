@@ -15,8 +15,8 @@ describe('domain: bulk actions', () => {
     const steps = [1, 2, 25, 50].map((stepSize) => ({ stepSize }));
     expect(steps.map((step) => afterBrokenStep(step)?.stepSize)).to.deep.equal([undefined, 1, 13, 25]);
     expect(steps.map((step) => afterGoodStep('RETRY', step).stepSize)).to.deep.equal([2, 4, 50, 50]);
-    expect([50, 300].map((stepSize) => afterGoodStep('VERIFY', { stepSize }).stepSize)).to.deep.equal([
-      100, 500,
+    expect([50, 600].map((stepSize) => afterGoodStep('VERIFY', { stepSize }).stepSize)).to.deep.equal([
+      100, 1000,
     ]);
   });
 
@@ -86,7 +86,7 @@ describe('domain: bulk actions', () => {
 
   it('BLK-2 the first step has the largest size, and later steps have the stored size', () => {
     expect([null, { stepSize: 7 }].map((result) => progressOfBulkAction('VERIFY', result))).to.deep.equal([
-      { stepSize: 500 },
+      { stepSize: 1000 },
       { stepSize: 7 },
     ]);
   });
