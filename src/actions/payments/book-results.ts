@@ -54,7 +54,7 @@ function idsOf({ eventId, bill: { orderBillId, partnerBillId } }: Entry) {
 /** @param paid the sum for the order bill, with this payment */
 export function bookPayment(
   entry: Entry,
-  { amount, time, paid }: { readonly amount: string; readonly time: string; readonly paid: string },
+  { amount, time, paid }: { readonly amount: string; readonly time: string | null; readonly paid: string },
   release: LockReleaseReason | null,
 ): Booking {
   const { paymentOrderVersionId } = entry.bill;

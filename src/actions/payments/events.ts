@@ -117,9 +117,12 @@ export async function requireLocked(
 ): Promise<void> {
   const locked = await listLockedOrderBills(tx, version, ids);
   const unlockedId = ids.find((id) => !locked.has(id));
-  if (unlockedId === undefined) return;
-  throw refuse('BILL_NOT_LOCKED', {
-    en: `Version ${version.id} has no lock on order bill ${unlockedId}, or no longer.`,
-    zh: `付款版本 ${version.id} 未锁定明细 ${unlockedId}，或锁已释放。`,
+  if (unlockedId !== undefined) throw billNotLocked(version, unlockedId);
+}
+
+export function billNotLocked(version: VersionRow, orderBillId: string) {
+  return refuse('BILL_NOT_LOCKED', {
+    en: `Version ${version.id} has no lock on order bill ${orderBillId}, or no longer.`,
+    zh: `付款版本 ${version.id} 未锁定明细 ${orderBillId}，或锁已释放。`,
   });
 }

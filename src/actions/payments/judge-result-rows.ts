@@ -9,7 +9,9 @@ import {
   judgeByHistory,
   judgeResult,
   mayBeOld,
+  stateOfBill,
 } from '../../domain/payments/judge-result.ts';
+import { isLiveLockStatus } from '../../domain/payments/lock-status.ts';
 import { type NamedBill, unknownNameOf } from '../../domain/payments/name-bill.ts';
 import type { RepeatedBills } from '../../domain/payments/repeated-bills.ts';
 import {
@@ -23,11 +25,13 @@ import * as why from '../../domain/payments/result-refusals.ts';
 import { assert } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import type { FoundOrderBill } from '../../store/payments/named-order-bills.ts';
+import { listExcludedOrderBills } from '../../store/payments/payment-facts.ts';
+import { listResultsOfBills } from '../../store/payments/result-files.ts';
 import { readHistories } from '../../store/payments/result-history.ts';
 import { listKeptOfNames, type StoredResult } from '../../store/payments/unmatched-results.ts';
 import type { RowVerdict } from '../imports/import-kind.ts';
 import { findBillsOfEarlierVersions, findNamedBills } from './find-named-bills.ts';
-import { type PublishedOrder, readBillStates } from './published-order.ts';
+import type { PublishedOrder } from './published-order.ts';
 import type { ResultRequest } from './write-results.ts';
 
 /** The data that the checks of all rows share. */
@@ -51,8 +55,11 @@ export async function judgeRows(db: Db, check: Check, rows: readonly ResultRow[]
     return bill === undefined ? inPublished[at]! : { bill, refusals: [why.OTHER_VERSION] };
   });
   const bills = named.flatMap(({ bill }) => bill ?? []);
-  const states = await readBillStates(db, order.paymentOrderId, bills);
-  const histories = await readHistories(db, bills);
+  // A row that names its order bill cannot be the result of an earlier one (PAY-16).
+  const withoutId = named.flatMap(({ bill }, at) =>
+    rows[at]!.cells.orderBillId === null ? (bill ?? []) : [],
+  );
+  const knownOf = await readBills(db, order, bills, withoutId);
   // A file without any bill of the order is most likely the wrong file.
   const unknownNames = rows.map((row, at) => {
     const { bill, refusals } = named[at]!;
@@ -68,9 +75,30 @@ export async function judgeRows(db: Db, check: Check, rows: readonly ResultRow[]
   return rows.map((row, at) => {
     const { bill, refusals } = named[at]!;
     if (bill === null) return refuseUnnamed(check, row, refusals, { namedAs: unknownNames[at]!, kept });
-    const id = bill.orderBillId;
-    return judgeRow(check, row, refusals, { bill, state: states.get(id)!, history: histories.get(id)! });
+    return judgeRow(check, row, refusals, knownOf(bill));
   });
+}
+
+/** @param withEarlier the bills whose `earlierResult` is needed */
+async function readBills(
+  db: Db,
+  { paymentOrderId }: PublishedOrder,
+  bills: readonly FoundOrderBill[],
+  withEarlier: readonly FoundOrderBill[],
+): Promise<(bill: FoundOrderBill) => KnownBill> {
+  const ids = bills.map((bill) => bill.orderBillId);
+  const excluded = new Set(await listExcludedOrderBills(db, paymentOrderId, ids));
+  const histories = await readHistories(db, bills);
+  const partnerBillIds = withEarlier.map((bill) => bill.partnerBillId);
+  const results = Map.groupBy(await listResultsOfBills(db, partnerBillIds), (one) => one.partnerBillId);
+  return (bill) => {
+    const { orderBillId, partnerBillId, lockStatus } = bill;
+    const history = histories.get(orderBillId)!;
+    const earlierResult =
+      results.get(partnerBillId)?.findLast((one) => one.orderBillId !== orderBillId) ?? null;
+    const standing = { isHeld: isLiveLockStatus(lockStatus), isExcluded: excluded.has(orderBillId) };
+    return { bill, history, state: stateOfBill({ ...bill, ...standing, earlierResult }, history) };
+  };
 }
 
 /** A clear payment of an unknown bill is kept for a person, once (RES-8). */

@@ -6,19 +6,14 @@
  */
 import { amount as money } from '../../domain/money.ts';
 import { meaningOfPayment, type PaymentResult, reportOf } from '../../domain/payments/payment-result.ts';
-import { findReturnedPayment, isBooked, type ResultHistory } from '../../domain/payments/result-history.ts';
+import { findReturnedPayment, isBooked } from '../../domain/payments/result-history.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import {
   type BillOfOrder,
-  listBillsOfOrder,
-  listExcludedOrderBills,
   listPaymentsAndReversals,
-  lockBillsOfOrder,
   type StoredPayment,
-  sumPaidByOrderBill,
 } from '../../store/payments/payment-facts.ts';
 import type { OrderRow } from '../../store/payments/payment-orders.ts';
-import { readHistories } from '../../store/payments/result-history.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import {
   type Booking,
@@ -28,44 +23,57 @@ import {
   bookReversal,
   type OrderContext,
 } from './book-results.ts';
-import { requireLocked, requirePublishedVersion } from './events.ts';
-import { lockGuardsOfBills } from './keep-results.ts';
+import { billNotLocked, requirePublishedVersion } from './events.ts';
+import { lockResultBills, type ResultBill } from './lock-result-bills.ts';
 import { refuse } from './refusals.ts';
 import { requireApproved } from './second-person.ts';
 
-/** @returns a booking for each result, with the history that its bill had before. @throws RefusedError */
-export async function planResults(
+/** A new result, with its bill as it is under the locks. */
+export interface ResultWithBill extends ResultBill {
+  readonly result: PaymentResult;
+}
+
+/** Finds the order bill of each result, and locks it. A reversal names a payment, which names the bill. @throws RefusedError */
+export async function lockBillsOfResults(
   tx: Transaction,
   context: OrderContext,
   results: readonly PaymentResult[],
-): Promise<(Booking & { readonly history: ResultHistory })[]> {
-  // 1. Find the order bill of each result, and lock its row. A reversal names a payment, which names the bill.
-  const reversible = await getPaymentsToReverse(tx, context.order, results);
-  const billIds = requireDistinctBills(results.map((result) => orderBillOf(result, reversible)));
-  const bills = await lockOrderBillRows(tx, context.order, billIds);
+): Promise<ResultWithBill[]> {
+  const { order } = context;
+  const reversible = await getPaymentsToReverse(tx, order, results);
+  const ids = results.map((result) => orderBillOf(result, reversible));
+  requireDistinctBills(ids);
+  const bills = await lockResultBills(tx, context, ids);
+  const missing = ids.find((id) => !bills.has(id));
+  if (missing !== undefined)
+    throw refuse('OTHER_ORDER_BILL', {
+      en: `Payment order ${order.orderNo} has no order bill ${missing}.`,
+      zh: `付款单 ${order.orderNo} 没有明细 ${missing}。`,
+    });
+  return results.map((result, at) => ({ ...bills.get(ids[at]!)!, result }));
+}
 
-  // 2. Check the bills. A payment or failure needs a bill lock of the published version. A reversal or return does
-  //    not, because it may come after the release.
-  const paidOrFailedIds = results.flatMap((result) =>
-    result.outcome === 'PAID' || result.outcome === 'FAILED' ? [result.orderBillId] : [],
+/** @returns a booking for each result. @throws RefusedError */
+export function planResults(
+  { version, order, requester }: OrderContext,
+  results: readonly ResultWithBill[],
+): Booking[] {
+  requireDistinctBills(results.map(({ bill }) => bill.orderBillId));
+  // A payment or failure needs a bill lock of the published version. A reversal or return does not, because it may come
+  // after the release.
+  const paidOrFailed = results.filter(
+    ({ result }) => result.outcome === 'PAID' || result.outcome === 'FAILED',
   );
-  if (paidOrFailedIds.length > 0) {
-    requirePublishedVersion(context.version, context.order);
+  if (paidOrFailed.length > 0) {
+    requirePublishedVersion(version, order);
     // A person may record results only after the order has passed its audit. A program need not wait for the audit.
-    requireApproved(context.order, context.requester);
+    requireApproved(order, requester);
   }
-  await requireLocked(tx, context.version, paidOrFailedIds);
-  await refuseExcluded(tx, context.order, paidOrFailedIds);
-
-  // 3. Decide what each result means.
-  const paid = await sumPaidByOrderBill(tx, context.order.id, billIds);
-  const histories = await readHistories(tx, [...bills.values()]);
-  return results.map((result) => {
-    const bill = bills.get(orderBillOf(result, reversible))!;
-    const history = histories.get(bill.orderBillId)!;
-    const state = { bill, history, paid: paid.get(bill.orderBillId) ?? '0.00' };
-    return { ...planBooking(result, state, context.requester.name), history };
-  });
+  const notHeld = paidOrFailed.find(({ isHeld }) => !isHeld);
+  if (notHeld !== undefined) throw billNotLocked(version, notHeld.bill.orderBillId);
+  const excluded = paidOrFailed.find(({ isExcluded }) => isExcluded);
+  if (excluded !== undefined) throw refuseExcluded(order, excluded.bill);
+  return results.map((result) => planBooking(result, requester.name));
 }
 
 /** Returns the payments that are to be reversed, by event id. @throws RefusedError */
@@ -100,56 +108,27 @@ function orderBillOf(result: PaymentResult, reversible: ReadonlyMap<string, Stor
     : result.orderBillId;
 }
 
-function requireDistinctBills(ids: readonly string[]): string[] {
-  const distinct = [...new Set(ids)];
-  if (distinct.length === ids.length) return distinct;
+function requireDistinctBills(ids: readonly string[]): void {
+  if (new Set(ids).size === ids.length) return;
   throw new RefusedError('invalid', 'ORDER_BILL_TWICE', {
     en: 'A request may name each order bill only once. Send the second result in another request.',
     zh: '每次请求中同一付款单明细只能出现一次。请将另一结果单独发送。',
   });
 }
 
-/** Takes database locks, not bill locks. The first read only finds the stations, whose guards must be locked first. */
-async function lockOrderBillRows(
-  tx: Transaction,
-  order: OrderRow,
-  ids: readonly string[],
-): Promise<ReadonlyMap<string, BillOfOrder>> {
-  const beforeLock = await listBillsOfOrder(tx, order.id, ids);
-  const known = new Set(beforeLock.map((bill) => bill.orderBillId));
-  const missing = ids.find((id) => !known.has(id));
-  if (missing !== undefined)
-    throw refuse('OTHER_ORDER_BILL', {
-      en: `Payment order ${order.orderNo} has no order bill ${missing}.`,
-      zh: `付款单 ${order.orderNo} 没有明细 ${missing}。`,
-    });
-  await lockGuardsOfBills(tx, beforeLock);
-  const locked = await lockBillsOfOrder(tx, order.id, ids);
-  return new Map(locked.map((bill) => [bill.orderBillId, bill]));
-}
-
 /**
  * A bill that the audit has excluded stays locked until its release is done. It takes no result in this time either, or
- * a file with all bills of the order would record it as paid. @throws RefusedError
+ * a file with all bills of the order would record it as paid.
  */
-async function refuseExcluded(tx: Transaction, order: OrderRow, ids: readonly string[]): Promise<void> {
-  const [excluded] = await listExcludedOrderBills(tx, order.id, ids);
-  if (excluded === undefined) return;
-  throw refuse('BILL_NOT_LOCKED', {
-    en: `The audit has excluded order bill ${excluded}. Payment order ${order.orderNo} does not pay it.`,
-    zh: `明细 ${excluded} 已在审核中排除，付款单 ${order.orderNo} 不支付该账单。`,
+function refuseExcluded(order: OrderRow, { orderBillId }: BillOfOrder): RefusedError {
+  return refuse('BILL_NOT_LOCKED', {
+    en: `The audit has excluded order bill ${orderBillId}. Payment order ${order.orderNo} does not pay it.`,
+    zh: `明细 ${orderBillId} 已在审核中排除，付款单 ${order.orderNo} 不支付该账单。`,
   });
 }
 
-interface BillState {
-  readonly bill: BillOfOrder;
-  readonly history: ResultHistory;
-  /** The sum that is recorded for this order bill so far. */
-  readonly paid: string;
-}
-
 /** A failure releases the bill. So does a payment, even if it covers only a part of the amount. */
-function planBooking(result: PaymentResult, { bill, history, paid }: BillState, actor: string): Booking {
+function planBooking({ result, bill, history, paid }: ResultWithBill, actor: string): Booking {
   const entry = { eventId: result.eventId, bill };
   switch (result.outcome) {
     case 'FAILED': {

@@ -1,15 +1,10 @@
-/** Finds the version of a payment order for which a file can bring results, and the state of its bills. */
+/** Finds the version of a payment order for which a file can bring results. */
 
 import type { RowRefusal } from '../../domain/imports/import.ts';
-import type { BillState } from '../../domain/payments/judge-result.ts';
-import { isLiveLockStatus } from '../../domain/payments/lock-status.ts';
-import { PAYMENT_REASONS } from '../../domain/payments/payment-result.ts';
 import { isCurrentVersion } from '../../domain/payments/payment-submit.ts';
 import type { Db } from '../../store/db.ts';
-import type { UnnamedOrderBill } from '../../store/payments/named-order-bills.ts';
-import { listExcludedOrderBills } from '../../store/payments/payment-facts.ts';
 import { findOrder, listVersions } from '../../store/payments/payment-orders.ts';
-import { getPublishedTime, listResultsOfBills } from '../../store/payments/result-files.ts';
+import { getPublishedTime } from '../../store/payments/result-files.ts';
 import { hasPaymentList } from '../../store/payments/sent-orders.ts';
 import { noSuchOrder, refuse } from './refusals.ts';
 import { type Requester, refuseUnapproved } from './second-person.ts';
@@ -60,31 +55,4 @@ export async function getPublishedOrder(
     publishedTime,
     auditRefusal: unapproved && { code: unapproved.code, message: unapproved.detail },
   };
-}
-
-/** By order bill. */
-export async function readBillStates(
-  db: Db,
-  paymentOrderId: string,
-  bills: readonly UnnamedOrderBill[],
-): Promise<Map<string, BillState>> {
-  const ids = bills.map((bill) => bill.orderBillId);
-  const excluded = new Set(await listExcludedOrderBills(db, paymentOrderId, ids));
-  const partnerBillIds = bills.map((bill) => bill.partnerBillId);
-  const results = Map.groupBy(await listResultsOfBills(db, partnerBillIds), (one) => one.partnerBillId);
-  const stateOf = (bill: UnnamedOrderBill): BillState => {
-    const all = results.get(bill.partnerBillId) ?? [];
-    const own = all.filter((one) => one.orderBillId === bill.orderBillId);
-    const isHeld = isLiveLockStatus(bill.lockStatus);
-    return {
-      amount: bill.amount,
-      paid: bill.paid,
-      paidTime: own.findLast((one) => one.isPayment)?.time ?? null,
-      hasResult: own.length > 0 || (!isHeld && PAYMENT_REASONS.some((one) => one === bill.releaseReason)),
-      isHeld,
-      isExcluded: excluded.has(bill.orderBillId),
-      earlierResult: all.findLast((one) => one.orderBillId !== bill.orderBillId) ?? null,
-    };
-  };
-  return new Map(bills.map((bill) => [bill.orderBillId, stateOf(bill)]));
 }

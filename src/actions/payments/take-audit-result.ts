@@ -13,12 +13,9 @@ import { AuditPlan } from '../../store/entities/payment.ts';
 import {
   type BillOfOrder,
   type DifferenceOfBill,
-  listBillsOfOrder,
   listDifferencesOfBills,
-  lockBillsOfOrder,
 } from '../../store/payments/payment-facts.ts';
 import type { OrderRow, VersionRow } from '../../store/payments/payment-orders.ts';
-import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { recordVerdicts } from '../ledger/record-verdicts.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
@@ -29,6 +26,7 @@ import {
   requirePublishedVersion,
   storeAnswers,
 } from './events.ts';
+import { lockOrderBills } from './lock-result-bills.ts';
 import { refuse } from './refusals.ts';
 import { type Requester, requireSecondPerson } from './second-person.ts';
 
@@ -111,7 +109,6 @@ export async function takeAuditResult(
   });
 }
 
-/** Locks the guards first, then the rows of the order bills (ENG-17). */
 async function lockUnqualified(
   tx: Transaction,
   version: VersionRow,
@@ -119,12 +116,7 @@ async function lockUnqualified(
   { unqualifiedBills }: AuditResult,
 ): Promise<BillOfOrder[]> {
   const ids = unqualifiedBills.map((bill) => bill.orderBillId);
-  const beforeLock = await listBillsOfOrder(tx, order.id, ids);
-  await lockGuards(
-    tx,
-    beforeLock.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
-  );
-  const bills = await lockBillsOfOrder(tx, order.id, ids);
+  const bills = await lockOrderBills(tx, order.id, ids);
   // This checks bill locks, not row locks: it throws if the version no longer holds one of the bills.
   await requireLocked(tx, version, ids);
   return bills;

@@ -6,11 +6,7 @@
  */
 import { amount } from '../../domain/money.ts';
 import { type PaymentResult, reportOf } from '../../domain/payments/payment-result.ts';
-import {
-  isSameResult,
-  type ReportedResult,
-  type ResultHistory,
-} from '../../domain/payments/result-history.ts';
+import { isSameResult } from '../../domain/payments/result-history.ts';
 import { IS_KEPT } from '../../domain/payments/result-refusals.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
@@ -20,10 +16,10 @@ import { lockOrder } from '../../store/payments/payment-orders.ts';
 import { decideIfOpen, listKeptOfEvents } from '../../store/payments/unmatched-results.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { saveReturnReasons } from '../events/announce.ts';
-import { type Booking, type OrderContext, type PaymentAnswer, writeBookings } from './book-results.ts';
+import { type OrderContext, type PaymentAnswer, writeBookings } from './book-results.ts';
 import { digestOf, findAnswers, type IncomingEvent, lockVersionAndOrder, storeAnswers } from './events.ts';
 import { keepResults } from './keep-results.ts';
-import { planResults } from './plan-results.ts';
+import { lockBillsOfResults, planResults, type ResultWithBill } from './plan-results.ts';
 import type { Requester } from './second-person.ts';
 
 export interface PaymentResults {
@@ -42,18 +38,30 @@ export async function takePaymentResults(
   try {
     return await store.transaction('record payment results', async (tx) => {
       const locked = await lockVersionAndOrder(tx, request.paymentOrderId, request.paymentOrderVersionId);
-      return recordPaymentResults(
-        tx,
-        { ...locked, requester },
-        request.results,
-        firstReason(request.results),
-      );
+      return answerResults(tx, { ...locked, requester }, request.results);
     });
   } catch (error) {
     if (!isFinalRefusal(error)) throw error;
     const refused = error.code === 'AUDIT_NOT_APPROVED' ? await ofOtherVersions(store, request) : request;
     throw await keepRefusedRequest(store, refused, requester, error);
   }
+}
+
+async function answerResults(
+  tx: Transaction,
+  context: OrderContext,
+  results: readonly PaymentResult[],
+): Promise<PaymentAnswer[]> {
+  const events = results.map((result) => eventOf(context.order.id, context.version.id, result));
+  // Throws `EVENT_CONFLICT` if an event id was used before with another content.
+  const answers = await findAnswers(tx, events);
+  const newResults = results.filter((result) => !answers.has(result.eventId));
+  if (newResults.length > 0) {
+    const withBills = await lockBillsOfResults(tx, context, newResults);
+    const newAnswers = await recordNewResults(tx, context, withBills, firstReason(results));
+    for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
+  }
+  return results.map((result) => answers.get(result.eventId)!);
 }
 
 /** A version is not paid before its audit, but the bank may have paid an earlier one. */
@@ -142,45 +150,38 @@ export async function keepRefusedRequest(
 }
 
 /**
- * Records results in the caller's transaction, which has locked the version and the order.
+ * Records results whose event ids are not known yet. The caller has locked the version, the order and the bills.
  * @param reason for the audit
- * @param reported by event id: results as a file has reported them, before a missing time was filled in
+ * @returns the answers by event id
+ * @throws RefusedError
  */
-export async function recordPaymentResults(
+export async function recordNewResults(
   tx: Transaction,
   context: OrderContext,
-  results: readonly PaymentResult[],
+  withBills: readonly ResultWithBill[],
   reason: string | null,
-  reported: ReadonlyMap<string, ReportedResult> = new Map(),
-): Promise<PaymentAnswer[]> {
+): Promise<ReadonlyMap<string, PaymentAnswer>> {
   const { version, order, requester } = context;
-  const events = results.map((result) => eventOf(order.id, version.id, result));
-  // Throws `EVENT_CONFLICT` if an event id was used before with another content.
-  const answers = await findAnswers(tx, events);
-  const newResults = results.filter((result) => !answers.has(result.eventId));
-  if (newResults.length > 0) {
-    const bookings = await planResults(tx, context, newResults);
-    await writeBookings(tx, context, bookings);
-    await saveReturnReasons(tx, newResults);
-    const reports = newResults.map((result) => reported.get(result.eventId) ?? reportOf(result));
-    await closeKeptResults(tx, context, reports, bookings);
-    const newAnswers = new Map(bookings.map(({ eventId, answer }) => [eventId, answer]));
-    for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
-    await storeAnswers(
-      tx,
-      events.filter((event) => newAnswers.has(event.eventId)),
-      newAnswers,
-    );
-    await recordOperation(tx, {
-      actor: requester.name,
-      action: 'PAYMENT_RESULTS',
-      target: order.id,
-      before: null,
-      after: { paymentOrderVersionId: version.id, results: [...newAnswers.values()] },
-      reason,
-    });
-  }
-  return results.map((result) => answers.get(result.eventId)!);
+  const results = withBills.map(({ result }) => result);
+  const bookings = planResults(context, withBills);
+  await writeBookings(tx, context, bookings);
+  await saveReturnReasons(tx, results);
+  await closeKeptResults(tx, context, withBills);
+  const answers = new Map(bookings.map(({ eventId, answer }) => [eventId, answer]));
+  await storeAnswers(
+    tx,
+    results.map((result) => eventOf(order.id, version.id, result)),
+    answers,
+  );
+  await recordOperation(tx, {
+    actor: requester.name,
+    action: 'PAYMENT_RESULTS',
+    target: order.id,
+    before: null,
+    after: { paymentOrderVersionId: version.id, results: [...answers.values()] },
+    reason,
+  });
+  return answers;
 }
 
 function eventOf(paymentOrderId: string, versionId: string, result: PaymentResult): IncomingEvent {
@@ -196,22 +197,22 @@ function eventOf(paymentOrderId: string, versionId: string, result: PaymentResul
 async function closeKeptResults(
   tx: Transaction,
   { order, requester }: OrderContext,
-  reports: readonly ReportedResult[],
-  bookings: readonly (Booking & { readonly history: ResultHistory })[],
+  booked: readonly ResultWithBill[],
 ): Promise<void> {
-  const eventIds = bookings.map(({ eventId }) => eventId);
+  const eventIds = booked.map(({ result }) => result.eventId);
   const byEvent = Map.groupBy(
     await listKeptOfEvents(tx, order.id, 'eventId', eventIds),
     (one) => one.eventId,
   );
-  const closed = bookings.flatMap(({ eventId, bill, history }, at) => {
+  const closed = booked.flatMap(({ result, bill, history }) => {
+    const { eventId } = result;
     const ofSameMonth = (byEvent.get(eventId) ?? []).filter(
       (one) =>
         one.namedAs !== null ||
         (one.platformStationId === bill.platformStationId && one.billYearMonth === bill.billYearMonth),
     );
     const same = [...ofSameMonth, ...history.kept].find(
-      (one) => one.status === 'OPEN' && isSameResult(one, reports[at]!),
+      (one) => one.status === 'OPEN' && isSameResult(one, reportOf(result)),
     );
     return same === undefined ? [] : { id: same.id, bookedEventId: eventId };
   });

@@ -6,7 +6,7 @@
  * Protected by: version and order. Every result, audit and release of the order's bills locks one of them first.
  */
 import type { RowRefusal } from '../../domain/imports/import.ts';
-import { judgeByHistory, judgeResult } from '../../domain/payments/judge-result.ts';
+import { judgeByHistory, judgeResult, stateOfBill } from '../../domain/payments/judge-result.ts';
 import type { PaymentResult } from '../../domain/payments/payment-result.ts';
 import {
   findReturnedPayment,
@@ -23,18 +23,18 @@ import {
 import { assert, RefusedError } from '../../errors/errors.ts';
 import { readClock } from '../../store/clock.ts';
 import { isoInstant } from '../../store/instant.ts';
-import { listUnnamedOrderBills } from '../../store/payments/named-order-bills.ts';
-import { listBillsOfOrder, listEvents, listLockedOrderBills } from '../../store/payments/payment-facts.ts';
+import { listOrderBillsById } from '../../store/payments/named-order-bills.ts';
+import { listEvents } from '../../store/payments/payment-facts.ts';
 import { findOrderOfFile, insertFileIfNew } from '../../store/payments/result-files.ts';
-import { readHistories } from '../../store/payments/result-history.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { RowEnd } from '../imports/import-kind.ts';
 import type { OrderContext } from './book-results.ts';
 import { lockVersionAndOrder, requirePublishedVersion } from './events.ts';
-import { keepResults, lockGuardsOfBills } from './keep-results.ts';
-import { readBillStates } from './published-order.ts';
+import { keepResults } from './keep-results.ts';
+import { lockResultBills, type ResultBills } from './lock-result-bills.ts';
+import type { ResultWithBill } from './plan-results.ts';
 import { type Requester, requireApproved } from './second-person.ts';
-import { recordPaymentResults } from './take-payment-results.ts';
+import { recordNewResults } from './take-payment-results.ts';
 
 export interface ResultRequest extends ReportedResult {
   /** The version that was published when the row was checked. */
@@ -71,9 +71,9 @@ export async function writeResults(
   const context = { ...locked, requester: source.requester };
   // Recording and keeping both need guards, which must be locked in one ascending pass.
   const ids = requests.flatMap(({ orderBillId }) => orderBillId ?? []);
-  await lockGuardsOfBills(tx, await listBillsOfOrder(tx, source.paymentOrderId, ids));
+  const bills = await lockResultBills(tx, context, ids);
   const fitting = requests.filter((request): request is FittingRequest => !request.refusal);
-  const ends = await recordFitting(tx, context, source, fitting);
+  const ends = await recordFitting(tx, context, source, fitting, bills);
   for (const request of requests)
     if (request.refusal) ends.set(request, { outcome: 'REFUSED', refusal: request.refusal });
 
@@ -95,11 +95,12 @@ async function recordFitting(
   context: OrderContext,
   source: ResultSource,
   requests: readonly FittingRequest[],
+  bills: ResultBills,
 ): Promise<Map<ResultRequest, RowEnd>> {
   const ends = new Map<ResultRequest, RowEnd>();
   if (requests.length === 0) return ends;
   const fresh: Judged[] = [];
-  for (const judged of await judgeAgain(tx, context, requests)) {
+  for (const judged of await judgeAgain(tx, context, requests, bills)) {
     ends.set(judged.request, judged.end);
     if (judged.end.outcome === 'CREATED') fresh.push(judged);
   }
@@ -111,53 +112,57 @@ async function recordFitting(
     return ends;
   }
   const reason = fresh.some(({ request }) => request.needsConfirmation) ? source.confirmedBecause : null;
-  await recordPaymentResults(
-    tx,
-    context,
-    fresh.map(({ result }) => result),
-    reason,
-    new Map(
-      fresh.flatMap(({ result, request }) => (result.outcome === 'PAID' ? [[result.eventId, request]] : [])),
-    ),
-  );
+  await recordNewResults(tx, context, fresh, reason);
   return ends;
 }
 
-interface Judged {
+/** `result` is the row as it would be recorded. */
+interface Judged extends ResultWithBill {
   readonly request: ResultRequest;
-  /** The row as it would be recorded. */
-  readonly result: PaymentResult;
   readonly end: RowEnd;
 }
 
 async function judgeAgain(
   tx: Transaction,
-  { version, order }: OrderContext,
+  { version }: OrderContext,
   requests: readonly FittingRequest[],
+  bills: ResultBills,
 ): Promise<Judged[]> {
-  const ids = requests.map((request) => request.orderBillId);
-  const bills = await listUnnamedOrderBills(tx, version.id, ids);
-  const states = await readBillStates(tx, order.id, bills);
-  const histories = await readHistories(tx, bills);
-  const held = await listLockedOrderBills(tx, version, ids);
   const now = isoInstant((await readClock(tx)).now);
-  const results = requests.map((request) => resultOf(request, histories.get(request.orderBillId)!, now));
+  const rows = requests.map((request) => {
+    const found = bills.get(request.orderBillId);
+    assert(
+      found?.bill.paymentOrderVersionId === version.id,
+      `order bill ${request.orderBillId} is not in version ${version.id}`,
+    );
+    return { ...found, request, result: resultOf(request, found.history, now) };
+  });
+  const releasedIds = rows.flatMap(({ bill, isHeld }) => (isHeld ? [] : bill.orderBillId));
+  const released = releasedIds.length === 0 ? [] : await listOrderBillsById(tx, version.id, releasedIds);
+  const releaseReasons = new Map(released.map((bill) => [bill.orderBillId, bill.releaseReason]));
   const events = await listEvents(
     tx,
-    results.map(({ eventId }) => eventId),
+    rows.map(({ result }) => result.eventId),
   );
-  const endOf = (request: FittingRequest, { eventId }: PaymentResult): RowEnd => {
-    const { orderBillId, amount, time } = request;
-    const state = states.get(orderBillId);
-    assert(state !== undefined, `order bill ${orderBillId} is not in version ${version.id}`);
+  const endOf = ({
+    request,
+    result: { eventId },
+    bill,
+    history,
+    ...standing
+  }: Omit<Judged, 'end'>): RowEnd => {
+    const releaseReason = releaseReasons.get(bill.orderBillId) ?? null;
+    const state = stateOfBill(
+      { ...standing, amount: bill.amount, releaseReason, earlierResult: null },
+      history,
+    );
     const claim = {
       outcome: request.outcome === 'PAID' ? 'PAID' : 'FAILED',
-      time,
-      amount,
+      time: request.time,
+      amount: request.amount,
       otherAmount: null,
     } as const;
-    const judged = judgeResult(claim, { ...state, isHeld: held.has(orderBillId) });
-    const { isKnown, refusals } = judgeByHistory(judged, request, histories.get(orderBillId)!, state);
+    const { isKnown, refusals } = judgeByHistory(judgeResult(claim, state), request, history, state);
     if (refusals.length > 0) return { outcome: 'REFUSED', refusal: joinRefusals(refusals) };
     if (isKnown) return { outcome: 'UNCHANGED' };
     // Programs choose their own event ids.
@@ -165,11 +170,7 @@ async function judgeAgain(
       ? { outcome: 'REFUSED', refusal: eventTaken(eventId) }
       : { outcome: 'CREATED' };
   };
-  return requests.map((request, at) => ({
-    request,
-    result: results[at]!,
-    end: endOf(request, results[at]!),
-  }));
+  return rows.map((row) => ({ ...row, end: endOf(row) }));
 }
 
 /** Returned and not thrown, because an error would make the import try each row by itself. */
@@ -198,8 +199,9 @@ async function claimFile(
 function resultOf(request: FittingRequest, history: ResultHistory, now: string): PaymentResult {
   const { orderBillId, outcome } = request;
   const eventId = `file-${orderBillId}`;
+  if (outcome === 'PAID')
+    return { eventId, outcome, orderBillId, amount: request.amount!, paidTime: request.time };
   const time = request.time ?? now;
-  if (outcome === 'PAID') return { eventId, outcome, orderBillId, amount: request.amount!, paidTime: time };
   const reason = request.bankReason ?? undefined;
   const returned = findReturnedPayment(request, history);
   if (returned === null) {

@@ -3,7 +3,7 @@ import type { RowRefusal } from '../imports/import.ts';
 import { amount } from '../money.ts';
 import { shanghaiTime } from '../month.ts';
 import { namesOrder, type OrderNames } from './name-bill.ts';
-import { meaningOfPayment } from './payment-result.ts';
+import { meaningOfPayment, PAYMENT_REASONS } from './payment-result.ts';
 import { isWrong, type ResultClaim, type ResultFile, type ResultRow } from './result-claim.ts';
 import {
   findReturnedPayment,
@@ -35,6 +35,19 @@ export interface BillState {
   readonly isExcluded: boolean;
   /** The last result that the partner's bill had in another order, or in an earlier version of this one. */
   readonly earlierResult: (OrderNames & { readonly time: string }) | null;
+}
+
+interface BillFacts extends Omit<BillState, 'paidTime' | 'hasResult'> {
+  /** Of the bill's last lock, if that is released. */
+  readonly releaseReason: string | null;
+}
+
+export function stateOfBill(facts: BillFacts, { payments, failures }: ResultHistory): BillState {
+  const { amount, paid, isHeld, isExcluded, earlierResult, releaseReason } = facts;
+  const isReleasedByResult = !isHeld && PAYMENT_REASONS.some((one) => one === releaseReason);
+  const times = payments.map(({ time }) => time).sort((left, right) => Date.parse(left) - Date.parse(right));
+  const hasResult = payments.length + failures.length > 0 || isReleasedByResult;
+  return { amount, paid, paidTime: times.at(-1) ?? null, hasResult, isHeld, isExcluded, earlierResult };
 }
 
 export interface ResultJudgement {

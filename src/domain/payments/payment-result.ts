@@ -13,7 +13,8 @@ export type PaymentResult =
       readonly outcome: 'PAID';
       readonly orderBillId: string;
       readonly amount: string;
-      readonly paidTime: string;
+      /** Null if a file has no time. The present time is booked. */
+      readonly paidTime: string | null;
     }
   | {
       readonly eventId: string;

@@ -26,15 +26,13 @@ export type FoundOrderBill = RowOf<typeof COLUMNS>;
 const orderBill = alias(OrderBill, 'o');
 
 /** The lock is the last one that the version created or took over for the bill. */
-const STATE_COLUMNS = sql`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId', 'amount')},
-  ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(lock, 'lockStatus', 'releaseReason')}`;
 const ITS_LOCK = sql`LEFT JOIN ${lock} ON ${lock.id} = (
   SELECT MAX(${lastLock.id}) FROM ${lastLock} FORCE INDEX (idx_bill_lock_order_bill)
    WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
 
-export type UnnamedOrderBill = RowOf<typeof STATE_COLUMNS>;
-
-const COLUMNS = sql`${STATE_COLUMNS}, ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
+const COLUMNS = sql`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId', 'amount')},
+  ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(lock, 'lockStatus', 'releaseReason')},
+  ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
   ${keptOr(keptNames.householdName, householdOf(mapping, account, station.householdName))}
   ${AS.textOrNull('householdName')}`;
 const JOINS = sql`${joinKeptNames(orderBill.id)} LEFT JOIN ${account}
@@ -53,18 +51,6 @@ export function listOrderBillsById(
     db,
     sql`${orderBill} FORCE INDEX (PRIMARY) ${ITS_MAPPING}`,
     sql`${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
-  );
-}
-
-/** Without names and station numbers, which cost four more rows for each bill. */
-export function listUnnamedOrderBills(
-  db: Db,
-  versionId: string,
-  ids: readonly string[],
-): Promise<UnnamedOrderBill[]> {
-  return db.many(
-    sql`SELECT ${STATE_COLUMNS} FROM ${orderBill} FORCE INDEX (PRIMARY) ${ITS_LOCK}
-         WHERE ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
   );
 }
 

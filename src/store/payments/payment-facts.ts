@@ -162,8 +162,8 @@ export interface NewPayment
     typeof paymentFact,
     'eventId' | 'paymentOrderVersionId' | 'orderBillId' | 'partnerBillId' | 'amount' | 'reversedEventId'
   > {
-  /** ISO 8601 in UTC. */
-  readonly paidTime: string;
+  /** ISO 8601 in UTC; null: now. */
+  readonly paidTime: string | null;
   /** Who has taken a payment back, and why. Null for a payment. */
   readonly detail: { readonly actor: string; readonly reason: string | null } | null;
 }
@@ -187,7 +187,7 @@ export async function insertPayments(
         partnerBillId: payment.partnerBillId,
         amount: payment.amount,
         reversedEventId: payment.reversedEventId,
-        paidTime: toDatetime(payment.paidTime),
+        paidTime: payment.paidTime === null ? sql`NOW(3)` : toDatetime(payment.paidTime),
         detail: jsonOrNull(payment.detail),
       })),
     ),

@@ -51,7 +51,6 @@ export interface RecordedResult {
   readonly orderNo: string;
   /** The time that was reported, in ISO 8601. */
   readonly time: string;
-  readonly isPayment: boolean;
 }
 
 /** The results of these partner bills in all orders, oldest first. */
@@ -61,7 +60,7 @@ export async function listResultsOfBills(
 ): Promise<RecordedResult[]> {
   if (partnerBillIds.length === 0) return [];
   const payments = await db.many(
-    sql`SELECT ${pick(payment, 'partnerBillId', 'orderBillId', 'paymentOrderId', 'reversedEventId')},
+    sql`SELECT ${pick(payment, 'partnerBillId', 'orderBillId', 'paymentOrderId')},
                ${pick(order, 'orderNo')}, ${payment.paidTime.as('time')}
           FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
           STRAIGHT_JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
@@ -74,10 +73,7 @@ export async function listResultsOfBills(
           STRAIGHT_JOIN ${order} ON ${order.id} = ${failure.paymentOrderId}
          WHERE ${failure.partnerBillId} IN (${partnerBillIds})`,
   );
-  return [
-    ...payments.map(({ reversedEventId, ...one }) => ({ ...one, isPayment: reversedEventId === null })),
-    ...failures.map((one) => ({ ...one, isPayment: false })),
-  ]
+  return [...payments, ...failures]
     .map((one) => ({ ...one, time: isoInstant(one.time) }))
     .sort((left, right) => Date.parse(left.time) - Date.parse(right.time));
 }
