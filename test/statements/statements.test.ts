@@ -3,15 +3,17 @@ import { expect } from 'chai';
 import { statementNotBills } from '../../src/actions/inspection/checks/statement-not-bills.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { startFullRefresh } from '../../src/actions/ledger/request-full-refresh.ts';
-import { recordEarlierPayments } from '../../src/actions/payments/earlier-payments.ts';
 import { bookBillsAtEnd } from '../../src/actions/statements/book-bills.ts';
+import { renameCompany } from '../../src/actions/stations/change-companies.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { statementBillsSchema, statementSchema } from '../../src/partner-api/get-statement.ts';
 import { StatementEntry, StatementPeriod } from '../../src/store/entities/monthly-statement.ts';
+import { ProjectCompanyTable } from '../../src/store/entities/partner.ts';
 import { alias, pick, type Statement, sql } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
+import { payEarlier, reverseEarlier } from '../support/earlier-payments.ts';
 import { signal, untilWaiting } from '../support/engine.ts';
-import { changeRow, makeCredential } from '../support/factory.ts';
+import { changeRow, insertRows, makeCredential } from '../support/factory.ts';
 import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
 import {
   ask,
@@ -123,22 +125,27 @@ describe('monthly statements', () => {
 
   it('STM-3 the part that an earlier payment has left open is rent at the first verification', async () => {
     const roofs = await makePayableRoofs(world, { stations: 1, verified: false });
-    const { partnerOrgId } = roofs;
-    const { partnerStationNo, platformStationId, billYearMonth } = roofs.bills[0]!;
-    const month = { partnerOrgId, partnerStationNo, platformStationId, billYearMonth };
-    await world.store.transaction('test', (tx) =>
-      recordEarlierPayments(tx, [{ ...month, amount: '60.00', paidTime: null, remark: null }], {
-        importId: '1',
-        actor: 'Lin',
-      }),
-    );
-    await world.settle(partnerOrgId);
+    await payEarlier(world, roofs.partnerOrgId, roofs.bills, '60.00');
     const first = { deductions: '10.00', earlierPayments: '60.00' };
     expect(await linesOf(roofs)).to.deep.equal({ ...first, rent: '70.00', unverified: '50.00' });
     await verify(world, roofs.bills);
     expect(await linesOf(roofs)).to.deep.equal({ ...first, rent: '120.00', closing: '50.00' });
     await pushAgain(roofs, '130.00');
     expect(await linesOf(roofs)).to.include({ rent: '120.00', corrections: '-50.00' });
+  });
+
+  it('STM-3 rent that a reversed earlier payment had made count leaves as a correction', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 1, verified: false });
+    await payEarlier(world, roofs.partnerOrgId, roofs.bills, '60.00');
+    await reverseEarlier(world, roofs.partnerOrgId);
+    expect(await linesOf(roofs)).to.deep.equal({
+      rent: '70.00',
+      deductions: '10.00',
+      corrections: '-60.00',
+      unverified: '120.00',
+    });
+    await verify(world, roofs.bills);
+    expect(await linesOf(roofs)).to.deep.equal({ rent: '120.00', deductions: '10.00', closing: '110.00' });
   });
 
   it('STM-3 a deduction counts up to the rent, and nothing is owed to a partner that pays its households itself', async () => {

@@ -117,14 +117,19 @@ function figuresOf(facts: BillFacts): Figures {
   };
 }
 
-/** Once the whole rent has counted, each change of rent or deductions is a correction. */
+/** Rent and deductions only grow, and only until the whole rent has counted. Each other change of them is a correction. */
 function movementsUpTo(due: Figures, booked: Figures, countedBefore: boolean): Figures {
   const bookedNet = plus(minus(booked.rent, booked.deductions), booked.corrections);
+  const growthOf = (name: 'rent' | 'deductions') => {
+    const change = countedBefore ? ZERO : minus(due[name], booked[name]);
+    return change.startsWith('-') ? ZERO : change;
+  };
+  const [rent, deductions] = [growthOf('rent'), growthOf('deductions')];
   return {
     ...NO_FIGURES,
-    ...(countedBefore
-      ? { corrections: minus(minus(due.rent, due.deductions), bookedNet) }
-      : { rent: minus(due.rent, booked.rent), deductions: minus(due.deductions, booked.deductions) }),
+    rent,
+    deductions,
+    corrections: minus(minus(due.rent, due.deductions), plus(bookedNet, minus(rent, deductions))),
     paid: minus(due.paid, booked.paid),
     earlierPayments: minus(due.earlierPayments, booked.earlierPayments),
     returned: minus(due.returned, booked.returned),
