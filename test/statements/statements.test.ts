@@ -169,6 +169,31 @@ describe('monthly statements', () => {
     expect(await findings()).to.include({ outcome: 'OK' });
   });
 
+  it('STM-6 STM-7 so is a rejection, and a bill that such a process has taken from push to payment', async () => {
+    const rejected = await makePayableRoofs(world, { stations: 1, verified: false });
+    const id = rejected.bills[0]!.partnerBillId;
+    await changeRow(world.store, PartnerBills, { id }, { partner_query_status: 'UNQUALIFIED' });
+    const paid = await makePayableRoofs(world, { stations: 1 });
+    await payAll(world, paid);
+    await world.store.change(
+      sql`DELETE FROM ${entries} WHERE ${entries.partnerOrgId} = ${paid.partnerOrgId}`,
+    );
+    const partners = [rejected.partnerOrgId, paid.partnerOrgId];
+    expect((await findings()).findings.map(({ detail }) => detail.partnerOrgId)).to.deep.equal(partners);
+    for (const partnerOrgId of partners) {
+      await startFullRefresh(world.store, {
+        partnerOrgId,
+        cutOffMonth: null,
+        actor: 'Lin',
+        reason: 'Upgrade',
+      });
+      await world.stages.turn('account-full', partnerOrgId);
+    }
+    expect(await linesOf(rejected)).to.deep.equal({ rejected: '120.00' });
+    expect(await linesOf(paid)).to.deep.equal({ rent: '120.00', deductions: '10.00', paid: '110.00' });
+    expect(await findings()).to.include({ outcome: 'OK' });
+  });
+
   it('STM-8 a partner sees its own figures and bills, and nothing of ours', async () => {
     const roofs = await makePayableRoofs(world, { months: [JANUARY, FEBRUARY], stations: 1 });
     const partner = api.as({ key: await makeCredential(world.store, roofs.partnerOrgId) });

@@ -59,6 +59,8 @@ const IS_BROKEN = sql`${orZero(entry.opening)} ${MOVED_BY} <> ${orZero(entry.clo
         NOT ${next.opening} <=> ${entry.closing})`;
 /** Only the last entry under a company says where the bill stands there. */
 const sumOfLast = (figure: Statement) => sql`COALESCE(SUM(IF(${next.diffId} IS NULL, ${figure}, 0)), 0)`;
+const PAID_NET = sql`${orZero(entry.paid)} + ${orZero(entry.earlierPayments)} + ${orZero(entry.offsets)}
+  - ${orZero(entry.returned)} - ${orZero(entry.refunded)}`;
 
 const MONTH = {
   partner: difference.partnerOrgId,
@@ -77,6 +79,7 @@ const OVERPAID = sql`IF(${PAID} > ${WORTH}, GREATEST(0, ${PAID} - ${WORTH} - ${w
 /** Independent of the booking: a bill owes what is payable or frozen, less an open overpayment. */
 const OWED = sql`IF(${IS_VERIFIED}, ${UNPAID}, GREATEST(0, -${PAID})) + ${FROZEN} - ${OVERPAID}`;
 const WAITING = sql`IF(${IS_VERIFIED} OR NOT ${IS_BY_US}, 0, IF(${PAID} > 0, ${UNPAID}, ${bill.rent}))`;
+const REJECTED = sql`IF(${bill.partnerQueryStatus} <=> 'UNQUALIFIED', ${WAITING}, 0)`;
 
 /**
  * A bill that waits for its refresh is left out. So is a bill whose difference does not have its amounts or payments,
@@ -89,6 +92,7 @@ function listWrongBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const booked = sql`SELECT ${difference.id} diffId, COALESCE(SUM(${IS_BROKEN}), 0) broken,
          ${sumOfLast(entry.closing)} owed, ${sumOfLast(entry.frozen)} frozen, ${sumOfLast(entry.overpaid)} overpaid,
          ${sumOfLast(entry.unverified)} + ${sumOfLast(entry.rejected)} waiting,
+         ${sumOfLast(entry.rejected)} rejectedRent, SUM(${PAID_NET}) paidNet,
          ${sumOfLast(sql`${hasBalance(entry)} AND ${entry.projectCompanyId} <> ${difference.projectCompanyId}`)} elsewhere
     FROM ${difference} FORCE INDEX (PRIMARY)
     LEFT JOIN ${entry} FORCE INDEX (idx_statement_entry_bill) ON ${entry.diffId} = ${difference.id}
@@ -107,6 +111,7 @@ function listWrongBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
        LEFT JOIN ${placeOfBill(bill, rowPlace)}
       WHERE booked.broken > 0
          OR ((booked.owed <> ${OWED} OR booked.waiting <> ${WAITING} OR booked.frozen <> ${FROZEN}
+              OR booked.rejectedRent <> ${REJECTED} OR booked.paidNet <> ${PAID}
               OR booked.overpaid <> ${OVERPAID} OR booked.elsewhere > 0) AND ${IS_AT_REST})
       ORDER BY ${difference.id} ${FINDINGS_LIMIT}`,
   );
