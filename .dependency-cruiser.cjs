@@ -69,7 +69,7 @@ const actionsMayUse = {
   pushes: ['ledger'],
   ledger: ['events', 'statements'],
   payments: ['ledger', 'stations', 'events'],
-  stations: ['ledger'],
+  stations: ['ledger', 'statements'],
   bulk: ['ledger'],
   partners: ['ledger'],
   messages: ['inspection'],

@@ -98,6 +98,26 @@ describe('monthly statements', () => {
     });
   });
 
+  it('STM-5 a past month keeps the name that its project company had at its end', async () => {
+    const { partnerOrgId } = early;
+    const { body } = await world.plane.ask('GET', `/statement-bills?partnerOrgId=${partnerOrgId}`);
+    const { projectCompanyId } = body.items[0]!;
+    await insertRows(world.store, alias(ProjectCompanyTable), [{ id: projectCompanyId, name: 'First name' }]);
+    const filesOf = (month: string) =>
+      Promise.all(
+        ['/statements?by=PROJECT_COMPANY&', '/statement-lines?', '/statement-bills?'].map(async (list) => {
+          const path = `${list}month=${month}&projectCompanyId=${projectCompanyId}&format=csv`;
+          return (await world.plane.ask('GET', path)).text;
+        }),
+      );
+    const closed = await filesOf(lastMonth);
+    for (const name of ['Second name', 'Third name'])
+      await renameCompany(world.store, { id: projectCompanyId, name }, { actor: 'Lin', reason: null });
+    expect(await filesOf(lastMonth)).to.deep.equal(closed);
+    for (const file of closed) expect(file).to.include('First name');
+    for (const file of await filesOf(thisMonth)) expect(file).to.include('Third name');
+  });
+
   it('STM-7 a month that does not begin with the end of the month before is found', async () => {
     const changeOpening = (by: Statement) =>
       world.store.change(sql`UPDATE ${entries} SET ${entries.opening} = ${entries.opening} + ${by},

@@ -37,7 +37,8 @@ async function bookBills(tx: Transaction, diffIds: readonly string[]): Promise<v
   );
 }
 
-async function holdCurrentMonth(tx: Transaction): Promise<string> {
+/** The month cannot be closed until the transaction ends. */
+export async function holdCurrentMonth(tx: Transaction): Promise<string> {
   const period = await holdPeriod(tx);
   if (period !== null) return currentMonthOf(period);
   await insertPeriodIfMissing(tx, shanghaiMonth(await readMonthTimeMs(tx)));

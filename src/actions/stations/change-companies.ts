@@ -4,6 +4,7 @@ import type { ProjectCompany } from '../../domain/stations/station.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { type Operation, recordOperation, recordOperations } from '../../store/audit/operation-audit.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
+import { insertFormerName } from '../../store/statements/company-names.ts';
 import {
   copyCompanyName,
   generateCompanyIds,
@@ -14,6 +15,7 @@ import {
   setCompanyName,
 } from '../../store/stations/project-companies.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { holdCurrentMonth } from '../statements/book-bills.ts';
 import { findCompanies } from './find-companies.ts';
 
 /** Who makes a change, and why. */
@@ -135,7 +137,8 @@ export async function getOrCreateCompany(
 }
 
 /**
- * Also gives the name to all mappings of the company, even if the company has it already.
+ * Also gives the name to all mappings of the company, even if the company has it already. Past statements keep the
+ * old name (STM-5).
  * @throws RefusedError if there is no such company, or another one has the name
  */
 export function renameCompany(store: Store, company: ProjectCompany, author: Author): Promise<void> {
@@ -147,6 +150,7 @@ export function renameCompany(store: Store, company: ProjectCompany, author: Aut
       const [namesake] = await listCompaniesNamed(tx, [company.name]);
       if (namesake !== undefined || (await hitsUniqueKey(() => setCompanyName(tx, company))))
         throw companyExists(namesake ?? company);
+      tx.atEnd(async (atEnd) => insertFormerName(atEnd, before, await holdCurrentMonth(atEnd)));
     }
     const mappingCount = await copyCompanyName(tx, company);
     if (!isRenamed && mappingCount === 0) return;

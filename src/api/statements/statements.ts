@@ -10,8 +10,8 @@ import { addFigures, FIGURES, figuresFrom } from '../../domain/statements/figure
 import { FIGURE_WORDS } from '../../domain/statements/statement-words.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import type { Db } from '../../store/db.ts';
+import { listCompanyNames } from '../../store/statements/company-names.ts';
 import { listPartnerNames, sumEntries } from '../../store/statements/statement-lists.ts';
-import { listCompanies } from '../../store/stations/project-companies.ts';
 import { id, money, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
@@ -78,7 +78,7 @@ const listStatements = list('GET /statements', {
       ...addFigures(parts.map(({ figures }) => figures)),
     }));
     const nextCursor = groups.length > limit ? groups[limit - 1]![0] : null;
-    return { month, isFinal, firstMonth, items: await withNames(store, statements), nextCursor };
+    return { month, isFinal, firstMonth, items: await withNames(store, month, statements), nextCursor };
   },
 });
 
@@ -101,7 +101,7 @@ const listLines = list('GET /statement-lines', {
     const start = Number(readIdCursor(cursor) ?? 0);
     const { month, isFinal, firstMonth, hasStatement } = await openStatementMonth(store, given.month);
     const scope = { month, partnerOrgId, projectCompanyId };
-    const owner = (await withNames(store, [scope]))[0]!;
+    const owner = (await withNames(store, month, [scope]))[0]!;
     const sums = hasStatement ? await sumEntries(store, scope) : [];
     const isUnknown =
       (partnerOrgId !== null && owner.partnerName === null) ||
@@ -146,7 +146,7 @@ const listBills = list('GET /statement-bills', {
     const { month, hasStatement } = await openStatementMonth(store, given.month);
     if (!hasStatement) return { items: [], nextCursor: null };
     const { items, nextCursor } = await readBillPage(store, { ...given, month }, { after, limit });
-    return { items: items.map((bill) => ({ month, ...bill })), nextCursor };
+    return { items: (await withNames(store, month, items)).map((bill) => ({ month, ...bill })), nextCursor };
   },
 });
 
@@ -154,19 +154,21 @@ export const STATEMENT_ROUTES = [listStatements, listLines, listBills] as const;
 
 async function withNames<Row extends Readonly<Record<'partnerOrgId' | 'projectCompanyId', string | null>>>(
   db: Db,
+  month: string,
   rows: readonly Row[],
 ) {
   const partners = await listPartnerNames(
     db,
     rows.flatMap((row) => row.partnerOrgId ?? []),
   );
-  const companies = await listCompanies(
+  const companies = await listCompanyNames(
     db,
+    month,
     rows.flatMap((row) => row.projectCompanyId ?? []),
   );
   return rows.map((row) => ({
     ...row,
     partnerName: partners.get(row.partnerOrgId ?? '') ?? null,
-    projectCompanyName: companies.find((company) => company.id === row.projectCompanyId)?.name ?? null,
+    projectCompanyName: companies.get(row.projectCompanyId ?? '') ?? null,
   }));
 }

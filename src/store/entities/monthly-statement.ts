@@ -1,7 +1,7 @@
 /** The entries of the monthly statements, and the month that is open for them (STM). */
 import { defineEntity, p } from '@mikro-orm/core';
 import { figuresFrom } from '../../domain/statements/figures.ts';
-import { flag, id, money, month } from './columns.ts';
+import { flag, id, money, month, text } from './columns.ts';
 
 /**
  * The statement of one bill for one month. It is written under the guard of its platform station, and never changes
@@ -35,5 +35,16 @@ export const StatementPeriod = defineEntity({
     openMonth: month(),
     /** Up to this month, each month has received the balances of the month before. */
     carriedToMonth: month(),
+  },
+});
+
+/** The name that a project company had before it was first renamed in a month. Earlier statements keep it (STM-5). */
+export const FormerCompanyName = defineEntity({
+  name: 'FormerCompanyName',
+  tableName: 'statement_company_name',
+  properties: {
+    projectCompanyId: id().primary(),
+    renamedMonth: month().primary(),
+    name: text(120),
   },
 });

@@ -52,6 +52,7 @@ import { Migration20261228OrderFigures } from './20261228-order-figures.ts';
 import { Migration20261228SelectionFigures } from './20261228-selection-figures.ts';
 import { Migration20261228Statements } from './20261228-statements.ts';
 import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
+import { Migration20261229FormerCompanyNames } from './20261229-former-company-names.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -106,4 +107,5 @@ export const migrations = [
   Migration20261228SelectionFigures,
   Migration20261228Statements,
   Migration20261228UnusedIndexes,
+  Migration20261229FormerCompanyNames,
 ];

@@ -3,14 +3,13 @@ import { FIGURES, type Figure, type Figures } from '../../domain/statements/figu
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { StatementEntry } from '../entities/monthly-statement.ts';
-import { PartnerTable, ProjectCompanyTable } from '../entities/partner.ts';
+import { PartnerTable } from '../entities/partner.ts';
 import { wanted } from '../ledger/bill-page.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
-import { alias, joined, outerAlias, pick, picked, type Statement, sql, where } from '../statement.ts';
+import { alias, joined, pick, picked, type Statement, sql, where } from '../statement.ts';
 import { type EntryKey, isAfterKey, storedFigures } from './entries.ts';
 
-const company = outerAlias(ProjectCompanyTable, 'c');
 const difference = alias(IncomeDifference, 'd');
 const entry = alias(StatementEntry, 'e');
 const partner = alias(PartnerTable, 'p');
@@ -92,14 +91,13 @@ export async function listStatementBills(
   ];
   const rows = await db.many(
     sql`SELECT ${pick(page, 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}, ${stationNames},
-               ${company.name.as('projectCompanyName')}, ${pick(difference, 'partnerBillId')},
+               ${pick(difference, 'partnerBillId')},
                ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')}
           FROM (SELECT ${pick(entry, 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}
                   FROM ${sourceOf(filter.stationSelection)} ${where(conditions)}
                  ORDER BY ${entry.partnerOrgId}, ${entry.projectCompanyId}, ${entry.diffId} LIMIT ${limit}) page
           STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = ${page.diffId}
           ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
-          LEFT JOIN ${company} ON ${company.id} = ${page.projectCompanyId}
          ORDER BY ${page.partnerOrgId}, ${page.projectCompanyId}, ${page.diffId}`,
   );
   return rows.map((row): Omit<typeof row, Figure> & Figures => ({ ...row, ...storedFigures(row) }));
