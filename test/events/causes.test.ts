@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { publishNewEvents } from '../../src/actions/events/jobs/publish-events.ts';
 import { billResultsSchema, eventListSchema } from '../../src/partner-api/reply-schemas.ts';
+import { payEarlier, reverseEarlier } from '../support/earlier-payments.ts';
 import { insertRows, makeCredential } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi } from '../support/partner-api.ts';
 import {
@@ -231,6 +232,18 @@ describe('events: their causes, and the results of a partner’s bills', () => {
       statement: ['110.00', '35.00'],
       events: ['bills.paid', 'bills.returned', 'bills.returned'],
     });
+  });
+
+  it('EVT-1 EVT-9 an earlier payment and its reversal are announced if the month has a bill', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 1, verified: false });
+    const months = [...roofs.bills, { ...roofs.bills[0]!, billYearMonth: FEBRUARY }];
+    for (const _ of [1, 2]) await payEarlier(world, roofs.partnerOrgId, months, '110.00');
+    await reverseEarlier(world, roofs.partnerOrgId);
+    const data = { bills: 1, billIds: idsOf(roofs.bills) };
+    expect((await eventsOf(await clientOf(roofs))).map((event) => [event.type, event.data])).to.deep.equal([
+      ['bills.paid', data],
+      ['bills.reversed', data],
+    ]);
   });
 
   it('EVT-9 bills are listed by month or station, in pages, and a wrong query is refused', async () => {

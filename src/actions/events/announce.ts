@@ -90,7 +90,7 @@ export function saveReturnReasons(tx: Db, results: readonly PaymentResult[]): Pr
   return insertReturnReasons(tx, reasons);
 }
 
-async function announceBills(
+export async function announceBills(
   tx: Db,
   partnerOrgId: string,
   type: `bills.${'rejected' | 'paid' | 'returned' | 'reversed'}`,

@@ -19,6 +19,7 @@ import { markDoubtful } from '../../store/payments/doubtful-bills.ts';
 import {
   findEarlierPayment,
   insertEarlierPayments,
+  listBillsOfMonths,
   listMonthStates,
   markReversed,
   type StoredEarlierPayment,
@@ -27,6 +28,7 @@ import type { PartnerMonth } from '../../store/payments/paid-amounts.ts';
 import { listDifferencesOfBills } from '../../store/payments/payment-facts.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { announceBills } from '../events/announce.ts';
 import { refreshAccounts } from '../ledger/refresh-accounts.ts';
 import { reduceWriteOffs } from './reduce-write-offs.ts';
 
@@ -52,7 +54,7 @@ export async function recordEarlierPayments(
   const verdicts = await judgeEarlierPayments(tx, payments);
   const accepted = payments.filter((_, at) => verdicts[at]!.outcome === 'CREATED');
   await insertEarlierPayments(tx, accepted, origin);
-  await requestRefreshes(tx, accepted);
+  await announceAndRefresh(tx, 'bills.paid', accepted);
   return verdicts;
 }
 
@@ -79,7 +81,7 @@ export function reverseEarlierPayment(
       before: null,
       after: { earlierPaymentId: id, billYearMonth, amount },
     });
-    await requestRefreshes(tx, [payment]);
+    await announceAndRefresh(tx, 'bills.reversed', [payment]);
     return getEarlierPayment(tx, id);
   });
 }
@@ -102,8 +104,13 @@ function lockStations(tx: Transaction, months: readonly PartnerMonth[]): Promise
   );
 }
 
-async function requestRefreshes(tx: Transaction, months: readonly PartnerMonth[]): Promise<void> {
+async function announceAndRefresh(
+  tx: Transaction,
+  type: 'bills.paid' | 'bills.reversed',
+  months: readonly PartnerMonth[],
+): Promise<void> {
   for (const [partnerOrgId, ofPartner] of Map.groupBy(months, (month) => month.partnerOrgId)) {
+    await announceBills(tx, partnerOrgId, type, await listBillsOfMonths(tx, ofPartner));
     const differences = await listDifferencesOfBills(tx, partnerOrgId, ofPartner);
     await refreshAccounts(tx, 'PAYMENT', partnerOrgId, differences);
   }

@@ -31,6 +31,9 @@ const difference = alias(IncomeDifference, 'd');
 const earlier = alias(EarlierPayment, 'e');
 const mapping = outerAlias(StationMappingTable, 'm');
 
+const IS_ASKED_DIFFERENCE = sql`${difference.partnerOrgId} = ${ASKED.partner}
+  AND ${difference.stationId} = ${ASKED.station} AND ${difference.shareMonth} = ${ASKED.month}`;
+
 /** The state of each month, in the same order. It stays true only while the guards of the stations are locked. */
 export async function listMonthStates(db: Db, months: readonly PartnerMonth[]): Promise<MonthState[]> {
   if (months.length === 0) return [];
@@ -50,13 +53,21 @@ export async function listMonthStates(db: Db, months: readonly PartnerMonth[]): 
           FROM ${askedMonths(months)}
           LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
             ON ${mapping.partnerOrgId} = ${partner} AND ${mapping.platformStationId} = ${station}
-          LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
-            ON ${difference.partnerOrgId} = ${partner} AND ${difference.stationId} = ${station}
-           AND ${difference.shareMonth} = ${month}
+          LEFT JOIN ${difference} FORCE INDEX (uk_income_difference) ON ${IS_ASKED_DIFFERENCE}
           LEFT JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
          ORDER BY asked.position`,
   );
   return rows.map(({ reversals, ...state }) => ({ ...state, hasReversal: Number(reversals) > 0 }));
+}
+
+/** The partners' bills of these months. Months without one are left out. */
+export function listBillsOfMonths(db: Db, months: readonly PartnerMonth[]) {
+  return db.many(
+    sql`SELECT ${bill.id.as('partnerBillId')} FROM ${askedMonths(months)}
+          STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference) ON ${IS_ASKED_DIFFERENCE}
+          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+         ORDER BY asked.position`,
+  );
 }
 
 /** The caller must hold the guards of the platform stations. */
