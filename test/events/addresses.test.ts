@@ -5,6 +5,8 @@
 import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { expect } from 'chai';
 import { callbackNetworks } from '../../config/webhooks.ts';
 import { sealTarget } from '../../src/actions/events/callback-target.ts';
@@ -15,6 +17,7 @@ import {
 } from '../../src/actions/events/post-callback.ts';
 import { isAllowedAddress, namesForbiddenAddress } from '../../src/domain/events/address.ts';
 import { retryDelayMs } from '../../src/domain/events/delivery.ts';
+import { makeAuthority } from '../support/certificates.ts';
 import { type CallbackReceiver, LOOPBACK, refusing, startCallbackReceiver } from './receiver.ts';
 
 describe('events: decisions about callbacks', () => {
@@ -92,7 +95,10 @@ describe('events: the request of a callback', () => {
   afterEach(() => receiver.close());
 
   async function post(host: string, settings: Omit<CallbackSettings, 'secretKeys'>): Promise<string> {
-    const target = sealTarget([], '1', { url: `http://${host}:${receiver.port}/`, secret: receiver.secret });
+    const target = sealTarget([], '1', {
+      url: receiver.url.replace('127.0.0.1', host),
+      secret: receiver.secret,
+    });
     return (await postCallback({ feedId: '1', target }, { id: '5' }, { secretKeys: [], ...settings })).answer;
   }
 
@@ -115,6 +121,25 @@ describe('events: the request of a callback', () => {
     expect(await post('localhost', { networks: [LOOPBACK], resolve })).to.equal('HTTP 204');
     expect(await post('localhost', { networks: [], resolve })).to.equal('ADDRESS_NOT_ALLOWED');
     expect({ lookups, connections: receiver.connections }).to.deep.equal({ lookups: 2, connections: 1 });
+  });
+
+  it('EVT-6 over HTTPS, nothing is sent unless a trusted authority has signed a certificate for the name', async () => {
+    const authority = makeAuthority();
+    const trusted = getCACertificates();
+    const settings = { networks: [LOOPBACK], resolve: async () => ['127.0.0.1'] };
+    try {
+      await receiver.close();
+      receiver = await startCallbackReceiver(authority.sign('receiver', { dns: ['localhost'] }));
+      expect(await post('localhost', settings)).to.equal('UNABLE_TO_VERIFY_LEAF_SIGNATURE');
+      setDefaultCACertificates([readFileSync(authority.caFile, 'utf8')]);
+      expect(await post('127.0.0.1', settings)).to.equal('ERR_TLS_CERT_ALTNAME_INVALID');
+      expect(await post('localhost', { ...settings, networks: [] })).to.equal('ADDRESS_NOT_ALLOWED');
+      expect(await post('localhost', settings)).to.equal('HTTP 204');
+      expect(receiver.received).to.deep.equal([{ id: '5' }]);
+    } finally {
+      setDefaultCACertificates(trusted);
+      authority.remove();
+    }
   });
 
   it('EVT-5 a silent name server takes none of the threads that other look-ups need', async () => {

@@ -1,10 +1,13 @@
 /** A receiver of callbacks on loopback. It verifies requests with the `standardwebhooks` package, as a partner would. */
 import { once } from 'node:events';
-import { createServer, type ServerResponse } from 'node:http';
+import { readFileSync } from 'node:fs';
+import { createServer, type RequestListener, type ServerResponse } from 'node:http';
+import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Webhook } from 'standardwebhooks';
 import type { FeedEvent } from '../../src/domain/events/event.ts';
+import type { ServerCertificate } from '../support/certificates.ts';
 
 export const LOOPBACK = '127.0.0.1/32';
 /** A part of the address that must not be shown anywhere. */
@@ -22,8 +25,8 @@ export interface CallbackReceiver {
   close(): Promise<void>;
 }
 
-export async function startCallbackReceiver(): Promise<CallbackReceiver> {
-  const server = createServer(async (request, response) => {
+export async function startCallbackReceiver(tls?: ServerCertificate): Promise<CallbackReceiver> {
+  const answer: RequestListener = async (request, response) => {
     let event: FeedEvent;
     try {
       const headers = request.headers as Record<string, string>;
@@ -35,13 +38,16 @@ export async function startCallbackReceiver(): Promise<CallbackReceiver> {
     if (receiver.intercept?.(response, event)) return;
     receiver.received.push(event);
     response.writeHead(204).end();
-  });
+  };
+  const server = tls
+    ? createTlsServer({ cert: readFileSync(tls.certFile), key: readFileSync(tls.keyFile) }, answer)
+    : createServer(answer);
   server.on('connection', () => receiver.connections++);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   const receiver: CallbackReceiver = {
     port,
-    url: `http://127.0.0.1:${port}/hooks/${PATH_KEY}`,
+    url: `${tls ? 'https' : 'http'}://127.0.0.1:${port}/hooks/${PATH_KEY}`,
     secret: `whsec_${Buffer.alloc(32, 7).toString('base64')}`,
     received: [],
     connections: 0,

@@ -20,12 +20,23 @@ export const DELIVERY_STATE_WORDS: Words<DeliveryState> = {
   FAILED: { en: 'Given up', zh: '已放弃' },
 };
 
+const UNTRUSTED = {
+  en: 'The certificate is not signed by a trusted authority',
+  zh: '证书不是由受信任的机构签发',
+};
+
 /** The frequent reasons why a callback got no response. Others are shown by their code. */
 export const NO_RESPONSE_WORDS: Words = {
   ADDRESS_NOT_ALLOWED: { en: 'The settings do not allow this address', zh: '系统设置不允许该地址' },
   TIMEOUT: { en: 'No response in time', zh: '应答超时' },
   ECONNREFUSED: { en: 'Connection refused', zh: '连接被拒绝' },
   ENOTFOUND: { en: 'Unknown host name', zh: '域名无法解析' },
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNTRUSTED,
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: UNTRUSTED,
+  DEPTH_ZERO_SELF_SIGNED_CERT: UNTRUSTED,
+  SELF_SIGNED_CERT_IN_CHAIN: UNTRUSTED,
+  ERR_TLS_CERT_ALTNAME_INVALID: { en: 'The certificate is for another host name', zh: '证书与域名不符' },
+  CERT_HAS_EXPIRED: { en: 'The certificate has expired', zh: '证书已过期' },
   SECRET_KEY_MISSING: {
     en: 'The key that encrypts the secret is not configured',
     zh: '未配置解密所需的密钥',
