@@ -6,6 +6,7 @@ import { forgetEvents } from '../../src/actions/events/jobs/forget-events.ts';
 import { publishNewEvents } from '../../src/actions/events/jobs/publish-events.ts';
 import { sendCallbacks } from '../../src/actions/events/jobs/send-callbacks.ts';
 import { readFeed } from '../../src/actions/events/read-feed.ts';
+import { readDeliveries } from '../../src/actions/monitoring/figures.ts';
 import type { FeedEvent } from '../../src/domain/events/event.ts';
 import type { Db } from '../../src/store/db.ts';
 import { insertEvent } from '../../src/store/events/events.ts';
@@ -125,9 +126,9 @@ describe('events: feeds and callbacks', () => {
     expect(Date.parse(refused!.nextTime!) - Date.parse(refused!.lastAttemptTime!)).to.be.at.least(5_000);
     expect(delivered).to.include({ state: 'DELIVERED', attempts: 1, lastAnswer: 'HTTP 204', nextTime: null });
 
-    for (const [hours, state] of [
-      [71, 'PENDING'],
-      [72, 'FAILED'],
+    for (const [hours, state, waiting] of [
+      [71, 'PENDING', 1],
+      [72, 'FAILED', 0],
     ] as const) {
       await store.change(
         sql`UPDATE ${Deliveries} SET ${Deliveries.startTime} = NOW(3) - INTERVAL ${hours} HOUR,
@@ -135,6 +136,10 @@ describe('events: feeds and callbacks', () => {
       );
       await send();
       expect((await deliveriesOf(id))[0]!.state).to.equal(state);
+      expect(stages.observed.of('callbackSent').at(-1)).to.deep.equal([id, state]);
+      const [figures] = (await readDeliveries(store)).deliveries;
+      expect(figures).to.include({ callback: id, waiting });
+      expect(Math.floor(figures!.oldestS / 3_600)).to.equal(waiting * hours);
     }
     expect((await plane.ask('GET', '/callbacks')).body.items[0]).to.include({ pending: 0, failed: 1 });
     const failed = await plane.ask('GET', '/callback-deliveries?state=FAILED');

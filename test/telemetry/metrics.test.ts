@@ -90,6 +90,7 @@ describe('metrics: figures of the whole installation', () => {
     });
     metrics.figures.update({
       messages: [{ webhook: 'w', waiting: 15, oldestS: 16 }],
+      deliveries: [{ callback: '7', waiting: 24, oldestS: 25 }],
       redisMemory: { usedBytes: 17, maxBytes: 18 },
       month: {
         month: '2026-05',
@@ -97,7 +98,9 @@ describe('metrics: figures of the whole installation', () => {
         stuck: [{ code: 'MISSING', bills: 21, rent: 22.5 }],
       },
     });
-    expect(await linesOf(metrics, '(paused|stage|partner|webhook|redis|month|unmatched)')).to.have.members([
+    expect(
+      await linesOf(metrics, '(paused|stage|partner|webhook|callback|redis|month|unmatched)'),
+    ).to.have.members([
       'rooftally_unmatched_results 23',
       'rooftally_paused_partner_oldest_waiting_seconds{stage="bill-station"} 11',
       'rooftally_stage_paused_seconds{stage="bill-station"} 12',
@@ -105,6 +108,8 @@ describe('metrics: figures of the whole installation', () => {
       'rooftally_partner_waiting_tasks{partner="P"} 14',
       'rooftally_webhook_waiting_messages{webhook="w"} 15',
       'rooftally_webhook_waiting_seconds{webhook="w"} 16',
+      'rooftally_callback_waiting_events{callback="7"} 24',
+      'rooftally_callback_waiting_seconds{callback="7"} 25',
       'rooftally_redis_memory_used_bytes 17',
       'rooftally_redis_memory_max_bytes 18',
       'rooftally_month_received_bills{month="2026-05",part="PAID"} 19',
@@ -240,6 +245,7 @@ describe('metrics: figures of one process', () => {
     observer.conflict();
     observer.woken('lock-release', 'off');
     observer.messageSent('finance', 'refused');
+    observer.callbackSent('7', 'FAILED');
     observer.removalSkipped('nonces');
     expect(await nonZeroLinesOf('.*_total')).to.have.members([
       'rooftally_task_claims_total{stage="bill-station"} 2',
@@ -254,6 +260,7 @@ describe('metrics: figures of one process', () => {
       'rooftally_wakes_total{stage="lock-release",outcome="off"} 1',
       'rooftally_kicks_total{stage="lock-release",outcome="off"} 1',
       'rooftally_webhook_sends_total{webhook="finance",outcome="refused"} 1',
+      'rooftally_callback_sends_total{callback="7",state="FAILED"} 1',
       'rooftally_removals_held_back_total{job="nonces"} 1',
     ]);
   });

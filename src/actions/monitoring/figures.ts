@@ -8,6 +8,7 @@ import { type Bills, partsOf, RECEIVED_PARTS, sumOfBills } from '../../domain/ov
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { backlogByStage, largestBacklogs, type WaitingWork } from '../../domain/tasks/waiting-work.ts';
 import type { Db } from '../../store/db.ts';
+import { countWaitingDeliveries } from '../../store/events/deliveries.ts';
 import { findHistoryLength } from '../../store/history-length.ts';
 import { findLatestInspection, listInspectionResults } from '../../store/inspection/inspections.ts';
 import { isoInstant } from '../../store/instant.ts';
@@ -120,6 +121,17 @@ export async function readMessages(
       webhook,
       waiting: Number(waitingAt(webhook)?.waiting ?? 0),
       oldestS: Number(waitingAt(webhook)?.oldestS ?? 0),
+    })),
+  };
+}
+
+export async function readDeliveries(db: Db): Promise<Pick<FigureParts, 'deliveries'>> {
+  const rows = await countWaitingDeliveries(db);
+  return {
+    deliveries: rows.map(({ id, waiting, oldestS }) => ({
+      callback: id,
+      waiting: Number(waiting),
+      oldestS: Number(oldestS),
     })),
   };
 }

@@ -15,6 +15,7 @@ import { registerPlatform } from '../../telemetry/metrics/platform.ts';
 import { type CountedPush, countPushes } from '../../telemetry/metrics/pushes.ts';
 import { withTimeout } from '../../telemetry/metrics/with-timeout.ts';
 import {
+  readDeliveries,
   readHistory,
   readInspection,
   readMessages,
@@ -86,6 +87,7 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
           everyMs,
           read: () => readMessages(monitoringStore, dependencies.webhooks),
         },
+        { name: 'waiting deliveries', everyMs, read: () => readDeliveries(monitoringStore) },
         {
           name: 'the memory of Redis',
           everyMs: SERVERS_FACTOR * everyMs,

@@ -34,6 +34,17 @@ export async function listCallbacksWithDueDeliveries(db: Db): Promise<string[]> 
   return rows.map(({ id }) => id);
 }
 
+/** Has a row for each callback. */
+export function countWaitingDeliveries(db: Db) {
+  return db.many(
+    sql`SELECT ${pick(c, 'id')}, COUNT(${d.id}) ${AS.numeric('waiting')},
+               COALESCE(TIMESTAMPDIFF(SECOND, MIN(${d.startTime}), NOW(3)), 0) ${AS.numeric('oldestS')}
+          FROM ${c} LEFT JOIN ${d} FORCE INDEX (idx_delivery_due)
+            ON ${d.callbackId} = ${c.id} AND ${d.state} = 'PENDING'
+         GROUP BY ${c.id}`,
+  );
+}
+
 export interface Attempt {
   readonly deliveryId: string;
   readonly eventId: string;

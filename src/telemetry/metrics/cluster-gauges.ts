@@ -61,6 +61,12 @@ export interface FigureParts {
     readonly waiting: number;
     readonly oldestS: number;
   }[];
+  /** Waiting deliveries for each callback, by its id. */
+  readonly deliveries: readonly {
+    readonly callback: string;
+    readonly waiting: number;
+    readonly oldestS: number;
+  }[];
   readonly redisMemory: { readonly usedBytes: number; readonly maxBytes: number };
   readonly month: MonthFigures;
 }
@@ -186,6 +192,18 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
     help: 'How long the oldest of these messages has been waiting',
     labelNames: ['webhook'],
     samplesOf: ({ messages }) => messages?.map(({ webhook, oldestS }) => [oldestS, { webhook }]),
+  },
+  {
+    name: 'rooftally_callback_waiting_events',
+    help: 'Events that wait to be sent to a callback',
+    labelNames: ['callback'],
+    samplesOf: ({ deliveries }) => deliveries?.map(({ callback, waiting }) => [waiting, { callback }]),
+  },
+  {
+    name: 'rooftally_callback_waiting_seconds',
+    help: 'How long the oldest of these events has been waiting',
+    labelNames: ['callback'],
+    samplesOf: ({ deliveries }) => deliveries?.map(({ callback, oldestS }) => [oldestS, { callback }]),
   },
   {
     name: 'rooftally_redis_memory_used_bytes',

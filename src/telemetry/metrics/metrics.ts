@@ -98,6 +98,11 @@ function createObserver(
     'Attempts to send a message to a webhook, by how they ended',
     ['webhook', 'outcome'],
   );
+  const callbacks = counter(
+    'callback_sends_total',
+    'Attempts to send an event to a callback, by the state in which they left its delivery',
+    ['callback', 'state'],
+  );
   const scans = new Histogram({
     name: 'rooftally_scan_seconds',
     help: 'Time of a scan for due work',
@@ -144,6 +149,7 @@ function createObserver(
     },
     completed: (state) => completions.inc({ state }),
     messageSent: (webhook, outcome) => messages.inc({ webhook, outcome }),
+    callbackSent: (callback, state) => callbacks.inc({ callback, state }),
     ...retentionObserver(registry, figures),
     warn: onWarning,
   };

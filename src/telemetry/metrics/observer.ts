@@ -4,6 +4,7 @@
  */
 
 import type { WakeOutcome } from '../../../queues/wake.ts';
+import type { DeliveryState } from '../../domain/events/delivery.ts';
 import type { CompletedState } from '../../domain/pushes/funnel.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 
@@ -51,6 +52,8 @@ export interface Observer {
   /** How a run of the retention job ended, and how many expired pushes it kept, by reason. */
   retentionRan(end: string, kept: ReadonlyMap<string, number>): void;
   messageSent(webhook: string, outcome: string): void;
+  /** An attempt has ended, and left its delivery in this state. */
+  callbackSent(callbackId: string, state: DeliveryState): void;
   /** Logs an error that does not stop the work. `traceId` belongs to the push that caused the work. */
   warn(where: string, error: unknown, traceId?: string | null): void;
 }
@@ -71,5 +74,6 @@ export const silentObserver: Observer = {
   removalSkipped() {},
   retentionRan() {},
   messageSent() {},
+  callbackSent() {},
   warn() {},
 };

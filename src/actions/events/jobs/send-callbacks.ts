@@ -61,6 +61,7 @@ async function deliverNext(
   if (!isDelivered) observer.warn(`callback ${callbackId}`, new Failure('CALLBACK_FAILED', answer));
   const delayMs = retryDelayMs(attempt.ageMs);
   const state = isDelivered ? 'DELIVERED' : delayMs === null ? 'FAILED' : 'PENDING';
+  observer.callbackSent(callbackId, state);
   const isLatest = await store.transaction('end delivery', (tx) =>
     endAttemptIfLatest(tx, attempt, { state, answer, delayMs: delayMs ?? 0 }),
   );
