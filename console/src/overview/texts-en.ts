@@ -32,6 +32,7 @@ export const today: typeof zh.today = {
   allMonths: 'All months',
   moreMonths: (count) => `${counted(String(count), 'more month')} with open work`,
   counting: (count) => `Still counting ${counted(String(count), 'other month')}. The page updates by itself.`,
+  asOfBoth: (shown, others) => `As of ${shown}; other months as of ${others} or later`,
   twelveMonths: 'Twelve months',
   chart:
     'Bar chart of the expected, received, paid and differing amounts of each month. The table below has the figures.',

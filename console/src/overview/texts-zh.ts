@@ -29,6 +29,7 @@ export const today = {
   allMonths: '不分账期',
   moreMonths: (count: number) => `还有 ${count} 个账期有待办事项`,
   counting: (count: number) => `正在统计另外 ${count} 个账期，稍后自动显示。`,
+  asOfBoth: (shown: string, others: string) => `截至 ${shown}；其他账期最早截至 ${others}`,
   twelveMonths: '近十二个月',
   chart: '各账期应到、收到、已付和不一致金额的柱状图。数字见下表。',
   differing: '不一致',

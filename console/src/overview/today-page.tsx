@@ -26,7 +26,7 @@ const WHILE_COUNTING_REFRESH_MS = 3_000;
 const OTHER_MONTHS_SHOWN = 3;
 
 export function TodayPage() {
-  const { today, shell, states } = useTexts();
+  const { today, shell } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['month']);
   const query = useQuery({
@@ -39,13 +39,22 @@ export function TodayPage() {
   return (
     <Page
       title={data === undefined ? shell.today : today.title(formats.month(data.month))}
-      about={data === undefined ? undefined : states.asOf(formats.time(data.asOf))}
+      about={data === undefined ? undefined : <CountedAt answer={data} />}
       actions={<MonthField value={filters.month ?? data?.month} onChange={(month) => change({ month })} />}
     >
       {firstSteps.data === undefined ? null : <FirstStepsGuide known={firstSteps.data} />}
       <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>
     </Page>
   );
+}
+
+/** With many stations, the other months are counted less often than the shown one. */
+function CountedAt({ answer }: { answer: Today }) {
+  const { today, states } = useTexts();
+  const formats = useFormats();
+  const [oldest] = [answer, ...answer.months, ...answer.otherMonths].map(({ asOf }) => asOf).sort();
+  const [shown, others] = [formats.time(answer.asOf), formats.time(oldest!)];
+  return shown === others ? states.asOf(shown) : today.asOfBoth(shown, others);
 }
 
 function MonthOverview({ answer }: { answer: Today }) {
