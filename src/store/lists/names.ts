@@ -33,7 +33,7 @@ export function householdOfStation(mapped: Columns<'platformStationId'>): Statem
 /** The household's name in the mapping, or else our station's, or else the one that the partner has pushed (LST-8). */
 export function householdOf(
   mapped: Columns<'householdName' | 'platformStationId'>,
-  pushed: Columns<'householdName'>,
+  pushed: { readonly householdName: Statement },
   ofStation = householdOfStation(mapped),
 ): Statement {
   return sql`COALESCE(${mapped.householdName}, ${ofStation}, ${pushed.householdName})`;

@@ -5,14 +5,17 @@
 import { isPositiveId } from '../../domain/ids.ts';
 import type { ProjectCompany } from '../../domain/stations/station.ts';
 import type { Db } from '../db.ts';
+import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
-import { joinByStationNo, stationNames } from '../lists/names.ts';
-import { alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { householdOf, joinPartner, partnerName } from '../lists/names.ts';
+import { AS, alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 
 const partner = alias(PartnerTable, 'p');
 const station = alias(PropStation, 's');
 const company = outerAlias(ProjectCompanyTable, 'c');
 const mapping = alias(StationMappingTable, 'm');
+const mappedStation = outerAlias(PropStation, 's');
+const account = alias(PartnerAccount, 'a');
 
 export type NamedPartner = RowOf<typeof PARTNER>;
 const PARTNER = pick(partner, 'partnerOrgId', 'orgCode', 'name');
@@ -53,14 +56,17 @@ export async function listStationsNamed(
   );
 }
 
+/** Inside COALESCE, the account is read only if neither the mapping nor our station has a name. */
+const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account} FORCE INDEX (uk_partner_account)
+  WHERE ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo})`;
+
 /** `stationId` is the id of the mapping. */
-export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName' | 'partnerStationNo' | 'stationId'> & {
-  readonly partnerName: string;
-  readonly partnerStationNo: string;
-  readonly stationId: string;
-};
+export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName'> & { readonly partnerName: string };
 const MAPPING = sql`${pick(mapping, 'partnerOrgId', 'platformStationId', 'activeFromMonth', 'activeToMonth')},
-  ${pick(mapping, 'projectCompanyId', 'projectCompanyName')}, ${stationNames}`;
+  ${pick(mapping, 'projectCompanyId', 'projectCompanyName', 'partnerStationNo')},
+  ${mapping.id.as('stationId')}, ${partnerName},
+  ${householdOf(mapping, { householdName: PUSHED_NAME }, mappedStation.householdName)} ${AS.textOrNull('householdName')},
+  ${mappedStation.stationNo.as('platformStationNo')}, ${mappedStation.name.as('platformStationName')}`;
 
 /** The mappings of all partners that have one of our stations or one of the partners' station numbers. */
 export async function listMappingsNamed(
@@ -71,7 +77,8 @@ export async function listMappingsNamed(
   if (platformStationIds.length + partnerStationNos.length === 0) return [];
   const select = (index: Statement, condition: Statement) =>
     sql`SELECT ${MAPPING} FROM ${mapping} FORCE INDEX (${index})
-           ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+          ${joinPartner(mapping.partnerOrgId)}
+          LEFT JOIN ${mappedStation} FORCE INDEX (PRIMARY) ON ${mappedStation.id} = ${mapping.platformStationId}
          WHERE ${condition}`;
   const byStation = select(
     sql`idx_mapping_platform`,
