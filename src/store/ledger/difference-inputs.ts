@@ -8,6 +8,7 @@ import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { AS, alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { hasBillsOfMonths } from './billed-months.ts';
 
 const partnerAccount = outerAlias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -54,13 +55,15 @@ export async function listPartnerBillSidesOfMonths(
   partnerStationNos: readonly string[],
   months: readonly string[],
 ): Promise<(PartnerBillSide & { readonly partnerStationNo: string })[]> {
-  if (partnerStationNos.length === 0 || months.length === 0) return [];
+  if (partnerStationNos.length === 0 || !(await hasBillsOfMonths(db, partnerOrgId, months))) return [];
   // The account is joined twice: `owner` finds the bills even if it is deleted, and then `partnerAccount` makes
   // `accountId` null.
   return db.many(sql`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
-      FROM ${owner}
-      JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${owner.id} AND ${partnerBill.delFlag} = 0
-      LEFT JOIN ${partnerAccount} ON ${partnerAccount.id} = ${owner.id} AND ${partnerAccount.delFlag} = 0
+      FROM ${owner} FORCE INDEX (uk_partner_account)
+      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+        ON ${partnerBill.customerAccountId} = ${owner.id} AND ${partnerBill.delFlag} = 0
+      LEFT JOIN ${partnerAccount} FORCE INDEX (PRIMARY)
+        ON ${partnerAccount.id} = ${owner.id} AND ${partnerAccount.delFlag} = 0
       WHERE ${owner.partnerOrgId} = ${partnerOrgId} AND ${owner.partnerStationNo} IN (${partnerStationNos})
         AND ${partnerBill.billYearMonth} IN (${months})`);
 }

@@ -12,6 +12,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import { alias, type Column, insertInto, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { hasBillsOfMonths } from './billed-months.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -33,9 +34,9 @@ export async function listNamedStations(
 ): Promise<Map<string, NamedStation>> {
   if (platformStationIds.length === 0) return new Map();
   const rows = await db.many(sql`${NAMED_STATIONS}
-      FROM ${platformStation}
-      LEFT JOIN ${mapping} ON ${mapping.platformStationId} = ${platformStation.id}
-        AND ${mapping.partnerOrgId} = ${partnerOrgId}
+      FROM ${platformStation} FORCE INDEX (PRIMARY)
+      LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+        ON ${mapping.platformStationId} = ${platformStation.id} AND ${mapping.partnerOrgId} = ${partnerOrgId}
       WHERE ${platformStation.id} IN (${platformStationIds})`);
   return new Map(rows.map((row) => [row.platformStationId, row]));
 }
@@ -78,7 +79,8 @@ export async function listStoredPlatformBills(
 ): Promise<StoredPlatformBill[]> {
   if (accountIds.length === 0 || months.length === 0) return [];
   return db.many(sql`${STORED_BILLS}
-      FROM ${bills} WHERE ${bills.customerAccountId} IN (${accountIds}) AND ${bills.billYearMonth} IN (${months})`);
+      FROM ${bills} FORCE INDEX (uk_platform_bill)
+      WHERE ${bills.customerAccountId} IN (${accountIds}) AND ${bills.billYearMonth} IN (${months})`);
 }
 
 export interface PlatformBillToWrite extends StationMonth {
@@ -147,16 +149,18 @@ export async function listJudgedBills(
   partnerOrgId: string,
   where: readonly StationMonth[],
 ): Promise<JudgedBill[]> {
-  if (where.length === 0) return [];
+  const months = where.map(({ month }) => month);
+  if (!(await hasBillsOfMonths(db, partnerOrgId, months))) return [];
   const json = JSON.stringify(where.map((one) => [one.platformStationId, one.month]));
   return db.many<JudgedBill>(sql`${JUDGED_BILLS}
       FROM JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
              billYearMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-      STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ${partnerOrgId}
-        AND ${mapping.platformStationId} = v.stationId
-      STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
-         AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
-      STRAIGHT_JOIN ${partnerBill}
+      STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+         ON ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} = v.stationId
+      STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (uk_partner_account)
+         ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+        AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
+      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
          ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
         AND ${partnerBill.billYearMonth} = v.billYearMonth COLLATE utf8mb4_bin
         AND ${partnerBill.delFlag} = 0

@@ -2,6 +2,7 @@
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import { hasBillsOfMonths } from '../ledger/billed-months.ts';
 import { alias, type Picked, pick, sql } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -17,7 +18,7 @@ export async function listCurrentBills(
   stationNos: readonly string[],
   months: readonly string[],
 ): Promise<CurrentBill[]> {
-  if (stationNos.length === 0) return [];
+  if (stationNos.length === 0 || !(await hasBillsOfMonths(db, partnerOrgId, months))) return [];
   return db.many(
     sql`SELECT ${pick(account, 'partnerStationNo')}, ${pick(bill, 'billYearMonth', 'dataVersion', 'partnerQueryStatus')},
                ${pick(bill, ...BILL_CONTENT)}
