@@ -23,7 +23,8 @@ const SIZES = {
 /** As many as a file may have rows. */
 const ROOFS_MAX = 200_000;
 const MONTHS_MAX = 12;
-const PUSH_ROUNDS_MAX = 40;
+/** A round needs up to two of the 48 new months in `push-data.ts`. */
+const PUSH_ROUNDS_MAX = 20;
 
 export function benchCommand(): Command {
   return new Command('bench')
@@ -75,8 +76,9 @@ function numberBetween(min: number, max: number): (text: string) => number {
 }
 
 async function bench(options: CommandOptions): Promise<void> {
-  const [{ runBench }, { targetsText }, { prepareReport }] = await Promise.all([
+  const [{ runBench }, { jsonOf }, { summaryText }, { prepareReport }] = await Promise.all([
     import('./bench.ts'),
+    import('./json.ts'),
     import('./report.ts'),
     import('./write-report.ts'),
   ]);
@@ -107,15 +109,15 @@ async function bench(options: CommandOptions): Promise<void> {
       months: options.months,
       pushStations: size.pushStations,
       pushRounds: options.pushRounds,
-      engine: options.json === true,
+      json: options.json === true,
       inspection: options.inspection === true,
       digests,
       report,
       log,
     });
-    report(...targetsText(result));
-    if (options.json === true) console.log(JSON.stringify(result, null, 2));
-    await writeReport?.(lines);
+    log(summaryText(result, { withTargets: true }).join('\n'));
+    if (options.json === true) console.log(JSON.stringify(jsonOf(result), null, 2));
+    await writeReport?.([...lines, ...summaryText(result, { withTargets: false })]);
   } finally {
     await stack.stop();
   }

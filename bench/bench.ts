@@ -4,12 +4,13 @@
  */
 import { AS, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
+import { measureCompanyFigures } from './company-figures.ts';
 import { monthAt } from './company-files.ts';
 import { measureCost, readDatabaseBytes, takeCostliestStatements } from './cost.ts';
 import { measureEngineFigures } from './engine-figures.ts';
 import { addStations, runMonth, type Watcher } from './month.ts';
 import { makeBenchPartners } from './push-data.ts';
-import { measurePushSpeed } from './push-speed.ts';
+import { measurePushSpeed, warmUp } from './push-speed.ts';
 import { listRareWork } from './rare-work.ts';
 import { companyEndText, monthEndText, pushSpeedText, stepHeadText, stepText } from './report.ts';
 import type {
@@ -31,8 +32,8 @@ export interface BenchOptions extends Servers {
   readonly months: number;
   readonly pushStations: number;
   readonly pushRounds: number;
-  /** Measures the figures of `engine-figures.ts` too. */
-  readonly engine: boolean;
+  /** Measures the figures that only the JSON has too. */
+  readonly json: boolean;
   /** Measures inspection rules and monitoring figures too, after each company's last month. */
   readonly inspection: boolean;
   /** Prints the costliest statements of each step and the cost of each page, outside the report. */
@@ -43,7 +44,7 @@ export interface BenchOptions extends Servers {
 }
 
 export async function runBench(options: BenchOptions): Promise<BenchResult> {
-  const { pushStations, pushRounds, report } = options;
+  const { pushStations, pushRounds, json, report } = options;
   let settings: Settings | undefined;
   const onServer = <Result>(work: (server: BenchServer) => Promise<Result>) =>
     withServer(options, async (server) => {
@@ -55,12 +56,16 @@ export async function runBench(options: BenchOptions): Promise<BenchResult> {
     });
   const measurePush = async (server: BenchServer) => {
     const partners = await makeBenchPartners(server.store, PUSHING_PARTNERS, pushStations / PUSHING_PARTNERS);
-    const pushSpeed = await measurePushSpeed(server, partners, pushRounds);
+    await warmUp(server, partners);
+    const pushSpeed = await measurePushSpeed(server, partners, 'month-end', {
+      rounds: pushRounds,
+      stages: json,
+    });
     report(...pushSpeedText(pushSpeed));
-    const engine = options.engine ? await measureEngineFigures(server, options, partners, pushSpeed) : {};
-    return { ...engine, pushSpeed };
+    const engine = json ? await measureEngineFigures(server, options, partners, pushRounds) : null;
+    return { pushSpeed, engine };
   };
-  const ofPush = pushRounds === 0 ? { pushSpeed: null } : await onServer(measurePush);
+  const ofPush = pushRounds === 0 ? { pushSpeed: null, engine: null } : await onServer(measurePush);
   const companies: CompanyResult[] = [];
   for (const roofs of options.months === 0 ? [] : options.roofs)
     companies.push(await onServer((server) => measureCompany(server, roofs, options)));
@@ -86,12 +91,13 @@ async function measureCompany(
   await addStations(company, setUp);
 
   const months: MonthResult[] = [];
+  let lastPushId = '';
   for (let index = 0; index < options.months; index++) {
     const month = monthAt(index);
     report(...stepHeadText(roofs, `month ${index + 1}`));
     const bytesBefore = await readDatabaseBytes(store);
     const watcher = watch(server, roofs, options);
-    await runMonth(company, month, watcher);
+    lastPushId = await runMonth(company, month, watcher);
     const addedBytes = (await readDatabaseBytes(store)) - bytesBefore;
     months.push({ month, steps: watcher.stepResults, pages: watcher.pageResults, addedBytes });
     report(...monthEndText(roofs, months.at(-1)!));
@@ -102,6 +108,7 @@ async function measureCompany(
     report(...stepHeadText(roofs, 'rare work'));
     for (const { name, run } of await listRareWork(store)) await rare.step(name, run);
   }
+  const hasFigures = options.json && roofs === Math.max(...options.roofs);
   const result = {
     roofs,
     stations: setUp.stepResults[0]!,
@@ -109,6 +116,7 @@ async function measureCompany(
     rareWork: rare.stepResults,
     databaseBytes: await readDatabaseBytes(store),
     peakMemoryMb: (await server.readUsage()).peakMemoryMb,
+    figures: hasFigures ? await measureCompanyFigures(server, roofs, options.months, lastPushId) : null,
   };
   report(...companyEndText(result));
   return result;

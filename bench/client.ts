@@ -1,4 +1,5 @@
 /** Sends the benchmark's requests to the operators' API. Every answer that is not a success is an error. */
+import type { StageName } from '../src/domain/tasks/stage.ts';
 import { POLL_MS, until } from './wait.ts';
 
 export class AdminClient {
@@ -31,6 +32,10 @@ export class AdminClient {
 
   async post<Answer>(path: string, body: string | object): Promise<Answer> {
     return JSON.parse(await this.text('POST', path, body));
+  }
+
+  async setPaused(stage: StageName, paused: boolean): Promise<void> {
+    await this.post(`/stages/${stage}/${paused ? 'pause' : 'resume'}`, { reason: 'Benchmark' });
   }
 
   /** Asks four times a second, as an impatient page would. @returns the first answer that is not in progress */

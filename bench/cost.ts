@@ -26,6 +26,10 @@ export async function measureCost(server: BenchServer, work: () => Promise<unkno
   return { ...costOf((name) => after[name] - before[name]), tookMs };
 }
 
+export function processorMsOf({ nodeMs, mysqlMs }: Cost): number {
+  return nodeMs + mysqlMs;
+}
+
 export function sumCosts(costs: readonly Cost[]): Cost {
   return costOf((name) => costs.reduce((sum, cost) => sum + cost[name], 0));
 }

@@ -1,17 +1,13 @@
-/**
- * The fields of `--json` that describe the engine: the push beside plain upserts, a small push, an idle cluster, and
- * tasks that do nothing. Programs read them, so they keep their names.
- */
+/** Measurements that only `--json` has: corrections, a small push, an idle cluster, and tasks that do nothing. */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { readLocalConfig } from '../config/local-config.ts';
 import { openRedis } from '../src/engine/leases/redis.ts';
-import { type Cost, measureCost } from './cost.ts';
+import { measureCost } from './cost.ts';
 import { measureBullMq, measureEngine } from './empty-tasks.ts';
-import { type BenchPartner, EARLIER_MONTHS } from './push-data.ts';
-import { MEASURES, type PushSpeed, pushAll } from './push-speed.ts';
+import { type BenchPartner, billsOf } from './push-data.ts';
+import { measurePushSpeed, pushAll } from './push-speed.ts';
 import type { BenchServer, Servers } from './server.ts';
-import { type Spread, spreadOf } from './spread.ts';
 
 const SMALL_PUSHES = 12;
 const IDLE_PARTNERS = 200;
@@ -19,58 +15,31 @@ const IDLE_MS = 10_000;
 /** For each partner. */
 const EMPTY_TASKS = 500;
 
+export type EngineFigures = Awaited<ReturnType<typeof measureEngineFigures>>;
+
 /** Stops the server, because no other worker may take the empty tasks. */
 export async function measureEngineFigures(
   server: BenchServer,
   servers: Servers,
   partners: readonly BenchPartner[],
-  speed: PushSpeed,
+  rounds: number,
 ) {
-  const smallPushMs = await measureSmallPushes(server, partners[0]!);
+  const corrections = await measurePushSpeed(server, partners, 'correction', { rounds, stages: true });
+  const smallPushesMs = await measureSmallPushes(server, partners[0]!);
   const idle = await measureIdle(server);
-  const memoryMb = Math.round((await server.readUsage()).peakMemoryMb);
+  const { peakMemoryMb } = await server.readUsage();
   await server.stop();
-  return {
-    stations: speed.stations,
-    rounds: speed.rounds.length,
-    measures: measuresOf(speed),
-    smallPushMs,
-    idle,
-    memoryMb,
-    emptyTasks: await measureEmptyTasks(server, servers, partners),
-    // The companies' months show these.
-    growth: null,
-    inspection: null,
-    poll: null,
-  };
+  const emptyTasks = await measureEmptyTasks(server, servers, partners);
+  return { corrections, smallPushesMs, idle, peakMemoryMb, emptyTasks };
 }
 
-function measuresOf({ stations, rounds }: PushSpeed) {
-  return MEASURES.map((measure) => {
-    const perStation = (name: keyof Cost) =>
-      spreadOf(rounds.map((one) => one[measure][name])).median / stations;
-    return {
-      kind: 'month-end',
-      measure,
-      stationsPerSecond: spreadOf(rounds.map((one) => (stations * 1000) / one[measure].tookMs)),
-      toUpsert: spreadOf(rounds.map((one) => one.upsert.tookMs / one[measure].tookMs)),
-      perStation: {
-        nodeMs: perStation('nodeMs'),
-        mysqlMs: perStation('mysqlMs'),
-        statements: perStation('statements'),
-        commits: perStation('commits'),
-        binaryLogKb: perStation('binaryLogBytes') / 1024,
-      },
-    };
-  });
-}
-
-async function measureSmallPushes(server: BenchServer, partner: BenchPartner): Promise<Spread> {
-  const one = { ...partner, stationNos: partner.stationNos.slice(0, 1) };
+async function measureSmallPushes(server: BenchServer, partner: BenchPartner): Promise<number[]> {
   const durationsMs: number[] = [];
-  for (const month of EARLIER_MONTHS.slice(0, SMALL_PUSHES))
-    durationsMs.push((await pushAll(server, [one], [month])).tookMs);
-  return spreadOf(durationsMs);
+  for (const stationNo of partner.stationNos.slice(0, SMALL_PUSHES)) {
+    const one = { ...partner, stationNos: [stationNo] };
+    durationsMs.push((await pushAll(server, [one], billsOf('month-end', 0))).tookMs);
+  }
+  return durationsMs;
 }
 
 async function measureIdle(server: BenchServer) {

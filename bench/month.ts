@@ -16,7 +16,7 @@ import { untilIdle, untilPushesCompleted } from './wait.ts';
 const bill = alias(PartnerBill);
 
 const PARTNER = { partnerOrgId: '7001', orgCode: 'BENCH', name: 'Benchmark partner', paymentFlow: 'ENABLED' };
-const { partnerOrgId } = PARTNER;
+export const { partnerOrgId } = PARTNER;
 
 /** The step with which the others are compared: from confirming the checked file to the last snapshot. */
 export const PUSH_STEP = 'push';
@@ -42,8 +42,11 @@ export async function addStations({ api, db, roofs }: Company, watcher: Watcher)
   );
 }
 
-/** @throws Error if a step is refused, or if the paid money is not the sum of the bills */
-export async function runMonth(company: Company, month: string, watcher: Watcher): Promise<void> {
+/**
+ * @returns the id of the month's push
+ * @throws Error if a step is refused, or if the paid money is not the sum of the bills
+ */
+export async function runMonth(company: Company, month: string, watcher: Watcher): Promise<string> {
   const { api, db, roofs } = company;
   const step = stepsOf(db, watcher);
   const pagesWithToday = async (after: string, paths: readonly string[]) => {
@@ -81,6 +84,13 @@ export async function runMonth(company: Company, month: string, watcher: Watcher
     ...billPages(partnerOrgId, month),
     ...otherPages(partnerOrgId, month),
   ]);
+  return pushId;
+}
+
+/** Has the partner's bills of a month accepted, and does not wait for the stages. @returns the id of the push */
+export async function sendBills({ api, roofs }: Company, month: string): Promise<string> {
+  const importId = await checkFile(api, `kind=bills&partner=${partnerOrgId}`, billsFile(roofs, month));
+  return (await confirmImport(api, importId)).pushId!;
 }
 
 function stepsOf(db: Db, watcher: Watcher) {

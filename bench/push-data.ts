@@ -14,9 +14,11 @@ import type { Store } from '../src/store/transaction.ts';
 const a = alias(PlatformAccount, 'a');
 
 /** The partners have sent these months before the measurement. */
-export const EARLIER_MONTHS = monthsOf([2025]);
+const EARLIER_MONTHS = monthsOf([2025]);
 /** Each month-end uses the next one of these months. */
-export const NEW_MONTHS = monthsOf([2020, 2021, 2022, 2023]);
+const NEW_MONTHS = monthsOf([2020, 2021, 2022, 2023]);
+/** The rent of our own bills. */
+const RENT = 120;
 
 const PARTNER_ID_BASE = 900_000;
 /** Each partner has a block of this many ids of platform stations. */
@@ -124,7 +126,7 @@ async function makeStations(
          (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId')},
           ${columnNames(PlatformBill, 'billYearMonth', 'settlementAmount', 'rent')},
           ${columnNames(PlatformBill, 'deductionAmount')})
-       SELECT ${a.id}, ${a.partnerOrgId}, ${a.smallStationId}, m.month, 180, 120, 10
+       SELECT ${a.id}, ${a.partnerOrgId}, ${a.smallStationId}, m.month, 180, ${RENT}, 10
          FROM ${a} JOIN (${months}) m WHERE ${isNewAccount}`,
     );
     await tx.change(
@@ -135,7 +137,23 @@ async function makeStations(
   });
 }
 
-export function pushBodyOf(partner: BenchPartner, months: readonly string[]): string {
+/** The bills that a push has for each station. */
+export interface PushedBills {
+  readonly months: readonly string[];
+  readonly rent: number;
+}
+
+/** A month-end has one new bill for each station. A correction changes the rent of twelve stored bills. */
+export type PushKind = 'month-end' | 'correction';
+
+/** @param number counts the pushes of this kind, from 0 */
+export function billsOf(kind: PushKind, number: number): PushedBills {
+  return kind === 'month-end'
+    ? { months: [NEW_MONTHS[number]!], rent: RENT }
+    : { months: EARLIER_MONTHS, rent: RENT + number };
+}
+
+export function pushBodyOf(partner: BenchPartner, { months, rent }: PushedBills): string {
   const bills = months.map((billYearMonth) => ({
     billYearMonth,
     settlementAmount: '180.00',
@@ -143,7 +161,7 @@ export function pushBodyOf(partner: BenchPartner, months: readonly string[]): st
     period: 12,
     sharingBlockCount: 20,
     unitPrice: '0.385000',
-    rent: '120.00',
+    rent: `${rent}.00`,
     preRent: '100.00',
     freezeAmount: '0.00',
     deductionAmount: '10.00',

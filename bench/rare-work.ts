@@ -1,5 +1,6 @@
 /** The reading that the scheduler does now and then, in parts that can be measured one by one. */
 import { rules } from '../src/actions/inspection/all.ts';
+import type { InvariantRule } from '../src/actions/inspection/rule.ts';
 import { type RunOptions, runRules } from '../src/actions/inspection/run-rules.ts';
 import { readMonth, readWork } from '../src/actions/monitoring/figures.ts';
 import { readChanges } from '../src/store/inspection/changes.ts';
@@ -12,25 +13,35 @@ export interface RareWork {
   run(): Promise<void>;
 }
 
-/** By day, every station counts as changed, as it does at month-end. */
+/** At month-end, every station has changed. */
+export type Changed = 'every station' | 'nothing';
+
 export async function listRareWork(store: Store): Promise<RareWork[]> {
-  const { since } = await store.one(sql`SELECT NOW(3) - INTERVAL 1 DAY ${AS.text('since')}`);
-  const outcomes = new Map(rules.map(({ code }) => [code, 'OK' as const]));
-  const byDay = { changes: { changes: await readChanges(store, since), outcomes } };
-  const inspect = (when: string, options: RunOptions) =>
-    rules.map((rule) => ({
-      name: `${when}: ${rule.code}`,
-      run: async () => {
-        const [result] = await runRules(store, [rule], options);
-        if (result!.outcome !== 'OK')
-          throw new Error(`The inspection is not clean: ${JSON.stringify(result)}`);
-      },
-    }));
+  const byDay = await findChanges(store, 'every station');
+  const eachRule = (when: string, options: RunOptions) =>
+    rules.map((rule) => ({ name: `${when}: ${rule.code}`, run: () => inspect(store, [rule], options) }));
   return [
     { name: 'figures of the work', run: async () => void (await readWork(store)) },
     { name: 'figures of the month', run: async () => void (await readMonth(store)) },
-    { name: 'day: find the changes', run: async () => void (await readChanges(store, since)) },
-    ...inspect('day', byDay),
-    ...inspect('night', {}),
+    { name: 'day: find the changes', run: async () => void (await findChanges(store, 'every station')) },
+    ...eachRule('day', byDay),
+    ...eachRule('night', {}),
   ];
+}
+
+export async function inspectByDay(store: Store, changed: Changed): Promise<void> {
+  await inspect(store, rules, await findChanges(store, changed));
+}
+
+/** The previous inspection was clean, and is dated a day before or after all work of the benchmark. */
+async function findChanges(store: Store, changed: Changed): Promise<RunOptions> {
+  const days = changed === 'nothing' ? 1 : -1;
+  const { since } = await store.one(sql`SELECT NOW(3) + INTERVAL ${days} DAY ${AS.text('since')}`);
+  const outcomes = new Map(rules.map(({ code }) => [code, 'OK' as const]));
+  return { changes: { changes: await readChanges(store, since), outcomes } };
+}
+
+async function inspect(store: Store, chosen: readonly InvariantRule[], options: RunOptions): Promise<void> {
+  const faulty = (await runRules(store, chosen, options)).filter(({ outcome }) => outcome !== 'OK');
+  if (faulty.length > 0) throw new Error(`The inspection is not clean: ${JSON.stringify(faulty)}`);
 }

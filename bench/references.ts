@@ -60,10 +60,11 @@ export async function withBillTable<Result>(store: Store, work: () => Promise<Re
   }
 }
 
-/** Writes one bill for each station into the copy. */
+/** Writes a bill for each station and month into the copy. */
 export async function writeBillsOnly(
   store: Store,
   stations: number,
+  months: readonly string[],
   stationsPerTransaction: number,
 ): Promise<void> {
   let next = 0;
@@ -71,14 +72,21 @@ export async function writeBillsOnly(
     while (next < stations) {
       const first = next;
       next += stationsPerTransaction;
-      await writeStations(store, first, Math.min(next, stations));
+      await writeStations(store, first, Math.min(next, stations), months);
     }
   };
   await Promise.all(Array.from({ length: CONNECTIONS }, writeUntilDone));
 }
 
-async function writeStations(store: Store, first: number, end: number): Promise<void> {
-  const rows = Array.from({ length: end - first }, (_, index) => rowOf(first + index + 1));
+async function writeStations(
+  store: Store,
+  first: number,
+  end: number,
+  months: readonly string[],
+): Promise<void> {
+  const rows = Array.from({ length: end - first }, (_, index) => first + index + 1).flatMap((station) =>
+    months.map((month) => rowOf(station, month)),
+  );
   const tuples = rows.map((row) => sql`(${row}, NOW(3))`);
   await store.transaction('prepare data', (tx) =>
     tx.change(
@@ -88,8 +96,8 @@ async function writeStations(store: Store, first: number, end: number): Promise<
 }
 
 /** The values of one bill in the order of `INSERTED`, without the last one, which is the time. */
-function rowOf(station: number): (string | number)[] {
+function rowOf(station: number, month: string): (string | number)[] {
   const amounts = ['180.00', '0.350000', 12, 20, '0.385000', '120.00', '100.00', '0.00', '10.00'];
   const push = ['BATCH', 'x'.repeat(64), station, 1, 1];
-  return [station, 1, '2025-01', `ID-${station}`, 'MONTHLY', ...amounts, ...push];
+  return [station, 1, month, `ID-${station}`, 'MONTHLY', ...amounts, ...push];
 }

@@ -1,10 +1,16 @@
 /** The benchmark's results as lines of text. Columns have fixed widths, because each line is printed at once. */
 import { grouped } from '../src/cli/figures.ts';
 import { table } from '../src/cli/table.ts';
-import { type Cost, costOf, sumCosts } from './cost.ts';
-import { PUSH_STEP } from './month.ts';
+import { type Cost, costOf, processorMsOf, sumCosts } from './cost.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
-import type { BenchResult, CompanyResult, MonthResult, PageResult, StepResult } from './results.ts';
+import {
+  type BenchResult,
+  type CompanyResult,
+  type MonthResult,
+  type PageResult,
+  pushMsOf,
+  type StepResult,
+} from './results.ts';
 import { spreadOf } from './spread.ts';
 
 const NAME_WIDTH = 30;
@@ -15,16 +21,18 @@ const ROWS_PER_ROOF_MIN = 1;
 const MEASURE_TITLES: Readonly<Record<Measure, string>> = {
   upsert: 'one upsert a transaction',
   'bulk-upsert': '50 stations a transaction',
+  accept: 'push, accepting',
+  station: 'push, station stage',
   chain: 'push, whole chain',
 };
 
 export function pushSpeedText(speed: PushSpeed): string[] {
   const { stations, rounds } = speed;
   const medianCostOf = (measure: Measure) =>
-    costOf((name) => spreadOf(rounds.map((one) => one[measure][name])).median);
+    costOf((name) => spreadOf(rounds.map((one) => one[measure]![name])).median);
   return [
     ...stepHeadText(stations, `median of ${rounds.length}`),
-    ...MEASURES.map((measure) =>
+    ...MEASURES.filter((measure) => measure in rounds[0]!).map((measure) =>
       stepText(stations, { name: MEASURE_TITLES[measure], cost: medianCostOf(measure) }),
     ),
     `speed of the push to one upsert a transaction: ${toUpsertText(speed)}`,
@@ -63,11 +71,11 @@ export function companyEndText({ roofs, databaseBytes, peakMemoryMb }: CompanyRe
   ];
 }
 
-/** The ratios that have a target. Those that this run has not measured are left out. */
-export function targetsText({
-  pushSpeed,
-  companies,
-}: Pick<BenchResult, 'pushSpeed' | 'companies'>): string[] {
+/** The ratios of the whole run. Those that it has not measured are left out. */
+export function summaryText(
+  { pushSpeed, companies }: Pick<BenchResult, 'pushSpeed' | 'companies'>,
+  { withTargets }: { readonly withTargets: boolean },
+): string[] {
   const bySize = companies.toSorted((one, other) => one.roofs - other.roofs);
   const rows = [
     ...(pushSpeed === null
@@ -75,10 +83,11 @@ export function targetsText({
       : [['push to one upsert a transaction, speed', '≥ 0.5', toUpsertText(pushSpeed)]]),
     ...(companies.length === 0 ? [] : companyTargets(bySize)),
   ];
+  const shown = (cells: readonly string[]) => (withTargets ? cells : cells.toSpliced(1, 1));
   const largest = bySize.at(-1);
   return [
     '',
-    ...table(['', 'target', 'measured'], rows),
+    ...table(shown(['', 'target', 'measured']), rows.map(shown)),
     ...(largest === undefined ? [] : ['', millionText(largest)]),
   ];
 }
@@ -139,8 +148,7 @@ function toUpsertText({ rounds }: PushSpeed): string {
 }
 
 function toPush(month: MonthResult): number {
-  const processorMs = ({ nodeMs, mysqlMs }: Cost) => nodeMs + mysqlMs;
-  return processorMs(totalOf(month)) / processorMs(month.steps.find(({ name }) => name === PUSH_STEP)!.cost);
+  return processorMsOf(totalOf(month)) / pushMsOf(month);
 }
 
 function totalOf({ steps }: MonthResult): Cost {

@@ -1,5 +1,8 @@
 /** The figures that the benchmark measures and reports. */
-import type { Cost } from './cost.ts';
+import type { CompanyFigures } from './company-figures.ts';
+import { type Cost, processorMsOf } from './cost.ts';
+import type { EngineFigures } from './engine-figures.ts';
+import { PUSH_STEP } from './month.ts';
 import type { PushSpeed } from './push-speed.ts';
 
 export interface StepResult {
@@ -28,6 +31,8 @@ export interface CompanyResult {
   readonly rareWork: readonly StepResult[];
   readonly databaseBytes: number;
   readonly peakMemoryMb: number;
+  /** Only with `--json`, for the largest company. */
+  readonly figures: CompanyFigures | null;
 }
 
 export interface Durability {
@@ -40,5 +45,12 @@ export interface BenchResult {
   readonly database: string;
   readonly durability: Durability | null;
   readonly pushSpeed: PushSpeed | null;
+  /** Only with `--json`. */
+  readonly engine: EngineFigures | null;
   readonly companies: readonly CompanyResult[];
+}
+
+/** The processor time of the month's push. */
+export function pushMsOf({ steps }: MonthResult): number {
+  return processorMsOf(steps.find(({ name }) => name === PUSH_STEP)!.cost);
 }

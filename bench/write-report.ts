@@ -29,7 +29,10 @@ function reportOf(lines: readonly string[]): string[] {
   const [processor] = cpus();
   const memoryGb = Math.round(totalmem() / 2 ** 30);
   const dateAndTime = new Date().toISOString().slice(0, 16).replace('T', ', ');
+  const options = process.argv.slice(process.argv.indexOf('bench') + 1).join(' ');
   return [
+    `\`npm run bench -- ${options}\``,
+    '',
     `${dateAndTime} UTC; ${cpus().length} processors (${processor?.model.trim()}), ${memoryGb} GB of memory; Node ${process.versions.node}.`,
     '',
     '```',

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { costOf } from '../../bench/cost.ts';
-import { targetsText } from '../../bench/report.ts';
+import { summaryText } from '../../bench/report.ts';
 import type { MonthResult } from '../../bench/results.ts';
 import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
@@ -119,14 +119,17 @@ describe('texts for the terminal', () => {
       rareWork: [],
       databaseBytes: 0,
       peakMemoryMb: roofs / 4,
+      figures: null,
     });
-    const lines = targetsText({
+    const result = {
       pushSpeed: null,
       companies: [
         companyOf(1_000, [monthOf(50_000, 60_000), monthOf(55_000, 60_000)]),
         companyOf(100, [monthOf(5_000, 2_000), monthOf(7_500, 2_000)]),
       ],
-    });
+    };
+    const lines = summaryText(result, { withTargets: true });
+    expect(summaryText(result, { withTargets: false }).join()).not.to.match(/target|[≤<]/);
     expect(lines.slice(2, -2).map((line) => line.split(/ {2,}/).at(-1))).to.deep.equal([
       '3.0, 3.0',
       '3.00 (worst step: verify)',
