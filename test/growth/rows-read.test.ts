@@ -23,8 +23,10 @@ const LARGE = 5 * SMALL;
 
 const BY_SIZE_MAX = 1.2;
 const BY_AGE_MAX = 1.3;
-/** For each roof. The scheduler reads a few rows a second, and a step takes longer on a busy machine. */
-const NOISE_ROWS = 2;
+/** For a whole step or page. The scheduler reads a few rows a second, and work takes longer on a busy machine. */
+const NOISE_ROWS = 500;
+/** A list over all months may read one entry for each stored bill. */
+const ROWS_PER_EARLIER_BILL = { steps: 0, pages: 1 };
 
 /** Progress and totals that pages ask for again and again. */
 const POLLED = /^\/(imports|pushes|bulk-actions|payment-sessions|payment-orders)\/# after /;
@@ -54,7 +56,7 @@ describe('growth: rows read in a larger and in a later month', function () {
     });
 
     it(`RUN-35 no ${title} reads much more in the second month`, () => {
-      expect(listGrown(large[kind], later[kind], BY_AGE_MAX)).to.deep.equal([]);
+      expect(listGrown(large[kind], later[kind], BY_AGE_MAX, ROWS_PER_EARLIER_BILL[kind])).to.deep.equal([]);
     });
   }
 
@@ -73,11 +75,12 @@ describe('growth: rows read in a larger and in a later month', function () {
   });
 });
 
-function listGrown(base: Reads, reads: Reads, factorMax: number): string[] {
+/** @param reads of the large company */
+function listGrown(base: Reads, reads: Reads, factorMax: number, morePerRoof = 0): string[] {
   expect(reads).to.not.be.empty;
   return [...reads]
     .filter(([name]) => base.has(name))
-    .filter(([name, perRoof]) => perRoof > base.get(name)! * factorMax + NOISE_ROWS)
+    .filter(([name, perRoof]) => perRoof > base.get(name)! * factorMax + morePerRoof + NOISE_ROWS / LARGE)
     .map(([name, perRoof]) => `${name}: ${base.get(name)!.toFixed(1)} and ${perRoof.toFixed(1)} rows a roof`);
 }
 
