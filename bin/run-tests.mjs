@@ -36,6 +36,7 @@ const TESTS = { heading: 'Tests', script: 'mocha' };
 const ALL_TESTS = 'test/**/*.test.ts';
 /** These need much data or time, so `npm test` leaves them to the full run. */
 const ONLY_IN_FULL_RUN = [
+  'test/examples/data-folder.test.ts',
   'test/fairness/flood.test.ts',
   'test/pushes/large-push.test.ts',
   'test/start/package-install.test.ts',
@@ -55,7 +56,7 @@ const FULL_IN_LANES = [
   'test/chain/{any-order,combined-stages}.test.ts',
   'test/tasks/state-machine.test.ts',
   'test/start/redis-forms.test.ts',
-  'test/examples/story.test.ts',
+  'test/examples/{story,data-folder,own-servers}.test.ts',
   'test/stations/mapping-imports.test.ts',
   'test/pushes/formats.property.test.ts',
   'test/queues/stalled-start.test.ts',

@@ -56,8 +56,10 @@ export const OWN_SUITE: PackageSource = {
 const PROGRAMS_KEPT = new Set([
   'mysqld',
   'mysql',
+  'mysqldump',
   'mariadbd',
   'mariadb',
+  'mariadb-dump',
   'redis-server',
   'redis-check-rdb',
   'redis-cli',

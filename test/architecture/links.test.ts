@@ -1,12 +1,8 @@
 /** Relative links in the Markdown files lead to files and headings that exist. */
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
-
-const PROJECT_FOLDER = join(import.meta.dirname, '../..');
-const PAGES = globSync(['*.md', 'console/*.md', '{deploy,docs,examples,test}/**/*.md'], {
-  cwd: PROJECT_FOLDER,
-});
+import { PAGES, PROJECT_FOLDER } from '../support/pages.ts';
 
 const proseOf = (file: string) => readFileSync(file, 'utf8').replace(/^ *```[\s\S]*?^ *```$/gm, '');
 

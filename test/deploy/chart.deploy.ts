@@ -7,6 +7,7 @@ import { withStore } from '../../src/cli/database.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { MONITORING_CONNECTIONS } from '../../src/main.ts';
 import { type Authority, makeAuthority } from '../support/certificates.ts';
+import { blocksOf, getBlock } from '../support/pages.ts';
 import { RULES_FILE } from '../support/prometheus.ts';
 import { ADMIN_TOKEN, askControl, until } from '../support/rooftally.ts';
 import { listTasks } from '../support/tasks.ts';
@@ -88,6 +89,16 @@ describe('the Helm chart', () => {
         await cluster.helm(['lint', '--strict', CHART], values);
         expect(await submit(await render(values))).to.contain('deployment.apps/rooftally-api created');
       }
+    });
+
+    it("RUN-31 the API server accepts the manual's Secret, and each of its examples of values", async () => {
+      const page = 'docs/operations/kubernetes.md';
+      expect(await cluster.shell(getBlock(page, 'create secret'))).to.contain('secret/rooftally created');
+      await cluster.kubectl(['delete', 'secret', 'rooftally']);
+      for (const { text } of blocksOf(page).filter(({ language }) => language === 'yaml'))
+        expect(await submit(await render(parse(text))), text).to.contain(
+          'deployment.apps/rooftally-api created',
+        );
     });
 
     it('RUN-31 the same check refuses a Deployment that is not "restricted"', async () => {

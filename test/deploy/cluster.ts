@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { findFreePort, LOOPBACK } from '../../src/stack/ports.ts';
 import { startOnFreePort } from '../../src/stack/server.ts';
 import { until } from '../support/rooftally.ts';
+import { runShell } from '../support/shell.ts';
 import { DEPLOY_FOLDER, fromCondaForge, log, run } from './programs.ts';
 
 const FOLDER = join(DEPLOY_FOLDER, 'cluster');
@@ -21,6 +22,8 @@ export interface Cluster {
   helm(args: readonly string[], values?: object): Promise<string>;
   /** @param input a manifest for `--filename=-` */
   kubectl(args: readonly string[], input?: object | string): Promise<string>;
+  /** Runs lines of the manual, which find both clients on their PATH. */
+  shell(script: string): Promise<string>;
   list<Item>(kind: string, ...options: string[]): Promise<Item[]>;
   stop(): Promise<void>;
 }
@@ -58,6 +61,7 @@ export async function startCluster(): Promise<Cluster> {
   return {
     helm,
     kubectl,
+    shell: (script) => runShell(script, { cwd: FOLDER, programs, environment: env }),
     list: async (kind, ...options) =>
       JSON.parse(await kubectl(['get', kind, '--output=json', ...options])).items,
     stop: async () => {

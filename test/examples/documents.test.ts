@@ -1,72 +1,55 @@
 /**
- * The examples in the documentation work without changes: their shell blocks run against a running demo, in a copy of
- * the project.
+ * The examples in the documentation work without changes: the blocks of all pages run against a running demo, in a copy
+ * of the project. `other-blocks.ts` names the exceptions.
  */
-import { execFile, spawnSync } from 'node:child_process';
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import { expect } from 'chai';
 import { type LoadedExample, loadExample } from '../../examples/demo/load-example.ts';
 import { writeDemoState } from '../../examples/demo/state-file.ts';
+import { LOOPBACK } from '../events/receiver.ts';
+import { type Block, blocksOf, getBlock, PAGES, PROJECT_FOLDER, readPage } from '../support/pages.ts';
 import { plain } from '../support/plain-sql.ts';
-import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
+import { startReceiver } from '../support/receivers.ts';
+import { ADMIN_TOKEN, askControlOrThrow, startTestSystem, type TestSystem } from '../support/rooftally.ts';
+import { runShell, writeProgram } from '../support/shell.ts';
+import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
+import { NOT_RUN, RUN_BY_A_TEST } from './other-blocks.ts';
 
-const PROJECT_FOLDER = join(import.meta.dirname, '../..');
-const DOCUMENTS = [
-  'README.md',
-  'README.zh-CN.md',
-  'docs/partners/push.md',
-  'docs/partners/files.md',
-  'docs/partners/progress.md',
-  'docs/partners/callbacks.md',
-  'docs/operations/admin-api.md',
-  'docs/operations/failed-work.md',
-  'docs/demo.md',
-];
-const RUNBOOKS = readdirSync(join(PROJECT_FOLDER, 'docs/operations/runbooks')).map(
-  (name) => `docs/operations/runbooks/${name}`,
-);
+/** Blocks in these languages show data, not something to run. */
+const DATA_LANGUAGES = ['', 'json', 'mermaid'];
+const RUNBOOKS = 'docs/operations/runbooks/';
 /** The shell block that sets the variables which the commands of all runbooks use. */
-const [PREPARATION] = blocksOf('docs/operations/runbooks/README.md', 'sh');
-/** These blocks start something. All others talk to the demo. */
-const NOT_FOR_THE_DEMO = /^npm /;
+const PREPARATION = getBlock(`${RUNBOOKS}README.md`, 'TOKEN=');
 const COPIED = ['bin', 'src', 'config', 'queues', 'actors', 'examples', 'package.json'];
-/** A script that replaces npx, because each real call takes seconds. `test/start/launchers.test.ts` makes one. */
-const NPX = '#!/bin/sh\nshift\nexec node bin/rooftally.mjs "$@"\n';
 const HAS_CURL = spawnSync('curl', ['--version']).status === 0;
 
-/** Returns a document's code blocks in this language. With `''`, it returns the blocks that name no language. */
-function blocksOf(document: string, language: string): string[] {
-  const text = readFileSync(join(PROJECT_FOLDER, document), 'utf8');
-  return [...text.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)]
-    .filter(([, found]) => found === language)
-    .map(([, , block]) => block!);
+function isForTheDemo({ page, language, text }: Block): boolean {
+  const isNamed = [...RUN_BY_A_TEST, ...NOT_RUN].some(
+    (other) => other.page === page && text.includes(other.part),
+  );
+  return !isNamed && !DATA_LANGUAGES.includes(language);
 }
 
 describe('the examples in the documents', () => {
   const project = mkdtempSync(join(tmpdir(), 'rooftally-documents-'));
+  const programs = join(project, 'programs');
   let system: TestSystem;
   let example: LoadedExample;
+  let programToken: string;
 
   before(async () => {
     for (const name of COPIED) cpSync(join(PROJECT_FOLDER, name), join(project, name), { recursive: true });
     symlinkSync(join(PROJECT_FOLDER, 'node_modules'), join(project, 'node_modules'));
-    mkdirSync(join(project, 'programs'));
-    writeFileSync(join(project, 'programs/npx'), NPX);
-    chmodSync(join(project, 'programs/npx'), 0o755);
-    system = await startTestSystem();
+    // Commands that ask for a password get one. `test/start/launchers.test.ts` calls the real npx.
+    writeProgram(programs, 'npx', `shift\necho '${PASSWORD}' | node bin/rooftally.mjs "$@"`);
+    system = await startTestSystem({ environment: { ROOFTALLY_CALLBACK_NETWORKS: LOOPBACK } });
     example = await loadExample(system.store);
     // The commands read the address and keys of the demo from its state files. These point them at the test system.
     const state = {
@@ -79,66 +62,104 @@ describe('the examples in the documents', () => {
       files: { '4-qinggeng-correction.json': 'QINGGENG' },
     };
     writeDemoState(state, join(project, '.stack/demo'));
+    const admin = signedInAs(ADMIN_TOKEN, await addUser(system.store, 'sun', ['admin']));
+    const created = await fetch(`${system.url}/admin/api/v1/program-tokens`, {
+      method: 'POST',
+      headers: { ...admin, 'content-type': 'application/json' },
+      body: JSON.stringify({ name: 'billing', roles: ['clerk'] }),
+    });
+    programToken = ((await created.json()) as { token: string }).token;
   });
   after(async () => {
     await system.stop();
     rmSync(project, { recursive: true });
   });
 
-  function run(block: string): Promise<{ code: number; text: string }> {
-    const PATH = [join(project, 'programs'), process.env.PATH].join(delimiter);
-    return new Promise((resolve) => {
-      execFile(
-        'sh',
-        ['-e', '-c', block],
-        { cwd: project, env: { ...BARE_ENVIRONMENT, PATH } },
-        (error, out, err) => {
-          resolve({ code: error === null ? 0 : Number(error.code), text: out + err });
-        },
-      );
-    });
+  async function run(script: string): Promise<void> {
+    const environment = { ROOFTALLY_URL: system.url, TOKEN: programToken };
+    const output = await runShell(script, { cwd: project, programs, environment });
+    // curl also exits with 0 after an HTTP error, so the output is searched for an error response of the API.
+    expect(output).to.not.contain('urn:rooftally:problem');
   }
 
-  for (const document of DOCUMENTS) {
-    const blocks = blocksOf(document, 'sh').filter((block) => !NOT_FOR_THE_DEMO.test(block));
-
-    it(`${document} has examples for the demo, without placeholders`, () => {
-      expect(blocks).to.not.be.empty;
-      expect(blocks.filter((block) => /<\w+>|…/.test(block))).to.deep.equal([]);
-    });
-
-    for (const [index, block] of blocks.entries()) {
+  for (const page of PAGES) {
+    const isRunbook = page.startsWith(RUNBOOKS);
+    for (const [index, { language, text }] of blocksOf(page).filter(isForTheDemo).entries()) {
       // On a machine without curl, the blocks that need it are skipped.
-      if (block.includes('curl') && !HAS_CURL) continue;
-      it(`${document}, example ${index + 1}, works without changes`, async () => {
-        const { code, text } = await run(block);
-        expect(code, text).to.equal(0);
-        // curl also exits with 0 after an HTTP error, so the output is searched for an error response of the API.
-        expect(text).to.not.contain('urn:rooftally:problem');
-      });
+      if (text.includes('curl') && !HAS_CURL) continue;
+      const check = async () => {
+        const advice = 'if this block cannot run against the demo, name it in other-blocks.ts';
+        expect(language, advice).to.be.oneOf(['sh', 'sql']);
+        if (language === 'sql') return void (await system.store.many(plain(text)));
+        // An npm script would start servers or tests of its own.
+        expect(text, advice).to.not.match(/<\w+>|…|^npm /m);
+        await run(isRunbook ? PREPARATION + text : text);
+      };
+      if (isRunbook) it(`MON-5 ${page}, block ${index + 1}, works without changes`, check);
+      else it(`${page}, block ${index + 1}, works without changes`, check);
     }
   }
 
-  for (const document of RUNBOOKS) {
-    for (const [index, block] of blocksOf(document, 'sh').entries()) {
-      if (!HAS_CURL) continue;
-      it(`MON-5 ${document}, command ${index + 1}, works without changes`, async () => {
-        const { code, text } = await run(`${PREPARATION}\n${block}`);
-        expect(code, text).to.equal(0);
-        expect(text).to.not.contain('urn:rooftally:problem');
-      });
-    }
-    for (const [index, statement] of blocksOf(document, 'sql').entries())
-      it(`MON-5 ${document}, statement ${index + 1}, works without changes`, () =>
-        system.store.many(plain(statement)));
-  }
+  it('each exception names one block, and the test that it names reads this page', () => {
+    for (const { page, part } of [...RUN_BY_A_TEST, ...NOT_RUN]) getBlock(page, part);
+    for (const { page, test } of RUN_BY_A_TEST) expect(readPage(test).includes(page), test).to.equal(true);
+  });
 
-  for (const [index, statement] of blocksOf('docs/operations/from-java.md', 'sql').entries())
-    it(`docs/operations/from-java.md, query ${index + 1}, works without changes`, () =>
-      system.store.many(plain(statement)));
+  it('MSG-4 the settings that the manual shows send a test message to both chats', async () => {
+    const page = 'docs/operations/messages.md';
+    const [finance, ops] = await Promise.all([startReceiver('dingtalk'), startReceiver('feishu')]);
+    try {
+      const settings = getBlock(page, 'ROOFTALLY_WEBHOOKS=', {
+        'https://oapi.dingtalk.com/robot/send?access_token=…': finance.webhook.url,
+        'https://open.feishu.cn/open-apis/bot/v2/hook/…': ops.webhook.url,
+        'finance:SEC…': `finance:${finance.webhook.secret}`,
+        'ops:…': `ops:${ops.webhook.secret}`,
+      });
+      expect(settings, 'no real service may be called').to.not.contain('https://');
+      await run(settings + getBlock(page, 'test-webhooks'));
+      expect([finance.received.length, ops.received.length]).to.deep.equal([1, 1]);
+    } finally {
+      await Promise.all([finance.close(), ops.close()]);
+    }
+  });
+
+  it("EVT-4 the code on the partners' page accepts a callback, and refuses a changed body", async () => {
+    const server = createServer();
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    try {
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+      const { id, secret } = await askControlOrThrow(system.url, 'POST', '/callbacks', {
+        partnerOrgId: example.partners[0]!.partnerOrgId,
+        url,
+      });
+      const arrived = once(server, 'request').then(async ([request, response]) => {
+        const body = await readText(request);
+        response.end();
+        return { request, body };
+      });
+      const tested = askControlOrThrow(system.url, 'POST', `/callbacks/${id}/test`);
+      const [{ request, body }] = await Promise.all([arrived, tested]);
+
+      const verify = (rawBody: string) => {
+        const given = JSON.stringify({ secret, rawBody, request: { headers: request.headers } });
+        const shown = getBlock('docs/partners/callbacks.md', 'standardwebhooks');
+        writeFileSync(
+          join(project, 'receiver.mjs'),
+          `const { secret, rawBody, request } = ${given};\n${shown}console.log(event.type);`,
+        );
+        return runShell('node receiver.mjs', { cwd: project }).catch((error: Error) => error.message);
+      };
+      expect(await verify(body)).to.equal('test\n');
+      expect(await verify(`${body} `)).to.contain('No matching signature');
+    } finally {
+      server.close().closeAllConnections();
+    }
+  });
 
   it('ING-7 the demo accepts the request bodies that the partners’ pages show', async () => {
-    const shown = [...blocksOf('docs/partners/push.md', 'json'), ...blocksOf('docs/partners/files.md', '')];
+    const shown = ['docs/partners/push.md', 'docs/partners/files.md']
+      .flatMap(blocksOf)
+      .map(({ text }) => text);
     for (const [begin, type] of [
       [/^\{\s*"stations"/, 'application/json'],
       [/^\{"partnerStationNo"/, 'application/x-ndjson'],

@@ -1,18 +1,14 @@
 /** A company's first months from the command line and the API, on the real `rooftally start`. */
-import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { importCommand } from '../../src/cli/import.ts';
 import { runCommand } from '../support/commands.ts';
+import { getBlock, PROJECT_FOLDER } from '../support/pages.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
+import { runShell, writeProgram } from '../support/shell.ts';
 import { START_DEADLINE_MS, type StartedRooftally, startAsCompany } from '../support/started-rooftally.ts';
-
-const PROJECT_FOLDER = join(import.meta.dirname, '../..');
-const blockOf = (document: string) =>
-  /^```sh\n(api=[\s\S]*?)^```$/m.exec(readFileSync(join(PROJECT_FOLDER, document), 'utf8'))![1]!;
 
 describe('imports: the first months on the command line', function () {
   this.timeout(START_DEADLINE_MS);
@@ -23,8 +19,7 @@ describe('imports: the first months on the command line', function () {
     folder = mkdtempSync(join(tmpdir(), 'rooftally-first-month-'));
     rooftally = await startAsCompany({ environment: { ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN } });
     // Replaces npx, and points the commands at the data folder of this test.
-    const npx = `#!/bin/sh\nshift\nexec node bin/rooftally.mjs "$@" --data "${rooftally.dataFolder}"\n`;
-    writeFileSync(join(folder, 'npx'), npx, { mode: 0o755 });
+    writeProgram(folder, 'npx', `shift\nexec node bin/rooftally.mjs "$@" --data "${rooftally.dataFolder}"`);
   });
   after(async () => {
     await rooftally?.stop();
@@ -32,12 +27,10 @@ describe('imports: the first months on the command line', function () {
   });
 
   const shell = (script: string) =>
-    new Promise<string>((resolve, reject) => {
-      const PATH = [folder, process.env.PATH].join(delimiter);
-      const env = { ...BARE_ENVIRONMENT, PATH, ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN };
-      execFile('sh', ['-e', '-c', script], { cwd: PROJECT_FOLDER, env }, (error, out, err) =>
-        error === null ? resolve(out) : reject(new Error(out + err)),
-      );
+    runShell(script, {
+      cwd: PROJECT_FOLDER,
+      programs: folder,
+      environment: { ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN },
     });
   const importText = (kind: string, text: string, options = '') => {
     writeFileSync(join(folder, 'file.csv'), text);
@@ -56,8 +49,10 @@ describe('imports: the first months on the command line', function () {
     });
 
   it('IMP-6 the lines of the manual lead from an empty database to a paid month, and a second month follows', async () => {
-    const lines = blockOf('docs/operations/imports.md');
-    const output = await shell(lines.replace('http://127.0.0.1:8080', rooftally.url));
+    const lines = getBlock('docs/operations/imports.md', 'make-order.mjs', {
+      'http://127.0.0.1:8080': rooftally.url,
+    });
+    const output = await shell(lines);
     expect(output).to.contain('3 new, 0 changed, 0 unchanged, 0 refused; new and changed: ¥1390.09');
     await untilPaid('2026-10', ['1086.07', '131.88', '172.14']);
 

@@ -23,8 +23,10 @@ import { expect } from 'chai';
 import { PROJECT_FOLDER, STACK_FOLDER } from '../../src/cli/folders.ts';
 import { openTestStore } from '../support/database.ts';
 import { FULL_RUN } from '../support/full-run.ts';
+import { getBlock } from '../support/pages.ts';
 import { ADMIN_TOKEN, until } from '../support/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/served.ts';
+import { runShell } from '../support/shell.ts';
 import { START_DEADLINE_MS } from '../support/started-rooftally.ts';
 import { PASSWORD, sendFirstAccountForm } from '../support/users.ts';
 
@@ -60,15 +62,19 @@ for (const [way, makeSource] of FULL_RUN ? Object.entries(WAYS) : [])
     before(async () => {
       parent = mkdtempSync(join(tmpdir(), 'rooftally-install-'));
       // Version managers install below a hidden folder, such as `.nvm`.
-      folder = join(parent, '.hidden', '公司 books');
-      mkdirSync(join(folder, '.stack'), { recursive: true });
+      const hidden = join(parent, '.hidden', '公司 files');
+      mkdirSync(hidden, { recursive: true });
+      // The tests run the last line themselves, because it does not end.
+      const lines = getBlock('docs/operations/install.md', 'npm install', {
+        [`/path/to/rooftally-${version}.tgz`]: `--no-audit --prefer-offline '${await makeSource(parent)}'`,
+        'npx rooftally start\n': '',
+      });
+      await runShell(lines, { cwd: hidden, environment: process.env });
+      folder = join(hidden, 'books');
       // Saves the download of the servers.
+      mkdirSync(join(folder, '.stack'));
       mkdirSync(join(STACK_FOLDER, 'packages'), { recursive: true });
       symlinkSync(join(STACK_FOLDER, 'packages'), join(folder, '.stack/packages'));
-      writeFileSync(join(folder, 'package.json'), '{}');
-      await run('npm', ['install', '--no-audit', '--prefer-offline', await makeSource(parent)], {
-        cwd: folder,
-      });
       installedFiles = listInstalled();
     });
     afterEach(() => expect(listInstalled(), 'the files of the package').to.deep.equal(installedFiles));

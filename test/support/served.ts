@@ -1,5 +1,5 @@
 /** Starts `rooftally serve` as an operator does, and collects its output. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { until } from './rooftally.ts';
@@ -35,6 +35,10 @@ export function spawnRooftally(
     env: { ...BARE_ENVIRONMENT, ...environment },
   });
   child.stdin.end(input);
+  return watchProcess(child);
+}
+
+export function watchProcess(child: ChildProcessWithoutNullStreams): Served {
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (chunk: string) => {

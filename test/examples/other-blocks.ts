@@ -1,0 +1,70 @@
+/**
+ * The blocks of the manual that `documents.test.ts` does not run against the demo as they stand. Each is named by its
+ * page and a part of its text. `names.test.ts` checks the commands, flags and variables of all of them.
+ */
+
+interface OtherBlock {
+  readonly page: string;
+  readonly part: string;
+}
+
+const KUBERNETES = 'docs/operations/kubernetes.md';
+const BACKUP = 'docs/operations/backup.md';
+const DOCUMENTS_TEST = 'test/examples/documents.test.ts';
+const OWN_SERVERS_TEST = 'test/examples/own-servers.test.ts';
+const CHART_TEST = 'test/deploy/chart.deploy.ts';
+
+/** A test takes each of these from its page, and fills in its own addresses. */
+export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] = [
+  { page: 'docs/partners/callbacks.md', part: 'standardwebhooks', test: DOCUMENTS_TEST },
+  { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
+  { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
+  { page: 'docs/operations/imports.md', part: 'make-order.mjs', test: 'test/imports/first-month.test.ts' },
+  { page: 'docs/operations/install.md', part: 'npm install', test: 'test/start/package-install.test.ts' },
+  { page: 'docs/operations/running.md', part: 'serve --role', test: OWN_SERVERS_TEST },
+  { page: BACKUP, part: 'cp -a', test: 'test/examples/data-folder.test.ts' },
+  { page: BACKUP, part: 'mysqldump', test: OWN_SERVERS_TEST },
+  { page: BACKUP, part: 'DROP DATABASE', test: OWN_SERVERS_TEST },
+  { page: BACKUP, part: 'renumber', test: OWN_SERVERS_TEST },
+  { page: KUBERNETES, part: 'CREATE USER', test: OWN_SERVERS_TEST },
+  { page: KUBERNETES, part: 'create secret', test: CHART_TEST },
+  ...[
+    'existingSecret:',
+    'certificatesSecret:',
+    'workerGroups:',
+    'autoscaling:',
+    'ingress:',
+    'serviceMonitor:',
+  ].map((part) => ({ page: KUBERNETES, part, test: CHART_TEST })),
+];
+
+const SCRIPTS =
+  'They use data/, .stack/demo and port 8080 of the clone. start-command.test.ts and story.test.ts do the same elsewhere';
+
+export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
+  { page: 'README.md', part: 'npm start', reason: SCRIPTS },
+  { page: 'README.zh-CN.md', part: 'npm start', reason: SCRIPTS },
+  { page: 'docs/demo.md', part: 'npm run demo', reason: SCRIPTS },
+  { page: 'console/README.md', part: 'npx vite', reason: 'Both programs run until a person stops them' },
+  {
+    page: 'console/README.md',
+    part: 'npm run screenshots',
+    reason: 'The last line replaces files of the repository. The others are steps of npm test',
+  },
+  {
+    page: 'docs/performance.md',
+    part: 'npm run bench',
+    reason: 'It needs the whole machine for long, and rewrites its page. test/growth runs the same month',
+  },
+  {
+    page: KUBERNETES,
+    part: 'docker push',
+    reason: 'It needs Docker and a registry. test/deploy builds with Buildah',
+  },
+  {
+    page: KUBERNETES,
+    part: 'helm upgrade',
+    reason: '--wait needs a cluster with nodes. test/deploy installs the chart without it',
+  },
+  { page: KUBERNETES, part: 'kubectl logs', reason: 'It needs a cluster with nodes' },
+];
