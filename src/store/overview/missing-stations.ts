@@ -63,7 +63,7 @@ export async function listMissingStations(
     sql`${expectedStations(partnerOrgId, month)}
           SELECT ${EXPECTED.stationId} ${AS.text('id')} FROM expected
           ${where([
-            sql`${EXPECTED.rent} IS NULL`,
+            EXPECTED.isMissing,
             await afterStation(db, page.afterStationId),
             stationSelection === null
               ? null

@@ -10,7 +10,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, alias, type Picked, pick, picked, type Statement, sql, verbatim } from '../statement.ts';
+import { AS, alias, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
@@ -36,6 +36,8 @@ export const EXPECTED = {
   stationId: sql`expected.stationId`,
   billId: sql`expected.billId`,
   rent: sql`expected.rent`,
+  /** The same as a rent of null, but an index answers it without reading the bill. */
+  isMissing: sql`(expected.billId IS NULL AND expected.unwrittenRent IS NULL)`,
 };
 
 export interface Completeness {
@@ -134,13 +136,14 @@ export async function listExpectedStations(
   month: string,
   filter: ExpectedFilter,
 ): Promise<ExpectedStation[]> {
-  const received = filter.received === null ? 'TRUE' : filter.received ? 'rent IS NOT NULL' : 'rent IS NULL';
+  const { isMissing } = EXPECTED;
+  const received = filter.received === null ? sql`TRUE` : filter.received ? sql`NOT ${isMissing}` : isMissing;
   const rows = await db.many(
     sql`${expectedStations(partnerOrgId, month)}
           SELECT ${pick(EXPECTED, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
                  ${EXPECTED.rent} ${AS.textOrNull('rent')}
             FROM expected
-           WHERE ${EXPECTED.partnerStationNo} > ${filter.afterStationNo} AND ${verbatim(received)}
+           WHERE ${EXPECTED.partnerStationNo} > ${filter.afterStationNo} AND ${received}
            ORDER BY ${EXPECTED.partnerStationNo} LIMIT ${filter.limit}`,
   );
   return rows.map((station) => ({ ...station, received: station.rent !== null }));
