@@ -1,28 +1,37 @@
 /** The totals of the partners' bills on which a clerk must decide (VER-1). */
 
 import { DIFFERING_STATUSES } from '../../domain/ledger/difference.ts';
+import { statusesOf } from '../../domain/ledger/verification.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
-import { AS, alias, sql } from '../statement.ts';
+import { AS, alias, joined, sql } from '../statement.ts';
 import { allRowsOf } from './bill-page.ts';
-import { PARTNER_BILLS, type PartnerBillFilter, partnerBillFilters } from './bills.ts';
-import { joinDifferenceOfBill } from './difference-of-bill.ts';
+import { DIFFERENCES, PARTNER_BILLS, type PartnerBillFilter, partnerBillFilters } from './bills.ts';
+import { joinBillOf, joinDifferenceOfBill } from './difference-of-bill.ts';
 
 const bill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
 
 export type UndecidedKind = 'matching' | 'differing' | 'rejectedBefore';
 
+/** The index of bills has both columns, so bills that wait for nothing are not read. */
+const IS_UNDECIDED = sql`${bill.partnerQueryStatus} = 'NOT_VERIFIED' AND ${bill.paymentStatus} <> 'NOT_APPLICABLE'`;
+
+/** The way from a bill to its difference costs about three times as much as the way back. */
+const COST_FROM_BILL = 3;
+
 /** Adds up the compared bills of a filter that wait for a verdict. */
-export function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
-  // The index has the first two conditions, so bills that wait for nothing are not read.
-  const undecided = sql`${bill.partnerQueryStatus} = 'NOT_VERIFIED' AND ${bill.paymentStatus} <> 'NOT_APPLICABLE'
-    AND ${bill.delFlag} = 0`;
-  const rows = allRowsOf(PARTNER_BILLS, filter, joinDifferenceOfBill, [
-    undecided,
-    ...partnerBillFilters(filter),
-  ]);
+export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
+  const ofBill = [IS_UNDECIDED, sql`${bill.delFlag} = 0`];
+  const { comparison = null } = filter;
+  const rows = (await areManyUndecided(db, filter))
+    ? allRowsOf(DIFFERENCES, filter, joinBillOf(difference), [
+        comparison === null ? null : sql`${difference.status} IN (${statusesOf(comparison)})`,
+        ...ofBill,
+        ...partnerBillFilters({ ...filter, comparison: null }),
+      ])
+    : allRowsOf(PARTNER_BILLS, filter, joinDifferenceOfBill, [...ofBill, ...partnerBillFilters(filter)]);
   return db.many<{ kind: UndecidedKind; bills: string; amount: string }>(
     sql`SELECT CASE WHEN ${difference.status} IN (${DIFFERING_STATUSES}) THEN 'differing'
                     WHEN ${bill.rejectedBy} IS NOT NULL THEN 'rejectedBefore'
@@ -30,4 +39,20 @@ export function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
                COUNT(*) ${AS.text('bills')}, SUM(${bill.rent}) ${AS.text('amount')}
         ${rows} GROUP BY 1`,
   );
+}
+
+/** Whether it is cheaper to begin at all differences of the months than at the bills that wait. */
+async function areManyUndecided(db: Db, filter: PartnerBillFilter): Promise<boolean> {
+  const { platformStationId, stationSelection, projectCompanyId = null } = filter;
+  if ((platformStationId ?? stationSelection ?? projectCompanyId) !== null) return false;
+  const conditions = [IS_UNDECIDED, ...partnerBillFilters({ ...filter, comparison: null })];
+  const isWanted = joined(
+    conditions.filter((one) => one !== null),
+    ' AND ',
+  );
+  const { bills, undecided } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${isWanted}) ${AS.textOrNull('undecided')}
+        ${allRowsOf(PARTNER_BILLS, filter, sql``, [])}`,
+  );
+  return Number(undecided) * COST_FROM_BILL > Number(bills);
 }

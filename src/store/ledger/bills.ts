@@ -39,7 +39,7 @@ import {
   where,
 } from '../statement.ts';
 import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
-import { DIFFERENCE_AMOUNTS, hasComparison } from './difference-of-bill.ts';
+import { DIFFERENCE_AMOUNTS, hasComparison, joinBillOf } from './difference-of-bill.ts';
 import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import { verdictMarkColumns } from './verdict-marks.ts';
@@ -49,9 +49,10 @@ const PAYMENT = ['paymentStatus', 'paidAmount', 'currentPayable'] as const;
 const TIMES = ['createTime', 'updateTime'] as const;
 
 const difference = alias(IncomeDifference, 'd');
+const sameDifference = alias(IncomeDifference, 'same_difference');
 const company = outerAlias(ProjectCompanyTable, 'company');
 const noteOfDifference = notesOf(difference.shareMonth);
-const DIFFERENCES = {
+export const DIFFERENCES = {
   table: difference,
   month: difference.shareMonth,
   partnerOrgId: difference.partnerOrgId,
@@ -197,10 +198,12 @@ export async function listPartnerBillIds(db: Db, filter: PartnerBillFilter, page
   const ofBill = partnerBillFilters({ ...own, comparison: null }).filter((one) => one !== null);
   if (comparison === null || (comparison === 'MATCHED' && ofBill.length > 0))
     return readBillIds(db, PARTNER_BILLS, filter, partnerBillFilters(own), page);
-  const isItsBill = sql`${partnerBill.id} = ${difference.partnerBillId} AND ${partnerBill.acceptNo} = ${difference.acceptNo}`;
+  // The subquery reads the difference again, so that the search passes over all others in the index alone.
+  const isSame = sql`${sameDifference.id} = ${difference.id}`;
   const conditions = [
     sql`${difference.status} IN (${statusesOf(comparison)})`,
-    sql`(SELECT COUNT(*) FROM ${partnerBill} FORCE INDEX (PRIMARY) ${where([isItsBill, ...ofBill])}) = 1`,
+    sql`(SELECT COUNT(*) FROM ${sameDifference} FORCE INDEX (PRIMARY) ${joinBillOf(sameDifference)}
+         ${where([isSame, ...ofBill])}) = 1`,
   ];
   const { ids, next } = await readBillIds(db, DIFFERENCES, filter, conditions, page);
   const found = await loadRows(

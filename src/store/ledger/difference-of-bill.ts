@@ -7,7 +7,7 @@ import { type ComparisonFilter, statusesOf } from '../../domain/ledger/verificat
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { alias, type Statement, sql } from '../statement.ts';
+import { alias, type Columns, type Statement, sql } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'compared_account');
 const bill = alias(PartnerBill, 'b');
@@ -35,6 +35,12 @@ const FROM_ACCOUNT_TO_DIFFERENCE = sql`
 /** Leaves out bills whose last push is not compared yet. */
 export const joinDifferenceOfBill = sql`
   STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId} ${FROM_ACCOUNT_TO_DIFFERENCE}`;
+
+/** The shorter way, from a difference to its bill. It leaves out the same bills. */
+export function joinBillOf({ partnerBillId, acceptNo }: Columns<'partnerBillId' | 'acceptNo'>): Statement {
+  return sql`STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY)
+    ON ${bill.id} = ${partnerBillId} AND ${bill.acceptNo} = ${acceptNo}`;
+}
 
 /** The condition that the bill's last push was compared with this result. */
 export function hasComparison(wanted: ComparisonFilter): Statement {
