@@ -153,6 +153,7 @@ describe('control: filters', () => {
         notSelectable: [],
         differingChosen: { bills: 0, amount: '0.00' },
         blockedChosen: 0,
+        known: true,
         outdated: false,
         unfinishedBills: 0,
       });

@@ -68,7 +68,7 @@ describe('ledger: verifying in the console', () => {
     await isAccessible(page);
     // The preview is held back until the page says that it is being prepared, as for a large month.
     const hint = page.getByRole('status').filter({ hasText: '正在列出账单' });
-    await page.route('**/bulk-verifications', (route) => hint.waitFor().then(() => route.continue()));
+    await page.route('**/bulk-verifications/steps', (route) => hint.waitFor().then(() => route.continue()));
     await button(page, '核对 4 张一致的账单…').click();
     await button(page, '全部校核').click();
     await confirm('全部校核');

@@ -104,6 +104,22 @@ describe('verifying matching and differing bills', () => {
     expect(await oddBill()).to.include({ partnerQueryStatus: 'NOT_VERIFIED', verifiedDespite: null });
   });
 
+  it('BLK-1 VER-1 a preview in steps lists each matching bill once, and is not shown before its last step', async () => {
+    const step = async (body: object) =>
+      (await world.plane.ask('POST', '/bulk-verifications/steps', { ...body, limit: 1 })).body;
+    const first = await step({ chosenBy: { partnerOrgId: roofs.partnerOrgId, comparison: 'MATCHED' } });
+    expect((await world.plane.ask('GET', `/bulk-actions/${first.id}`)).status).to.equal(404);
+    const second = await step({ cursor: first.nextCursor });
+    expect((await step({ cursor: first.nextCursor })).code, 'again').to.equal('PREVIEW_NOT_CONTINUED');
+    const last = await step({ cursor: second.nextCursor });
+    expect(last).to.deep.equal({ id: first.id, items: 2, nextCursor: null });
+    expect((await step({ cursor: second.nextCursor })).code, 'ended').to.equal('PREVIEW_NOT_CONTINUED');
+    expect((await get(`/bulk-actions/${first.id}`)).total).to.deep.equal({ items: 2, amount: '240.00' });
+    expect((await world.plane.ask('POST', '/bulk-verifications/steps', { cursor: 'next' })).status).to.equal(
+      400,
+    );
+  });
+
   it('VER-1 filters and totals tell apart bills that differ, have no counterpart, or were rejected before', async () => {
     const withoutOurs = await makeMapping(world.store, roofs.partnerOrgId);
     await verify(world, [roofs.bills[1]!], 'UNQUALIFIED');

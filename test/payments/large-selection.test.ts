@@ -3,9 +3,12 @@
  * each with 110.00 to pay. The tests build on each other. MySQL keeps the statistics of its empty tables.
  */
 import { expect } from 'chai';
-import { AWAITED_BILLS_MAX } from '../../src/actions/payments/read-figures.ts';
+import { AWAITED_BILLS_MAX, readFigures } from '../../src/actions/payments/read-figures.ts';
+import { SelectionSessionBill } from '../../src/store/entities/selection.ts';
 import { SelectionFigures } from '../../src/store/entities/selection-figures.ts';
+import { selectFiltered } from '../../src/store/payments/session-bills.ts';
 import { AS, alias, sql } from '../../src/store/statement.ts';
+import { countRows } from '../support/effects.ts';
 import { eventually } from '../support/engine.ts';
 import { makeBillLock } from '../support/factory.ts';
 import {
@@ -163,6 +166,41 @@ describe('payment: a large selection', function () {
     });
     await eventually('the new totals', async () => !(await get(path)).outdated);
     expect((await get(path)).toSubmit.amount).to.equal('115410.00');
+  });
+
+  it('PAY-18 requests that do not wait share the first sum of very many bills; one that waits gets no placeholder', async () => {
+    const billCount = AWAITED_BILLS_MAX + 1;
+    const sum = Promise.withResolvers<{ figures: { bills: number }; billCount: number }>();
+    let sums = 0;
+    const addUp = () => {
+      sums += 1;
+      return sum.promise;
+    };
+    const source = { sessionId: '1', subject: 'TEST', basis: '', addUp };
+    const placeholder = async () => ({ figures: { bills: 0 }, billCount });
+    const read = () => readFigures(world.engine, { ...source, placeholder });
+    for (const one of [await read(), await read()])
+      expect(one).to.include({ isPlaceholder: true, outdated: true });
+    await eventually('the sum to begin', async () => sums > 0);
+    const own = { figures: { bills: billCount }, billCount };
+    const waiting = await readFigures(world.engine, { ...source, addUp: async () => own });
+    expect(waiting).to.deep.equal({ ...own, outdated: false });
+    sum.resolve(own);
+    expect([(await read()).figures, sums]).to.deep.equal([own.figures, 1]);
+  });
+
+  it('PAY-18 a filter selects each bill, however the month is divided into statements', async () => {
+    const chosen = alias(SelectionSessionBill);
+    const ownLocks = null;
+    for (const billsAtOnce of [400, STATIONS / 2]) {
+      const sessionId = String(billsAtOnce);
+      const filter = { months: [JANUARY, FEBRUARY], stationSelection: null };
+      await selectFiltered(world.store, { sessionId, partnerOrgId, ownLocks }, filter, billsAtOnce);
+      // The bills of January are in an order.
+      expect(await countRows(world.store, sql`${chosen} WHERE ${chosen.sessionId} = ${sessionId}`)).to.equal(
+        STATIONS,
+      );
+    }
   });
 
   it('PAY-18 LST-9 a submit does not trust the stored totals, and its refusal corrects them', async () => {

@@ -88,6 +88,7 @@ describe('payment: selecting bills', () => {
       ],
       differingChosen: { bills: 0, amount: '0.00' },
       blockedChosen: 0,
+      known: true,
       outdated: false,
       unfinishedBills: 0,
     });
@@ -159,6 +160,7 @@ describe('payment: selecting bills', () => {
       notSelectable: [],
       differingChosen: { bills: 0, amount: '0.00' },
       blockedChosen: 0,
+      known: true,
       outdated: false,
       unfinishedBills: 0,
     });

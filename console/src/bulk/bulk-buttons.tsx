@@ -2,17 +2,19 @@
  * Buttons that prepare a bulk action. Each creates a preview and opens it; nothing changes until a user confirms the
  * preview. Only users who may confirm it see the button.
  */
-import { Button, type ButtonProps, Typography } from 'antd';
-import { useEffect, useState } from 'react';
+import { Button, type ButtonProps } from 'antd';
+import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import {
   type BulkAction,
   type PreviewBulkRetryData,
   type PreviewBulkVerificationData,
   previewBulkRetryMutation,
-  previewBulkVerificationMutation,
+  previewBulkVerificationInSteps,
 } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
 import { bulkActionPath } from '../links.ts';
+import { LateHint } from '../parts/late-hint.tsx';
 import { useMayDo } from '../parts/missing-roles.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -31,17 +33,31 @@ interface VerificationProps {
 export function PreviewVerificationButton({ choice, label, type }: VerificationProps) {
   const { verifying } = useTexts();
   const open = useOpenAction();
-  const preview = useSingleMutation({ ...previewBulkVerificationMutation(), onSuccess: open });
+  const [listed, setListed] = useState(0);
+  const preview = useSingleMutation({ mutationFn: () => previewInSteps(choice, setListed), onSuccess: open });
   if (!useMayDo('clerk', verifying.one)) return null;
   return (
     <>
-      <Button type={type} loading={preview.isPending} onClick={() => preview.mutate({ body: choice })}>
+      <Button type={type} loading={preview.isPending} onClick={() => preview.mutate()}>
         {label}
       </Button>
-      {preview.isPending ? <StillPreparing /> : null}
+      {preview.isPending ? <StillPreparing listed={listed} /> : null}
       <Refusal error={preview.error} />
     </>
   );
+}
+
+/** One request for a large month would take longer than a proxy waits. */
+async function previewInSteps(chosenBy: BillChoice, showListed: (bills: number) => void) {
+  showListed(0);
+  const takeStep = async (body: { chosenBy: BillChoice } | { cursor: string }) =>
+    (await previewBulkVerificationInSteps({ body, throwOnError: true })).data;
+  let step = await takeStep({ chosenBy });
+  while (step.nextCursor !== null) {
+    showListed(step.items);
+    step = await takeStep({ cursor: step.nextCursor });
+  }
+  return step;
 }
 
 interface RetryProps extends Pick<ButtonProps, 'size' | 'type'> {
@@ -71,25 +87,17 @@ export function RetryAllButton({ choice, label, ...button }: RetryProps) {
   );
 }
 
-const HINT_AFTER_MS = 1_500;
-
-/** Most previews open at once. The hint appears only if this one does not. */
-function StillPreparing() {
+function StillPreparing({ listed = 0 }: { readonly listed?: number }) {
   const { bulk } = useTexts();
-  const [isLate, setLate] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setLate(true), HINT_AFTER_MS);
-    return () => clearTimeout(timer);
-  }, []);
-  if (!isLate) return null;
+  const formats = useFormats();
   return (
-    <Typography.Text type="secondary" role="status" style={{ alignSelf: 'center' }}>
-      {bulk.preparing}
-    </Typography.Text>
+    <LateHint>
+      {bulk.preparing} {listed === 0 ? null : bulk.listed(formats.count(listed))}
+    </LateHint>
   );
 }
 
 function useOpenAction() {
   const navigate = useNavigate();
-  return ({ id }: BulkAction) => navigate(bulkActionPath(id));
+  return ({ id }: Pick<BulkAction, 'id'>) => navigate(bulkActionPath(id));
 }

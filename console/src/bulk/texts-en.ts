@@ -33,6 +33,7 @@ export const bulk: typeof zh.bulk = {
   pending: 'Remaining',
   bills: (count, amount) => `${bills(count)}, ${amount}`,
   preparing: 'Listing the bills. A large month can take up to a minute; keep this page open.',
+  listed: (count) => `So far: ${count}.`,
   retryAll: 'Retry all that failed…',
   retryThese: 'Retry these…',
   retryReason: 'Retry all that failed for this reason…',

@@ -28,6 +28,7 @@ export const bulk = {
   pending: '剩余',
   bills: (count: string, amount: string) => `${count} 张账单，${amount}`,
   preparing: '正在列出账单。账单很多时最多需要一分钟左右，请不要关闭本页。',
+  listed: (count: string) => `已列出 ${count} 张。`,
   retryAll: '重试所有失败的…',
   retryThese: '重试这些…',
   retryReason: '重试所有因此失败的…',

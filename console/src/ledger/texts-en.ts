@@ -42,6 +42,7 @@ export const bills: typeof zh.bills = {
 export const verifying: typeof zh.verifying = {
   one: 'Verify',
   matching: (count) => `Verify the ${count} that ${count === '1' ? 'matches' : 'match'}…`,
+  counting: 'Counting the bills that wait for a verdict.',
   allMatching: 'Verify those that match…',
   withoutOurs: 'Verify those that only the partner has…',
   chosen: (count) => `Verify the ${count} selected…`,

@@ -1,9 +1,14 @@
 /** The bills of a list that wait for a verdict: a button for the matching ones, and a notice about the others (VER-1). */
-import { useQuery } from '@tanstack/react-query';
+import { useIsFetching, useQuery } from '@tanstack/react-query';
 import { Alert, Button } from 'antd';
-import { showVerificationTotalsOptions, type VerificationTotals } from '../api/client.ts';
+import {
+  showVerificationTotalsOptions,
+  showVerificationTotalsQueryKey,
+  type VerificationTotals,
+} from '../api/client.ts';
 import { type BillChoice, PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
 import { useFormats } from '../formats.ts';
+import { LateHint } from '../parts/late-hint.tsx';
 import { useTexts } from '../texts/language.ts';
 
 /** Undefined while loading, and for a list of all months, which would take long to add up. */
@@ -44,7 +49,8 @@ export function UndecidedNotice({
 }: Props & { readonly show: (filters: BillChoice) => void }) {
   const { verifying: words } = useTexts();
   const formats = useFormats();
-  if (totals === undefined) return null;
+  const isCounting = useIsFetching({ queryKey: showVerificationTotalsQueryKey({ query: choice }) }) > 0;
+  if (totals === undefined) return isCounting ? <LateHint>{words.counting}</LateHint> : null;
   const notices = [
     { comparison: 'DIFFERING', sum: totals.differing, title: words.differing, hint: words.differingHint },
     { comparison: 'MATCHED', sum: totals.rejectedBefore, title: words.rejected, hint: words.rejectedHint },

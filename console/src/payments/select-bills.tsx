@@ -34,6 +34,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { LateHint } from '../parts/late-hint.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
@@ -80,12 +81,13 @@ function useMaySelect({ creatorUserId }: PaymentSessionDetail): boolean {
   return useHasRole('clerk') && isOwn;
 }
 
-/** The server adds up a large month in the background. Until it is done, the totals are `outdated`. */
+/** The server adds up a large month in the background. Until it is done, the totals are `outdated` or not `known`. */
 function useCandidateTotals(sessionId: string, query: FilteredProps['filter']) {
-  return useQuery({
-    ...showCandidateTotalsOptions({ path: { id: sessionId }, query }),
+  const { data } = useQuery({
+    ...showCandidateTotalsOptions({ path: { id: sessionId }, query: { ...query, wait: 'false' } }),
     refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : false),
   });
+  return { data: data?.known ? data : undefined, isAddingUp: data?.known === false };
 }
 
 export function SelectBills({ session }: { session: PaymentSessionDetail }) {
@@ -110,6 +112,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
         <Alert type="info" showIcon title={words.notYours(session.creatorUserId)} />
       ) : null}
       <Preparing missing={session.missingSnapshots} />
+      {totals.isAddingUp ? <Alert type="info" showIcon title={words.addingUp} /> : null}
       <BlockedBills session={session} />
       <OverpaidTotal filters={{ partnerOrgId: session.partnerOrgId }} isInSelection />
       <SelectionSummary session={session} />
@@ -364,6 +367,7 @@ function SelectAll({
           {words.none}
         </Button>
       )}
+      {select.isPending ? <LateHint>{words.changing}</LateHint> : null}
     </Flex>
   );
 }

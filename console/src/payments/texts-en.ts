@@ -94,6 +94,8 @@ export const payments: typeof zh.payments = {
     why: 'Reason',
     byReason: (reason, count, amount) => `${reason}: ${bills(count)}, ${amount}`,
     preparing: (count) => `${bills(count)} more to prepare. They will appear here.`,
+    addingUp: 'Adding up the bills. The totals and the button to select all appear in a few seconds.',
+    changing: 'Changing the selection. A large month can take up to half a minute.',
     blocked: (count) => `Selected bills that cannot be paid now: ${count}`,
     removeBlocked: 'Remove these bills',
     household: 'Household',

@@ -8,6 +8,7 @@ import {
   completePreview,
   insertItems,
   insertPreview,
+  lockBegunPreview,
   type NewItem,
   removeOldPreviews,
   removePreview,
@@ -24,6 +25,12 @@ export interface Preview {
   readonly createdBy: string;
 }
 
+/** A preview that is being stored, with the number of its items so far. */
+export interface BegunPreview {
+  readonly id: string;
+  readonly items: number;
+}
+
 /**
  * @returns the preview's id
  * @throws RefusedError if nothing or too much was chosen
@@ -33,31 +40,49 @@ export async function createPreview(
   preview: Preview,
   pages: AsyncIterable<readonly NewItem[]>,
 ): Promise<string> {
-  await removeOldPreviews(store);
-  const actionId = await store.transaction('create preview', (tx) => insertPreview(tx, preview));
-  try {
-    await storeItems(store, actionId, pages);
-  } catch (error) {
-    // If this clean-up fails too, a later `removeOldPreviews` removes the incomplete preview.
-    await removePreview(store, actionId).catch(() => undefined);
-    throw error;
-  }
-  await completePreview(store, actionId);
-  return actionId;
+  let begun = await beginPreview(store, preview);
+  for await (const items of pages) begun = await addToPreview(store, begun, items);
+  await endPreview(store, begun);
+  return begun.id;
 }
 
-async function storeItems(
+/** If the preview is never ended, a later call removes it. */
+export async function beginPreview(store: Store, preview: Preview): Promise<BegunPreview> {
+  await removeOldPreviews(store);
+  return { id: await store.transaction('create preview', (tx) => insertPreview(tx, preview)), items: 0 };
+}
+
+/** @throws RefusedError if too much was chosen, or if the preview has changed since `begun` */
+export async function addToPreview(
   store: Store,
-  actionId: string,
-  pages: AsyncIterable<readonly NewItem[]>,
-): Promise<void> {
-  let count = 0;
-  for await (const items of pages) {
-    if (count + items.length > ITEMS_MAX) throw tooMany();
-    await store.transaction('add preview items', (tx) => insertItems(tx, actionId, count + 1, items));
-    count += items.length;
-  }
-  if (count === 0) throw nothingChosen();
+  { id, items: before }: BegunPreview,
+  items: readonly NewItem[],
+): Promise<BegunPreview> {
+  if (before + items.length > ITEMS_MAX) return discard(store, id, tooMany());
+  await store.transaction('add preview items', async (tx) => {
+    if ((await lockBegunPreview(tx, id))?.items !== before) throw cannotContinue();
+    await insertItems(tx, id, before + 1, items);
+  });
+  return { id, items: before + items.length };
+}
+
+/** @throws RefusedError if nothing was chosen */
+export async function endPreview(store: Store, { id, items }: BegunPreview): Promise<void> {
+  if (items === 0) return discard(store, id, nothingChosen());
+  await completePreview(store, id);
+}
+
+async function discard(store: Store, id: string, refusal: RefusedError): Promise<never> {
+  // If this clean-up fails, a later `removeOldPreviews` removes the incomplete preview.
+  await removePreview(store, id).catch(() => undefined);
+  throw refusal;
+}
+
+export function cannotContinue(): RefusedError {
+  return new RefusedError('conflict', 'PREVIEW_NOT_CONTINUED', {
+    en: 'This preview cannot be continued: the cursor was used already, or is not yours. Begin a new preview.',
+    zh: '此预览无法继续：游标已被使用，或不属于你。请重新生成预览。',
+  });
 }
 
 function tooMany(): RefusedError {

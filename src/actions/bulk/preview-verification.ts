@@ -6,6 +6,7 @@
 
 import type { NewItem } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
+import type { BillCursor, BillPageRequest } from '../../store/ledger/bill-page.ts';
 import { listPartnerBillIds, type PartnerBillFilter } from '../../store/ledger/bills.ts';
 import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
 import { findObstacles } from '../ledger/verify-bills.ts';
@@ -16,23 +17,41 @@ const BILLS_AT_ONCE = 1_000;
 export async function* findBillsToVerify(db: Db, filter: PartnerBillFilter): AsyncGenerator<NewItem[]> {
   let after = null;
   do {
-    const page = await listPartnerBillIds(db, filter, { after, limit: BILLS_AT_ONCE });
-    yield itemsOf(await listVerifiableBills(db, page.ids), filter);
+    const page = await readPageToVerify(db, filter, { after, limit: BILLS_AT_ONCE });
+    yield page.items;
     after = page.next;
   } while (after !== null);
 }
 
-/**
- * Applies the rules of a single verification. The reason is a placeholder: the action has one for all bills. Without
- * it, a bill is left out that has ceased to match since its page was found.
- */
-function itemsOf(bills: readonly VerifiableBill[], filter: PartnerBillFilter): NewItem[] {
+/** A page may have fewer items than its limit, or none, although further pages follow. */
+export async function readPageToVerify(
+  db: Db,
+  filter: PartnerBillFilter,
+  page: BillPageRequest,
+): Promise<{ readonly items: NewItem[]; readonly next: BillCursor | null }> {
+  // Most bills match, and each is read with its difference anyway. So the search need not look the difference up.
+  const isOfMatching = filter.comparison === 'MATCHED';
+  const { ids, next } = await listPartnerBillIds(
+    db,
+    isOfMatching ? { ...filter, comparison: null } : filter,
+    page,
+  );
+  const bills = await listVerifiableBills(db, ids);
+  return { items: itemsOf(isOfMatching ? bills.filter(isMatching) : bills), next };
+}
+
+function isMatching({ diffStatus, diffAcceptNo, acceptNo }: VerifiableBill): boolean {
+  return diffStatus === 'MATCHED' && diffAcceptNo === acceptNo;
+}
+
+/** Applies the rules of a single verification. The reason is a placeholder: the action has one for all bills. */
+function itemsOf(bills: readonly VerifiableBill[]): NewItem[] {
   const requests = bills.map(({ partnerBillId, acceptNo, shown }) => ({
     partnerBillId,
     acceptNo,
     shown,
     partnerQueryStatus: 'VERIFIED' as const,
-    reason: filter.comparison === 'MATCHED' ? null : 'placeholder',
+    reason: 'placeholder',
   }));
   const obstacles = findObstacles(requests, new Map(bills.map((bill) => [bill.partnerBillId, bill])));
   return bills.map((bill) => ({

@@ -114,11 +114,15 @@ export async function forgetDifferingFigures(tx: Transaction, sessionId: string)
   await deleteSum(tx, differingKey(sessionId));
 }
 
-/** `partnerBills` also counts the bills that have no snapshot, and so are in no group. */
+/**
+ * `partnerBills` also counts the bills that have no snapshot, and so are in no group.
+ * @param waits false: the first sum of many bills is made in the background, and `isKnown` is false until then
+ */
 export async function readCandidateFigures(
   reader: FiguresReader,
   session: SelectingSession & { readonly months: readonly string[] },
   filter: BillsOfFilter,
+  waits: boolean,
 ) {
   const { store } = reader;
   const { sessionId, partnerOrgId, months } = session;
@@ -127,15 +131,20 @@ export async function readCandidateFigures(
     const partnerBills = await countPartnerBills(store, session, filter);
     return { figures: { groups, partnerBills }, billCount: partnerBills };
   };
+  const placeholder = async () => ({
+    figures: { groups: [], partnerBills: 0 },
+    billCount: await countPartnerBills(store, session, filter),
+  });
   // The totals of a pasted list read only its stations. A filter has all months of the session, one, or none.
   const candidates =
     filter.stationSelection !== null || filter.months.length === 0
-      ? { ...(await addUp()), outdated: false }
+      ? { ...(await addUp()), outdated: false, isPlaceholder: false }
       : await readFigures(reader, {
           sessionId,
           subject: `CANDIDATES ${filter.months.length === 1 ? filter.months[0] : 'ALL'}`,
           basis: await basisOfCandidates(store, sessionId, partnerOrgId, months),
           addUp,
+          placeholder: waits ? undefined : placeholder,
         });
   const differing = await readFigures(reader, {
     ...differingKey(sessionId),
@@ -149,6 +158,7 @@ export async function readCandidateFigures(
     ...candidates.figures,
     differingChosen: differing.figures,
     outdated: candidates.outdated || differing.outdated,
+    isKnown: !candidates.isPlaceholder,
   };
 }
 

@@ -4,19 +4,29 @@
  */
 
 import { z } from 'zod';
-import { createPreview } from '../../actions/bulk/create-preview.ts';
+import {
+  addToPreview,
+  beginPreview,
+  cannotContinue,
+  createPreview,
+  endPreview,
+} from '../../actions/bulk/create-preview.ts';
 import { findFailedWork } from '../../actions/bulk/find-failed-work.ts';
-import { findBillsToVerify } from '../../actions/bulk/preview-verification.ts';
+import { findBillsToVerify, readPageToVerify } from '../../actions/bulk/preview-verification.ts';
 import { resumeBulkAction } from '../../actions/bulk/resume-action.ts';
 import { noSuchAction, startBulkAction } from '../../actions/bulk/start-action.ts';
 import { type BulkActionKind, bulkActionTaskCode } from '../../domain/bulk/bulk-action.ts';
+import { isId } from '../../domain/ids.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { stopTask } from '../../engine/steer-task.ts';
 import { RefusedError } from '../../errors/errors.ts';
-import { findBulkAction } from '../../store/bulk/bulk-actions.ts';
+import { AS_RETURNED, malformed } from '../../http/query.ts';
+import { findBulkAction, findChoice } from '../../store/bulk/bulk-actions.ts';
+import type { Db } from '../../store/db.ts';
 import { findStation } from '../../store/overview/station-months.ts';
+import * as fields from '../fields.ts';
 import { type Filters, type FilterValues, filter } from '../filters.ts';
-import { billFilter, partnerBillFilters } from '../ledger/bill-filter.ts';
+import { billCursor, billFilter, billPage, partnerBillFilters } from '../ledger/bill-filter.ts';
 import { noSuchStation } from '../overview/station-months.ts';
 import { reasonBody, reasonForAudit } from '../reason-body.ts';
 import { ROUTED_STAGES, requireStationList } from '../refusals.ts';
@@ -33,6 +43,15 @@ const FAILED_WORK_FILTERS = {
 };
 const ON_ACTION = { ids: { id: noSuchAction }, answer: bulkAction };
 
+/** About a second of work. */
+const STEP_BILLS_MAX = 5_000;
+const stepLimit = z
+  .int()
+  .min(1)
+  .max(STEP_BILLS_MAX)
+  .optional()
+  .meta({ description: 'How many bills this request reads. Default: the maximum.' });
+
 const previewVerification = command('POST /bulk-verifications', {
   id: 'previewBulkVerification',
   summary:
@@ -42,11 +61,41 @@ const previewVerification = command('POST /bulk-verifications', {
   body: filterBodySchema(partnerBillFilters),
   answer: bulkAction,
   async run({ store }, chosenBy, { operator, language }) {
-    const given = toFilterValues(partnerBillFilters, chosenBy);
-    if (given.stationSelection !== null) await requireStationList(store, given.stationSelection);
-    const bills = findBillsToVerify(store, billFilter(given));
+    const bills = findBillsToVerify(store, await billsOf(store, chosenBy));
     const id = await createPreview(store, { kind: 'VERIFY', chosenBy, createdBy: operator.name }, bills);
     return viewAction(store, id, language);
+  },
+});
+
+const previewInSteps = command('POST /bulk-verifications/steps', {
+  id: 'previewBulkVerificationInSteps',
+  summary:
+    'Preview the verification of a large month in short requests: begin with filters, then pass each cursor',
+  role: 'clerk',
+  body: z.union([
+    z.strictObject({ chosenBy: filterBodySchema(partnerBillFilters), limit: stepLimit }),
+    z.strictObject({ cursor: z.string().max(100), limit: stepLimit }),
+  ]),
+  answer: fields.namedSchema(
+    'PreviewStep',
+    z.strictObject({
+      id: fields.id,
+      items: fields.count.meta({ description: 'The bills that are listed so far.' }),
+      nextCursor: z.string().nullable().meta({ description: 'Null: the preview is complete.' }),
+    }),
+  ),
+  async run({ store }, body, { operator }) {
+    const { chosenBy, begun, after } =
+      'cursor' in body
+        ? await readStepCursor(store, body.cursor, operator.name)
+        : { chosenBy: body.chosenBy, begun: null, after: null };
+    const page = { after, limit: body.limit ?? STEP_BILLS_MAX };
+    const { items, next } = await readPageToVerify(store, await billsOf(store, chosenBy), page);
+    const before =
+      begun ?? (await beginPreview(store, { kind: 'VERIFY', chosenBy, createdBy: operator.name }));
+    const preview = await addToPreview(store, before, items);
+    if (next === null) await endPreview(store, preview);
+    return { ...preview, nextCursor: next && `${preview.id}/${preview.items}/${billCursor(next)}` };
   },
 });
 
@@ -116,6 +165,7 @@ const resumeRetry = command('POST /bulk-retries/{id}/resume', {
 
 export const BULK_COMMAND_ROUTES = [
   previewVerification,
+  previewInSteps,
   startVerification,
   stopVerification,
   resumeVerification,
@@ -124,6 +174,22 @@ export const BULK_COMMAND_ROUTES = [
   stopRetry,
   resumeRetry,
 ] as const;
+
+async function billsOf(db: Db, chosenBy: object) {
+  const given = toFilterValues(partnerBillFilters, chosenBy);
+  if (given.stationSelection !== null) await requireStationList(db, given.stationSelection);
+  return billFilter(given);
+}
+
+/** The filters come from the stored preview, because they decide whether it may start without a reason (VER-1). */
+async function readStepCursor(db: Db, cursor: string, user: string) {
+  const [, id = '', items = '', ofBills = ''] = /^(\d+)\/(\d{1,6})\/(.+)$/.exec(cursor) ?? [];
+  if (!isId(id)) throw malformed('cursor', AS_RETURNED);
+  const { after } = billPage({ cursor: ofBills, limit: STEP_BILLS_MAX });
+  const chosenBy = await findChoice(db, id, 'VERIFY', user);
+  if (chosenBy === null) throw cannotContinue();
+  return { chosenBy, begun: { id, items: Number(items) }, after };
+}
 
 function starting(kind: BulkActionKind) {
   return {

@@ -128,7 +128,12 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
   id: 'showCandidateTotals',
   summary: 'Show how many bills a session can select, how much is payable, and why others cannot be selected',
   ids: { id: noSuchSession },
-  filters: candidateFilters,
+  filters: {
+    ...candidateFilters,
+    wait: filter.flag(
+      'False: do not wait for the first totals of a large month; see `known`. Default: true.',
+    ),
+  },
   answer: namedSchema(
     'PaymentCandidateTotals',
     z.strictObject({
@@ -143,15 +148,20 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
         description: 'How many of the bills that cannot be selected are selected.',
       }),
       outdated,
+      known: z.boolean().meta({
+        description:
+          'False only with `wait=false`: the candidates are not added up yet, and their totals are 0.',
+      }),
       unfinishedBills: count.meta({
         description: 'Bills that are in neither list, because their processing has not ended or has failed.',
       }),
     }),
   ),
-  async read({ store, observer }, { path }, given) {
+  async read({ store, observer }, { path }, { wait, ...given }) {
     if (given.stationSelection !== null) await requireStationList(store, given.stationSelection);
     const session = await getSelectingSession(store, path.id);
-    const figures = await readCandidateFigures({ store, observer }, session, filterOf(session, given));
+    const wanted = filterOf(session, given);
+    const figures = await readCandidateFigures({ store, observer }, session, wanted, wait ?? true);
     const { groups } = figures;
     const byReason = Map.groupBy(groups, reasonOf);
     return {
@@ -165,6 +175,7 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
         0,
       ),
       outdated: figures.outdated,
+      known: figures.isKnown,
       // Bills that have no snapshot yet. The two counts are read at different moments, so 0 is the lower limit.
       unfinishedBills: Math.max(0, figures.partnerBills - totalOf(groups, 'rent').bills),
     };

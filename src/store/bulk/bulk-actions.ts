@@ -17,6 +17,8 @@ const itemTable = alias(BulkActionItem);
 const action = alias(BulkAction, 'a');
 const actionItem = alias(BulkActionItem, 'i');
 
+const CHOSEN_BY = narrowed<{ chosenBy: Record<string, string> }>(pick(action, 'chosenBy'));
+
 /** Runs in the caller's transaction. The preview stays invisible until `completePreview`. @returns its id */
 export async function insertPreview(
   db: Db,
@@ -29,6 +31,26 @@ export async function insertPreview(
       createdBy: preview.createdBy,
     }),
   );
+}
+
+/** @returns the number of its items; null unless the preview is incomplete */
+export async function lockBegunPreview(db: Db, id: string): Promise<{ readonly items: number } | null> {
+  const isBegun = sql`${action.id} = ${id} AND ${action.isComplete} = 0`;
+  if ((await db.maybeOne(sql`SELECT 1 FROM ${action} WHERE ${isBegun} FOR UPDATE`)) === null) return null;
+  const last = await db.maybeOne(
+    sql`SELECT ${pick(actionItem, 'itemNo')} FROM ${actionItem} FORCE INDEX (PRIMARY)
+         WHERE ${actionItem.actionId} = ${id} ORDER BY ${actionItem.itemNo} DESC LIMIT 1`,
+  );
+  return { items: last?.itemNo ?? 0 };
+}
+
+/** The filters of this user's preview, also of an incomplete one. */
+export async function findChoice(db: Db, id: string, kind: BulkActionKind, createdBy: string) {
+  const found = await db.maybeOne(
+    sql`SELECT ${CHOSEN_BY} FROM ${action}
+         WHERE ${action.id} = ${id} AND ${action.kind} = ${kind} AND ${action.createdBy} = ${createdBy}`,
+  );
+  return found?.chosenBy ?? null;
 }
 
 export async function completePreview(db: Db, actionId: string): Promise<void> {
@@ -147,9 +169,8 @@ export async function findBulkAction(db: Db, actionId: string): Promise<StoredAc
 }
 
 export async function lockBulkAction(db: Db, actionId: string) {
-  const chosenBy = narrowed<{ chosenBy: Record<string, string> }>(pick(action, 'chosenBy'));
   return db.maybeOne(
-    sql`SELECT ${ACTION_COLUMNS}, ${chosenBy} FROM ${action}
+    sql`SELECT ${ACTION_COLUMNS}, ${CHOSEN_BY} FROM ${action}
          WHERE ${action.id} = ${actionId} AND ${action.isComplete} = 1 FOR UPDATE`,
   );
 }

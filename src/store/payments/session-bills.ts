@@ -50,6 +50,9 @@ const LIVE_LOCK = sql`${lock} FORCE INDEX (idx_bill_lock_station)
   ON ${lock.platformStationId} = ${snapshot.platformStationId} AND ${lock.billYearMonth} = ${snapshot.billYearMonth}
  AND ${isLive(lock)}`;
 
+/** A statement that is silent for a minute loses its connection. This many bills take about a second. */
+const BILLS_AT_ONCE = 20_000;
+
 export async function clearSelection(db: Db, sessionId: string): Promise<void> {
   await db.change(sql`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ${sessionId}`);
 }
@@ -58,16 +61,39 @@ export async function clearSelection(db: Db, sessionId: string): Promise<void> {
 export async function selectFiltered(
   db: Db,
   { sessionId, partnerOrgId, ownLocks }: SelectingSession,
-  filter: BillsOfFilter,
+  { months, stationSelection }: BillsOfFilter,
+  billsAtOnce = BILLS_AT_ONCE,
 ): Promise<void> {
-  await db.change(sql`
-    INSERT INTO ${tableName(SelectionSessionBill)}
-      (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
-       ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
-    SELECT ${sessionId}, ${snapshot.platformStationId}, ${snapshot.billYearMonth}, ${snapshot.partnerBillId},
-           0
-      ${candidatesOf(partnerOrgId, filter)} AND ${isSelectable(ownLocks)}
-    ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`);
+  for (const month of months) {
+    let afterId: string | null = '0';
+    while (afterId !== null) {
+      // A pasted list has a limited size, and is not read in the order of ids.
+      const lastId: string | null =
+        stationSelection === null
+          ? await findLastOfChunk(db, partnerOrgId, month, afterId, billsAtOnce)
+          : null;
+      await db.change(sql`
+        INSERT INTO ${tableName(SelectionSessionBill)}
+          (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
+           ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
+        SELECT ${sessionId}, ${snapshot.platformStationId}, ${snapshot.billYearMonth}, ${snapshot.partnerBillId}, 0
+          ${candidatesOf(partnerOrgId, { months: [month], stationSelection })} AND ${snapshot.id} > ${afterId}
+           ${lastId === null ? sql`` : sql`AND ${snapshot.id} <= ${lastId}`} AND ${isSelectable(ownLocks)}
+        ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`);
+      afterId = lastId;
+    }
+  }
+}
+
+/** @returns the id of a snapshot; null if fewer than `size` follow */
+async function findLastOfChunk(db: Db, partnerOrgId: string, month: string, afterId: string, size: number) {
+  const last = await db.maybeOne(
+    sql`SELECT ${pick(snapshot, 'id')} FROM ${snapshot} FORCE INDEX (idx_snapshot_list)
+         WHERE ${snapshot.billYearMonth} = ${month} AND ${snapshot.partnerOrgId} = ${partnerOrgId}
+           AND ${snapshot.id} > ${afterId}
+         ORDER BY ${snapshot.id} LIMIT 1 OFFSET ${size - 1}`,
+  );
+  return last?.id ?? null;
 }
 
 /** For the revision of an order: selects the bills that its published version (number `own.dataVersion`) has locked. */
