@@ -143,6 +143,11 @@ describe('verifying matching and differing bills', () => {
       rejectedBefore: one,
     });
     expect((await totals(`&billYearMonth=${FEBRUARY}`)).differing).to.deep.equal(one);
+    // The totals of one month in which most bills wait are found in another way.
+    for (const filter of ['', '&comparison=MATCHED', '&comparison=DIFFERING'])
+      expect(await totals(`&billYearMonth=${JANUARY}${filter}`), filter).to.deep.equal(
+        await totals(`&monthTo=${JANUARY}${filter}`),
+      );
     expect((await totals(`&platformStationId=${withoutOurs.platformStationId}`)).differing).to.deep.equal(
       one,
     );

@@ -20,6 +20,7 @@ const IS_UNDECIDED = sql`${bill.partnerQueryStatus} = 'NOT_VERIFIED' AND ${bill.
 
 /** The way from a bill to its difference costs about three times as much as the way back. */
 const COST_FROM_BILL = 3;
+const SAMPLED_BILLS = 500;
 
 /** Adds up the compared bills of a filter that wait for a verdict. */
 export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
@@ -41,9 +42,10 @@ export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
   );
 }
 
-/** Whether it is cheaper to begin at all differences of the months than at the bills that wait. */
+/** Estimates whether it is cheaper to begin at all differences of a month than at the bills that wait. */
 async function areManyUndecided(db: Db, filter: PartnerBillFilter): Promise<boolean> {
-  const { platformStationId, stationSelection, projectCompanyId = null } = filter;
+  const { monthFrom, monthTo, platformStationId, stationSelection, projectCompanyId = null } = filter;
+  if (monthFrom === null || monthFrom !== monthTo) return false;
   if ((platformStationId ?? stationSelection ?? projectCompanyId) !== null) return false;
   const conditions = [IS_UNDECIDED, ...partnerBillFilters({ ...filter, comparison: null })];
   const isWanted = joined(
@@ -51,8 +53,9 @@ async function areManyUndecided(db: Db, filter: PartnerBillFilter): Promise<bool
     ' AND ',
   );
   const { bills, undecided } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${isWanted}) ${AS.textOrNull('undecided')}
-        ${allRowsOf(PARTNER_BILLS, filter, sql``, [])}`,
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(isWanted) ${AS.textOrNull('undecided')}
+          FROM (SELECT (${isWanted}) isWanted ${allRowsOf(PARTNER_BILLS, filter, sql``, [])}
+                 LIMIT ${SAMPLED_BILLS}) sampled`,
   );
   return Number(undecided) * COST_FROM_BILL > Number(bills);
 }
