@@ -93,7 +93,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     expect((await coverage(pushId)).funnel[0]!.amount).to.equal('6.00');
   });
 
-  it('COV-0 COV-4 from 20,000 bills on, the figures of a push and their time are kept for five seconds', async () => {
+  it('COV-0 COV-4 from 20,000 bills on, the figures of a push and their time are kept for 5 to 15 seconds', async () => {
     const { store } = database;
     const [one, other] = [await pushTo(['2026-01']), await pushTo(MONTHS)];
     const count = async (pushId: string, accepted: number) => {
@@ -108,9 +108,14 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       nowMs += 5_000;
       expect(await count(one, 20_000)).to.deep.equal(first);
       expect((await count(one, 19_999)).groups[0]).to.include({ place: Place.CURRENT });
-      expect((await count(other, 20_000)).groups[0]).to.include({ rows: 6 });
+      const largest = await count(other, 200_000);
+      expect(largest.groups[0]).to.include({ rows: 6 });
       nowMs += 1;
       expect((await count(one, 20_000)).groups[0]).to.include({ place: Place.CURRENT });
+      nowMs += 14_999;
+      expect(await count(other, 200_000)).to.equal(largest);
+      nowMs += 1;
+      expect(await count(other, 200_000)).to.not.equal(largest);
     } finally {
       clock.mock.restore();
     }

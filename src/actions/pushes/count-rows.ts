@@ -12,35 +12,36 @@ import type { PushRow } from '../../store/pushes/pushes.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
 
 const LARGE_PUSH_ROWS = 20_000;
-const CACHE_TTL_MS = 5_000;
+/** A larger push is polled for longer, and each count costs more. Its count is kept longer: 5 s for 20,000 rows. */
+const CACHE_MS_PER_ROW = 0.25;
+const CACHE_MAX_MS = 15_000;
 
 export type Counted = PlaceReading & { readonly stationOutcome: StationOutcome | null };
 
 interface CacheEntry {
   readonly counted: Promise<Counted>;
-  /** When the counting ended; null while it runs. */
-  endedMs: number | null;
+  /** The end of its use; infinite while the counting runs. */
+  expiresMs: number;
 }
 
 /** One cache for each database. Its keys are push ids. */
 const caches = new WeakMap<Db, Map<string, CacheEntry>>();
 
 export function countRows(db: Db, { pushId, counts: { accepted } }: PushRow): Promise<Counted> {
-  return accepted < LARGE_PUSH_ROWS ? count(db, pushId) : countCached(db, pushId);
+  return accepted < LARGE_PUSH_ROWS ? count(db, pushId) : countCached(db, pushId, accepted);
 }
 
-function countCached(db: Db, pushId: string): Promise<Counted> {
+function countCached(db: Db, pushId: string, rows: number): Promise<Counted> {
   const cache = caches.get(db) ?? new Map<string, CacheEntry>();
   caches.set(db, cache);
-  for (const [id, { endedMs }] of cache)
-    if (endedMs !== null && monotonicMs() - endedMs > CACHE_TTL_MS) cache.delete(id);
+  for (const [id, { expiresMs }] of cache) if (monotonicMs() > expiresMs) cache.delete(id);
   const cached = cache.get(pushId);
   if (cached !== undefined) return cached.counted;
-  const fresh: CacheEntry = { counted: count(db, pushId), endedMs: null };
+  const fresh: CacheEntry = { counted: count(db, pushId), expiresMs: Number.POSITIVE_INFINITY };
   cache.set(pushId, fresh);
   fresh.counted.then(
     () => {
-      fresh.endedMs = monotonicMs();
+      fresh.expiresMs = monotonicMs() + Math.min(rows * CACHE_MS_PER_ROW, CACHE_MAX_MS);
     },
     () => cache.delete(pushId),
   );
