@@ -4,8 +4,9 @@
  */
 
 import { Command } from 'commander';
-import { type Config, readConfig } from '../../config/config.ts';
+import { type Config, ConfigError, readConfig } from '../../config/config.ts';
 import { checkRedis, openRedis } from '../engine/leases/redis.ts';
+import { hideCredentials } from '../errors/error-text.ts';
 import { Failure } from '../errors/errors.ts';
 import { listPendingMigrations } from '../store/open-store.ts';
 import { readIsolationLevel } from '../store/schema-check.ts';
@@ -53,7 +54,9 @@ async function check<T>(
     reportPassed(name, describe(result));
     return result;
   } catch (error) {
-    reportFailed(name, errorLine(error));
+    // A line break within a result would be printed as an escape.
+    const faults = error instanceof ConfigError ? error.faults : [errorLine(error)];
+    for (const fault of faults) reportFailed(name, hideCredentials(fault));
     return null;
   }
 }

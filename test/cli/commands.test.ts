@@ -190,9 +190,8 @@ describe('the rooftally command', () => {
     const { code, out } = await rooftally(['doctor']);
     expect(code).to.equal(1);
     expect(out)
-      .to.match(/WRONG configuration/)
-      .and.to.match(/DATABASE_URL/)
-      .and.to.match(/REDIS_URL/);
+      .to.match(/^WRONG configuration: DATABASE_URL/m)
+      .and.to.match(/^WRONG configuration: REDIS_URL/m);
   });
 
   it('if an option is missing, the command explains what to do, without a stack trace', async () => {
