@@ -10,7 +10,15 @@ import { PartnerBill } from '../src/store/entities/income.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
 import type { AdminClient } from './client.ts';
 import { billsFile, ownBillsFile, rentOfAll, resultsFile, stationsFile } from './company-files.ts';
-import { billPages, importPages, orderPages, otherPages, pushPages, selectionPages } from './pages.ts';
+import {
+  billPages,
+  CANDIDATE_TOTALS,
+  importPages,
+  orderPages,
+  otherPages,
+  pushPages,
+  selectionPages,
+} from './pages.ts';
 import { untilIdle, untilPushesCompleted } from './wait.ts';
 
 const bill = alias(PartnerBill);
@@ -70,6 +78,11 @@ export async function runMonth(company: Company, month: string, watcher: Watcher
   const actionId = await step('verify', () => verify(api, month));
   const sessionId = await step('select', () => select(api, month));
   await watcher.pages('select', selectionPages(actionId, sessionId));
+  // The page has begun a sum in the background, which must not fall into the next step.
+  await api.poll<{ outdated: boolean }>(
+    `/payment-sessions/${sessionId}${CANDIDATE_TOTALS}`,
+    ({ outdated }) => outdated,
+  );
 
   const order = await step('submit', () => submit(api, sessionId));
   await step('audit', () => approve(api, order));
@@ -142,8 +155,13 @@ async function push({ api, db }: Company, importId: string): Promise<string> {
 
 /** @returns the id of the bulk action */
 async function verify(api: AdminClient, month: string): Promise<string> {
-  const choice = { partnerOrgId, billYearMonth: month, verification: 'NOT_VERIFIED' };
-  const { id } = await api.post<{ id: string }>('/bulk-verifications', choice);
+  const takeStep = (body: object) =>
+    api.post<{ id: string; nextCursor: string | null }>('/bulk-verifications/steps', body);
+  let preview = await takeStep({
+    chosenBy: { partnerOrgId, billYearMonth: month, verification: 'NOT_VERIFIED' },
+  });
+  while (preview.nextCursor !== null) preview = await takeStep({ cursor: preview.nextCursor });
+  const { id } = preview;
   await api.post(`/bulk-verifications/${id}/start`, { reason: 'All bills match ours' });
   const shown = await api.poll<{ state: string }>(`/bulk-actions/${id}`, ({ state }) => state === 'RUNNING');
   expectState('The verification', shown.state, 'DONE', shown);

@@ -1,5 +1,7 @@
 /** The requests that the console's pages send for their first screen, with the filters that clerks use in a month. */
 
+export const CANDIDATE_TOTALS = '/candidate-totals?wait=false';
+
 export function importPages(importId: string): string[] {
   return ['', '/rows', '/rows?outcome=REFUSED'].map((rest) => `/imports/${importId}${rest}`);
 }
@@ -22,13 +24,7 @@ export function billPages(partnerOrgId: string, month: string): string[] {
 }
 
 export function selectionPages(actionId: string, sessionId: string): string[] {
-  const ofSelection = [
-    '',
-    '/candidates',
-    '/candidates?chosen=true&selectable=false',
-    '/candidate-totals',
-    '/bills?dropped=true',
-  ];
+  const ofSelection = ['', '/candidates', CANDIDATE_TOTALS, '/bills?dropped=true'];
   return [
     `/bulk-actions/${actionId}`,
     `/bulk-actions/${actionId}/items`,
