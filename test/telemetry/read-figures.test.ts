@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { readRegularly } from '../../src/actions/monitoring/read-figures.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { ClusterFigures } from '../../src/telemetry/metrics/cluster-figures.ts';
-import type { FigureParts } from '../../src/telemetry/metrics/cluster-gauges.ts';
+import type { FigureParts, StageFigures } from '../../src/telemetry/metrics/cluster-gauges.ts';
 import { withStoppedClock } from '../support/clock.ts';
 
 describe('metrics: reading figures', () => {
@@ -46,19 +46,21 @@ describe('metrics: reading figures', () => {
   });
 
   // A reading is followed by a pause of ten times its duration, but of at most six intervals (here 30 s). It never
-  // begins again before its interval of 5 s has passed.
-  for (const [tookMs, nextMs] of [
-    [100, 5_000],
-    [1_000, 11_000],
-    [10_000, 40_000],
+  // begins again before its interval of 5 s has passed. 4,000 waiting tasks ask for a second of pause.
+  for (const [tookMs, waiting, nextMs] of [
+    [100, 0, 5_000],
+    [1_000, 0, 11_000],
+    [10_000, 0, 40_000],
+    [100, 60_000, 15_100],
+    [100, 500_000, 30_100],
   ] as const)
-    it(`MON-3 if reading takes ${tookMs} ms, it begins again ${nextMs} ms after its start`, () =>
+    it(`MON-3 if reading takes ${tookMs} ms for ${waiting} tasks, it begins again ${nextMs} ms after its start`, () =>
       withStoppedClock(async (setMs) => {
         let reads = 0;
         const read = async () => {
           reads += 1;
           setMs(tookMs);
-          return {};
+          return { stages: [{ waiting } as StageFigures] };
         };
         const job = readRegularly('read', new ClusterFigures(async () => 'own'), [
           { name: 'slow', everyMs: 5_000, read },
