@@ -5,6 +5,7 @@
 import type { BulkActionState, ItemSum } from '../../domain/bulk/bulk-action.ts';
 import { sumRetriedPlaces } from '../../store/bulk/bulk-action-lists.ts';
 import type { Db } from '../../store/db.ts';
+import { KeptCounts } from '../../store/kept-counts.ts';
 
 /** Up to this number of retried bills, each request counts. */
 const ALWAYS_COUNTED_MAX = 1_000;
@@ -14,23 +15,14 @@ const KEPT_MS_MIN = 5_000;
 
 type Places = ReturnType<typeof sumRetriedPlaces>;
 
-const recentCounts = new WeakMap<Db, Map<string, Places>>();
+const keptCounts = new KeptCounts<Awaited<Places>>();
 
 export function listRetriedPlaces(
   db: Db,
   { id, state, done }: { readonly id: string; readonly state: BulkActionState; readonly done: ItemSum },
 ): Places {
   if (done.items <= ALWAYS_COUNTED_MAX) return sumRetriedPlaces(db, id);
-  const counts = recentCounts.get(db) ?? new Map<string, Places>();
-  recentCounts.set(db, counts);
-  // A count from the time when the action ran lacks its last bills.
-  const key = `${id}/${state}`;
-  const recent = counts.get(key);
-  if (recent !== undefined) return recent;
-  const places = sumRetriedPlaces(db, id);
-  counts.set(key, places);
-  const forget = () => counts.delete(key);
   const keptMs = Math.max(KEPT_MS_MIN, done.items * KEPT_MS_PER_BILL);
-  places.then(() => setTimeout(forget, keptMs).unref(), forget);
-  return places;
+  // A count from the time when the action ran lacks its last bills.
+  return keptCounts.read(db, `${id}/${state}`, keptMs, () => sumRetriedPlaces(db, id));
 }

@@ -2,14 +2,14 @@
  * Adds up the rows of a push by their place, that is, by how far they have been processed.
  *
  * For a large push this takes most of a second, and clients ask for it repeatedly while the push is processed. So the
- * count of a large push is cached for some seconds; `asOf` says when it was made. Concurrent requests share one count.
+ * count of a large push is cached for some seconds; `asOf` says when it was made.
  */
 
 import type { StationOutcome } from '../../domain/pushes/station-outcome.ts';
 import type { Db } from '../../store/db.ts';
+import { KeptCounts } from '../../store/kept-counts.ts';
 import { type PlaceReading, readPlaces, readStationOutcome } from '../../store/pushes/coverage.ts';
 import type { PushRow } from '../../store/pushes/pushes.ts';
-import { monotonicMs } from '../../telemetry/clock.ts';
 
 const LARGE_PUSH_ROWS = 20_000;
 /** A larger push is polled for longer, and each count costs more. Its count is kept longer: 5 s for 20,000 rows. */
@@ -18,34 +18,12 @@ const CACHE_MAX_MS = 15_000;
 
 export type Counted = PlaceReading & { readonly stationOutcome: StationOutcome | null };
 
-interface CacheEntry {
-  readonly counted: Promise<Counted>;
-  /** The end of its use; infinite while the counting runs. */
-  expiresMs: number;
-}
-
-/** One cache for each database. Its keys are push ids. */
-const caches = new WeakMap<Db, Map<string, CacheEntry>>();
+const keptCounts = new KeptCounts<Counted>();
 
 export function countRows(db: Db, { pushId, counts: { accepted } }: PushRow): Promise<Counted> {
-  return accepted < LARGE_PUSH_ROWS ? count(db, pushId) : countCached(db, pushId, accepted);
-}
-
-function countCached(db: Db, pushId: string, rows: number): Promise<Counted> {
-  const cache = caches.get(db) ?? new Map<string, CacheEntry>();
-  caches.set(db, cache);
-  for (const [id, { expiresMs }] of cache) if (monotonicMs() > expiresMs) cache.delete(id);
-  const cached = cache.get(pushId);
-  if (cached !== undefined) return cached.counted;
-  const fresh: CacheEntry = { counted: count(db, pushId), expiresMs: Number.POSITIVE_INFINITY };
-  cache.set(pushId, fresh);
-  fresh.counted.then(
-    () => {
-      fresh.expiresMs = monotonicMs() + Math.min(rows * CACHE_MS_PER_ROW, CACHE_MAX_MS);
-    },
-    () => cache.delete(pushId),
-  );
-  return fresh.counted;
+  if (accepted < LARGE_PUSH_ROWS) return count(db, pushId);
+  const keptMs = Math.min(accepted * CACHE_MS_PER_ROW, CACHE_MAX_MS);
+  return keptCounts.read(db, pushId, keptMs, () => count(db, pushId));
 }
 
 async function count(db: Db, pushId: string): Promise<Counted> {
