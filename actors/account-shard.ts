@@ -18,6 +18,7 @@ import {
   submitSnapshotRequests,
 } from '../src/actions/ledger/request-snapshots.ts';
 import { writeAccountTotals, writePayable } from '../src/actions/ledger/write-payable.ts';
+import { NO_PUSH } from '../src/domain/ids.ts';
 import {
   ACCOUNTS_PER_TASK_MAX,
   type AccountUnit,
@@ -160,13 +161,13 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     );
     const terms = await requireTerms(tx, steps[0]!.task.partnerOrgId);
     const loadedSteps: LoadedStep<Unit>[] = [];
-    // Only the tasks that a push runs inline come several at once (ENG-20).
-    for (const ofPush of Map.groupBy(steps, ({ task }) => task.pushId).values()) {
-      const accounts = ofPush.flatMap((step) => step.accounts);
-      const named = await this.#strategy.read(tx, ofPush[0]!.task, accounts);
+    // The tasks of one push are read together (ENG-20). Any other task has its own data, such as a cut-off.
+    const groups = Map.groupBy(steps, ({ task }) => (task.pushId === NO_PUSH ? task : task.pushId));
+    for (const group of groups.values()) {
+      const accounts = group.flatMap((step) => step.accounts);
+      const named = await this.#strategy.read(tx, group[0]!.task, accounts);
       const loaded = await withOutdatedChecks(tx, terms.partnerOrgId, named);
-      for (const step of ofPush)
-        loadedSteps.push({ ...step, loaded: loaded.splice(0, step.accounts.length) });
+      for (const step of group) loadedSteps.push({ ...step, loaded: loaded.splice(0, step.accounts.length) });
     }
     return { terms, loadedSteps };
   }
