@@ -30,7 +30,7 @@ import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
 const MONTHS = Array.from({ length: 10 }, (_, index) => `2025-${String(index + 1).padStart(2, '0')}`);
-const STATIONS = sizeOf({ short: 200, full: 10_000 });
+const STATIONS = sizeOf({ short: 400, full: 10_000 });
 const OTHER_STATIONS = sizeOf({ short: 200, full: 40_000 });
 const ITEMS = STATIONS * MONTHS.length;
 /** The full run measures waiting times, so it polls only as often as the console does. */

@@ -5,6 +5,7 @@ import { checkResults } from '../../src/actions/payments/check-results.ts';
 import { makePaymentList } from '../../src/actions/payments/make-payment-list.ts';
 import { getPublishedOrder } from '../../src/actions/payments/published-order.ts';
 import { RESULT_COLUMNS } from '../../src/actions/payments/result-columns.ts';
+import { resultsImport } from '../../src/actions/payments/results-import.ts';
 import { takePaymentResults } from '../../src/actions/payments/take-payment-results.ts';
 import { type ResultRequest, writeResults } from '../../src/actions/payments/write-results.ts';
 import { readTable } from '../../src/files/read-table.ts';
@@ -22,7 +23,7 @@ import { countRowsRead } from '../support/rows-read.ts';
 import { Locks, OrderBills } from '../support/tables.ts';
 
 const BILLS = sizeOf({ short: 2_000, full: 20_000 });
-const STEP = 500;
+const STEP = resultsImport.rowsPerStep;
 const MEASURED_STEP = 10;
 const BANK = { name: 'bank', isAdminToken: true };
 

@@ -11,7 +11,7 @@ import { Place } from '../../../src/domain/pushes/place.ts';
 import { Activation, TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 
 describe('domain: bulk actions', () => {
-  it('BLK-2 a step is halved after a failure, down to one item, and doubled after a success, up to 500 bills or 50 retries', () => {
+  it('BLK-2 a step is halved after a failure, down to one item, and doubled after a success, up to 1,000 bills or 50 retries', () => {
     const steps = [1, 2, 25, 50].map((stepSize) => ({ stepSize }));
     expect(steps.map((step) => afterBrokenStep(step)?.stepSize)).to.deep.equal([undefined, 1, 13, 25]);
     expect(steps.map((step) => afterGoodStep('RETRY', step).stepSize)).to.deep.equal([2, 4, 50, 50]);
