@@ -137,6 +137,22 @@ describe('console: months, companies and phones', function () {
     await page.getByText('共 1 条').waitFor();
   });
 
+  it('CON-7 no page says that a bill with the same rent differs by ¥0.00', async () => {
+    const { page, moveTo } = visit;
+    await moveTo('/today');
+    await page.getByRole('link', { name: /^2 张账单与我方账单不一致$/ }).waitFor();
+    for (const [list, title] of Object.entries({ bills: '账单', differences: '差异' })) {
+      await moveTo(`/${list}?billYearMonth=${OCTOBER}&partnerOrgId=${roofs.partner.partnerOrgId}`);
+      await page.getByRole('heading', { level: 1, name: title }).waitFor();
+      await page
+        .getByRole('cell', { name: /^租金一致\s*结算金额/ })
+        .nth(1)
+        .waitFor();
+    }
+    await moveTo(`/stations/${order.bills[0]!.stationId}#${OCTOBER}`);
+    await page.getByText('租金一致，其他金额不一致').waitFor();
+  });
+
   it('CON-15 a company’s months lead to its bills, and its orders are found', async () => {
     const { page, moveTo } = visit;
     const choose = async () => {

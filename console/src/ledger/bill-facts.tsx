@@ -6,7 +6,7 @@ import type { PartnerBill, VerifiedDespite } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
-import { BothSides, OtherAmounts } from './both-sides.tsx';
+import { BothSides, differsOnlyBesideRent, OtherAmounts } from './both-sides.tsx';
 
 export function BillFacts({ bill }: { bill: PartnerBill }) {
   const { language, texts } = useLanguage();
@@ -71,19 +71,17 @@ export function VerdictMarks({ bill }: { bill: PartnerBill }) {
 }
 
 export function DespiteDifference({ despite }: { despite: VerifiedDespite | null }) {
-  const { verifying: words } = useTexts();
+  const { verifying: words, differences } = useTexts();
   const formats = useFormats();
   if (despite === null) return null;
   const { status, partnerRent, platformRent, verifiedBy, verifiedTime, reason } = despite;
   const theirs = formats.money(partnerRent);
+  const rents =
+    status === 'PARTNER_ONLY' ? words.onlyTheirs(theirs) : words.rents(theirs, formats.money(platformRent));
   return (
     <div style={{ maxWidth: 320, whiteSpace: 'normal' }}>
       <StateTag tone="warn">{words.despite}</StateTag>
-      <div>
-        {status === 'PARTNER_ONLY'
-          ? words.onlyTheirs(theirs)
-          : words.rents(theirs, formats.money(platformRent))}
-      </div>
+      <div>{differsOnlyBesideRent(despite) ? differences.sameRent : rents}</div>
       <OtherAmounts sides={despite} />
       <div className="soft">
         {[verifiedBy, verifiedTime && formats.day(verifiedTime), reason].filter(Boolean).join(' · ')}

@@ -39,7 +39,21 @@ export function BothSides({ sides }: { sides: Sides }) {
   );
 }
 
-/** Bills can differ although their rents are equal. */
+/** Such a bill must not be said to differ by 0.00. */
+export function differsOnlyBesideRent({ status, diffRent }: Pick<Sides, 'status' | 'diffRent'>): boolean {
+  return status === 'MISMATCHED' && diffRent === '0.00';
+}
+
+export function DifferingAmounts({ sides }: { sides: Differences }) {
+  const { differences: words } = useTexts();
+  return (
+    <>
+      {differsOnlyBesideRent(sides) ? words.sameRent : <Amount value={sides.diffRent} strong />}
+      <OtherAmounts sides={sides} />
+    </>
+  );
+}
+
 export function OtherAmounts({ sides }: { sides: Differences }) {
   const { differences: words } = useTexts();
   if (sides.status !== 'MISMATCHED') return null;

@@ -1,6 +1,6 @@
 /** The difference ledger: the partner's bill and our own bill, side by side. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Segmented } from 'antd';
+import { Flex, Segmented } from 'antd';
 import { type Difference, listDifferencesInfiniteOptions } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -23,7 +23,7 @@ import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { DifferenceStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
-import { BothSides, OtherAmounts } from './both-sides.tsx';
+import { BothSides, DifferingAmounts } from './both-sides.tsx';
 
 const THRESHOLDS_YUAN = ['1', '10', '100'];
 const TONES: Readonly<Record<DifferenceStatus, Tone>> = {
@@ -101,15 +101,18 @@ export function DifferencesPage() {
           value={filters.status}
           onChange={(status) => change({ status })}
         />
-        <Segmented
-          aria-label={labels.amount}
-          value={filters.diffAtLeast ?? ''}
-          onChange={(diffAtLeast) => change({ diffAtLeast })}
-          options={[
-            { value: '', label: labels.anyAmount },
-            ...THRESHOLDS_YUAN.map((amount) => ({ value: amount, label: labels.atLeast(amount) })),
-          ]}
-        />
+        <Flex gap={4} align="center" wrap>
+          <span className="soft">{words.rentDifference}</span>
+          <Segmented
+            aria-label={words.rentDifference}
+            value={filters.diffAtLeast ?? ''}
+            onChange={(diffAtLeast) => change({ diffAtLeast })}
+            options={[
+              { value: '', label: labels.anyAmount },
+              ...THRESHOLDS_YUAN.map((amount) => ({ value: amount, label: labels.atLeast(amount) })),
+            ]}
+          />
+        </Flex>
         <StationsField
           value={filters.stationSelection}
           onChange={(stationSelection) => change({ stationSelection })}
@@ -138,12 +141,7 @@ export function DifferencesPage() {
           {
             title: words.difference,
             align: 'right',
-            render: (_, row) => (
-              <>
-                <Amount value={row.diffRent} strong />
-                <OtherAmounts sides={row} />
-              </>
-            ),
+            render: (_, row) => <DifferingAmounts sides={row} />,
           },
           {
             title: words.status,

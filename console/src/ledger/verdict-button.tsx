@@ -10,7 +10,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
 import { BillFacts, PushChanges, VerdictMarks } from './bill-facts.tsx';
-import { OtherAmounts } from './both-sides.tsx';
+import { DifferingAmounts } from './both-sides.tsx';
 
 const DIALOG_WIDTH = 860;
 
@@ -159,10 +159,5 @@ export function BillDifference({ bill: { comparison } }: { bill: PartnerBill }) 
   const { differenceStatuses } = useTexts();
   if (comparison === null) return '–';
   if (comparison.status !== 'MISMATCHED') return differenceStatuses[comparison.status];
-  return (
-    <>
-      <Amount value={comparison.diffRent} strong />
-      <OtherAmounts sides={comparison} />
-    </>
-  );
+  return <DifferingAmounts sides={comparison} />;
 }

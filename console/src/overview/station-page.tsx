@@ -23,6 +23,7 @@ import { copyText } from '../copy-text.ts';
 import { useFilters } from '../filters.ts';
 import { type Formats, useFormats } from '../formats.ts';
 import { ApproveDeduction } from '../ledger/approve-deduction.tsx';
+import { differsOnlyBesideRent } from '../ledger/both-sides.tsx';
 import { billPath, orderPath, pushPath, unmatchedResultsPath } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -300,9 +301,13 @@ function MonthHistory({ month, station }: MonthHistoryProps) {
           <span>
             {differences.ourSide} <Amount value={platformBill?.rent ?? null} />
           </span>
-          <span>
-            {differences.difference} <Amount value={difference?.diffRent ?? null} />
-          </span>
+          {difference !== null && differsOnlyBesideRent(difference) ? (
+            <span>{differences.onlyOthersDiffer}</span>
+          ) : (
+            <span>
+              {differences.difference} <Amount value={difference?.diffRent ?? null} />
+            </span>
+          )}
           <Withheld label={differences.rows.Deduction} amount={partnerBill?.deductionAmount ?? null} />
           <Withheld label={differences.rows.Freeze} amount={partnerBill?.freezeAmount ?? null} />
           {verification === null ? null : <span>{verifications[verification.status]}</span>}

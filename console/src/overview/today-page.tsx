@@ -217,6 +217,9 @@ function AttentionList({ title, items }: { title: string; items: readonly Attent
   const { attention } = useTexts();
   const formats = useFormats();
   if (items.length === 0) return null;
+  // The amount of differing bills is that of their rents, which can be equal.
+  const amountOf = (code: AttentionCode, amount: string | null) =>
+    amount === null || (code === 'BILLS_MISMATCHED' && amount === '0.00') ? null : formats.money(amount);
   return (
     <section>
       <h3 className="soft heading">{title}</h3>
@@ -224,9 +227,7 @@ function AttentionList({ title, items }: { title: string; items: readonly Attent
         {items.map(({ code, count, amount, link }) => (
           <li key={code}>
             <Link to={listPath(link)}>
-              <span>
-                {attention[code](formats.count(count), amount === null ? null : formats.money(amount))}
-              </span>
+              <span>{attention[code](formats.count(count), amountOf(code, amount))}</span>
               <ArrowRightOutlined aria-hidden="true" />
             </Link>
           </li>

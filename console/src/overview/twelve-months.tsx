@@ -33,7 +33,11 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
     align: 'right' as const,
     render: (_: unknown, one: Month) => (
       <Link to={pathOf(one.month)}>
-        <AmountWithCount {...one[name]} />
+        {name === 'differing' && one[name].amount === '0.00' ? (
+          today.bills(formats.count(one[name].bills))
+        ) : (
+          <AmountWithCount {...one[name]} />
+        )}
       </Link>
     ),
   });

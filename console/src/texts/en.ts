@@ -68,7 +68,6 @@ export const en: Texts = {
     verification: 'Verification',
     paymentStatus: 'Payment status',
     differenceStatus: 'Status',
-    amount: 'Difference',
     anyAmount: 'All',
     atLeast: (amount) => `≥ ¥${amount}`,
     needsAttention: 'Only what needs attention',

@@ -70,7 +70,6 @@ export const zh = {
     verification: '校核',
     paymentStatus: '付款状态',
     differenceStatus: '差异状态',
-    amount: '差额',
     anyAmount: '全部',
     atLeast: (amount: string) => `≥ ${amount} 元`,
     needsAttention: '仅看需要处理的',
