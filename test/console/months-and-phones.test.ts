@@ -153,6 +153,30 @@ describe('console: months, companies and phones', function () {
     await page.getByText('租金一致，其他金额不一致').waitFor();
   });
 
+  it('EVT-9 a rejection asks for the internal reason first, shows both, and copies no internal one', async () => {
+    const { page, context, moveTo } = visit;
+    await moveTo(`/bills?billYearMonth=${OCTOBER}`);
+    for (const box of await page.locator('tbody').getByRole('checkbox').all()) await box.check();
+    await page.getByRole('button', { name: '核对所选的 2 张' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('radio', { name: '不合格' }).check();
+    await dialog.getByRole('textbox').first().fill('怀疑重复计费');
+    await dialog.getByLabel('给合作方的说明').fill('请核对结算金额');
+    await dialog.getByRole('button', { name: '保存结论' }).click();
+    await page
+      .getByRole('row', { name: /怀疑重复计费.*给合作方的说明：请核对结算金额/ })
+      .first()
+      .waitFor();
+
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await moveTo(`/stations/${order.bills[0]!.stationId}`);
+    const october = page.getByRole('article', { name: '2026年10月' });
+    await october.getByText('怀疑重复计费').waitFor();
+    await october.getByRole('button', { name: '复制这句话' }).click();
+    await page.getByText('已复制').waitFor();
+    expect(await page.evaluate('navigator.clipboard.readText()')).to.match(/校核不合格。$/);
+  });
+
   it('CON-15 a company’s months lead to its bills, and its orders are found', async () => {
     const { page, moveTo } = visit;
     const choose = async () => {

@@ -56,5 +56,6 @@ export const callbacks: typeof zh.callbacks = {
 
 export const partnerReason: typeof zh.partnerReason = {
   label: 'Explanation for the partner (optional)',
+  given: (text) => `For the partner: ${text}`,
   hint: 'Visible to the partner. All other reasons stay internal.',
 };

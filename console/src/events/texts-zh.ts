@@ -52,5 +52,6 @@ export const callbacks = {
 
 export const partnerReason = {
   label: '给合作方的说明（可不填）',
+  given: (text: string) => `给合作方的说明：${text}`,
   hint: '合作方可见。其他原因仅供内部查看。',
 };

@@ -45,7 +45,7 @@ export function PushChanges({ bill }: { bill: PartnerBill }) {
 
 /** All that is known about a bill's verdict, beyond the verdict itself. */
 export function VerdictMarks({ bill }: { bill: PartnerBill }) {
-  const { verifying: words, bulk } = useTexts();
+  const { verifying: words, bulk, partnerReason } = useTexts();
   const formats = useFormats();
   const { lostVerification: lost, rejectedBefore: rejected, preRentApproval: approval } = bill;
   const isRejected = bill.partnerQueryStatus === 'UNQUALIFIED';
@@ -54,6 +54,9 @@ export function VerdictMarks({ bill }: { bill: PartnerBill }) {
       {lost === null ? null : <div className="soft">{bulk.lostVerifications[lost]}</div>}
       {bill.verifiedByRule ? <div className="soft">{words.byRule}</div> : null}
       {isRejected ? <div className="soft">{bill.unqualifiedReason}</div> : null}
+      {bill.partnerReason === null ? null : (
+        <div className="soft">{partnerReason.given(bill.partnerReason)}</div>
+      )}
       {rejected === null || isRejected ? null : (
         <div>
           <StateTag tone="bad">{words.rejectedBy[rejected.by]}</StateTag>

@@ -93,10 +93,13 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
             onChange={({ target }) => setVerdict(target.value as Verdict)}
             options={VERDICTS.map((value) => ({ value, label: words.choices[value] }))}
           />
-          {verdict === 'UNQUALIFIED' ? (
-            <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
-          ) : null}
         </Flex>
+      }
+      // The first field takes the clerk's own reason, which the partner must not read.
+      afterReason={
+        verdict === 'UNQUALIFIED' ? (
+          <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
+        ) : null
       }
     />
   );

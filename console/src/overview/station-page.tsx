@@ -190,10 +190,14 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
   }, [isLinked]);
   const { outcome } = month;
   const aboutOverpayments = useOverpaymentSentences(answer.station.stationId, month.month);
-  const sentence = outcomes[outcome.code](formatOutcome(month, formats)) + aboutOverpayments;
+  const values = formatOutcome(month, formats);
+  const sentenceOf = (shown: OutcomeParameters) => outcomes[outcome.code](shown) + aboutOverpayments;
+  // The copy goes to the household or the partner, and the reason of a rejection is internal (EVT-9).
+  const { reason: _internal, ...withoutReason } = values;
+  const copied = sentenceOf(outcome.code === 'UNQUALIFIED' ? withoutReason : values);
   const household = answer.station.householdName ?? answer.station.partnerStationNo;
   const copy = async () => {
-    await copyText(words.sentence(household, formats.month(month.month), sentence));
+    await copyText(words.sentence(household, formats.month(month.month), copied));
     message.success(words.copied);
   };
   return (
@@ -201,7 +205,7 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
       <div className="line">
         <h2 id={month.month}>{formats.month(month.month)}</h2>
         <Flex gap={12} align="center" wrap>
-          <span className="sentence">{sentence}</span>
+          <span className="sentence">{sentenceOf(values)}</span>
           {outcome.actor === 'NOBODY' ? null : (
             <StateTag tone={TONES[outcome.actor]}>{actors[outcome.actor]}</StateTag>
           )}

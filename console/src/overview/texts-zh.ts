@@ -112,7 +112,8 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   NOT_PAID_BY_US: (p) => `由${p.partnerName}自行付款`,
   WAITS_FOR_VERIFICATION: (p) =>
     `收到账单 ${p.amount}${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}，等待我方校核`,
-  UNQUALIFIED: (p) => `等待${p.partnerName}更正：校核不合格${reasonSuffix(p.reason)}`,
+  UNQUALIFIED: (p) =>
+    `等待${p.partnerName}更正：校核不合格${p.reason ? `（${WORDS.reason(p.reason)}）` : ''}`,
   PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在核对抵扣与预付租金`,
   PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务核对',
   REFUSED: (p) => `等待${p.partnerName}：${p.at}的推送被拒收${textSuffix(WORDS.refusal(p))}`,

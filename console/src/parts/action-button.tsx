@@ -28,6 +28,8 @@ export interface ActionButtonProps {
   readonly about: ReactNode;
   /** Whether the dialog asks for a reason, which is recorded in the audit. */
   readonly reason: 'required' | 'optional' | 'none';
+  /** A further field below the reason. */
+  readonly afterReason?: ReactNode;
   /** True if the change cannot be undone. */
   readonly danger?: boolean;
   /** False while a field of the dialog is not filled in; the change cannot be confirmed yet. */
@@ -130,6 +132,7 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
             onChange={setReason}
           />
         )}
+        {action.afterReason}
         <Refusal error={change.error} />
       </Flex>
     </Modal>

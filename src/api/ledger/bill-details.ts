@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { BILL_DETAILS, listPushChanges, TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
 import { FIELD_WORDS } from '../../domain/pushes/pushed-field-words.ts';
 import type { Db } from '../../store/db.ts';
+import { readRejectionReasons } from '../../store/events/partner-reasons.ts';
 import { type BillDetails, COMPARED } from '../../store/ledger/bills.ts';
 import { readVerifiedDespite } from '../../store/ledger/differing-verifications.ts';
 import { count, instant, money, namedSchema, text } from '../fields.ts';
@@ -74,6 +75,7 @@ export const billDetailFields = {
       .meta({ description: 'Both sides. A bill has none until its last push is compared.' }),
   ).nullable(),
   verifiedDespite,
+  partnerReason: text.nullable().meta({ description: 'The reason of a rejection, as the partner reads it.' }),
 };
 
 export const BILL_DETAIL_COLUMNS = [
@@ -87,16 +89,23 @@ export const BILL_DETAIL_COLUMNS = [
     column(name, FIELD_WORDS[name].en, FIELD_WORDS[name].zh),
   ),
   column('lastPushChanges', 'Changed by the last push', '最近一次推送的变更'),
+  column('partnerReason', 'Explanation for the partner', '给合作方的说明'),
 ] as const;
 
 /** Adds `billDetailFields` to a page of bills. */
 export async function withBillDetails<
-  Bill extends { readonly id: string } & BillDetails & Parameters<typeof listPushChanges>[1],
+  Bill extends { readonly id: string; readonly partnerQueryStatus: string | null } & BillDetails &
+    Parameters<typeof listPushChanges>[1],
 >(db: Db, bills: readonly Bill[]) {
   const differing = bills.filter(({ comparedId, status }) => comparedId !== null && status !== 'MATCHED');
   const despite = await readVerifiedDespite(
     db,
     differing.map(({ id }) => id),
+  );
+  const rejected = bills.filter(({ partnerQueryStatus }) => partnerQueryStatus === 'UNQUALIFIED');
+  const partnerReasons = await readRejectionReasons(
+    db,
+    rejected.map(({ id }) => id),
   );
   return bills.map((row) => {
     const { previousValues, comparedId, shown, isSupplement, ...others } = row;
@@ -109,6 +118,7 @@ export async function withBillDetails<
       lastPushChanges: previousValues === null ? null : listPushChanges(previousValues, row),
       comparison: comparedId === null ? null : { ...compared, shown },
       verifiedDespite: despite.get(row.id) ?? null,
+      partnerReason: partnerReasons.get(row.id) ?? null,
     };
   });
 }

@@ -17,18 +17,29 @@ export async function saveRejectionReasons(
   );
 }
 
+/** By the id of the bill. A reason outlasts its rejection, so the caller checks that the bill is still rejected. */
+export async function readRejectionReasons(
+  db: Db,
+  partnerBillIds: readonly string[],
+): Promise<Map<string, string | null>> {
+  if (partnerBillIds.length === 0) return new Map();
+  const rows = await db.many(
+    sql`SELECT ${pick(rejection, 'partnerBillId', 'partnerReason')} FROM ${rejection} FORCE INDEX (PRIMARY)
+         WHERE ${rejection.partnerBillId} IN (${partnerBillIds})`,
+  );
+  return new Map(rows.map((row) => [row.partnerBillId, row.partnerReason]));
+}
+
 /** The ids of the bills for which a reason is given that is not the stored one. */
 export async function listBillsWithNewReason(
   db: Db,
   verdicts: readonly { readonly partnerBillId: string; readonly partnerReason?: string | undefined }[],
 ): Promise<Set<string>> {
   const given = verdicts.filter(({ partnerReason }) => partnerReason !== undefined);
-  if (given.length === 0) return new Set();
-  const rows = await db.many(
-    sql`SELECT ${pick(rejection, 'partnerBillId', 'partnerReason')} FROM ${rejection}
-         WHERE ${rejection.partnerBillId} IN (${given.map(({ partnerBillId }) => partnerBillId)})`,
+  const stored = await readRejectionReasons(
+    db,
+    given.map(({ partnerBillId }) => partnerBillId),
   );
-  const stored = new Map(rows.map((row) => [row.partnerBillId, row.partnerReason]));
   const changed = given.filter(
     ({ partnerBillId, partnerReason }) => stored.get(partnerBillId) !== partnerReason,
   );
