@@ -177,6 +177,14 @@ describe('console: months, companies and phones', function () {
     expect(await page.evaluate('navigator.clipboard.readText()')).to.match(/校核不合格。$/);
   });
 
+  it('CON-14 differences are no open work once every bill of the month has its verdict', async () => {
+    const codes = await until('the rejections to be counted', STEP_TIMEOUT_MS, async () => {
+      const open = (await ask('GET', `/today?month=${OCTOBER}`)).attention.map(({ code }) => code);
+      return open.includes('BILLS_NOT_VERIFIED') ? null : open;
+    });
+    expect(codes).to.include('BILLS_UNQUALIFIED').and.not.include('BILLS_MISMATCHED');
+  });
+
   it('CON-15 a company’s months lead to its bills, and its orders are found', async () => {
     const { page, moveTo } = visit;
     const choose = async () => {

@@ -237,6 +237,8 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
   const itemOfPart = (code: AttentionCode, part: ReceivedPart) =>
     item(code, partOf(counted, part), linkOfPart(part, month));
   const bills = (filter: Link['filter']) => link('partner-bills', { billYearMonth: month, ...filter });
+  const hasBillsWithoutVerdict =
+    partOf(counted, 'NOT_VERIFIED').bills + partOf(counted, 'NOT_PAID_BY_US').bills > 0;
   return [
     itemOfPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
     item('MISSING_STATIONS', figures.missing, link('missing-stations', { month })),
@@ -248,7 +250,7 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
     },
     item(
       'BILLS_MISMATCHED',
-      figures.mismatched,
+      hasBillsWithoutVerdict ? figures.mismatched : NO_BILLS,
       link('differences', { billYearMonth: month, status: 'MISMATCHED' }),
     ),
     itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
