@@ -207,6 +207,12 @@ describe('console: months, companies and phones', function () {
     await page.getByText('共 1 条').waitFor();
   });
 
+  it('STM-1 a row of the statements’ overview adds up, with a returned payment among its other lines', async () => {
+    await visit.moveTo('/statements');
+    const amounts = /¥0\.00\s+.*¥240\.00\s+.*¥20\.00\s+.*¥220\.00\s+.*¥110\.00\s+.*¥110\.00\s+.*¥0\.00$/;
+    await visit.page.getByRole('row', { name: amounts }).waitFor();
+  });
+
   it('STA-11 a push that lost to a higher dataVersion says so', async () => {
     await visit.moveTo(`/pushes/${stalePushId}`);
     await visit.page.getByText('已保存的账单有更高的版本号').waitFor();

@@ -1,9 +1,14 @@
 /** The bills behind one figure of a statement, or behind all. */
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { FIGURES } from '../../../src/domain/statements/figures.ts';
-import { listStatementBillsInfiniteOptions, type StatementBill } from '../api/client.ts';
+import {
+  listStatementBillsInfiniteOptions,
+  listStatementLinesOptions,
+  type StatementBill,
+} from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
 import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
@@ -20,9 +25,16 @@ export function StatementBillsPage() {
   const figure = FIGURES.find((name) => name === given.figure);
   const filters = { ...given, figure };
   const query = useInfiniteQuery({ ...listStatementBillsInfiniteOptions({ query: filters }), ...PAGED });
+  const formats = useFormats();
+  const [scope] = useFilters(SCOPE);
+  const { data: statement } = useQuery(listStatementLinesOptions({ query: scope }));
+  // The statement has no total for some of its stations.
+  const line =
+    given.stationSelection === undefined ? statement?.items.find((one) => one.figure === figure) : undefined;
   return (
     <Page
       title={words.bills}
+      about={line && words.total(words.figures[line.figure], formats.money(line.amount))}
       actions={
         <>
           <LinkButton to={statementPath(given)}>{words.back}</LinkButton>
@@ -31,7 +43,7 @@ export function StatementBillsPage() {
       }
     >
       <div className="filters">
-        <ScopeFields shownMonth={query.data?.pages[0]?.items[0]?.month} />
+        <ScopeFields shownMonth={statement?.month} />
         <ChoiceField
           label={words.line}
           choices={words.figures}

@@ -2,7 +2,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Card, Empty, Flex, Segmented } from 'antd';
 import { Link } from 'react-router';
-import { BESIDE, type Figure } from '../../../src/domain/statements/figures.ts';
+import { BESIDE, closingOf, type Figure, ZERO } from '../../../src/domain/statements/figures.ts';
 import {
   listStatementLinesOptions,
   listStatementsInfiniteOptions,
@@ -13,6 +13,7 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
+import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
@@ -21,7 +22,10 @@ import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { FigureLink, SCOPE, ScopeFields, statementPath } from './scope.tsx';
 
-const OVERVIEW_FIGURES = ['opening', 'rent', 'deductions', 'paid', 'closing', 'unverified'] as const;
+/** The overview shows these figures, and the sum of all other movements, so that each row adds up. */
+const MAIN_FIGURES = ['opening', 'rent', 'deductions', 'paid'] as const;
+const otherMovementsOf = (row: MonthlyStatement) =>
+  closingOf({ ...row, ...Object.fromEntries(MAIN_FIGURES.map((name) => [name, ZERO])) });
 const isBeside = (figure: Figure) => BESIDE.some((name) => name === figure);
 
 export function StatementPage() {
@@ -96,6 +100,13 @@ function Overview({ month }: { month: string }) {
   const [filters, change] = useFilters(['by']);
   const by = filters.by === 'PROJECT_COMPANY' ? filters.by : 'PARTNER';
   const query = useInfiniteQuery({ ...listStatementsInfiniteOptions({ query: { month, by } }), ...PAGED });
+  const columnOf = (figure: Figure) => ({
+    title: words.figures[figure],
+    align: 'right' as const,
+    render: (_: unknown, row: MonthlyStatement) => (
+      <FigureLink scope={row} figure={figure} amount={row[figure]} />
+    ),
+  });
   return (
     <>
       <div className="filters">
@@ -120,13 +131,18 @@ function Overview({ month }: { month: string }) {
               </Link>
             ),
           },
-          ...OVERVIEW_FIGURES.map((figure) => ({
-            title: words.figures[figure],
-            align: 'right' as const,
-            render: (_: unknown, row: MonthlyStatement) => (
-              <FigureLink scope={row} figure={figure} amount={row[figure]} />
+          ...MAIN_FIGURES.map(columnOf),
+          {
+            title: words.otherMovements,
+            align: 'right',
+            render: (_, row) => (
+              <Link to={statementPath(row)}>
+                <Amount value={otherMovementsOf(row)} />
+              </Link>
             ),
-          })),
+          },
+          columnOf('closing'),
+          columnOf('unverified'),
         ]}
       />
     </>
