@@ -200,7 +200,10 @@ describe('console: months, companies and phones', function () {
       name: /2026-09.*¥240\.00.*¥240\.00.*¥0\.00.*¥110\.00.*¥110\.00/,
     });
     await september.getByRole('link').last().click();
-    await page.getByText('共 1 条').waitFor();
+    await page.getByRole('heading', { level: 1, name: '账单' }).waitFor();
+    await settle(page);
+    const paid = await page.locator('td[data-heading="已付"]').allTextContents();
+    expect(paid).to.have.members(['¥110.00', '¥0.00']);
     await moveTo('/payment-orders');
     await choose();
     await page.getByRole('row', { name: '山坡项目公司' }).waitFor();

@@ -15,6 +15,13 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { useTexts } from '../texts/language.ts';
 
+/** A bill that only one side has is part of the difference, too. */
+const CAUSES = [
+  { status: 'MISMATCHED', count: 'mismatchedCount' },
+  { status: 'PARTNER_ONLY', count: 'partnerOnlyCount' },
+  { status: 'PLATFORM_ONLY', count: 'platformOnlyCount' },
+] as const;
+
 const pathOf = (list: string, { projectCompanyId, billYearMonth }: CompanyMonth, more = {}) =>
   withQuery(list, { projectCompanyId, billYearMonth, ...more });
 
@@ -82,18 +89,19 @@ export function CompanyMonthsPage() {
                 <Link to={pathOf('/differences', row)}>
                   <Amount value={row.diffRent} strong />
                 </Link>
-                {row.mismatchedCount === 0 ? null : (
-                  <div>
-                    <Link className="soft" to={pathOf('/differences', row, { status: 'MISMATCHED' })}>
-                      {words.differing(formats.count(row.mismatchedCount))}
+                {CAUSES.filter(({ count }) => row[count] > 0).map(({ status, count }) => (
+                  <div key={status}>
+                    <Link className="soft" to={pathOf('/differences', row, { status })}>
+                      {words.causes[status](formats.count(row[count]))}
                     </Link>
                   </div>
-                )}
+                ))}
               </>
             ),
           },
           amountColumn(bills.payable, (row) => row.currentPayable, '/bills', { verification: 'VERIFIED' }),
-          amountColumn(bills.paid, (row) => row.paidAmount, '/bills', { part: 'PAID' }),
+          // The filter for paid bills would leave out those that are paid in part.
+          amountColumn(bills.paid, (row) => row.paidAmount, '/bills'),
         ]}
       />
     </Page>

@@ -220,6 +220,10 @@ export const companyMonths: typeof zh.companyMonths = {
     'For each project company and month: the rent of both sides, the difference, and what is payable and paid.',
   empty: 'There are no such bills yet. A month appears with the first bill of either side.',
   stations: 'Stations',
-  differing: (count) => `${count} different`,
+  causes: {
+    MISMATCHED: (count) => `${count} different`,
+    PARTNER_ONLY: (count) => `${count} only from the partner`,
+    PLATFORM_ONLY: (count) => `${count} only ours`,
+  },
   asOf: (time) => `Payable and paid as of ${time}`,
 };

@@ -207,6 +207,10 @@ export const companyMonths = {
   about: '每个项目公司每个账期的双方租金、差额、应付和已付。',
   empty: '还没有符合条件的账单。导入任何一方的账单后，这里会显示汇总。',
   stations: '电站数',
-  differing: (count: string) => `${count} 张不一致`,
+  causes: {
+    MISMATCHED: (count: string) => `${count} 张不一致`,
+    PARTNER_ONLY: (count: string) => `${count} 张仅合作方有`,
+    PLATFORM_ONLY: (count: string) => `${count} 张仅我方有`,
+  },
   asOf: (time: string) => `应付和已付截至 ${time}`,
 };
