@@ -190,8 +190,13 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
   }, [isLinked]);
   const { outcome } = month;
   const aboutOverpayments = useOverpaymentSentences(answer.station.stationId, month.month);
+  // A bill that was raised after its payment waits again, but not with its whole amount.
+  const paid = month.payable?.paidAmount ?? '0.00';
+  const waitsAgain = paid !== '0.00' && outcome.code !== 'PAID' && month.verification?.status !== 'VERIFIED';
+  const aboutPayment = waitsAgain ? words.paidBefore(formats.money(paid)) : '';
   const values = formatOutcome(month, formats);
-  const sentenceOf = (shown: OutcomeParameters) => outcomes[outcome.code](shown) + aboutOverpayments;
+  const sentenceOf = (shown: OutcomeParameters) =>
+    outcomes[outcome.code](shown) + aboutPayment + aboutOverpayments;
   // The copy goes to the household or the partner, and the reason of a rejection is internal (EVT-9).
   const { reason: _internal, ...withoutReason } = values;
   const copied = sentenceOf(outcome.code === 'UNQUALIFIED' ? withoutReason : values);
