@@ -302,7 +302,7 @@ describe('console: the first months of a new company', () => {
     await sees('有 300 行被拒绝');
     await expectAccessible();
     await page.getByRole('checkbox', { name: '文件中的付款全部成功' }).click();
-    await confirmImport('300 行，共 ¥40,987.50');
+    await confirmImport('300 行，其中已付 ¥40,987.50');
     await link('查看付款单').click();
     await sees('付款单已全部付清。');
     await untilMonthIs(AUGUST, PAID_AUGUST);
@@ -345,7 +345,7 @@ describe('console: the first months of a new company', () => {
       ...(one.number === 7 ? ['失败', '账户已销户'] : ['成功', null]),
     ]);
     await upload(await workbook('代发结果.xlsx', [[...BANK_HEADINGS, '交易状态', '失败原因'], ...results]));
-    await confirmImport('300 行，共 ¥43,875.75');
+    await confirmImport('300 行，其中已付 ¥43,875.75');
     await page
       .getByRole('row')
       .filter({ hasText: '账户已销户' })

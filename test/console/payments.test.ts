@@ -62,7 +62,7 @@ const LANGUAGES = [
     file: '导入付款结果',
     allPaid: '文件中的付款全部成功',
     record: '确认导入',
-    recorded: /已导入 4 行，共 ¥/,
+    recorded: /已导入 4 行，其中已付 ¥/,
     one: /已选 1 张账单/,
     revise: '修改',
     void: '作废',

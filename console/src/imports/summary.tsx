@@ -105,7 +105,8 @@ function Working({ one: { state, progress } }: { one: Import }) {
 function useExtent(one: Import): string {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  return words.extent(
+  // The amount of a bank's file leaves out its failed payments.
+  return (one.kind === 'results' ? words.extentOfResults : words.extent)(
     formats.count(rowsToWrite(one)),
     one.amount === null ? null : formats.money(one.amount),
   );

@@ -99,6 +99,8 @@ export const imports: typeof zh.imports = {
   reading: 'Reading the file…',
   checking: (done, total) => `Checking: ${done} of ${counted(total, 'row')}`,
   running: (done, total) => `Importing: ${done} of ${counted(total, 'row')}. You can close this page.`,
+  extentOfResults: (rows, amount) =>
+    `${counted(rows, 'row')}${amount === null ? '' : ` with ${amount} paid`}`,
   extent: (rows, amount) => `${counted(rows, 'row')}${amount === null ? '' : ` with ${amount}`}`,
   checked: (extent) => `Nothing is saved yet. Confirm to import ${extent}.`,
   done: (extent) => `Imported ${extent}.`,

@@ -91,6 +91,8 @@ export const imports = {
   reading: '正在读取文件…',
   checking: (done: string, total: string) => `正在检查：${done} / ${total} 行`,
   running: (done: string, total: string) => `正在导入：${done} / ${total} 行。可以关闭此页面，导入会继续。`,
+  extentOfResults: (rows: string, amount: string | null) =>
+    `${rows} 行${amount === null ? '' : `，其中已付 ${amount}`}`,
   extent: (rows: string, amount: string | null) => `${rows} 行${amount === null ? '' : `，共 ${amount}`}`,
   checked: (extent: string) => `检查完毕，尚未写入。确认后将导入 ${extent}。`,
   done: (extent: string) => `已导入 ${extent}。`,
