@@ -275,5 +275,8 @@ describe('console: months, companies and phones', function () {
       expect(await page.locator('main td[data-heading]').count(), path).to.be.above(0);
       expect(await page.evaluate(CELLS_OUT_OF_SIGHT), path).to.deep.equal([]);
     }
+    await moveTo('/statements');
+    const entry = await page.locator('nav li [aria-current]').boundingBox();
+    expect(entry!.x + entry!.width).to.be.within(0, 390);
   });
 });

@@ -50,7 +50,7 @@ export function VerdictMarks({ bill }: { bill: PartnerBill }) {
   const { lostVerification: lost, rejectedBefore: rejected, preRentApproval: approval } = bill;
   const isRejected = bill.partnerQueryStatus === 'UNQUALIFIED';
   return (
-    <div style={{ maxWidth: 320, whiteSpace: 'normal' }}>
+    <div className="marks">
       {lost === null ? null : <div className="soft">{bulk.lostVerifications[lost]}</div>}
       {bill.verifiedByRule ? <div className="soft">{words.byRule}</div> : null}
       {isRejected ? <div className="soft">{bill.unqualifiedReason}</div> : null}
@@ -82,7 +82,7 @@ export function DespiteDifference({ despite }: { despite: VerifiedDespite | null
   const rents =
     status === 'PARTNER_ONLY' ? words.onlyTheirs(theirs) : words.rents(theirs, formats.money(platformRent));
   return (
-    <div style={{ maxWidth: 320, whiteSpace: 'normal' }}>
+    <div className="marks">
       <StateTag tone="warn">{words.despite}</StateTag>
       <div>{differsOnlyBesideRent(despite) ? differences.sameRent : rents}</div>
       <OtherAmounts sides={despite} />

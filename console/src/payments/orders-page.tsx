@@ -120,7 +120,7 @@ export function OrdersPage() {
             title: labels.state,
             render: (_, { orderState, sentToBank }) => (
               <>
-                <OrderStateTag state={orderState} />
+                <OrderStateTag state={orderState} />{' '}
                 {sentToBank ? <span className="soft">{paymentList.statuses.SENT}</span> : null}
               </>
             ),

@@ -22,8 +22,8 @@ import {
   UserOutlined,
 } from '@ant-design/icons';
 import { Button, Flex, Tooltip } from 'antd';
-import type { ReactNode } from 'react';
-import { Link, NavLink, Outlet } from 'react-router';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { Link, NavLink, Outlet, useLocation } from 'react-router';
 import type { UserRole } from '../api/client.ts';
 import { ManualLink } from '../manual/manual-link.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
@@ -83,8 +83,19 @@ function Navigation() {
   const { shell } = useTexts();
   const roles = useMe()?.roles ?? [];
   const entries = PAGES.filter((page) => !('role' in page) || roles.includes(page.role));
+  const nav = useRef<HTMLElement>(null);
+  const { pathname } = useLocation();
+  // On a phone the entries are one line, and the current one may be beyond its end.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the current entry changes with the path
+  useEffect(() => {
+    const current = nav.current?.querySelector<HTMLElement>('li [aria-current]');
+    if (!current) return;
+    nav.current!.scrollBy({
+      left: current.getBoundingClientRect().left - (innerWidth - current.offsetWidth) / 2,
+    });
+  }, [pathname]);
   return (
-    <nav aria-label={shell.navigation}>
+    <nav ref={nav} aria-label={shell.navigation}>
       <Link to="/today" className="brand">
         <img src={`${import.meta.env.BASE_URL}mark.svg`} alt="" width={28} height={28} />
         <span>Rooftally</span>
