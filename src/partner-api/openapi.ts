@@ -275,7 +275,7 @@ function listBills(): Json {
       ...signatureHeaders(),
     ],
     responses: {
-      200: reply('A page of bills, in row order.', 'RowTraces'),
+      200: reply('A page of bills. Their order can differ from that of the request.', 'RowTraces'),
       ...problems({
         400: 'A query parameter is invalid or unknown.',
         ...COMMON_PROBLEMS,
