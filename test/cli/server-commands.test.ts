@@ -89,6 +89,8 @@ describe('the commands renumber, migrate, doctor and serve', () => {
         const { lines } = await runCommand(doctorCommand());
         expect(lines.map((line) => line.split(':')[0])).to.deep.equal([
           `${result} Node`,
+          // One line each for DATABASE_URL and REDIS_URL.
+          'WRONG configuration',
           'WRONG configuration',
         ]);
       }
