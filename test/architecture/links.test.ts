@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { PAGES, PROJECT_FOLDER } from '../support/pages.ts';
+import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
+import { PAGES } from '../support/pages.ts';
 
 const proseOf = (file: string) => readFileSync(file, 'utf8').replace(/^ *```[\s\S]*?^ *```$/gm, '');
 

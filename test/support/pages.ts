@@ -1,8 +1,8 @@
 /** The Markdown pages of the project, and their code blocks. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 
-export const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 export const PAGES = globSync(['*.md', 'console/*.md', '{deploy,docs,examples,test}/**/*.md'], {
   cwd: PROJECT_FOLDER,
 }).toSorted();
