@@ -197,7 +197,7 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
   const values = formatOutcome(month, formats);
   const sentenceOf = (shown: OutcomeParameters) =>
     outcomes[outcome.code](shown) + aboutPayment + aboutOverpayments;
-  // The copy goes to the household or the partner, and the reason of a rejection is internal (EVT-9).
+  // The copy goes to the household, and the reason of a rejection is internal (EVT-9).
   const { reason: _internal, ...withoutReason } = values;
   const copied = sentenceOf(outcome.code === 'UNQUALIFIED' ? withoutReason : values);
   const household = answer.station.householdName ?? answer.station.partnerStationNo;

@@ -33,7 +33,7 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
     align: 'right' as const,
     render: (_: unknown, one: Month) => (
       <Link to={pathOf(one.month)}>
-        {name === 'differing' && one[name].amount === '0.00' ? (
+        {name === 'differing' && one[name].bills > 0 && one[name].amount === '0.00' ? (
           today.bills(formats.count(one[name].bills))
         ) : (
           <AmountWithCount {...one[name]} />

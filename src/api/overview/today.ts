@@ -237,6 +237,7 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
   const itemOfPart = (code: AttentionCode, part: ReceivedPart) =>
     item(code, partOf(counted, part), linkOfPart(part, month));
   const bills = (filter: Link['filter']) => link('partner-bills', { billYearMonth: month, ...filter });
+  // The bills of a partner that pays by itself get no verdict, so their differences would otherwise never be shown.
   const hasBillsWithoutVerdict =
     partOf(counted, 'NOT_VERIFIED').bills + partOf(counted, 'NOT_PAID_BY_US').bills > 0;
   return [
