@@ -118,6 +118,19 @@ describe('monthly statements', () => {
     for (const file of await filesOf(thisMonth)) expect(file).to.include('Third name');
   });
 
+  it('STM-5 a statement’s file says whether its month is closed', async () => {
+    for (const list of ['statements', 'statement-lines']) {
+      const fileOf = async (month: string) =>
+        (await world.plane.ask('GET', `/${list}?month=${month}&format=csv&lang=zh`)).text;
+      expect(await fileOf(lastMonth), list)
+        .to.include('对账月份,已结账,')
+        .and.include(',是,');
+      expect(await fileOf(thisMonth), list)
+        .to.include(',否,')
+        .and.not.include(',是,');
+    }
+  });
+
   it('STM-7 a month that does not begin with the end of the month before is found', async () => {
     const changeOpening = (by: Statement) =>
       world.store.change(sql`UPDATE ${entries} SET ${entries.opening} = ${entries.opening} + ${by},

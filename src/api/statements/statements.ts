@@ -26,9 +26,12 @@ const SCOPE_FILTERS = {
 
 const figureFields = figuresFrom((name) => money.meta({ description: `${FIGURE_WORDS[name].en}. CNY.` }));
 const bookedMonth = month.meta({ description: 'The month of booking, in Asia/Shanghai.' });
-const monthFields = {
+const stateFields = {
   month: bookedMonth,
   isFinal: z.boolean().meta({ description: 'The month is over, and its figures never change.' }),
+};
+const monthFields = {
+  ...stateFields,
   firstMonth: month.meta({ description: 'Months before this one have no statement.' }),
 };
 const ownerFields = {
@@ -39,6 +42,8 @@ const ownerFields = {
 };
 
 const MONTH_COLUMN = column('month', 'Statement month', '对账月份');
+/** A file travels without its page, and must not look final while its month is open. */
+const FINAL_COLUMN = column('isFinal', 'Month is closed', '已结账');
 const FIGURE_COLUMNS = FIGURES.map((name) =>
   amountColumn(name, FIGURE_WORDS[name].en, FIGURE_WORDS[name].zh),
 );
@@ -50,17 +55,14 @@ const listStatements = list('GET /statements', {
     ...SCOPE_FILTERS,
     by: filter.oneOf(['PARTNER', 'PROJECT_COMPANY'], 'Whose statements are listed. Default: PARTNER.'),
   },
-  item: namedSchema(
-    'MonthlyStatement',
-    z.strictObject({ month: bookedMonth, ...ownerFields, ...figureFields }),
-  ),
+  item: namedSchema('MonthlyStatement', z.strictObject({ ...stateFields, ...ownerFields, ...figureFields })),
   pageName: 'MonthlyStatements',
   extra: monthFields,
   // Each page adds up the whole month.
   pageSizes: { usual: 200, max: 1_000 },
   file: {
     name: { en: 'statements', zh: '月度对账汇总' },
-    columns: [MONTH_COLUMN, 'partnerName', 'projectCompanyName', ...FIGURE_COLUMNS],
+    columns: [MONTH_COLUMN, FINAL_COLUMN, 'partnerName', 'projectCompanyName', ...FIGURE_COLUMNS],
   },
   async read({ store }, { by, partnerOrgId, projectCompanyId, ...given }, { cursor, limit }) {
     const afterId = readIdCursor(cursor);
@@ -72,6 +74,7 @@ const listStatements = list('GET /statements', {
       .sort(([one], [other]) => compareIds(one, other));
     const statements = groups.slice(0, limit).map(([ownerId, parts]) => ({
       month,
+      isFinal,
       partnerOrgId,
       projectCompanyId,
       [key]: ownerId,
@@ -88,13 +91,20 @@ const listLines = list('GET /statement-lines', {
   filters: SCOPE_FILTERS,
   item: namedSchema(
     'StatementLine',
-    z.strictObject({ month: bookedMonth, ...ownerFields, figure: z.enum(FIGURES), amount: money }),
+    z.strictObject({ ...stateFields, ...ownerFields, figure: z.enum(FIGURES), amount: money }),
   ),
   pageName: 'StatementLines',
   extra: monthFields,
   file: {
     name: { en: 'statement', zh: '月度对账单' },
-    columns: [MONTH_COLUMN, 'partnerName', 'projectCompanyName', column('figure', 'Line', '项目'), 'amount'],
+    columns: [
+      MONTH_COLUMN,
+      FINAL_COLUMN,
+      'partnerName',
+      'projectCompanyName',
+      column('figure', 'Line', '项目'),
+      'amount',
+    ],
     words: { figure: FIGURE_WORDS },
   },
   async read({ store }, { partnerOrgId, projectCompanyId, ...given }, { cursor, limit }) {
@@ -110,7 +120,12 @@ const listLines = list('GET /statement-lines', {
       return { month, isFinal, firstMonth, items: [], nextCursor: null };
     const figures = addFigures(sums.map((sum) => sum.figures));
     const end = start + limit;
-    const items = FIGURES.slice(start, end).map((figure) => ({ ...owner, figure, amount: figures[figure] }));
+    const items = FIGURES.slice(start, end).map((figure) => ({
+      ...owner,
+      isFinal,
+      figure,
+      amount: figures[figure],
+    }));
     return { month, isFinal, firstMonth, items, nextCursor: end < FIGURES.length ? String(end) : null };
   },
 });
