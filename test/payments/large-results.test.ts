@@ -23,7 +23,7 @@ import { countRowsRead } from '../support/rows-read.ts';
 import { Locks, OrderBills } from '../support/tables.ts';
 
 const BILLS = sizeOf({ short: 2_000, full: 20_000 });
-const STEP = resultsImport.rowsPerStep;
+const STEP = resultsImport.rowsPerStep!;
 const MEASURED_STEP = 10;
 const BANK = { name: 'bank', isAdminToken: true };
 
