@@ -8,6 +8,8 @@
 
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { preRentNotChecked } from '../../src/actions/inspection/checks/pre-rent-not-checked.ts';
+import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { verifyBills } from '../../src/actions/ledger/verify-bills.ts';
 import { NO_PUSH } from '../../src/domain/ids.ts';
 import { VERDICTS, type Verdict } from '../../src/domain/ledger/verification.ts';
@@ -246,6 +248,12 @@ class World {
     const skipped = sql`${Tasks} WHERE ${Tasks.stage} = 'account-shard' AND ${Tasks.pushId} = ${NO_PUSH}
       AND ${Tasks.finalResult} = 'PARTIAL_SUCCESS'`;
     return countRows(this.#stages.store, skipped);
+  }
+
+  /** The platform stations for which the inspection reports a missing or outdated pre-rent check. */
+  async listUncheckedStations(): Promise<unknown[]> {
+    const [result] = await runRules(this.#stages.store, [preRentNotChecked]);
+    return result!.findings.map(({ detail }) => detail.platformStationId);
   }
 
   /** Publishes an order with all payable bills. */
@@ -605,6 +613,24 @@ describe('the chain: stages in one transaction have the same result as separate 
     await expectSameRows(...worlds);
   });
 
+  it('VER-15 ACC-10 INV-1 if a push’s account is skipped, the inspection reports the outdated check of another month', async () => {
+    const worlds = await makeWorlds(true);
+    for (const world of worlds) {
+      const deductions = [0, 0, 200];
+      await world.apply({
+        kind: 'push',
+        rows: THREE.map((month) => ({ station: 0, month, rent: 120, deduction: deductions[month]! })),
+      });
+      await world.apply({ kind: 'cancel snapshot task', station: 0 });
+      expect(await world.listUncheckedStations()).to.deep.equal([]);
+      // The deductions of 400.00 now exceed the pre-rent of 300.00.
+      await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 200 }] });
+      await world.settle();
+      expect(await world.listUncheckedStations()).to.deep.equal([platformOf(0)]);
+    }
+    await expectSameRows(...worlds);
+  });
+
   it('ENG-15 ENG-20 ACC-17 after random pushes, verdicts, pauses, crashes and failures both databases contain the same rows', async () => {
     await assertProperty(
       'stages in one transaction, against each by itself',
@@ -628,10 +654,15 @@ describe('the chain: stages in one transaction have the same result as separate 
         await expectSameRows(combinedWorld, separateWorld);
         // If a verdict's account was skipped because of a cancelled snapshot task, the inspection reports this.
         const skipped = await combinedWorld.countSkippedVerdicts();
-        await assertConsistent(
-          combined.store,
-          skipped > 0 ? ['PROJECTION_NOT_FACTS', 'STATEMENT_NOT_BILLS', 'SNAPSHOT_BEHIND'] : [],
+        await assertConsistent(combined.store, [
+          preRentNotChecked.code,
+          ...(skipped > 0 ? ['PROJECTION_NOT_FACTS', 'STATEMENT_NOT_BILLS', 'SNAPSHOT_BEHIND'] : []),
+        ]);
+        // Only a station that cannot be refreshed may keep an outdated check.
+        const blocked = events.flatMap((one) =>
+          one.kind === 'cancel snapshot task' ? [platformOf(one.station)] : [],
         );
+        expect(blocked).to.include.members(await combinedWorld.listUncheckedStations());
       },
     );
   });
