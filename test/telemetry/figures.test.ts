@@ -209,6 +209,7 @@ describe('metrics: queries', () => {
         largestBacklogs: intervals,
         inspection: intervals,
         messages: intervals,
+        deliveries: intervals,
         unmatchedResults: intervals,
         // Read when at least three intervals have passed since the last reading, so not at 12.
         redisMemory: [0, 3, 11],
