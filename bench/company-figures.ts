@@ -6,7 +6,7 @@ import { type Changed, inspectByDay } from './rare-work.ts';
 import type { BenchServer } from './server.ts';
 
 const INSPECTIONS = 3;
-/** The server keeps the figures of a large push in progress for five seconds. The polls together take longer. */
+/** The first poll of a large push in progress counts its rows. Most of the others get this count (COV-4). */
 const POLLS = 31;
 const POLL_PAUSE_MS = 200;
 
