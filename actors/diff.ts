@@ -47,7 +47,7 @@ import {
   recalculateAccounts,
   writeProjections,
 } from '../src/store/ledger/projections.ts';
-import { listPaidAmounts, monthOfDifference } from '../src/store/payments/paid-amounts.ts';
+import { listPaidAmounts, monthOfDifference } from '../src/store/payments/results/paid-amounts.ts';
 import {
   markSuperseded,
   moveIntoDifference,

@@ -12,12 +12,12 @@
  * Protected by: slot, task row, version row.
  */
 
-import { acceptSessionCleanup } from '../src/actions/payments/accept-session-cleanup.ts';
+import { acceptSessionCleanup } from '../src/actions/payments/selection/accept-session-cleanup.ts';
 import {
   type LockReleaseIdentity,
   readIdentity,
   releasedStatuses,
-} from '../src/domain/payments/lock-release.ts';
+} from '../src/domain/payments/locks/lock-release.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import { taskError } from '../src/domain/tasks/task-error.ts';
 import type {
@@ -29,9 +29,9 @@ import type {
 } from '../src/engine/stage-handler.ts';
 import { type Failure, TaskFailure } from '../src/errors/errors.ts';
 import type { SubmitBatch } from '../src/store/entities/payment.ts';
-import { countLocks } from '../src/store/payments/lock-releases.ts';
-import { findVersion } from '../src/store/payments/payment-orders.ts';
-import { lockBatch } from '../src/store/payments/submit-batches.ts';
+import { countLocks } from '../src/store/payments/locks/lock-releases.ts';
+import { findVersion } from '../src/store/payments/orders/payment-orders.ts';
+import { lockBatch } from '../src/store/payments/orders/submit-batches.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';

@@ -1,6 +1,6 @@
 /**
  * Payment-submit stage: submits a payment order in phases: build the order, publish it, activate its bill locks, plan
- * its audit. Each phase is a task, and has a file in `src/actions/payments/`. There, `start-submit.ts` creates the first task,
+ * its audit. Each phase is a task, and has a file in `src/actions/payments/orders/`. There, `start-submit.ts` creates the first task,
  * and `run-phase.ts` calls the function of a task's phase.
  *
  * Reads: selected bills, partner bills, differences, payments.
@@ -9,10 +9,10 @@
  * Protected by: slot, version row, guards of the platform stations.
  */
 
-import { failSubmitOf } from '../src/actions/payments/fail-submit.ts';
-import { runPhase } from '../src/actions/payments/run-phase.ts';
-import { submitDataOf } from '../src/actions/payments/submit-context.ts';
-import { readSubmitData } from '../src/domain/payments/payment-submit.ts';
+import { failSubmitOf } from '../src/actions/payments/orders/fail-submit.ts';
+import { runPhase } from '../src/actions/payments/orders/run-phase.ts';
+import { submitDataOf } from '../src/actions/payments/orders/submit-context.ts';
+import { readSubmitData } from '../src/domain/payments/orders/payment-submit.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import type {
   ClaimedTask,
@@ -23,7 +23,7 @@ import type {
 } from '../src/engine/stage-handler.ts';
 import type { Failure } from '../src/errors/errors.ts';
 import { PaymentOrderVersion } from '../src/store/entities/payment.ts';
-import { lockBatch } from '../src/store/payments/submit-batches.ts';
+import { lockBatch } from '../src/store/payments/orders/submit-batches.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 

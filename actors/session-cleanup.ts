@@ -8,14 +8,14 @@
  * Protected by: slot, the session's `state_version`.
  */
 
-import type { SessionCleanupData } from '../src/actions/payments/accept-session-cleanup.ts';
-import { isClosedOut } from '../src/domain/payments/payment-submit.ts';
+import type { SessionCleanupData } from '../src/actions/payments/selection/accept-session-cleanup.ts';
+import { isClosedOut } from '../src/domain/payments/orders/payment-submit.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import { codedText, type TaskError, taskError } from '../src/domain/tasks/task-error.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from '../src/engine/stage-handler.ts';
 import { SelectionSession } from '../src/store/entities/selection.ts';
-import { listSessionObstacles } from '../src/store/payments/session-cleanups.ts';
-import { findSession } from '../src/store/payments/sessions.ts';
+import { listSessionObstacles } from '../src/store/payments/selection/session-cleanups.ts';
+import { findSession } from '../src/store/payments/selection/sessions.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 
 /** When a session that cannot be cancelled yet is checked again. */

@@ -50,7 +50,7 @@ const FULL_IN_LANES = [
   'test/monitoring/*.test.ts',
   'test/start/package-install.test.ts',
   'test/bulk/whole-month.test.ts',
-  'test/payments/{bank.property,large-results}.test.ts',
+  'test/payments/results/{bank.property,large-results}.test.ts',
   'test/faults/*.test.ts',
   'test/console/*.test.ts',
   'test/chain/{any-order,combined-stages}.test.ts',
@@ -72,7 +72,7 @@ const FULL_ALONE = [
   'test/fairness/*.test.ts',
   'test/files/limits.test.ts',
   'test/pushes/{large-push,ndjson-station-source}.test.ts',
-  'test/payments/lock-release/large.test.ts',
+  'test/payments/locks/large.test.ts',
 ];
 const QUICK = '--quick';
 const QUICK_LANES = 2;
@@ -83,7 +83,7 @@ const QUICK_TESTS = [
   'test/tasks/{accept-tasks,claim-tasks,take-slot,steer-task}.test.ts',
   'test/pushes/station{,-order,-handovers}.test.ts',
   'test/ledger/{difference,difference-inputs,account,account-tasks,snapshot}.test.ts',
-  'test/payments/normal-submit.test.ts',
+  'test/payments/orders/normal-submit.test.ts',
 ];
 const FULL_REPORT = 'test/test-full.md';
 /** The tests start many processes of the same code. This cache saves a third of the processor time of each start. */

@@ -7,7 +7,10 @@
  * Abbreviations such as STA name groups of rules in docs/development/rules/.
  */
 
-import { LOCK_RELEASE_ATTEMPTS_MAX, LOCK_RELEASE_TASK_TYPE } from '../src/domain/payments/lock-release.ts';
+import {
+  LOCK_RELEASE_ATTEMPTS_MAX,
+  LOCK_RELEASE_TASK_TYPE,
+} from '../src/domain/payments/locks/lock-release.ts';
 import { exponentialBackOff, lockReleaseBackOff } from '../src/domain/tasks/back-off.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import type { StageRoute } from './stage-route.ts';
@@ -80,7 +83,7 @@ export const route: readonly StageRoute[] = [
     taskType: 'RESIDENT_INCOME_PAYMENT_SUBMIT',
     capDefault: 4,
     claimSizeMax: 1,
-    // For build and publish. The later phases have more attempts (`src/actions/payments/submit-task.ts`).
+    // For build and publish. The later phases have more attempts (`src/actions/payments/orders/submit-task.ts`).
     attemptsMax: 3,
     backOff: exponentialBackOff,
   },

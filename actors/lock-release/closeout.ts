@@ -6,12 +6,12 @@
  * the order is handed over to another person before the new version is published.
  */
 
-import { INVALID_REVISE } from '../../src/domain/payments/payment-submit.ts';
-import { isInvalidRevise } from '../../src/domain/payments/revise.ts';
+import { INVALID_REVISE } from '../../src/domain/payments/orders/payment-submit.ts';
+import { isInvalidRevise } from '../../src/domain/payments/orders/revise.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
 import { SelectionSession } from '../../src/store/entities/selection.ts';
-import { countLocks } from '../../src/store/payments/lock-releases.ts';
-import { cancelOpenPhases } from '../../src/store/payments/submit-batches.ts';
+import { countLocks } from '../../src/store/payments/locks/lock-releases.ts';
+import { cancelOpenPhases } from '../../src/store/payments/orders/submit-batches.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ReleaseContext } from './context.ts';
 

@@ -2,13 +2,13 @@
  * Loads the rows that a release of bill locks works with. It locks the payment order's version, the order and the batch
  * row, in this sequence (LCK-12, ENG-17).
  */
-import { type LockReleaseIdentity, releasedStatuses } from '../../src/domain/payments/lock-release.ts';
+import { type LockReleaseIdentity, releasedStatuses } from '../../src/domain/payments/locks/lock-release.ts';
 import { type CodedText, codedText } from '../../src/domain/tasks/task-error.ts';
 import { type Failure, TaskFailure } from '../../src/errors/errors.ts';
 import { PaymentOrder, PaymentOrderVersion, type SubmitBatch } from '../../src/store/entities/payment.ts';
-import type { ReleaseScope } from '../../src/store/payments/lock-releases.ts';
-import { findSession, type SessionRow } from '../../src/store/payments/sessions.ts';
-import { lockBatch } from '../../src/store/payments/submit-batches.ts';
+import type { ReleaseScope } from '../../src/store/payments/locks/lock-releases.ts';
+import { lockBatch } from '../../src/store/payments/orders/submit-batches.ts';
+import { findSession, type SessionRow } from '../../src/store/payments/selection/sessions.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
 export interface ReleaseContext {

@@ -3,8 +3,8 @@
  * in three places, and each check is sufficient: before the work begins, before each batch, and in the UPDATE itself.
  * This file has the first check, and what is written if a release is refused (LCK-20, LCK-23).
  */
-import { stopsAtPublishBoundary } from '../../src/domain/payments/lock-release.ts';
-import { isCurrentVersion } from '../../src/domain/payments/payment-submit.ts';
+import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
+import { isCurrentVersion } from '../../src/domain/payments/orders/payment-submit.ts';
 import { taskError } from '../../src/domain/tasks/task-error.ts';
 import type { TaskResult } from '../../src/engine/stage-handler.ts';
 import { SelectionSession } from '../../src/store/entities/selection.ts';

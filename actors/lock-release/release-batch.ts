@@ -6,7 +6,7 @@
  * In `releaseNextBatch`, `afterBatch` and `batchSize`, a batch is instead the group of locks that one transaction
  * releases. `scope` says which locks belong to the release, and the cursor is the id of the last one that is done.
  */
-import { stopsAtPublishBoundary } from '../../src/domain/payments/lock-release.ts';
+import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
 import type { SubmitBatch } from '../../src/store/entities/payment.ts';
 import {
@@ -14,7 +14,7 @@ import {
   isRunUnderWay,
   listNextLockIds,
   releaseRange,
-} from '../../src/store/payments/lock-releases.ts';
+} from '../../src/store/payments/locks/lock-releases.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';

@@ -40,22 +40,29 @@ export const router = createBrowserRouter(
         },
         {
           path: 'payment-orders',
-          lazy: async () => ({ Component: (await import('./payments/orders-page.tsx')).OrdersPage }),
+          lazy: async () => ({ Component: (await import('./payments/orders/orders-page.tsx')).OrdersPage }),
         },
         {
           path: 'payment-orders/:orderId',
-          lazy: async () => ({ Component: (await import('./payments/order-page.tsx')).OrderPage }),
+          lazy: async () => ({ Component: (await import('./payments/orders/order-page.tsx')).OrderPage }),
         },
         { path: 'payment-orders/:orderId/results', element: <ToResultsImport /> },
         {
           path: 'payment-sessions',
-          lazy: async () => ({ Component: (await import('./payments/sessions-page.tsx')).SessionsPage }),
+          lazy: async () => ({
+            Component: (await import('./payments/selection/sessions-page.tsx')).SessionsPage,
+          }),
         },
         {
           path: 'payment-sessions/:sessionId',
-          lazy: async () => ({ Component: (await import('./payments/session-page.tsx')).SessionPage }),
+          lazy: async () => ({
+            Component: (await import('./payments/selection/session-page.tsx')).SessionPage,
+          }),
         },
-        { path: 'pay', lazy: async () => ({ Component: (await import('./payments/pay-page.tsx')).PayPage }) },
+        {
+          path: 'pay',
+          lazy: async () => ({ Component: (await import('./payments/selection/pay-page.tsx')).PayPage }),
+        },
         {
           path: 'partners',
           lazy: async () => ({ Component: (await import('./partners/partners-page.tsx')).PartnersPage }),
@@ -85,25 +92,25 @@ export const router = createBrowserRouter(
         {
           path: 'unmatched-results',
           lazy: async () => ({
-            Component: (await import('./payments/unmatched-results-page.tsx')).UnmatchedResultsPage,
+            Component: (await import('./payments/results/unmatched-results-page.tsx')).UnmatchedResultsPage,
           }),
         },
         {
           path: 'earlier-payments',
           lazy: async () => ({
-            Component: (await import('./payments/earlier-payments.tsx')).EarlierPaymentsPage,
+            Component: (await import('./payments/results/earlier-payments.tsx')).EarlierPaymentsPage,
           }),
         },
         {
           path: 'overpayments',
           lazy: async () => ({
-            Component: (await import('./payments/overpayments-page.tsx')).OverpaymentsPage,
+            Component: (await import('./payments/overpayments/overpayments-page.tsx')).OverpaymentsPage,
           }),
         },
         {
           path: 'overpayment-settlements',
           lazy: async () => ({
-            Component: (await import('./payments/overpayments-page.tsx')).SettlementsPage,
+            Component: (await import('./payments/overpayments/overpayments-page.tsx')).SettlementsPage,
           }),
         },
         {
@@ -116,7 +123,9 @@ export const router = createBrowserRouter(
         },
         {
           path: 'double-payment-approvals',
-          lazy: async () => ({ Component: (await import('./payments/approvals-page.tsx')).ApprovalsPage }),
+          lazy: async () => ({
+            Component: (await import('./payments/selection/approvals-page.tsx')).ApprovalsPage,
+          }),
         },
         {
           path: 'station-mappings',

@@ -14,13 +14,13 @@ import {
   type SubmitTaskData,
   submitTaskCode,
   submitTaskKey,
-} from '../../src/domain/payments/payment-submit.ts';
+} from '../../src/domain/payments/orders/payment-submit.ts';
 import { Activation } from '../../src/domain/tasks/task-status.ts';
 import type { Db } from '../../src/store/db.ts';
 import { BillLock, PaymentOrderTable, PaymentOrderVersionTable } from '../../src/store/entities/payment.ts';
 import { SelectionSessionTable } from '../../src/store/entities/selection.ts';
-import { NEW_VERSION } from '../../src/store/payments/payment-orders.ts';
-import { insertSubmitBatches, listBatches } from '../../src/store/payments/submit-batches.ts';
+import { NEW_VERSION } from '../../src/store/payments/orders/payment-orders.ts';
+import { insertSubmitBatches, listBatches } from '../../src/store/payments/orders/submit-batches.ts';
 import { alias, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { findTaskByCode, insertTasksIfAbsent } from '../../src/store/tasks/tasks.ts';

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import type { z } from 'zod';
 import { wordsOf } from '../../src/api/cells.ts';
 import { ROUTES } from '../../src/api/routes.ts';
-import { LOCK_RELEASE_REASONS } from '../../src/domain/payments/lock-release.ts';
+import { LOCK_RELEASE_REASONS } from '../../src/domain/payments/locks/lock-release.ts';
 import { REFUSAL_REASONS } from '../../src/domain/pushes/refusal.ts';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
 import { exportedRoutes, findAnswer } from '../support/declared-routes.ts';

@@ -6,7 +6,7 @@
  */
 import { sharedView } from '../../src/api/imports/import-view.ts';
 import { bulkActionTaskCode, ItemState } from '../../src/domain/bulk/bulk-action.ts';
-import { wholeReleaseKey } from '../../src/domain/payments/lock-release.ts';
+import { wholeReleaseKey } from '../../src/domain/payments/locks/lock-release.ts';
 import { findLastOperation } from '../../src/store/audit/operation-audit.ts';
 import { listOperations } from '../../src/store/audit/operation-lists.ts';
 import { findSubjects } from '../../src/store/audit/subject-names.ts';
@@ -14,10 +14,12 @@ import { listItems, listStartedActions, sumRetriedPlaces } from '../../src/store
 import type { Db } from '../../src/store/db.ts';
 import { listImportRows, listImports, showImport } from '../../src/store/imports/import-lists.ts';
 import { isoInstant } from '../../src/store/instant.ts';
-import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
-import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
-import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
-import { findListedOrder } from '../../src/store/payments/session-and-order-lists.ts';
+import { listOrderBills } from '../../src/store/payments/orders/order-bill-lists.ts';
+import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
+import {
+  listOrderBillsById,
+  listOrderBillsByStation,
+} from '../../src/store/payments/results/named-order-bills.ts';
 import {
   countPartnerBills,
   countSessionLocks,
@@ -25,7 +27,8 @@ import {
   listChosen,
   sumCandidates,
   sumChosen,
-} from '../../src/store/payments/session-bill-lists.ts';
+} from '../../src/store/payments/selection/session-bill-lists.ts';
+import { findListedOrder } from '../../src/store/payments/session-and-order-lists.ts';
 import type { Columns } from '../support/factory.ts';
 import {
   EARLIER,

@@ -19,7 +19,10 @@ import {
 import { searchStations } from '../../src/store/overview/search.ts';
 import { readBillsToCheck } from '../../src/store/overview/today.ts';
 import { findListedPartner, searchPartners } from '../../src/store/partners/partner-lists.ts';
-import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
+import {
+  listOrderBillsById,
+  listOrderBillsByStation,
+} from '../../src/store/payments/results/named-order-bills.ts';
 import { listAnyPushes, loadPushes } from '../../src/store/pushes/push-lists.ts';
 import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
 import { sql } from '../../src/store/statement.ts';

@@ -8,7 +8,7 @@ import { bulkActionTaskCode, ItemState } from '../../src/domain/bulk/bulk-action
 import { mappingImportTaskCode } from '../../src/domain/imports/import-state.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { searchTerms } from '../../src/domain/overview/search-terms.ts';
-import { wholeReleaseKey } from '../../src/domain/payments/lock-release.ts';
+import { wholeReleaseKey } from '../../src/domain/payments/locks/lock-release.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { stationTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -45,7 +45,7 @@ import {
   listChosen,
   sumCandidates,
   sumChosen,
-} from '../../src/store/payments/session-bill-lists.ts';
+} from '../../src/store/payments/selection/session-bill-lists.ts';
 import { countPushes, findPushOwner, listAnyPushes, loadPushes } from '../../src/store/pushes/push-lists.ts';
 import { findMonthOfDifference, getNote, listNotes } from '../../src/store/stations/notes.ts';
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';

@@ -13,16 +13,16 @@ import { listSnapshotsRoute } from '../../src/api/ledger/snapshots.ts';
 import { listMissingStationsRoute } from '../../src/api/overview/missing-stations.ts';
 import { searchRoute } from '../../src/api/overview/search.ts';
 import { listCredentials } from '../../src/api/partners/credentials.ts';
-import { listLockReleasesRoute, listLocksRoute } from '../../src/api/payments/bill-locks.ts';
+import { listLockReleasesRoute, listLocksRoute } from '../../src/api/payments/locks/bill-locks.ts';
 import {
   listCandidatesRoute,
   listChosenRoute,
   showCandidateTotals,
-} from '../../src/api/payments/session-bills.ts';
+} from '../../src/api/payments/selection/session-bills.ts';
 import { listAnyPushesRoute, listPushRowsRoute, showPush } from '../../src/api/pushes/pushes.ts';
 import type { Route } from '../../src/api/route.ts';
 import { listAllTasks } from '../../src/api/tasks/tasks.ts';
-import { liveLockKey } from '../../src/domain/payments/payment-submit.ts';
+import { liveLockKey } from '../../src/domain/payments/orders/payment-submit.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { acquireLeases } from '../../src/engine/leases/lease.ts';
 import { AS, sql } from '../../src/store/statement.ts';

@@ -1,7 +1,7 @@
 /** A finance clerk pays bills in the console: selects and submits them, sees the result, and enters payment results. */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
-import { recordEarlierPayments } from '../../src/actions/payments/earlier-payments.ts';
+import { recordEarlierPayments } from '../../src/actions/payments/results/earlier-payments.ts';
 import { findAccessibilityProblems } from '../support/accessibility.ts';
 import type { AskOrThrow } from '../support/answer-types.ts';
 import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../support/console-world.ts';

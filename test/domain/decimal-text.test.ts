@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { platformBillsBody } from '../../src/api/ledger/platform-bills.ts';
 import { tolerance } from '../../src/api/partners/partners.ts';
-import { paymentResultsBody } from '../../src/api/payments/order-results.ts';
+import { paymentResultsBody } from '../../src/api/payments/results/order-results.ts';
 import {
   AMOUNT_PATTERN,
   centsText,

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { bulkActionTaskCode, ItemState, itemStateName } from '../../src/domain/bulk/bulk-action.ts';
 import { mappingImportTaskCode } from '../../src/domain/imports/import-state.ts';
-import { submitTaskCode } from '../../src/domain/payments/payment-submit.ts';
+import { submitTaskCode } from '../../src/domain/payments/orders/payment-submit.ts';
 import { FUNNEL_STAGES, funnelStageNumber, Place, placeName } from '../../src/domain/pushes/place.ts';
 import { sessionCleanupCode, snapshotTaskCode, stationTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus, taskStatusName } from '../../src/domain/tasks/task-status.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { monthSpellings } from '../../src/domain/month.ts';
 import { BILL_PARTS, billsOfPart } from '../../src/domain/overview/today.ts';
-import { ORDER_STATES, orderStateOf } from '../../src/domain/payments/payment-submit.ts';
+import { ORDER_STATES, orderStateOf } from '../../src/domain/payments/orders/payment-submit.ts';
 import { fieldWord, refusalForClerks, withFieldWords } from '../../src/domain/pushes/pushed-field-words.ts';
 import { needsErrorText } from '../../src/domain/pushes/reason-words.ts';
 import { wordsIn } from '../../src/domain/words.ts';

@@ -8,7 +8,7 @@ import { loadExample } from '../../examples/demo/load-example.ts';
 import { EXAMPLES_FOLDER } from '../../examples/demo/seeds.ts';
 import { checkAtOnce } from '../../src/actions/imports/import-at-once.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
-import { cancelPaymentSession } from '../../src/actions/payments/cancel-session.ts';
+import { cancelPaymentSession } from '../../src/actions/payments/selection/cancel-session.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';

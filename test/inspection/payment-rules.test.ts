@@ -5,12 +5,12 @@
  */
 
 import { expect } from 'chai';
-import { submitTaskCode } from '../../src/domain/payments/payment-submit.ts';
+import { submitTaskCode } from '../../src/domain/payments/orders/payment-submit.ts';
 import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { UnmatchedResult } from '../../src/store/entities/unmatched-result.ts';
-import { insertWithdrawal } from '../../src/store/payments/sent-orders.ts';
+import { insertWithdrawal } from '../../src/store/payments/lists/sent-orders.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { TaskColumns } from '../support/engine.ts';

@@ -11,7 +11,7 @@
 
 import { expect } from 'chai';
 import { importActor } from '../../actors/import.ts';
-import { type SubmitPhase, submitTaskCode } from '../../src/domain/payments/payment-submit.ts';
+import { type SubmitPhase, submitTaskCode } from '../../src/domain/payments/orders/payment-submit.ts';
 import { STAGES, type StageName } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';

@@ -14,15 +14,18 @@
 import { expect } from 'chai';
 import { noSuchPartner } from '../../src/actions/ledger/refusals.ts';
 import { noSuchOrder, noSuchSession, orderNotOpen } from '../../src/actions/payments/refusals.ts';
-import { listCandidatesRoute, showCandidateTotals } from '../../src/api/payments/session-bills.ts';
+import { listCandidatesRoute, showCandidateTotals } from '../../src/api/payments/selection/session-bills.ts';
 import type { Db } from '../../src/store/db.ts';
 import { listHoldersOfStations } from '../../src/store/ledger/holders.ts';
 import { listPlatformChangesDue } from '../../src/store/ledger/platform-changes.ts';
-import { listHeldBackBills } from '../../src/store/payments/double-payment-lists.ts';
-import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
-import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
-import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
-import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
+import { listOrderBills } from '../../src/store/payments/orders/order-bill-lists.ts';
+import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
+import type { OrderRow } from '../../src/store/payments/orders/payment-orders.ts';
+import {
+  listOrderBillsById,
+  listOrderBillsByStation,
+} from '../../src/store/payments/results/named-order-bills.ts';
+import { listHeldBackBills } from '../../src/store/payments/selection/double-payment-lists.ts';
 import {
   findListedOrder,
   findListedSession,

@@ -6,16 +6,16 @@
  * bill of 100.00 with a RESERVED lock.
  */
 import { expect } from 'chai';
-import { createPhaseTask } from '../../src/actions/payments/submit-task.ts';
-import { takeAuditResult } from '../../src/actions/payments/take-audit-result.ts';
-import { takePaymentResults } from '../../src/actions/payments/take-payment-results.ts';
-import { voidOrder } from '../../src/actions/payments/void-order.ts';
-import type { PaymentResult } from '../../src/domain/payments/payment-result.ts';
-import { SUBMIT_PHASES } from '../../src/domain/payments/payment-submit.ts';
-import { listOrderBills } from '../../src/store/payments/order-bill-lists.ts';
-import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
-import { findVersion } from '../../src/store/payments/payment-orders.ts';
-import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
+import { createPhaseTask } from '../../src/actions/payments/orders/submit-task.ts';
+import { takeAuditResult } from '../../src/actions/payments/orders/take-audit-result.ts';
+import { voidOrder } from '../../src/actions/payments/orders/void-order.ts';
+import { takePaymentResults } from '../../src/actions/payments/results/take-payment-results.ts';
+import { SUBMIT_PHASES } from '../../src/domain/payments/orders/payment-submit.ts';
+import type { PaymentResult } from '../../src/domain/payments/results/payment-result.ts';
+import { listOrderBills } from '../../src/store/payments/orders/order-bill-lists.ts';
+import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
+import { findVersion } from '../../src/store/payments/orders/payment-orders.ts';
+import { cancelOpenPhases, listBatches } from '../../src/store/payments/orders/submit-batches.ts';
 import { type Statement, sql } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { type Columns, changeRow, insertRow, insertRows } from '../support/factory.ts';

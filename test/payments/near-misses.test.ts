@@ -5,14 +5,14 @@
  */
 
 import { expect } from 'chai';
+import { requireApproved, requireSecondPerson } from '../../src/actions/payments/orders/second-person.ts';
 import {
   findAnswers,
   type IncomingEvent,
   requirePublishedVersion,
   storeAnswers,
-} from '../../src/actions/payments/events.ts';
-import { findWorkUnderWay } from '../../src/actions/payments/find-work-under-way.ts';
-import { requireApproved, requireSecondPerson } from '../../src/actions/payments/second-person.ts';
+} from '../../src/actions/payments/results/events.ts';
+import { findWorkUnderWay } from '../../src/actions/payments/selection/find-work-under-way.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { RefusedError } from '../../src/errors/errors.ts';
@@ -24,24 +24,24 @@ import {
 } from '../../src/store/ledger/platform-bills.ts';
 import { refreshExistingSnapshots } from '../../src/store/ledger/snapshots.ts';
 import { listVerifiableBills, writeVerdicts } from '../../src/store/ledger/verifications.ts';
-import { listLocksOf } from '../../src/store/payments/bill-locks.ts';
-import {
-  findBillToApprove,
-  isHeldOrPaid,
-  markApprovalsUsed,
-} from '../../src/store/payments/double-payments.ts';
-import { listHeldOrderBills } from '../../src/store/payments/lock-activation.ts';
-import { readOrderFigures } from '../../src/store/payments/order-figures.ts';
+import { listLocksOf } from '../../src/store/payments/locks/bill-locks.ts';
+import { listHeldOrderBills } from '../../src/store/payments/locks/lock-activation.ts';
+import { readAuditEvidence, readPaymentEvidence } from '../../src/store/payments/locks/release-evidence.ts';
+import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
+import { findOrder, findVersion } from '../../src/store/payments/orders/payment-orders.ts';
+import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/orders/reservations.ts';
 import {
   hasAnyPayment,
   listDifferencesOfBills,
   listExcludedOrderBills,
   listLockedOrderBills,
   sumPaidByOrderBill,
-} from '../../src/store/payments/payment-facts.ts';
-import { findOrder, findVersion } from '../../src/store/payments/payment-orders.ts';
-import { readAuditEvidence, readPaymentEvidence } from '../../src/store/payments/release-evidence.ts';
-import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/reservations.ts';
+} from '../../src/store/payments/results/payment-facts.ts';
+import {
+  findBillToApprove,
+  isHeldOrPaid,
+  markApprovalsUsed,
+} from '../../src/store/payments/selection/double-payments.ts';
 import {
   clearSelection,
   countSelection,
@@ -52,7 +52,7 @@ import {
   selectFiltered,
   selectHeld,
   selectNamed,
-} from '../../src/store/payments/session-bills.ts';
+} from '../../src/store/payments/selection/session-bills.ts';
 import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import { pick, type Statement, sql } from '../../src/store/statement.ts';
 import { hasPlatformBills, listBillsOfStations } from '../../src/store/stations/station-mapping-changes.ts';

@@ -18,7 +18,7 @@ import {
   takesSelection,
   VERSION_STATUSES,
   type VersionStatus,
-} from '../../src/domain/payments/payment-submit.ts';
+} from '../../src/domain/payments/orders/payment-submit.ts';
 import { sameText } from '../../src/domain/text.ts';
 import { PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import { SelectionSession } from '../../src/store/entities/selection.ts';

@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import type { PaymentLockCheck } from '../../src/actions/pushes/accept/payment-lock-check.ts';
 import { askForLocks, withErrorReporting } from '../../src/actions/pushes/accept/payment-lock-check.ts';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
-import { listLocksOf } from '../../src/store/payments/bill-locks.ts';
+import { listLocksOf } from '../../src/store/payments/locks/bill-locks.ts';
 import { sql } from '../../src/store/statement.ts';
 import { delaysOf } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';

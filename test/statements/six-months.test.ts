@@ -4,7 +4,7 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { recordEarlierPayments } from '../../src/actions/payments/earlier-payments.ts';
+import { recordEarlierPayments } from '../../src/actions/payments/results/earlier-payments.ts';
 import { closePastMonths } from '../../src/actions/statements/close-months.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { BALANCES, FIGURES, figuresFrom } from '../../src/domain/statements/figures.ts';
@@ -12,7 +12,7 @@ import { StatementEntry, StatementPeriod } from '../../src/store/entities/monthl
 import { Migration20261228Statements } from '../../src/store/migrations/20261228-statements.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { advancePeriod } from '../../src/store/statements/period.ts';
-import { yuanOf } from '../payments/bank-model.ts';
+import { yuanOf } from '../payments/results/bank-model.ts';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
 import { type MadePartner, makeMapping } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';

@@ -3,7 +3,7 @@
  * difference between two states.
  */
 import { FIGURES, type Figure, figuresFrom } from '../../src/domain/statements/figures.ts';
-import { yuanOf } from '../payments/bank-model.ts';
+import { yuanOf } from '../payments/results/bank-model.ts';
 import type { MadeMapping } from '../support/factory.ts';
 
 export interface Station {

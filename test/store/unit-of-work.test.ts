@@ -8,7 +8,7 @@
 import { expect } from 'chai';
 import { PaymentOrder } from '../../src/store/entities/payment.ts';
 import { SelectionSession } from '../../src/store/entities/selection.ts';
-import { lockOrder } from '../../src/store/payments/payment-orders.ts';
+import { lockOrder } from '../../src/store/payments/orders/payment-orders.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';

@@ -1,5 +1,5 @@
 /** Records and reverses earlier payments without a file. */
-import { recordEarlierPayments } from '../../src/actions/payments/earlier-payments.ts';
+import { recordEarlierPayments } from '../../src/actions/payments/results/earlier-payments.ts';
 import { ask, type Payments, type PushedBill } from './payments.ts';
 
 type Month = Pick<PushedBill, 'partnerStationNo' | 'platformStationId' | 'billYearMonth'>;

@@ -3,7 +3,7 @@
  * unique within a run, so that tests do not share rows by accident.
  */
 import { createHash } from 'node:crypto';
-import { submitTaskCode } from '../../src/domain/payments/payment-submit.ts';
+import { submitTaskCode } from '../../src/domain/payments/orders/payment-submit.ts';
 import { Activation } from '../../src/domain/tasks/task-status.ts';
 import type { Db } from '../../src/store/db.ts';
 import { recalculateAccounts } from '../../src/store/ledger/projections.ts';

@@ -5,12 +5,12 @@ import { sessionCleanupActor } from '../../actors/session-cleanup.ts';
 import {
   acceptLockRelease,
   type LockReleaseRequest,
-} from '../../src/actions/payments/accept-lock-release.ts';
+} from '../../src/actions/payments/locks/accept-lock-release.ts';
 import {
   type LockReleaseReason,
   lockReleaseCode,
   lockReleaseKey,
-} from '../../src/domain/payments/lock-release.ts';
+} from '../../src/domain/payments/locks/lock-release.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { type TurnOutcome, takeTurn } from '../../src/engine/take-turn.ts';

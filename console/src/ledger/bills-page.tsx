@@ -17,7 +17,7 @@ import { NoteCell } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
-import { HolderText } from '../payments/holder-text.tsx';
+import { HolderText } from '../payments/locks/holder-text.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';

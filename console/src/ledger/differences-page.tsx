@@ -16,7 +16,7 @@ import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
-import { HolderText } from '../payments/holder-text.tsx';
+import { HolderText } from '../payments/locks/holder-text.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';

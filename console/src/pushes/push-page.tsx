@@ -28,7 +28,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
-import { HolderText } from '../payments/holder-text.tsx';
+import { HolderText } from '../payments/locks/holder-text.tsx';
 import { Pauses } from '../tasks/pause-notice.tsx';
 import type { Place } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';

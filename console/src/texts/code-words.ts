@@ -20,7 +20,7 @@ import {
   MISMATCH_WORDS,
   RESULT_OUTCOME_WORDS,
   UNMATCHED_STATUS_WORDS,
-} from '../../../src/domain/payments/unmatched-result-words.ts';
+} from '../../../src/domain/payments/results/unmatched-result-words.ts';
 import {
   ACTOR_WORDS,
   PLACE_WORDS,

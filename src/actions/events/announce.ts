@@ -3,13 +3,13 @@
  * do not wait for each other. `jobs/publish-events.ts` then puts them in order.
  */
 import { COMPANY_FEED } from '../../domain/events/event.ts';
-import { isRestEvent, type PaymentResult } from '../../domain/payments/payment-result.ts';
+import { isRestEvent, type PaymentResult } from '../../domain/payments/results/payment-result.ts';
 import type { Completion } from '../../domain/pushes/completion.ts';
 import type { Db } from '../../store/db.ts';
 import { insertEvent } from '../../store/events/events.ts';
 import { insertReturnReasons, saveRejectionReasons } from '../../store/events/partner-reasons.ts';
-import type { NewFailure, NewPayment } from '../../store/payments/payment-facts.ts';
-import type { OrderRow } from '../../store/payments/payment-orders.ts';
+import type { OrderRow } from '../../store/payments/orders/payment-orders.ts';
+import type { NewFailure, NewPayment } from '../../store/payments/results/payment-facts.ts';
 import { findPartnerOfPush } from '../../store/pushes/pushes.ts';
 
 export async function announceCompletion(

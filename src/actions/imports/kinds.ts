@@ -1,7 +1,7 @@
 /** The kinds of import. Each stands with its subject. */
 import type { ImportKindName } from '../../domain/imports/import.ts';
-import { earlierPaymentsKind } from '../payments/earlier-payments-import.ts';
-import { resultsImport } from '../payments/results-import.ts';
+import { earlierPaymentsKind } from '../payments/results/earlier-payments-import.ts';
+import { resultsImport } from '../payments/results/results-import.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { mappingsKind } from '../stations/import-mappings.ts';
 import { ownBillsKind } from '../stations/import-own-bills.ts';

@@ -20,7 +20,7 @@ import {
   type NamedStation,
   type StoredPlatformBill,
 } from '../../store/ledger/platform-bills.ts';
-import { listLocksOf } from '../../store/payments/bill-locks.ts';
+import { listLocksOf } from '../../store/payments/locks/bill-locks.ts';
 
 /** The requested change of one bill, with its JSON pointer in the request body. */
 export type RequestWithPointer = PlatformBillRequest & { readonly pointer: string };

@@ -3,7 +3,7 @@
  * bills' accounts (DEC-8).
  */
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
-import type { DifferenceOfBill } from '../../store/payments/payment-facts.ts';
+import type { DifferenceOfBill } from '../../store/payments/results/payment-facts.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { announceRejections } from '../events/announce.ts';
 import { refreshAccounts } from './refresh-accounts.ts';

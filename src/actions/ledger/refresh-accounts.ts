@@ -23,7 +23,7 @@ import { acceptTasks } from '../../engine/accept-tasks.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { listPlatformAccounts, type PlatformAccountId } from '../../store/ledger/difference-inputs.ts';
 import { listPartnerAccountsOfStations } from '../../store/ledger/partner-walk.ts';
-import type { DifferenceOfBill } from '../../store/payments/payment-facts.ts';
+import type { DifferenceOfBill } from '../../store/payments/results/payment-facts.ts';
 import type { TaskSeed } from '../../store/tasks/tasks.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { tryRefreshAtOnce } from './refresh-at-once.ts';

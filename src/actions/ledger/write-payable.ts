@@ -13,7 +13,7 @@ import {
   type WrittenProjections,
   writeProjections,
 } from '../../store/ledger/projections.ts';
-import { listPaidAmounts, monthOfDifference } from '../../store/payments/paid-amounts.ts';
+import { listPaidAmounts, monthOfDifference } from '../../store/payments/results/paid-amounts.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { bookBillsAtEnd } from '../statements/book-bills.ts';
 import { makePreRentChecks, type PreRentChecks } from './make-pre-rent-checks.ts';

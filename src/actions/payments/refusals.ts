@@ -1,7 +1,7 @@
 /** Refusals that several payment operations share. An id from a request may have any length, so it is shortened. */
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
-import type { OrderRow } from '../../store/payments/payment-orders.ts';
+import type { OrderRow } from '../../store/payments/orders/payment-orders.ts';
 
 /** Refuses a request that conflicts with the present state. @param members further fields of the answer */
 export function refuse(code: string, detail: Text, members: Record<string, unknown> = {}): RefusedError {

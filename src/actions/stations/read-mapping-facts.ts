@@ -6,7 +6,7 @@ import { isMoving, type MappingFacts, type OtherMapping } from '../../domain/sta
 import { reachesBeyond } from '../../domain/stations/mapping-period.ts';
 import type { MappingFields } from '../../domain/stations/station-mapping.ts';
 import type { Db } from '../../store/db.ts';
-import { listMonthsPaidEarlier } from '../../store/payments/earlier-payments.ts';
+import { listMonthsPaidEarlier } from '../../store/payments/results/earlier-payments.ts';
 import { listRowsInProgress, listUnfinishedPushes } from '../../store/pushes/work-under-way.ts';
 import {
   hasPlatformBills,

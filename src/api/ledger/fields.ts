@@ -12,7 +12,7 @@ import { z } from 'zod';
 import { DIFFERENCE_STATUSES } from '../../domain/ledger/difference.ts';
 import { PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
 import { REJECTERS, VERIFICATIONS } from '../../domain/ledger/verification.ts';
-import { LOCK_STATUSES } from '../../domain/payments/lock-status.ts';
+import { LOCK_STATUSES } from '../../domain/payments/locks/lock-status.ts';
 import { id, instant, money, namedSchema, text } from '../fields.ts';
 import { amountColumn, type Column, column } from '../headings.ts';
 

@@ -1,5 +1,5 @@
 /** The routes for bills, accounts, snapshots and bill locks. */
-import { listLockReleasesRoute, listLocksRoute, releaseLocksRoute } from '../payments/bill-locks.ts';
+import { listLockReleasesRoute, listLocksRoute, releaseLocksRoute } from '../payments/locks/bill-locks.ts';
 import { fullRefreshRoute, listAccountsRoute } from './accounts.ts';
 import { listDifferencesRoute } from './differences.ts';
 import { listPartnerBillsRoute, verificationTotalsRoute, verifyBillsRoute } from './partner-bills.ts';

@@ -12,7 +12,7 @@ import {
   paymentStatus,
   verification,
 } from '../ledger/fields.ts';
-import { earlierPayment } from '../payments/earlier-payments.ts';
+import { earlierPayment } from '../payments/results/earlier-payments.ts';
 import { actor } from '../pushes/pushes.ts';
 
 /** The console chooses a sentence by `code` and fills in the `parameters`: "120.00 was paid on 12 November". */

@@ -31,9 +31,9 @@ import type { Db } from '../../store/db.ts';
 import { listLatestResults } from '../../store/inspection/inspections.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
 import { listNamedPartners, readOpenMatters } from '../../store/overview/today.ts';
-import { ALL_OVERPAYMENTS, sumOverpayments } from '../../store/payments/overpayments.ts';
-import { sumPendingSettlements } from '../../store/payments/settlements.ts';
-import { sumOpenResults } from '../../store/payments/unmatched-results.ts';
+import { ALL_OVERPAYMENTS, sumOverpayments } from '../../store/payments/overpayments/overpayments.ts';
+import { sumPendingSettlements } from '../../store/payments/overpayments/settlements.ts';
+import { sumOpenResults } from '../../store/payments/results/unmatched-results.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
   billsAndAmount,

@@ -15,7 +15,7 @@ import {
   VERIFICATION_WORDS,
 } from '../ledger/bill-words.ts';
 import { isMonth } from '../month.ts';
-import { OFFSET_WARNING_WORDS, SETTLEMENT_KIND_WORDS } from '../payments/overpayment-words.ts';
+import { OFFSET_WARNING_WORDS, SETTLEMENT_KIND_WORDS } from '../payments/overpayments/overpayment-words.ts';
 import {
   APPROVAL_STATUS_WORDS,
   AUDIT_STATUS_WORDS,

@@ -1,8 +1,8 @@
 /** Words for the states of a bill: comparison, verification, payment and lock, and how far its rent has come. */
 
 import type { ReceivedPart } from '../overview/today.ts';
-import type { LockReleaseReason } from '../payments/lock-release.ts';
-import type { LockStatus } from '../payments/lock-status.ts';
+import type { LockReleaseReason } from '../payments/locks/lock-release.ts';
+import type { LockStatus } from '../payments/locks/lock-status.ts';
 import type { Words } from '../words.ts';
 import type { DifferenceStatus, Side } from './difference.ts';
 import type { PaymentStatus } from './payment-status.ts';

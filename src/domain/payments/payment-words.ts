@@ -2,10 +2,16 @@
 
 import type { PaymentFlow } from '../partners/partner.ts';
 import type { Words } from '../words.ts';
-import type { EarlierPaymentStatus } from './earlier-payment.ts';
-import type { PaymentOutcome } from './payment-result.ts';
-import type { AuditStatus, OrderState, OrderStatus, SessionStatus, VersionStatus } from './payment-submit.ts';
-import type { ApprovalStatus, ReasonAgainst } from './reservation.ts';
+import type {
+  AuditStatus,
+  OrderState,
+  OrderStatus,
+  SessionStatus,
+  VersionStatus,
+} from './orders/payment-submit.ts';
+import type { EarlierPaymentStatus } from './results/earlier-payment.ts';
+import type { PaymentOutcome } from './results/payment-result.ts';
+import type { ApprovalStatus, ReasonAgainst } from './selection/reservation.ts';
 
 export const SESSION_STATUS_WORDS: Words<SessionStatus> = {
   SELECTING: { en: 'Selecting', zh: '选单中' },

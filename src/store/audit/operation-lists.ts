@@ -5,7 +5,7 @@
 
 import { actionsOn, type SubjectKind } from '../../domain/audit/operation-subject.ts';
 import type { OperationAction } from '../../domain/audit/operation-words.ts';
-import { wholeReleaseKey } from '../../domain/payments/lock-release.ts';
+import { wholeReleaseKey } from '../../domain/payments/locks/lock-release.ts';
 import type { Db } from '../db.ts';
 import { OperationAudit } from '../entities/engine.ts';
 import { PaymentOrderVersionTable } from '../entities/payment.ts';

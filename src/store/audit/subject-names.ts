@@ -7,7 +7,7 @@
 
 import { type SubjectKind, subjectKind } from '../../domain/audit/operation-subject.ts';
 import { ID_PATTERN } from '../../domain/ids.ts';
-import { versionOfReleaseKey } from '../../domain/payments/lock-release.ts';
+import { versionOfReleaseKey } from '../../domain/payments/locks/lock-release.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';

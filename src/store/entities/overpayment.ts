@@ -1,6 +1,10 @@
 /** Settlements of overpayments. They are written under the guard of their platform station (OVP-2). */
 import { defineEntity } from '@mikro-orm/core';
-import type { OffsetWarning, SettlementKind, SettlementStatus } from '../../domain/payments/overpayment.ts';
+import type {
+  OffsetWarning,
+  SettlementKind,
+  SettlementStatus,
+} from '../../domain/payments/overpayments/overpayment.ts';
 import { createdAt, id, instant, json, money, month, text } from './columns.ts';
 
 /** A clerk's request and a second person's decision. Only its entries count in amounts. */

@@ -9,7 +9,7 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
-import type { LockStatus } from '../../domain/payments/lock-status.ts';
+import type { LockStatus } from '../../domain/payments/locks/lock-status.ts';
 import {
   type AuditDecision,
   type AuditStatus,
@@ -21,7 +21,7 @@ import {
   type OrderStatus,
   type UnpublishedStatus,
   type VersionStatus,
-} from '../../domain/payments/payment-submit.ts';
+} from '../../domain/payments/orders/payment-submit.ts';
 import { type CodedText, storedError, type TaskError } from '../../domain/tasks/task-error.ts';
 import { sameText } from '../../domain/text.ts';
 import { assert } from '../../errors/errors.ts';

@@ -9,7 +9,7 @@ import {
   type SessionMode,
   type SessionStatus,
   takesSelection,
-} from '../../domain/payments/payment-submit.ts';
+} from '../../domain/payments/orders/payment-submit.ts';
 import { assert } from '../../errors/errors.ts';
 import { createdAt, flag, id, instant, month, stateVersion, text } from './columns.ts';
 import type { PaymentOrderVersion } from './payment.ts';

@@ -1,5 +1,9 @@
 import { defineEntity } from '@mikro-orm/core';
-import type { Mismatch, ResultOutcome, UnmatchedStatus } from '../../domain/payments/unmatched-result.ts';
+import type {
+  Mismatch,
+  ResultOutcome,
+  UnmatchedStatus,
+} from '../../domain/payments/results/unmatched-result.ts';
 import { createdAt, digest, id, instant, money, month, text } from './columns.ts';
 
 /** A payment result that did not fit the books. While it is open, its station's month is not paid (RES-1, RES-3). */

@@ -3,7 +3,7 @@
  * own bills, no note and no internal reason.
  */
 import type { Verification } from '../../domain/ledger/verification.ts';
-import { REST_EVENT } from '../../domain/payments/payment-result.ts';
+import { REST_EVENT } from '../../domain/payments/results/payment-result.ts';
 import type { Db } from '../db.ts';
 import { RejectionReason, ReturnReason } from '../entities/event.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -14,7 +14,7 @@ import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { isValidFor, paidForMonth } from '../payments/paid-amounts.ts';
+import { isValidFor, paidForMonth } from '../payments/results/paid-amounts.ts';
 import { AS, alias, outerAlias, pick, picked, type Statement, sql } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');

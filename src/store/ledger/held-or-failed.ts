@@ -7,7 +7,7 @@
  */
 import { BillLock } from '../entities/payment.ts';
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
-import { isLive } from '../payments/bill-locks.ts';
+import { isLive } from '../payments/locks/bill-locks.ts';
 import { alias, type Statement, sql } from '../statement.ts';
 
 const l = alias(BillLock, 'live_lock');

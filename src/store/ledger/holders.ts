@@ -9,7 +9,7 @@ import type { Db } from '../db.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { isoInstant } from '../instant.ts';
-import { isLive } from '../payments/bill-locks.ts';
+import { isLive } from '../payments/locks/bill-locks.ts';
 import { alias, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
 const lock = outerAlias(BillLock, 'holding_lock');

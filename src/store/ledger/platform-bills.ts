@@ -10,7 +10,7 @@ import { BILL_AMOUNTS } from '../../domain/money.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
-import type { StationMonth } from '../payments/bill-locks.ts';
+import type { StationMonth } from '../payments/locks/bill-locks.ts';
 import { alias, type Column, insertInto, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { hasBillsOfMonths } from './billed-months.ts';
 

@@ -10,7 +10,7 @@
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import type { StationMonth } from '../payments/bill-locks.ts';
+import type { StationMonth } from '../payments/locks/bill-locks.ts';
 import { AS, alias, type Statement, sql } from '../statement.ts';
 import { UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 

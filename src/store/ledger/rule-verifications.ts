@@ -3,7 +3,7 @@ import type { Db } from '../db.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
-import { ASKED, askedMonths, type PartnerMonth, paidToOthers } from '../payments/paid-amounts.ts';
+import { ASKED, askedMonths, type PartnerMonth, paidToOthers } from '../payments/results/paid-amounts.ts';
 import { alias, pick, sql } from '../statement.ts';
 
 const bill = alias(PartnerBill, 'b');

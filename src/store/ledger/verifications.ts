@@ -12,7 +12,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
-import { isLive } from '../payments/bill-locks.ts';
+import { isLive } from '../payments/locks/bill-locks.ts';
 import { AS, alias, assign, outerAlias, pick, type RowOf, sql, valueById } from '../statement.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';

@@ -18,9 +18,9 @@ import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
 import { itsPartnerHousehold, joinByStationNo, stationNames } from '../lists/names.ts';
-import { isLive } from '../payments/bill-locks.ts';
-import { listEarlierPaymentsOfStation } from '../payments/earlier-payments.ts';
-import { listOpenResultsOfStation } from '../payments/unmatched-result-lists.ts';
+import { isLive } from '../payments/locks/bill-locks.ts';
+import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
+import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 
 /** If there are more pushes, only the newest are shown. */

@@ -16,7 +16,7 @@ import { PaymentFailure } from '../entities/payment-result.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { SelectionSessionTable } from '../entities/selection.ts';
 import { hasFailedPayment, isHeld } from '../ledger/held-or-failed.ts';
-import { isLive } from '../payments/bill-locks.ts';
+import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
 import { AS, alias, narrowed, pick, picked, sql } from '../statement.ts';

@@ -9,7 +9,7 @@ import { SelectionSessionBill } from '../entities/selection.ts';
 import { DIFFERENCE_AMOUNTS } from '../ledger/difference-of-bill.ts';
 import { VERIFIER, type VerifiedDespite, verifiedDespiteById } from '../ledger/differing-verifications.ts';
 import { AS, alias, columnNames, outerAlias, pick, sql, tableName } from '../statement.ts';
-import { snapshot } from './selectable-bills.ts';
+import { snapshot } from './selection/selectable-bills.ts';
 
 const difference = alias(IncomeDifference, 'its_difference');
 const kept = alias(DifferingOrderBill, 'differing');

@@ -6,7 +6,7 @@
  * With a filter by stations, the search begins with the subquery `of_stations`, which has the ids that concern them.
  * `outerAlias` (a table of a LEFT JOIN) and `narrowed` (a more exact type) only inform the compiler.
  */
-import type { VersionStatus } from '../../domain/payments/payment-submit.ts';
+import type { VersionStatus } from '../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../db.ts';
 import {
   AuditPlanTable,
@@ -31,7 +31,7 @@ export interface PaymentFilter {
   readonly stationSelection: string | null;
 }
 
-import { hasCompany } from './order-companies.ts';
+import { hasCompany } from './orders/order-companies.ts';
 
 const session = alias(SelectionSessionTable, 's');
 const order = alias(PaymentOrderTable, 'o');

@@ -11,7 +11,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { isLive } from '../payments/bill-locks.ts';
+import { isLive } from '../payments/locks/bill-locks.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import { AS, alias, type Columns, type Picked, pick, type Statement, sql } from '../statement.ts';
 

@@ -14,7 +14,7 @@ import { PartnerBill } from '../entities/income.ts';
 import { StatementEntry } from '../entities/monthly-statement.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { PaymentFact } from '../entities/payment-result.ts';
-import { isTakenBack, paidEarlier, writtenOffForMonth } from '../payments/paid-amounts.ts';
+import { isTakenBack, paidEarlier, writtenOffForMonth } from '../payments/results/paid-amounts.ts';
 import {
   AS,
   alias,

@@ -9,8 +9,8 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { EARLIER_PAYMENTS_BY_STATION } from '../../../store/inspection/scan-keys.ts';
 import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
-import { isLive } from '../../../store/payments/bill-locks.ts';
-import { settledForMonth } from '../../../store/payments/paid-amounts.ts';
+import { isLive } from '../../../store/payments/locks/bill-locks.ts';
+import { settledForMonth } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 

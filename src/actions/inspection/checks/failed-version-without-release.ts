@@ -2,15 +2,15 @@
  * Inspection rule. A version of a payment order that failed or was cancelled must have a task that releases its bill
  * locks. The status of that task does not matter here; `lock-without-submit.ts` finds the locks that remain.
  */
-import { LOCK_RELEASE_REASONS, wholeReleaseKey } from '../../../domain/payments/lock-release.ts';
-import { GIVEN_UP_STATUSES } from '../../../domain/payments/payment-submit.ts';
+import { LOCK_RELEASE_REASONS, wholeReleaseKey } from '../../../domain/payments/locks/lock-release.ts';
+import { GIVEN_UP_STATUSES } from '../../../domain/payments/orders/payment-submit.ts';
 import { Task } from '../../../store/entities/engine.ts';
 import { BillLock, PaymentOrderVersionTable } from '../../../store/entities/payment.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { ORDER_VERSIONS } from '../../../store/inspection/scan-keys.ts';
-import { isLive } from '../../../store/payments/bill-locks.ts';
+import { isLive } from '../../../store/payments/locks/bill-locks.ts';
 import { alias, pick, sql } from '../../../store/statement.ts';
 import { textInSql } from '../../../store/text-in-sql.ts';
 import type { InvariantRule } from '../rule.ts';

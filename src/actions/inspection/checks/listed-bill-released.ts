@@ -1,5 +1,5 @@
 /** Inspection rule. A bill on a payment list stays locked until it has a result or the list is withdrawn (LST-3). */
-import { PAYMENT_REASONS } from '../../../domain/payments/payment-result.ts';
+import { PAYMENT_REASONS } from '../../../domain/payments/results/payment-result.ts';
 import { BillLock } from '../../../store/entities/payment.ts';
 import { PaymentListLine, PaymentListWithdrawal } from '../../../store/entities/payment-list.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';

@@ -10,7 +10,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { ORDER_BILLS_BY_STATION } from '../../../store/inspection/scan-keys.ts';
-import { isValidFor } from '../../../store/payments/paid-amounts.ts';
+import { isValidFor } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, type Columns, pick, picked, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 

@@ -19,7 +19,11 @@ import {
   SETTLEMENT_ENTRIES_BY_STATION,
 } from '../../../store/inspection/scan-keys.ts';
 import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
-import { isValidFor, paidForMonth, writtenOffForMonth } from '../../../store/payments/paid-amounts.ts';
+import {
+  isValidFor,
+  paidForMonth,
+  writtenOffForMonth,
+} from '../../../store/payments/results/paid-amounts.ts';
 import { alias, pick, picked, type Statement, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 

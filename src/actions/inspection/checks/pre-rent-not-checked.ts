@@ -15,7 +15,7 @@ import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts'
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { IS_CHECK_OUTDATED, OWN_REFRESH_OVER } from '../../../store/ledger/unchecked-bills.ts';
-import { isLive } from '../../../store/payments/bill-locks.ts';
+import { isLive } from '../../../store/payments/locks/bill-locks.ts';
 import { alias, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 

@@ -2,7 +2,7 @@
  * Inspection rule. The locks of a published payment order are released when its bills are settled or leave the order. A
  * release with the reason of a failed submit has freed bills that are still being paid.
  */
-import { LOCK_RELEASE_REASONS, stopsAtPublishBoundary } from '../../../domain/payments/lock-release.ts';
+import { LOCK_RELEASE_REASONS, stopsAtPublishBoundary } from '../../../domain/payments/locks/lock-release.ts';
 import { BillLock, PaymentOrderVersionTable } from '../../../store/entities/payment.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';

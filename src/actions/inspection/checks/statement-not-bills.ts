@@ -10,7 +10,7 @@ import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts'
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
-import { paidForMonth, writtenOffForMonth } from '../../../store/payments/paid-amounts.ts';
+import { paidForMonth, writtenOffForMonth } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, joined, type Statement, sql } from '../../../store/statement.ts';
 import { hasBalance } from '../../../store/statements/entries.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';

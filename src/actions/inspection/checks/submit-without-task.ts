@@ -6,7 +6,7 @@ import {
   ENDED_BATCH_STATUSES,
   PHASES_AFTER_PUBLISH,
   submitTaskCode,
-} from '../../../domain/payments/payment-submit.ts';
+} from '../../../domain/payments/orders/payment-submit.ts';
 import { TaskStatus } from '../../../domain/tasks/task-status.ts';
 import { Task } from '../../../store/entities/engine.ts';
 import { PaymentOrderVersionTable, SubmitBatchTable } from '../../../store/entities/payment.ts';

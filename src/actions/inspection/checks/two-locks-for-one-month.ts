@@ -4,7 +4,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { BILL_LOCKS } from '../../../store/inspection/scan-keys.ts';
-import { isLive } from '../../../store/payments/bill-locks.ts';
+import { isLive } from '../../../store/payments/locks/bill-locks.ts';
 import { alias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 

@@ -6,8 +6,8 @@
 
 import type { Engine } from '../../../engine/engine.ts';
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
-import { listClosedOutSessions } from '../../../store/payments/session-cleanups.ts';
-import { acceptSessionCleanup } from '../accept-session-cleanup.ts';
+import { listClosedOutSessions } from '../../../store/payments/selection/session-cleanups.ts';
+import { acceptSessionCleanup } from '../selection/accept-session-cleanup.ts';
 
 const RUN_EVERY_MS = 10_000;
 const SESSIONS_MAX = 100;

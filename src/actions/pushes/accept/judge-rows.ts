@@ -8,7 +8,7 @@
 import type { MappedStation } from '../../../domain/pushes/judge-row.ts';
 import { isActive, type MappingPeriod } from '../../../domain/stations/mapping-period.ts';
 import type { Db } from '../../../store/db.ts';
-import type { StationMonth } from '../../../store/payments/bill-locks.ts';
+import type { StationMonth } from '../../../store/payments/locks/bill-locks.ts';
 import { listStationMappings } from '../../../store/stations/station-mappings.ts';
 import { AcceptanceResults, type MappingOf } from './acceptance-results.ts';
 import { hasInvalidFields, type ReadPush } from './check-rows.ts';

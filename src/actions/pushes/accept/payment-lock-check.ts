@@ -5,7 +5,11 @@
 import type { LockAnswer } from '../../../domain/pushes/judge-row.ts';
 import { isDatabaseUnavailable } from '../../../store/database-unavailable.ts';
 import type { Db } from '../../../store/db.ts';
-import { listLocksOf, type StationMonth, type StationMonthLock } from '../../../store/payments/bill-locks.ts';
+import {
+  listLocksOf,
+  type StationMonth,
+  type StationMonthLock,
+} from '../../../store/payments/locks/bill-locks.ts';
 
 const ANSWER_TIMEOUT_MS = 5_000;
 

@@ -1,0 +1,175 @@
+/** The payment list on an order's page: make it, download it, or state that the bank has not paid it. */
+import { DownloadOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Flex, Table } from 'antd';
+import {
+  makePaymentList,
+  type PaymentList,
+  type PaymentOrderDetail,
+  withdrawPaymentList,
+} from '../../api/client.ts';
+import { useFormats } from '../../formats.ts';
+import { ActionButton } from '../../parts/action-button.tsx';
+import { Amount } from '../../parts/amount.tsx';
+import { StateTag, type Tone } from '../../parts/state-tag.tsx';
+import { useLanguage, useTexts } from '../../texts/language.ts';
+
+/** A proxy would end a request that makes the whole list of a large order. */
+const BILLS_PER_REQUEST = 10_000;
+
+const TONES: Readonly<Record<PaymentList['status'], Tone>> = {
+  UNFINISHED: 'warn',
+  SENT: 'good',
+  WITHDRAWN: 'neutral',
+};
+
+interface Props {
+  readonly order: PaymentOrderDetail;
+  /** The published version. */
+  readonly versionId: string;
+}
+
+export function PaymentListCard({ order, versionId }: Props) {
+  const { paymentList: words } = useTexts();
+  const { paymentList: list } = order;
+  const hasOpenBills = order.orderStatus === 'OPEN' && order.locks.held > 0;
+  if (list === null && !(hasOpenBills && order.auditStatus === 'APPROVED')) return null;
+  return (
+    <Card
+      size="small"
+      title={words.title}
+      extra={list && <StateTag tone={TONES[list.status]}>{words.statuses[list.status]}</StateTag>}
+    >
+      <Flex vertical gap={8}>
+        {list === null ? words.none : <Summary order={order} list={list} hasOpenBills={hasOpenBills} />}
+        <Flex gap={8} wrap>
+          {list === null || list.status === 'UNFINISHED' ? (
+            <Make order={order} versionId={versionId} />
+          ) : null}
+          {list?.status === 'SENT' ? (
+            <>
+              <Button
+                type="primary"
+                icon={<DownloadOutlined aria-hidden />}
+                href={addressOf(order, 'format=xlsx')}
+              >
+                {words.download}
+              </Button>
+              <Button href={addressOf(order, 'format=csv')}>{words.csv}</Button>
+            </>
+          ) : null}
+          {list !== null && hasOpenBills ? (
+            <ActionButton
+              role="clerk"
+              label={words.withdraw}
+              title={words.withdrawTitle}
+              about={words.withdrawAbout}
+              reason="required"
+              danger
+              run={(reason) =>
+                withdrawPaymentList({
+                  path: { id: order.id },
+                  body: { paymentOrderVersionId: versionId, reason },
+                })
+              }
+            />
+          ) : null}
+        </Flex>
+      </Flex>
+    </Card>
+  );
+}
+
+function addressOf({ id }: PaymentOrderDetail, query: string): string {
+  return `/admin/api/v1/payment-orders/${id}/payment-list?${query}`;
+}
+
+function Make({ order, versionId }: Props) {
+  const { language, texts } = useLanguage();
+  const { paymentList: words } = texts;
+  const formats = useFormats();
+  return (
+    <ActionButton
+      role="clerk"
+      label={order.paymentList === null ? words.make : words.finish}
+      title={words.makeTitle}
+      about={words.makeAbout(
+        formats.count(order.approvedBillCount ?? 0),
+        formats.money(order.approvedAmount ?? '0.00'),
+      )}
+      reason="none"
+      button={{ type: 'primary' }}
+      run={async () => {
+        const body = { paymentOrderVersionId: versionId, language, billsMax: BILLS_PER_REQUEST };
+        const step = () => makePaymentList({ path: { id: order.id }, body, throwOnError: true });
+        while ((await step()).data.status === 'UNFINISHED');
+      }}
+    />
+  );
+}
+
+interface SummaryProps {
+  readonly order: PaymentOrderDetail;
+  readonly list: PaymentList;
+  readonly hasOpenBills: boolean;
+}
+
+function Summary({ order, list, hasOpenBills }: SummaryProps) {
+  const { paymentList: words } = useTexts();
+  const formats = useFormats();
+  const isSent = list.status === 'SENT';
+  const leftOut = (order.approvedBillCount ?? 0) - list.billCount;
+  const hasResults = order.locks.held < list.billCount;
+  return (
+    <>
+      <div>
+        {words.summary(
+          formats.count(list.billCount),
+          formats.money(list.amount),
+          list.madeBy,
+          formats.time(list.createTime),
+        )}
+      </div>
+      {order.sentToBank && hasOpenBills ? <div className="soft">{words.atBank}</div> : null}
+      {isSent && leftOut > 0 ? (
+        <Alert type="warning" showIcon title={words.leftOut(formats.count(leftOut))} />
+      ) : null}
+      {isSent && hasResults ? <Alert type="info" showIcon title={words.hasResults} /> : null}
+      {list.withdrawals.map(({ statedBy, createTime, reason }) => (
+        <div key={statedBy}>{words.stated(statedBy, formats.time(createTime), reason)}</div>
+      ))}
+      {list.status === 'WITHDRAWN' && hasOpenBills ? (
+        <Alert type="warning" showIcon title={words.withdrawn} />
+      ) : null}
+      {isSent && list.companies.length > 1 ? <Companies order={order} list={list} /> : null}
+    </>
+  );
+}
+
+function Companies({ order, list }: Omit<SummaryProps, 'hasOpenBills'>) {
+  const { paymentList: words } = useTexts();
+  const formats = useFormats();
+  return (
+    <Table
+      size="small"
+      rowKey="projectCompanyId"
+      dataSource={list.companies}
+      pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+      columns={[
+        { title: words.company, dataIndex: 'projectCompanyName' },
+        { title: words.lines, align: 'right', render: (_, { billCount }) => formats.count(billCount) },
+        { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+        {
+          title: words.title,
+          render: (_, { projectCompanyId, projectCompanyName }) => (
+            <a
+              href={addressOf(order, `projectCompanyId=${projectCompanyId}`)}
+              aria-label={words.downloadOf(projectCompanyName)}
+            >
+              {words.downloadPart}
+            </a>
+          ),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,146 @@
+/** The dialogs that book or dismiss unmatched results, and the notice that says what became of them. */
+import { Alert, Flex } from 'antd';
+import { centsText } from '../../../../src/domain/decimal-text.ts';
+import {
+  decideUnmatchedResults,
+  type ListUnmatchedResultsData,
+  listUnmatchedResults,
+  type UnmatchedResult,
+  type UnmatchedResultDecisions,
+} from '../../api/client.ts';
+import { useFormats } from '../../formats.ts';
+import { ActionButton } from '../../parts/action-button.tsx';
+import { useTexts } from '../../texts/language.ts';
+
+const DECISIONS = ['BOOK', 'DISMISS'] as const;
+const RESULTS_PER_REQUEST = 200;
+
+export type Decided = UnmatchedResultDecisions;
+
+/** All open results of a list. Results that arrive after `newestId` have not been seen, and are left alone. */
+interface AllOpen {
+  readonly filters: NonNullable<ListUnmatchedResultsData['query']>;
+  readonly newestId: string;
+}
+
+interface DecideProps {
+  readonly ticked: readonly UnmatchedResult[];
+  /** Null if the whole list is shown, so that it can be ticked. */
+  readonly all: AllOpen | null;
+  readonly onDecided: (decided: Decided) => void;
+}
+
+export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
+  const { unmatched: words } = useTexts();
+  const formats = useFormats();
+  const count = formats.count(ticked.length);
+  const cents = ticked.reduce((sum, { amount }) => sum + centsOf(amount), 0n);
+  const takesAll = all !== null && ticked.length === 0;
+  return DECISIONS.map((decision) => {
+    const { label, about, all: labelOfAll } = words.decisions[decision];
+    const text = takesAll ? labelOfAll : label(count);
+    return (
+      <ActionButton
+        key={decision}
+        role="clerk"
+        label={text}
+        title={text}
+        about={
+          <Flex vertical gap={8}>
+            <strong>
+              {takesAll ? words.everyOpen : words.chosen(count, formats.money(centsText(cents)))}
+            </strong>
+            {about}
+            {decision === 'BOOK' ? <AddedPayments results={ticked} takesAll={takesAll} /> : null}
+          </Flex>
+        }
+        reason="required"
+        danger={decision === 'DISMISS'}
+        button={{ disabled: !takesAll && ticked.length === 0 }}
+        run={async (reason) => {
+          const results = takesAll ? await readAllOpen(all) : ticked;
+          onDecided(await decideInPieces(results, decision, reason));
+        }}
+      />
+    );
+  });
+}
+
+const centsOf = (amount: string | null) => BigInt(amount?.replace('.', '') ?? 0);
+
+/** A booked payment corrects no earlier one, so each bill with more than one is shown with the total that will result. */
+function AddedPayments({ results, takesAll }: { results: readonly UnmatchedResult[]; takesAll: boolean }) {
+  const { unmatched: words } = useTexts();
+  const formats = useFormats();
+  if (takesAll) return <Alert type="warning" showIcon title={words.adds} description={words.tickForTotals} />;
+  const lines = [...new Set(results.flatMap(({ orderBillId }) => orderBillId ?? []))].flatMap((id) => {
+    const own = results.filter(({ orderBillId }) => orderBillId === id);
+    const { householdName, partnerStationNo, billYearMonth, billAmount, paidAmount } = own[0]!;
+    const payments = own.filter(({ outcome }) => outcome === 'PAID').length;
+    if (payments === 0 || (payments === 1 && centsOf(paidAmount) === 0n)) return [];
+    const total = own.reduce(
+      (sum, { outcome, amount }) => (outcome === 'PAID' ? sum + centsOf(amount) : sum - centsOf(amount)),
+      centsOf(paidAmount),
+    );
+    const [paid, after, bill] = [paidAmount, centsText(total), billAmount!].map((one) => formats.money(one));
+    return (
+      <div key={id}>
+        {words.total(`${householdName ?? partnerStationNo} ${billYearMonth}`, paid!, after!, bill!)}
+      </div>
+    );
+  });
+  return lines.length === 0 ? null : <Alert type="warning" showIcon title={words.adds} description={lines} />;
+}
+
+type Chosen = Pick<UnmatchedResult, 'id' | 'outcome'>;
+
+async function readAllOpen({ filters, newestId }: AllOpen): Promise<Chosen[]> {
+  const results: Chosen[] = [];
+  let cursor: string | undefined;
+  do {
+    const query = { ...filters, status: 'OPEN' as const, limit: RESULTS_PER_REQUEST, cursor };
+    const { data } = await listUnmatchedResults({ query, throwOnError: true });
+    for (const { id, outcome } of data.items)
+      if (BigInt(id) <= BigInt(newestId)) results.push({ id, outcome });
+    cursor = data.nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  return results;
+}
+
+/** Payments go first, because a return can only take back a payment that is booked. */
+async function decideInPieces(
+  results: readonly Chosen[],
+  decision: (typeof DECISIONS)[number],
+  reason: string,
+): Promise<Decided> {
+  const isPaid = ({ outcome }: Chosen) => outcome === 'PAID';
+  const ids = [...results.filter(isPaid), ...results.filter((one) => !isPaid(one))].map(({ id }) => id);
+  const total: Decided = { decided: 0, refused: [] };
+  for (let from = 0; from < ids.length; from += RESULTS_PER_REQUEST) {
+    const body = { ids: ids.slice(from, from + RESULTS_PER_REQUEST), decision, reason };
+    const { data } = await decideUnmatchedResults({ body, throwOnError: true });
+    total.decided += data.decided;
+    total.refused.push(...data.refused);
+  }
+  return total;
+}
+
+export function DecidedNotice({ decided: { decided, refused } }: { decided: Decided }) {
+  const { unmatched: words } = useTexts();
+  const formats = useFormats();
+  const done = words.decided(formats.count(decided));
+  if (refused.length === 0) return <Alert type="success" showIcon title={done} />;
+  const messages = refused.map(({ message }) => message);
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={`${done} · ${words.notDecided(formats.count(refused.length))}`}
+      description={[...new Set(messages)].map((message) => (
+        <div key={message}>
+          {words.counted(formats.count(messages.filter((one) => one === message).length), message)}
+        </div>
+      ))}
+    />
+  );
+}

@@ -1,0 +1,86 @@
+/** Payments that were made before Rooftally, newest first. A clerk imports and reverses them here. */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { type EarlierPayment, listEarlierPaymentsInfiniteOptions } from '../../api/client.ts';
+import { PAGED } from '../../api/paged.ts';
+import { useFilters } from '../../filters.ts';
+import { useFormats } from '../../formats.ts';
+import { Amount } from '../../parts/amount.tsx';
+import { ExportButtons } from '../../parts/export-buttons.tsx';
+import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { LinkButton } from '../../parts/link-button.tsx';
+import { WithRole } from '../../parts/missing-roles.tsx';
+import { Page } from '../../parts/page.tsx';
+import { RecordTable } from '../../parts/record-table.tsx';
+import { StationCell } from '../../parts/station-cell.tsx';
+import { useTexts } from '../../texts/language.ts';
+import { EarlierPaymentState, ReverseButton } from './earlier-payment.tsx';
+
+export function EarlierPaymentsPage() {
+  const { earlierPayments: words, earlierPaymentStatuses, filters: labels } = useTexts();
+  const formats = useFormats();
+  const [filters, change] = useFilters(['partnerOrgId', 'billYearMonth', 'status', 'stationSelection']);
+  const listFilters = { ...filters, status: filters.status as EarlierPayment['status'] | undefined };
+  const query = useInfiniteQuery({ ...listEarlierPaymentsInfiniteOptions({ query: listFilters }), ...PAGED });
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={
+        <>
+          <WithRole role="clerk" label={words.import}>
+            <LinkButton type="primary" to="/imports/new?kind=earlier-payments">
+              {words.import}
+            </LinkButton>
+          </WithRole>
+          <ExportButtons list="earlier-payments" filters={filters} />
+        </>
+      }
+    >
+      <div className="filters">
+        <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
+        <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
+        <ChoiceField
+          label={labels.state}
+          choices={earlierPaymentStatuses}
+          value={filters.status}
+          onChange={(status) => change({ status })}
+        />
+        <StationsField
+          value={filters.stationSelection}
+          onChange={(stationSelection) => change({ stationSelection })}
+        />
+      </div>
+      <RecordTable<EarlierPayment>
+        query={query}
+        label={words.title}
+        emptyText={words.empty}
+        rowKey="id"
+        columns={[
+          {
+            title: words.station,
+            render: (_, payment) => <StationCell {...payment} month={payment.billYearMonth} />,
+          },
+          { title: labels.partner, dataIndex: 'partnerName' },
+          { title: labels.month, dataIndex: 'billYearMonth' },
+          { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+          {
+            title: words.paidTime,
+            render: (_, { paidTime }) => (paidTime === null ? '–' : formats.day(paidTime)),
+          },
+          { title: words.remark, dataIndex: 'remark' },
+          {
+            title: words.recorded,
+            render: (_, { recordedBy, createTime }) => (
+              <>
+                {recordedBy}
+                <div className="soft">{formats.time(createTime)}</div>
+              </>
+            ),
+          },
+          { title: labels.state, render: (_, payment) => <EarlierPaymentState payment={payment} /> },
+          { title: '', align: 'right', render: (_, payment) => <ReverseButton payment={payment} /> },
+        ]}
+      />
+    </Page>
+  );
+}

@@ -1,0 +1,119 @@
+/** The dialogs that take a payment back: the bank has returned it, or it was recorded by mistake (RES-6, RES-7). */
+import { DatePicker, Flex, Input } from 'antd';
+import { useState } from 'react';
+import { BANK_REASON_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
+import { type StationMonth, takePaymentResults } from '../../api/client.ts';
+import { optionalPartnerReason, PartnerReasonField } from '../../events/partner-reason-field.tsx';
+import { useFormats } from '../../formats.ts';
+import { ActionButton } from '../../parts/action-button.tsx';
+import { Field } from '../../parts/field.tsx';
+import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
+import { useTexts } from '../../texts/language.ts';
+import { newEventId } from './order-results.tsx';
+
+interface PaymentProps {
+  readonly payment: StationMonth['payments'][number];
+}
+
+/** Shows nothing for a payment that was taken back already. */
+export function TakeBackPayment({ payment, month }: PaymentProps & { readonly month: StationMonth }) {
+  const { takeBack: words } = useTexts();
+  if (payment.reversedEventId !== null) {
+    const returned = month.failedPayments.find(({ eventId }) => eventId === payment.eventId);
+    return <span className="soft">{returned ? words.returned(returned.reason) : words.reversal}</span>;
+  }
+  if (month.payments.some(({ reversedEventId }) => reversedEventId === payment.eventId)) return null;
+  return (
+    <>
+      <ReturnButton payment={payment} /> <ReverseButton payment={payment} />
+    </>
+  );
+}
+
+function ReturnButton({ payment }: PaymentProps) {
+  const { takeBack: words } = useTexts();
+  const formats = useFormats();
+  const [eventId, setEventId] = useState('');
+  const [date, setDate] = useState(nowInShanghai());
+  const [reason, setReason] = useState('');
+  const [partnerReason, setPartnerReason] = useState('');
+  const { paymentOrderId, paymentOrderVersionId, orderBillId, amount } = payment;
+  return (
+    <ActionButton
+      role="clerk"
+      label={words.return}
+      title={words.returnTitle(formats.money(amount))}
+      reason="none"
+      ready={reason.trim() !== ''}
+      button={{ size: 'small' }}
+      onOpen={() => {
+        setEventId(newEventId());
+        setDate(nowInShanghai());
+        setReason('');
+        setPartnerReason('');
+      }}
+      run={() => {
+        // A bank's notice has only the day, so its later report of the same return counts as a repeat.
+        const returnedTime = instantOf(date.startOf('day'));
+        const result = { eventId, outcome: 'RETURNED', orderBillId, amount, reason, returnedTime } as const;
+        const body = {
+          paymentOrderVersionId,
+          results: [{ ...result, ...optionalPartnerReason(partnerReason) }],
+        };
+        return takePaymentResults({ path: { id: paymentOrderId }, body, throwOnError: true });
+      }}
+      about={
+        <Flex vertical gap={12}>
+          {words.returnAbout}
+          <Field label={words.returnDate}>
+            {(attributes) => (
+              <DatePicker
+                {...attributes}
+                allowClear={false}
+                maxDate={nowInShanghai()}
+                value={date}
+                onChange={(chosen) => setDate(chosen ?? nowInShanghai())}
+              />
+            )}
+          </Field>
+          <Field label={words.bankReason}>
+            {(attributes) => (
+              <Input
+                {...attributes}
+                required
+                maxLength={BANK_REASON_LENGTH_MAX}
+                value={reason}
+                onChange={(event) => setReason(event.target.value)}
+              />
+            )}
+          </Field>
+          <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
+        </Flex>
+      }
+    />
+  );
+}
+
+function ReverseButton({ payment }: PaymentProps) {
+  const { takeBack: words } = useTexts();
+  const formats = useFormats();
+  const [event, setEvent] = useState({ eventId: '', paidTime: '' });
+  const { paymentOrderId, paymentOrderVersionId, eventId: reversedEventId } = payment;
+  return (
+    <ActionButton
+      role="clerk"
+      label={words.reverse}
+      title={words.reverseTitle(formats.money(payment.amount))}
+      about={words.reverseAbout}
+      reason="required"
+      danger
+      button={{ size: 'small' }}
+      onOpen={() => setEvent({ eventId: newEventId(), paidTime: instantOf(nowInShanghai()) })}
+      run={(reason) => {
+        const results = [{ ...event, outcome: 'REVERSED', reversedEventId, reason } as const];
+        const body = { paymentOrderVersionId, results };
+        return takePaymentResults({ path: { id: paymentOrderId }, body, throwOnError: true });
+      }}
+    />
+  );
+}

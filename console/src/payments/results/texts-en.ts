@@ -1,0 +1,74 @@
+/** English texts for unmatched results, returns and reversals. */
+import { counted } from '../../texts/counted.ts';
+import type * as zh from './texts-zh.ts';
+
+export const unmatched: typeof zh.unmatched = {
+  title: 'Unmatched results',
+  about:
+    'Results from the bank that do not fit the books. Until one is decided, its station’s month enters no new payment order or payment list. Check the bank’s statement first.',
+  empty: 'There are no unmatched results.',
+  ofOrder: 'Only this payment order',
+  station: 'Station',
+  order: 'Payment order',
+  reported: 'Reported result',
+  amount: 'Amount',
+  books: 'Bill / paid',
+  mismatch: 'Why it does not fit',
+  received: (from, time) => `${from}, ${time}`,
+  select: (household, month) => `Select ${household} ${month}`,
+  selectShown: 'Select all open results that are shown',
+  sentAgain: 'Sent again and recorded',
+  decisions: {
+    BOOK: {
+      label: (count) => `Book (${count})`,
+      all: 'Book all',
+      about:
+        'You confirm that the bank did this: a payment counts as paid, and money that came back no longer does. An amount above the bill becomes an overpayment.',
+    },
+    DISMISS: {
+      label: (count) => `Dismiss (${count})`,
+      all: 'Dismiss all',
+      about:
+        'You confirm that the bank did not do this: the books stay as they are, and the bill can be paid again. The audit of a later order shows a dismissed payment.',
+    },
+  },
+  chosen: (count, amount) => `${counted(count, 'result')} selected, ${amount} in all.`,
+  adds: 'A payment is added to the recorded ones. It does not replace them.',
+  tickForTotals: 'Tick results to see the total that each bill will have.',
+  total: (bill, paid, after, amount) =>
+    `${bill}: ${paid} is paid now, ${after} after booking. The bill is ${amount}.`,
+  everyOpen: 'This decides every open result that matches the filters, including those not shown yet.',
+  decided: (count) => `${counted(count, 'result')} decided`,
+  notDecided: (count) => `${counted(count, 'result')} could not be decided`,
+  counted: (count, message) => `${counted(count, 'result')}: ${message}`,
+  openOfOtherOrder: (orderNo) =>
+    `The bank has reported a result in payment order ${orderNo} for a month of this order. Decide it first, or the month may be paid twice.`,
+  openOfOrder: 'This payment order has open unmatched results.',
+  handle: 'Decide them',
+  keptRows: (rows) =>
+    `Rows that do not fit the books: ${rows}. When you confirm, they are kept under “Unmatched results”.`,
+  rowsKept: (rows) => `Rows that do not fit the books: ${rows}. They are kept under “Unmatched results”.`,
+  doubtful: {
+    title: 'These bills may have been paid before',
+    about:
+      'A payment for their month was dismissed, reversed or returned. Check the bank’s statement before you approve.',
+    inAudit: 'This order has bills that may have been paid before. They are listed at the top of the page.',
+    dismissed: 'Dismissed payments',
+    reversed: 'Reversed or returned',
+    reasons: 'Who and why',
+  },
+};
+
+export const takeBack: typeof zh.takeBack = {
+  returned: (reason) => (reason === null ? 'Returned' : `Returned: ${reason}`),
+  return: 'Record a return',
+  returnTitle: (amount) => `Record the return of ${amount}`,
+  returnAbout: 'The bank has sent the whole payment back. Afterwards the bill can be paid again.',
+  returnDate: 'Date of the return',
+  bankReason: 'The bank’s reason',
+  reverse: 'Reverse',
+  reverseTitle: (amount) => `Reverse the payment of ${amount}`,
+  reverseAbout:
+    'Only for a payment that was recorded by mistake: the bank did not pay it. Afterwards the bill can be paid again, and the audit of a later order shows the reversal.',
+  reversal: 'Reversal',
+};

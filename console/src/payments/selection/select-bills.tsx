@@ -1,0 +1,468 @@
+/**
+ * Selects the bills of a payment order. Shows what can be paid, why other bills cannot be paid, and the sum so far.
+ *
+ * The candidates are the partner's bills of the session's months. The selection is stored on the server, so each click
+ * is a request.
+ *
+ * The API calls selected bills `chosen`. `stationSelection` is something else: a saved list of stations that filters
+ * the candidates.
+ */
+import {
+  useInfiniteQuery,
+  useIsMutating,
+  useMutation,
+  useQuery,
+  useQueryClient,
+} from '@tanstack/react-query';
+import { Alert, App, Button, Card, Checkbox, Flex, Segmented, Typography } from 'antd';
+import { useState } from 'react';
+import {
+  cancelSession,
+  listPaymentCandidatesInfiniteOptions,
+  type PaymentCandidate,
+  type PaymentCandidateTotals,
+  type PaymentSessionDetail,
+  selectBills,
+  showCandidateTotalsOptions,
+  submitSession,
+} from '../../api/client.ts';
+import { PAGED } from '../../api/paged.ts';
+import { useFilters } from '../../filters.ts';
+import { useFormats } from '../../formats.ts';
+import { DespiteDifference } from '../../ledger/bill-facts.tsx';
+import { ActionButton } from '../../parts/action-button.tsx';
+import { Amount } from '../../parts/amount.tsx';
+import { ExportButtons } from '../../parts/export-buttons.tsx';
+import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
+import { LateHint } from '../../parts/late-hint.tsx';
+import { LinkButton } from '../../parts/link-button.tsx';
+import { RecordTable } from '../../parts/record-table.tsx';
+import { StationCell } from '../../parts/station-cell.tsx';
+import { useTexts } from '../../texts/language.ts';
+import { useHasRole, useMe } from '../../use-has-role.ts';
+import { DifferingNotice, useDifferingFilter } from '../differing-bills.tsx';
+import { HolderText } from '../locks/holder-text.tsx';
+import { OverpaidAtStation, OverpaidTotal } from '../overpayments/overpayments.tsx';
+
+/** Which candidates a tab shows. */
+const VIEWS = {
+  payable: { selectable: 'true' },
+  others: { selectable: 'false' },
+  selected: { chosen: 'true' },
+} as const;
+type View = keyof typeof VIEWS;
+
+export const REFRESH_MS = 1_000;
+
+type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
+
+/**
+ * Changes the selection and reloads the page's data.
+ * @param extent whether one bill is changed, or many. It is part of the mutation's key, by which `BillCheckbox` notices
+ * that a change of many bills is running.
+ */
+function useSelect(sessionId: string, extent: 'one' | 'all') {
+  const queries = useQueryClient();
+  const { message } = App.useApp();
+  return useMutation({
+    mutationKey: ['selection', sessionId, extent],
+    mutationFn: (body: SelectionChange) => selectBills({ path: { id: sessionId }, body }),
+    // The error is not shown beside the bill, because the reload may remove the bill from the list.
+    onError: (error) => {
+      message.error(error.message);
+    },
+    onSettled: () => queries.invalidateQueries(),
+  });
+}
+
+/** Only the clerk who opened a selection can change it. Other people can look at it, and clerks can discard it. */
+function useMaySelect({ creatorUserId }: PaymentSessionDetail): boolean {
+  const isOwn = useMe()?.name === creatorUserId;
+  return useHasRole('clerk') && isOwn;
+}
+
+/** The server adds up a large month in the background. Until it is done, the totals are `outdated` or not `known`. */
+function useCandidateTotals(sessionId: string, query: FilteredProps['filter']) {
+  const { data } = useQuery({
+    ...showCandidateTotalsOptions({ path: { id: sessionId }, query: { ...query, wait: 'false' } }),
+    refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : false),
+  });
+  return { data: data?.known ? data : undefined, isAddingUp: data?.known === false };
+}
+
+export function SelectBills({ session }: { session: PaymentSessionDetail }) {
+  const { payments, filters: labels } = useTexts();
+  const { select: words } = payments;
+  const formats = useFormats();
+  const [filters, change] = useFilters(['view', 'billYearMonth', 'stationSelection']);
+  const { billYearMonth, stationSelection } = filters;
+  const maySelect = useMaySelect(session);
+  const view = filters.view !== undefined && filters.view in VIEWS ? (filters.view as View) : 'payable';
+  const listFilters = {
+    ...(billYearMonth === undefined ? {} : { billYearMonth }),
+    ...(stationSelection === undefined ? {} : { stationSelection }),
+  };
+  const totals = useCandidateTotals(session.id, listFilters);
+  const notPayableCount = totals.data?.notSelectable.reduce((sum, { bills }) => sum + bills, 0);
+  const count = (bills: number | undefined) => (bills === undefined ? '…' : formats.count(bills));
+  const belongsToOtherClerk = useHasRole('clerk') && !maySelect;
+  return (
+    <>
+      {belongsToOtherClerk ? (
+        <Alert type="info" showIcon title={words.notYours(session.creatorUserId)} />
+      ) : null}
+      <Preparing missing={session.missingSnapshots} />
+      {totals.isAddingUp ? <Alert type="info" showIcon title={words.addingUp} /> : null}
+      <BlockedBills session={session} />
+      <OverpaidTotal filters={{ partnerOrgId: session.partnerOrgId }} isInSelection />
+      <SelectionSummary session={session} />
+      <DifferingNotice sum={totals.data?.differingChosen} />
+      <div className="filters">
+        <Segmented<View>
+          value={view}
+          onChange={(next) => change({ view: next })}
+          options={[
+            { value: 'payable', label: words.payable(count(totals.data?.selectable.bills)) },
+            { value: 'others', label: words.notPayable(count(notPayableCount)) },
+            { value: 'selected', label: words.selected(count(session.selection.chosen)) },
+          ]}
+        />
+        {session.months.length > 1 ? (
+          <ChoiceField
+            label={labels.month}
+            choices={Object.fromEntries(session.months.map((month) => [month, formats.month(month)]))}
+            value={billYearMonth}
+            onChange={(month) => change({ billYearMonth: month })}
+          />
+        ) : null}
+        <StationsField
+          value={stationSelection}
+          onChange={(selection) => change({ stationSelection: selection })}
+        />
+      </div>
+      {totals.data === undefined || session.missingSnapshots > 0 || totals.data.outdated ? null : (
+        <>
+          <UnfinishedBillsWarning session={session} bills={totals.data.unfinishedBills} />
+          <NothingPayable session={session} totals={totals.data} />
+        </>
+      )}
+      {view === 'others' ? <Reasons totals={totals.data} /> : null}
+      {view === 'payable' ? <SelectAll session={session} totals={totals.data} filter={listFilters} /> : null}
+      <Candidates session={session} view={view} filter={listFilters} />
+    </>
+  );
+}
+
+/** Without this warning, a clerk who pays all listed bills would think that every household was paid. */
+function UnfinishedBillsWarning({ session, bills }: { session: PaymentSessionDetail; bills: number }) {
+  const { select: words } = useTexts().payments;
+  const formats = useFormats();
+  if (bills === 0) return null;
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={words.unfinished(formats.count(bills))}
+      action={<LinkButton to={`/pushes?partnerOrgId=${session.partnerOrgId}`}>{words.toPushes}</LinkButton>}
+    />
+  );
+}
+
+/** If no bill can be paid, offers next steps: other months, the bills to verify, or the stations that sent none. */
+function NothingPayable({
+  session,
+  totals,
+}: {
+  readonly session: PaymentSessionDetail;
+  readonly totals: PaymentCandidateTotals;
+}) {
+  const { payments } = useTexts();
+  const { select: words } = payments;
+  if (totals.selectable.bills > 0 || session.selection.chosen > 0) return null;
+  const [month = ''] = session.months;
+  const { partnerOrgId } = session;
+  const ofMonth = session.months.length > 1 ? '' : `&billYearMonth=${month}`;
+  const hasBills = totals.notSelectable.length > 0;
+  return (
+    <Alert
+      type="info"
+      showIcon
+      title={hasBills ? words.noPayable : words.noBills}
+      action={
+        <Flex gap={8} wrap>
+          {hasBills ? (
+            <LinkButton to={`/bills?partnerOrgId=${partnerOrgId}${ofMonth}&verification=NOT_VERIFIED`}>
+              {words.toVerify}
+            </LinkButton>
+          ) : (
+            <LinkButton to={`/missing?partnerOrgId=${partnerOrgId}&month=${month}`}>
+              {words.toMissing}
+            </LinkButton>
+          )}
+          <LinkButton to={`/pay?partnerOrgId=${partnerOrgId}`}>{words.otherMonths}</LinkButton>
+        </Flex>
+      }
+    />
+  );
+}
+
+/** Shows how many snapshots the server still has to compute for the months of the selection. */
+function Preparing({ missing }: { missing: number }) {
+  const { payments } = useTexts();
+  const formats = useFormats();
+  if (missing === 0) return null;
+  return <Alert type="info" showIcon title={payments.select.preparing(formats.count(missing))} />;
+}
+
+/** Lists selected bills that can no longer be paid. They would make the submit fail, or be left out of the order. */
+function BlockedBills({ session }: { session: PaymentSessionDetail }) {
+  const { payments } = useTexts();
+  const formats = useFormats();
+  const select = useSelect(session.id, 'all');
+  const path = { id: session.id };
+  // Without such a bill, the list would read the whole selection in vain.
+  const hasBlocked = (useCandidateTotals(session.id, {}).data?.blockedChosen ?? 0) > 0;
+  const query = useInfiniteQuery({
+    ...listPaymentCandidatesInfiniteOptions({ path, query: { chosen: 'true', selectable: 'false' } }),
+    ...PAGED,
+    initialPageParam: { path },
+    // A failed submit releases its bills in a moment. Until then, they would wrongly be listed here.
+    enabled: hasBlocked && session.selection.chosen > 0 && session.locks.held === 0,
+  });
+  const maySelect = useMaySelect(session);
+  const blocked = query.data?.pages[0]?.items ?? [];
+  if (!hasBlocked || blocked.length === 0 || session.selection.chosen === 0) return null;
+  const more = query.hasNextPage ? '+' : '';
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={payments.select.blocked(formats.count(blocked.length) + more)}
+      description={
+        <ul style={{ margin: 0, paddingInlineStart: 20 }}>
+          {blocked.slice(0, 10).map((bill) => (
+            <li key={bill.id}>
+              {payments.submit.failedBill(nameOf(bill), bill.billYearMonth, payments.reason(bill.reason!))}
+            </li>
+          ))}
+        </ul>
+      }
+      action={
+        maySelect ? (
+          <Button
+            loading={select.isPending}
+            onClick={() => select.mutate({ change: 'REMOVE', unpayable: true })}
+          >
+            {payments.select.removeBlocked}
+          </Button>
+        ) : null
+      }
+    />
+  );
+}
+
+/** The number and sum of the selected bills, with the buttons to submit or discard the selection. */
+function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
+  const { payments } = useTexts();
+  const { select: words, submit } = payments;
+  const formats = useFormats();
+  const { chosen, amount } = session.selection;
+  const maySelect = useMaySelect(session);
+  const countText = formats.count(chosen);
+  const amountText = formats.money(amount);
+  const path = { id: session.id };
+  const queries = useQueryClient();
+  // The dialog keeps the figures that it was opened with, and the server compares them with the selection (LST-9).
+  const [expected, setExpected] = useState(session.toSubmit);
+  const expectedCount = formats.count(expected.billCount);
+  const submitExpected = () =>
+    submitSession({ path, body: { expected } }).catch((error: unknown) => {
+      void queries.invalidateQueries();
+      throw error;
+    });
+  return (
+    <Card size="small" className="payment-sum">
+      <Flex justify="space-between" align="center" gap={12} wrap>
+        <Typography.Text strong role="status">
+          {chosen === 0 ? words.nothing : words.sum(countText, amountText)}
+        </Typography.Text>
+        <Flex gap={8}>
+          <ActionButton
+            role="clerk"
+            label={submit.discard}
+            title={submit.discardTitle}
+            about={submit.discardAbout}
+            reason="required"
+            run={(reason) => cancelSession({ path, body: { reason } })}
+          />
+          <ActionButton
+            role="clerk"
+            label={session.status === 'SUBMIT_FAILED' ? submit.again : submit.label}
+            title={submit.title(expectedCount)}
+            about={submit.about(
+              session.partnerName ?? session.partnerOrgId,
+              expectedCount,
+              formats.money(expected.amount),
+            )}
+            reason="none"
+            button={{ type: 'primary', disabled: chosen === 0 || !maySelect }}
+            onOpen={() => setExpected(session.toSubmit)}
+            run={submitExpected}
+          />
+        </Flex>
+      </Flex>
+    </Card>
+  );
+}
+
+/** Why bills cannot be paid, with their number and amount for each reason. */
+function Reasons({ totals }: { totals: PaymentCandidateTotals | undefined }) {
+  const { payments } = useTexts();
+  const formats = useFormats();
+  if (totals === undefined || totals.notSelectable.length === 0) return null;
+  return (
+    <ul style={{ margin: 0, paddingInlineStart: 20 }}>
+      {totals.notSelectable.map(({ reason, bills, amount }) => (
+        <li key={reason}>
+          {payments.select.byReason(payments.reason(reason), formats.count(bills), formats.money(amount))}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface FilteredProps {
+  readonly session: PaymentSessionDetail;
+  readonly filter: { readonly billYearMonth?: string; readonly stationSelection?: string };
+}
+
+/** Selects all bills of the filter at once, however many there are. */
+function SelectAll({
+  session,
+  totals,
+  filter,
+}: FilteredProps & { readonly totals: PaymentCandidateTotals | undefined }) {
+  const { payments } = useTexts();
+  const { select: words } = payments;
+  const formats = useFormats();
+  const select = useSelect(session.id, 'all');
+  const maySelect = useMaySelect(session);
+  if (!maySelect || totals === undefined || totals.selectable.bills === 0) return null;
+  const { bills, amount } = totals.selectable;
+  const { billYearMonth, stationSelection } = filter;
+  const requested = {
+    ...(billYearMonth === undefined ? {} : { months: [billYearMonth] }),
+    ...(stationSelection === undefined ? {} : { stationSelection }),
+  };
+  return (
+    <Flex gap={8} wrap>
+      <Button
+        loading={select.isPending || totals.outdated}
+        onClick={() => select.mutate({ change: 'ADD', ...requested })}
+      >
+        {words.all(formats.count(bills), formats.money(amount))}
+      </Button>
+      {session.selection.chosen === 0 ? null : (
+        <Button type="text" onClick={() => select.mutate({ change: 'REMOVE', ...requested })}>
+          {words.none}
+        </Button>
+      )}
+      {select.isPending ? <LateHint>{words.changing}</LateHint> : null}
+    </Flex>
+  );
+}
+
+function Candidates({ session, view, filter }: FilteredProps & { readonly view: View }) {
+  const { payments, bills } = useTexts();
+  const { select: words } = payments;
+  const path = { id: session.id };
+  const query = { ...filter, ...VIEWS[view], ...useDifferingFilter() };
+  const list = useInfiniteQuery({
+    ...listPaymentCandidatesInfiniteOptions({ path, query }),
+    ...PAGED,
+    initialPageParam: { path },
+  });
+  const emptyTexts = {
+    payable: words.emptyPayable,
+    others: words.emptyOthers,
+    selected: words.emptySelected,
+  };
+  return (
+    <RecordTable<PaymentCandidate>
+      query={list}
+      label={words.household}
+      emptyText={emptyTexts[view]}
+      rowKey="id"
+      actions={<ExportButtons list={`payment-sessions/${session.id}/candidates`} filters={query} />}
+      columns={[
+        ...(view === 'others'
+          ? []
+          : [
+              {
+                title: '',
+                render: (_: unknown, bill: PaymentCandidate) => (
+                  <BillCheckbox session={session} bill={bill} />
+                ),
+              },
+            ]),
+        {
+          title: words.household,
+          render: (_, bill) => (
+            <>
+              <StationCell {...bill} month={bill.billYearMonth} />
+              <OverpaidAtStation amount={bill.overpaidAtStation} />
+            </>
+          ),
+        },
+        { title: bills.month, dataIndex: 'billYearMonth' },
+        { title: bills.rent, align: 'right', render: (_, bill) => <Amount value={bill.rent} /> },
+        {
+          title: words.payableAmount,
+          align: 'right',
+          render: (_, bill) => <Amount value={bill.currentPayable} strong={view !== 'others'} />,
+        },
+        {
+          title: bills.verification,
+          render: (_, bill) => <DespiteDifference despite={bill.verifiedDespite} />,
+        },
+        ...(view === 'payable'
+          ? []
+          : [
+              {
+                title: words.why,
+                render: (_: unknown, { reason }: PaymentCandidate) =>
+                  reason === null ? '–' : payments.reason(reason),
+              },
+              {
+                title: payments.heldBy,
+                render: (_: unknown, { heldBy }: PaymentCandidate) => <HolderText heldBy={heldBy} />,
+              },
+            ]),
+      ]}
+    />
+  );
+}
+
+function BillCheckbox({ session, bill }: { session: PaymentSessionDetail; bill: PaymentCandidate }) {
+  const { payments } = useTexts();
+  const select = useSelect(session.id, 'one');
+  const maySelect = useMaySelect(session);
+  // While all bills of a filter are being selected, the ticks in the list are out of date.
+  const isOutdated = useIsMutating({ mutationKey: ['selection', session.id, 'all'] }) > 0;
+  // Show the user's click at once, before the list is reloaded.
+  const isChecked = select.isPending ? select.variables.change === 'ADD' : bill.chosen;
+  return (
+    <Checkbox
+      aria-label={payments.select.one(nameOf(bill), bill.billYearMonth)}
+      checked={isChecked}
+      disabled={!maySelect || isOutdated || select.isPending}
+      onChange={({ target }) =>
+        select.mutate({ change: target.checked ? 'ADD' : 'REMOVE', partnerBillIds: [bill.partnerBillId] })
+      }
+    />
+  );
+}
+
+function nameOf(bill: PaymentCandidate): string {
+  return bill.householdName ?? bill.partnerStationNo ?? bill.platformStationNo ?? '–';
+}

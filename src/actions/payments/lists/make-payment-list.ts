@@ -1,0 +1,173 @@
+/**
+ * Makes the payment list of an order's approved version: one line, with a new reference, for each bill that is to be
+ * paid (LST-1). The first line marks the order as sent to the bank (LST-3). Bills that must not be paid now are
+ * released, because the bank will send no result for them (LST-10).
+ *
+ * The lines are written in steps, each in its own transaction. A repeated request continues an interrupted one, and
+ * changes nothing in a finished list.
+ *
+ * Protected by: version and order. Every result, submit and release of the order locks the order, too.
+ */
+import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
+import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
+import { ORDER_BILL_IDS_MAX } from '../../../domain/payments/locks/lock-release.ts';
+import type { Language } from '../../../domain/text.ts';
+import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import {
+  type BillToList,
+  insertLines,
+  listBillsToList,
+  listCompaniesOfList,
+  sumCompanies,
+} from '../../../store/payments/lists/payment-list-lines.ts';
+import {
+  advanceIfUnfinished,
+  findPaymentList,
+  insertPaymentList,
+  type ListCursor,
+} from '../../../store/payments/lists/sent-orders.ts';
+import { countUnfinishedReleases } from '../../../store/payments/locks/order-releases.ts';
+import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import { listExcludedOrderBills } from '../../../store/payments/results/payment-facts.ts';
+import { readHistories } from '../../../store/payments/results/result-history.ts';
+import { findOpenRevision } from '../../../store/payments/selection/sessions.ts';
+import type { Store, Transaction } from '../../../store/transaction.ts';
+import { announceVersion } from '../../events/announce.ts';
+import { acceptLockRelease } from '../locks/accept-lock-release.ts';
+import { refuse } from '../refusals.ts';
+import { lockVersionAndOrder, requirePublishedVersion } from '../results/events.ts';
+import { listWithdrawn } from './sent-to-bank.ts';
+
+const BILLS_PER_STEP = 1_000;
+
+export interface ListRequest {
+  readonly paymentOrderId: string;
+  readonly paymentOrderVersionId: string;
+  readonly language: Language;
+  readonly actor: string;
+  /** The request ends after the step that has looked at this many bills, if the list has a line by then. */
+  readonly billsMax?: number | undefined;
+  readonly billsPerStep?: number;
+}
+
+interface Reached extends ListCursor {
+  readonly hasLines: boolean;
+  /** The order bills that were left off before the first line. Without a list, they stay locked. */
+  readonly leftOff: readonly string[];
+}
+
+/** `MADE`: this step has finished the list. `EXISTED`: another request has. */
+type StepEnd = Reached | 'MADE' | 'EXISTED';
+
+/**
+ * @returns whether this request has finished the list
+ * @throws RefusedError `AUDIT_NOT_APPROVED`, `REVISE_LIVE`, `RELEASE_UNDER_WAY`, `NOTHING_TO_PAY`, `LIST_WITHDRAWN`
+ */
+export async function makePaymentList(store: Store, request: ListRequest): Promise<boolean> {
+  const { billsPerStep = BILLS_PER_STEP, billsMax = Number.POSITIVE_INFINITY } = request;
+  let reached: Reached = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '', hasLines: false, leftOff: [] };
+  for (let bills = 0; bills < billsMax || !reached.hasLines; bills += billsPerStep) {
+    const end = await store.transaction('make payment list', (tx) => writeStep(tx, request, reached));
+    if (typeof end === 'string') return end === 'MADE';
+    reached = end;
+  }
+  return false;
+}
+
+/** @param reached counts only until the list has its first line, and with it a cursor of its own */
+async function writeStep(tx: Transaction, request: ListRequest, reached: Reached): Promise<StepEnd> {
+  const { paymentOrderId, paymentOrderVersionId, language, actor, billsPerStep = BILLS_PER_STEP } = request;
+  const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
+  requirePublishedVersion(version, order);
+  const list = await findPaymentList(tx, order);
+  if (list === null) await requireReadyForBank(tx, order, version.id);
+  else if (list.withdrawals.length > 0) throw listWithdrawn(order);
+  else if (list.finishTime !== null) return 'EXISTED';
+
+  const from = list ?? reached;
+  const bills = await listBillsToList(tx, version.id, from, billsPerStep);
+  const { toPay, leftOffNow } = await sortBills(tx, order, bills);
+  const leftOff = list === null ? [...reached.leftOff, ...leftOffNow] : leftOffNow;
+  const isLastStep = bills.length < billsPerStep;
+  const cursor = {
+    lastStationId: bills.at(-1)?.platformStationId ?? from.lastStationId,
+    lastYearMonth: bills.at(-1)?.billYearMonth ?? from.lastYearMonth,
+  };
+  if (list === null) {
+    if (toPay.length === 0 && isLastStep) throw nothingToPay(order);
+    if (toPay.length === 0) return { ...cursor, hasLines: false, leftOff };
+    await insertPaymentList(tx, {
+      paymentOrderId,
+      paymentOrderVersionId,
+      language,
+      madeBy: actor,
+      ...cursor,
+    });
+  }
+
+  const lines = toPay.map((bill) => ({ ...bill, reference: newReference() }));
+  await insertLines(tx, version.id, lines);
+  for (let at = 0; at < leftOff.length; at += ORDER_BILL_IDS_MAX)
+    await acceptLockRelease(tx, {
+      paymentOrderVersionId,
+      lockReleaseReason: 'NOT_ON_PAYMENT_LIST',
+      selection: { orderBillIds: leftOff.slice(at, at + ORDER_BILL_IDS_MAX) },
+      actor,
+    });
+  await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
+  if (!isLastStep) return { ...cursor, hasLines: true, leftOff: [] };
+
+  const { billCount: items, amount } = sumCompanies(await listCompaniesOfList(tx, version.id));
+  await recordOperation(tx, {
+    actor,
+    action: 'PAYMENT_LIST_MAKE',
+    target: order.id,
+    before: null,
+    after: { paymentOrderVersionId, items, amount },
+    reason: null,
+  });
+  await announceVersion(tx, 'payment_list.ready', order, { paymentOrderVersionId, bills: items });
+  return 'MADE';
+}
+
+/** A revision or a release by hand that has begun would free bills of the list for another order. */
+async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: string): Promise<void> {
+  if (order.auditStatus !== 'APPROVED')
+    throw refuse('AUDIT_NOT_APPROVED', {
+      en: `Payment order ${order.orderNo} has not passed its audit. Make the payment list after another clerk has approved it.`,
+      zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后生成付款清单。`,
+    });
+  const sessionId = await findOpenRevision(tx, order.id);
+  if (sessionId !== null)
+    throw refuse('REVISE_LIVE', {
+      en: `Payment order ${order.orderNo} is being revised. Finish or cancel session ${sessionId} first.`,
+      zh: `付款单 ${order.orderNo} 正在修改。请先完成或取消选单会话 ${sessionId}。`,
+    });
+  if ((await countUnfinishedReleases(tx, [versionId], 'COMPENSATION_RELEASE')) > 0)
+    throw refuse('RELEASE_UNDER_WAY', {
+      en: `An operator is releasing bills of payment order ${order.orderNo}. Try again when that task has ended.`,
+      zh: `运维人员正在释放付款单 ${order.orderNo} 的账单。请在该任务结束后重试。`,
+    });
+}
+
+/** A bill that the audit has excluded, or that has a result, stays locked until its own release is done. */
+async function sortBills(tx: Transaction, order: OrderRow, bills: readonly BillToList[]) {
+  const locked = bills.filter((bill) => Number(bill.isLocked) === 1);
+  const ids = locked.map((bill) => bill.orderBillId);
+  const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
+  const { toPay = [], others = [] } = Object.groupBy(
+    locked.filter((bill) => !excluded.has(bill.orderBillId)),
+    (bill) => (Number(bill.isToPay) === 1 ? 'toPay' : 'others'),
+  );
+  const leftOffNow = [...(await readHistories(tx, others))]
+    .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
+    .map(([orderBillId]) => orderBillId);
+  return { toPay, leftOffNow };
+}
+
+function nothingToPay({ orderNo }: OrderRow) {
+  return refuse('NOTHING_TO_PAY', {
+    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded or released, fail the pre-rent check, or have a reported result.`,
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放、抵扣超过预付租金，或已收到付款结果。`,
+  });
+}

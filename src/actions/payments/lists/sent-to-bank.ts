@@ -1,0 +1,78 @@
+/**
+ * An order with a payment list is at the bank. If its bills became free, they could be put on a second list and be paid
+ * twice. So it is revised, voided or released by hand only after another person has withdrawn the list, by stating that
+ * the bank has not paid (LST-3, LST-4).
+ *
+ * Protected by: the order's row, which the callers of the check have locked.
+ */
+import { isSamePerson } from '../../../domain/users/user-name.ts';
+import { RefusedError } from '../../../errors/errors.ts';
+import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { findPaymentList, insertWithdrawal } from '../../../store/payments/lists/sent-orders.ts';
+import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import type { Store, Transaction } from '../../../store/transaction.ts';
+import { refuse } from '../refusals.ts';
+import { lockVersionAndOrder, requirePublishedVersion } from '../results/events.ts';
+
+/**
+ * @param askers who asks, and in whose name
+ * @throws RefusedError `SENT_TO_BANK`, `SECOND_PERSON_REQUIRED`
+ */
+export async function requireNotAtBank(
+  tx: Transaction,
+  order: OrderRow,
+  askers: readonly string[],
+): Promise<void> {
+  const list = await findPaymentList(tx, order);
+  if (list === null) return;
+  const { orderNo } = order;
+  const { withdrawals } = list;
+  if (withdrawals.length === 0)
+    throw refuse('SENT_TO_BANK', {
+      en: `Payment order ${orderNo} was sent to the bank. Record the bank’s results, or ask another clerk to state that the bank has not paid.`,
+      zh: `付款单 ${orderNo} 已送银行。请录入银行的付款结果，或请其他财务人员确认银行未付款。`,
+    });
+  if (withdrawals.every(({ statedBy }) => askers.some((name) => isSamePerson(name, statedBy))))
+    throw new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
+      en: `You stated yourself that the bank has not paid order ${orderNo}. Another person must make this change, or make the same statement.`,
+      zh: `付款单 ${orderNo} 的“银行未付款”由您本人确认。请由其他人执行此操作，或请其他人再次确认。`,
+    });
+}
+
+/** A person's second statement changes nothing. @throws RefusedError `NO_PAYMENT_LIST` */
+export async function withdrawPaymentList(
+  store: Store,
+  { paymentOrderId, paymentOrderVersionId }: Record<'paymentOrderId' | 'paymentOrderVersionId', string>,
+  { actor, reason }: { readonly actor: string; readonly reason: string },
+): Promise<void> {
+  await store.transaction('withdraw payment list', async (tx) => {
+    const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
+    requirePublishedVersion(version, order);
+    const list = await findPaymentList(tx, order);
+    if (list === null) throw noPaymentList(order);
+    if (list.withdrawals.some(({ statedBy }) => isSamePerson(statedBy, actor))) return;
+    await insertWithdrawal(tx, version.id, { statedBy: actor, reason });
+    await recordOperation(tx, {
+      actor,
+      action: 'PAYMENT_LIST_WITHDRAW',
+      target: order.id,
+      before: null,
+      after: { paymentOrderVersionId },
+      reason,
+    });
+  });
+}
+
+export function noPaymentList({ orderNo }: OrderRow): RefusedError {
+  return new RefusedError('not-found', 'NO_PAYMENT_LIST', {
+    en: `Payment order ${orderNo} has no payment list.`,
+    zh: `付款单 ${orderNo} 尚未生成付款清单。`,
+  });
+}
+
+export function listWithdrawn({ orderNo }: OrderRow): RefusedError {
+  return refuse('LIST_WITHDRAWN', {
+    en: `The payment list of order ${orderNo} was withdrawn and must not be paid. For a new list, revise the order and have it approved again.`,
+    zh: `付款单 ${orderNo} 的付款清单已撤回，不得再用于付款。如需新的清单，请修改付款单并重新审核。`,
+  });
+}

@@ -1,0 +1,112 @@
+/**
+ * The columns of a file of payment results, and what its headings say about the whole file (PAY-14). The main headings
+ * are those of an order's downloaded list, so that it can be filled in and uploaded.
+ */
+import type { ResultColumn, ResultFile, ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import { looksLikeResultHeading } from '../../../domain/payments/results/result-words.ts';
+import type { TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
+import { NAMING_COLUMNS } from '../../stations/station-columns.ts';
+
+export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
+  reference: { kind: 'code', heading: { en: 'Payment reference', zh: '付款参考号' } },
+  orderBillId: { kind: 'code', heading: { en: 'Order bill', zh: '付款单明细编号' } },
+  orderNo: {
+    kind: 'code',
+    heading: { en: 'Payment order', zh: '付款单号' },
+    otherHeadings: ['付款单编号', 'paymentOrderId'],
+  },
+  partnerStationNo: NAMING_COLUMNS.partnerStationNo,
+  platformStationNo: NAMING_COLUMNS.platformStationNo,
+  householdName: { kind: 'text', heading: NAMING_COLUMNS.householdName.heading },
+  billYearMonth: {
+    kind: 'month',
+    heading: { en: 'Month', zh: '账期' },
+    otherHeadings: ['月份', '账单月份', '账期月份', '所属月份', '租金月份', '帐期', 'Bill month'],
+  },
+  amount: {
+    kind: 'amount',
+    heading: { en: 'Amount', zh: '金额' },
+    otherHeadings: [
+      ...['交易金额', '付款金额', '支付金额', '转账金额', '代发金额', '代付金额', '汇款金额', '发放金额'],
+      ...['Payment amount', 'Transaction amount'],
+    ],
+  },
+  paymentResult: {
+    kind: 'text',
+    heading: { en: 'Payment result', zh: '付款结果' },
+    otherHeadings: [
+      ...['交易', '支付', '处理', '转账', '代发', '代付', '入账', '发放'].flatMap((word) => [
+        `${word}结果`,
+        `${word}状态`,
+      ]),
+      ...['付款状态', '银行处理结果', 'Result', 'Payment status', 'Transaction status'],
+    ],
+  },
+  paidTime: {
+    kind: 'time',
+    heading: { en: 'Paid at', zh: '付款时间' },
+    otherHeadings: [
+      ...['交易', '支付', '处理', '转账', '入账', '到账'].flatMap((word) => [`${word}时间`, `${word}日期`]),
+      ...['付款日期', 'Payment time', 'Payment date', 'Transaction time', 'Transaction date'],
+    ],
+  },
+  failureReason: {
+    kind: 'text',
+    heading: { en: 'Why the payment failed', zh: '付款失败原因' },
+    otherHeadings: ['失败原因', '交易失败原因', '退票原因', '退汇原因', '错误原因', 'Failure reason'],
+  },
+  paidAmount: {
+    kind: 'amount',
+    heading: { en: 'Paid', zh: '已付金额' },
+    otherHeadings: [
+      '实付金额',
+      '实发金额',
+      '实际付款金额',
+      '到账金额',
+      '成功金额',
+      'Paid amount',
+      'Amount paid',
+    ],
+  },
+};
+
+/** An order's downloaded list has these headings in every release, even where it has no column for the result. */
+const LOCK_HEADINGS: ReadonlySet<string> = new Set(['Lock', '锁定状态', 'lockStatus']);
+const DOWNLOAD_HEADINGS: ReadonlySet<string> = new Set([
+  ...LOCK_HEADINGS,
+  ...['Paid', '已付金额', 'paidAmount', 'Released because', '解锁原因', 'releaseReason'],
+]);
+
+type Layout = TableLayout<ResultColumn>;
+
+export function describeHeadings({
+  columns,
+}: Layout): Omit<ResultFile, 'hasSeveralSheets' | 'isAllPaidStated'> {
+  const has = (name: ResultColumn) => columns.some((column) => column.name === name);
+  const unreadResults = columns.find(
+    ({ name, heading }) => name === null && looksLikeResultHeading(heading) && !LOCK_HEADINGS.has(heading),
+  );
+  return {
+    hasResultColumn: has('paymentResult'),
+    hasAmountColumn: has('amount') || has('paidAmount'),
+    isOwnDownload: columns.some(({ heading }) => DOWNLOAD_HEADINGS.has(heading)),
+    unreadResultHeading: unreadResults?.heading ?? null,
+  };
+}
+
+export function resultRowOf(
+  { cells, written, faults }: TableRow<ResultColumn>,
+  { columns }: Layout,
+): ResultRow {
+  const unread = written.flatMap((cell, at) =>
+    cell !== null && columns[at]?.name === null ? meaningOfFlag(columns[at].heading, cell) : [],
+  );
+  return { cells, unread, faults };
+}
+
+/** `是` under `退票标志` says the same as `退票` in a remark. */
+function meaningOfFlag(heading: string, cell: string): string {
+  const isReturned =
+    /^(是|y|yes|true|1)$/i.test(cell) && /退票|退汇|冲正|冲销|returned|reversed/i.test(heading);
+  return isReturned ? '退票' : cell;
+}

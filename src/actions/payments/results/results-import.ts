@@ -1,0 +1,60 @@
+/** The import of the bank's file: which payments of an order succeeded, and which failed (PAY-10). */
+import type { ResultColumn } from '../../../domain/payments/results/result-claim.ts';
+import type { StepwiseKind } from '../../imports/import-kind.ts';
+import { checkResults } from './check-results.ts';
+import { getPublishedOrder } from './published-order.ts';
+import { RESULT_COLUMNS } from './result-columns.ts';
+import { type ResultRequest, writeResults } from './write-results.ts';
+
+export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
+  name: 'results',
+  role: 'clerk',
+  needs: 'order',
+  rowsPerStep: 1000,
+  columns: RESULT_COLUMNS,
+  hints: {
+    reference: {
+      en: 'From the payment list. It is also found in another column, such as the bank’s remark.',
+      zh: '见付款清单。写在银行附言等其他列中也能识别。',
+    },
+    orderBillId: {
+      en: 'From the order’s downloaded list. Without it or a reference, a row needs a station number and the month.',
+      zh: '见付款单导出的明细。不填且没有付款参考号时，该行须有站号和账期。',
+    },
+    orderNo: { en: 'If given, it must be this order’s number.', zh: '如填写，必须是当前付款单的单号。' },
+    amount: {
+      en: 'What the bank has paid. If it is less than the bill, the rest becomes payable again.',
+      zh: '银行实际付款的金额。少于账单金额时，其余部分可再次付款。',
+    },
+    paymentResult: {
+      en: '“Paid”, “failed” or “returned”. A row without a final result records nothing.',
+      zh: '“成功”、“失败”或“退票”。没有最终结果的行不会录入。',
+    },
+    paidTime: {
+      en: 'Shanghai time. If it is empty, the time of the import is recorded.',
+      zh: '北京时间。留空则记为导入的时间。',
+    },
+    paidAmount: {
+      en: 'May be left out. If given, it must agree with the amount.',
+      zh: '可不填。如填写，必须与金额一致。',
+    },
+  },
+
+  async admit(store, { paymentOrderId, importer }) {
+    await getPublishedOrder(store, paymentOrderId!, importer);
+  },
+
+  async *check(store, context, table) {
+    const order = await getPublishedOrder(store, context.paymentOrderId!, context.importer);
+    yield* checkResults(store, order, context, table);
+  },
+
+  write(tx, { paymentOrderId, fileDigest, importer, statements }, requests) {
+    const confirmedBecause = statements.resultsConfirmedBecause ?? null;
+    return writeResults(
+      tx,
+      { paymentOrderId: paymentOrderId!, fileDigest, requester: importer, confirmedBecause },
+      requests,
+    );
+  },
+};

@@ -1,0 +1,126 @@
+/** Makes, downloads and withdraws the payment list of an order (LST-1 to LST-4). */
+import { z } from 'zod';
+import { beginListDownload } from '../../../actions/payments/lists/download-payment-list.ts';
+import { makePaymentList } from '../../../actions/payments/lists/make-payment-list.ts';
+import { withdrawPaymentList } from '../../../actions/payments/lists/sent-to-bank.ts';
+import { noSuchOrder } from '../../../actions/payments/refusals.ts';
+import { LANGUAGES } from '../../../domain/text.ts';
+import { EXPORT_TYPES, type ExportFormat } from '../../../files/write/formats.ts';
+import type { Db } from '../../../store/db.ts';
+import { isoInstant } from '../../../store/instant.ts';
+import { listCompaniesOfList, sumCompanies } from '../../../store/payments/lists/payment-list-lines.ts';
+import { findPaymentListOfVersion, type PaymentListRow } from '../../../store/payments/lists/sent-orders.ts';
+import * as fields from '../../body-fields.ts';
+import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
+import { filter } from '../../filters.ts';
+import { type Answer, command, download } from '../../route.ts';
+import { sendTable } from '../../serve-list.ts';
+import { paymentListTable } from './payment-list-file.ts';
+
+export const paymentList = namedSchema(
+  'PaymentList',
+  z.strictObject({
+    paymentOrderVersionId: id,
+    status: z.enum(['UNFINISHED', 'SENT', 'WITHDRAWN']).meta({
+      description: 'UNFINISHED: its lines are being written. If that was interrupted, make the list again.',
+    }),
+    billCount: count,
+    amount: money,
+    companies: z.array(
+      z.strictObject({ projectCompanyId: id, projectCompanyName: text, billCount: count, amount: money }),
+    ),
+    language: z.enum(LANGUAGES),
+    madeBy: text,
+    createTime: instant,
+    withdrawals: z
+      .array(z.strictObject({ statedBy: text, reason: text, createTime: instant }))
+      .meta({ description: 'The statements that the bank has not paid.' }),
+  }),
+);
+
+const makeRoute = command('POST /payment-orders/{id}/payment-list', {
+  id: 'makePaymentList',
+  summary: 'Make the payment list of an approved order, and mark the order as sent to the bank',
+  role: 'clerk',
+  status: 201,
+  ids: { id: noSuchOrder },
+  body: z.strictObject({
+    paymentOrderVersionId: fields.id,
+    language: z
+      .enum(LANGUAGES)
+      .optional()
+      .meta({ description: 'The language of the file. Default: that of the request.' }),
+    billsMax: z.number().int().min(1_000).optional().meta({
+      description:
+        'Answer after about this many bills, with status 200 and an UNFINISHED list; repeat the request to continue. Default: no limit.',
+    }),
+  }),
+  answer: paymentList,
+  async run({ store }, { paymentOrderVersionId, language, billsMax }, call) {
+    const isNew = await makePaymentList(store, {
+      paymentOrderId: call.path.id,
+      paymentOrderVersionId,
+      language: language ?? call.language,
+      actor: call.operator.name,
+      billsMax,
+    });
+    if (!isNew) call.response.status(200);
+    return (await showPaymentList(store, paymentOrderVersionId))!;
+  },
+});
+
+const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
+  id: 'downloadPaymentList',
+  summary: 'Download the payment list of an order; each download is audited',
+  ids: { id: noSuchOrder },
+  filters: {
+    format: filter.oneOf(Object.keys(EXPORT_TYPES) as [ExportFormat], 'Default: xlsx.'),
+    projectCompanyId: filter.id('Only the lines that this project company pays.'),
+  },
+  async send({ store }, { path, operator, response }, { format, projectCompanyId }) {
+    const list = await beginListDownload(store, path.id, projectCompanyId, operator.name);
+    await sendTable(response, {
+      ...paymentListTable(store, list, projectCompanyId),
+      format: format ?? 'xlsx',
+    });
+  },
+});
+
+const withdrawRoute = command('POST /payment-orders/{id}/payment-list/withdrawals', {
+  id: 'withdrawPaymentList',
+  summary: 'State that the bank has not paid the list, so that another person can revise or void the order',
+  role: 'clerk',
+  needsReason: true,
+  ids: { id: noSuchOrder },
+  body: z.strictObject({ paymentOrderVersionId: fields.id, reason: fields.reason }),
+  answer: paymentList,
+  async run({ store }, { paymentOrderVersionId, reason }, { path, operator }) {
+    const version = { paymentOrderId: path.id, paymentOrderVersionId };
+    await withdrawPaymentList(store, version, { actor: operator.name, reason });
+    return (await showPaymentList(store, paymentOrderVersionId))!;
+  },
+});
+
+export const PAYMENT_LIST_ROUTES = [makeRoute, downloadRoute, withdrawRoute] as const;
+
+/** Null if the version has no list. */
+export async function showPaymentList(db: Db, versionId: string): Promise<Answer<typeof paymentList> | null> {
+  const list = await findPaymentListOfVersion(db, versionId);
+  if (list === null) return null;
+  const companies = await listCompaniesOfList(db, versionId);
+  return {
+    paymentOrderVersionId: versionId,
+    status: statusOf(list),
+    ...sumCompanies(companies),
+    companies,
+    language: list.language,
+    madeBy: list.madeBy,
+    createTime: isoInstant(list.createTime),
+    withdrawals: list.withdrawals.map((one) => ({ ...one, createTime: isoInstant(one.createTime) })),
+  };
+}
+
+function statusOf({ withdrawals, finishTime }: PaymentListRow) {
+  if (withdrawals.length > 0) return 'WITHDRAWN';
+  return finishTime === null ? 'UNFINISHED' : 'SENT';
+}

@@ -1,0 +1,273 @@
+/** Months that were paid more than their bill is worth, and their settlements (OVP-1 to OVP-6). */
+import { z } from 'zod';
+import {
+  approveSettlement,
+  noSuchSettlement,
+  noSuchSettlingBill,
+  rejectSettlement,
+  requestSettlement,
+  requestUndoing,
+} from '../../../actions/payments/overpayments/settle-overpayment.ts';
+import { isId } from '../../../domain/ids.ts';
+import { amount, moneyText } from '../../../domain/money.ts';
+import {
+  OFFSET_WARNINGS,
+  obstacleToOffset,
+  offsettableOf,
+  SETTLEMENT_KINDS,
+  SETTLEMENT_STATUSES,
+  warningsOf,
+} from '../../../domain/payments/overpayments/overpayment.ts';
+import {
+  OFFSET_WARNING_WORDS,
+  SETTLEMENT_KIND_WORDS,
+  SETTLEMENT_STATUS_WORDS,
+} from '../../../domain/payments/overpayments/overpayment-words.ts';
+import { AS_RETURNED, malformed } from '../../../http/query.ts';
+import {
+  listOverpayments,
+  type OverpaymentCursor,
+  sumOverpayments,
+} from '../../../store/payments/overpayments/overpayments.ts';
+import { listSettlements } from '../../../store/payments/overpayments/settlements.ts';
+import {
+  findSettlingBill,
+  listPayableBillsBeside,
+} from '../../../store/payments/overpayments/settling-bills.ts';
+import * as fields from '../../body-fields.ts';
+import { billsAndAmount, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
+import { filter } from '../../filters.ts';
+import { amountColumn, column, STATION } from '../../headings.ts';
+import { readIdCursor } from '../../list-parameters.ts';
+import { command, list, show } from '../../route.ts';
+import { message } from '../../schema-texts.ts';
+
+const filters = {
+  partnerOrgId: filter.partnerOrgId,
+  stationId: filter.id('Only of this station mapping.'),
+  stationSelection: filter.stationSelection,
+};
+const warnings = z.array(z.enum(OFFSET_WARNINGS));
+
+const listRoute = list('GET /overpayments', {
+  id: 'listOverpayments',
+  summary: 'List the months that were paid more than their bill is worth, and are not settled',
+  filters,
+  item: namedSchema(
+    'Overpayment',
+    z.strictObject({
+      ...stationFields,
+      partnerBillId: id,
+      billYearMonth: month,
+      paidAmount: money.meta({ description: 'Payments minus reversals, after refunds and offsets.' }),
+      billAmount: money.meta({ description: 'Rent minus deduction and frozen amount.' }),
+      writtenOff: money,
+      overpaid: money.meta({ description: '`paidAmount` minus `billAmount` and `writtenOff`.' }),
+      pending: money.meta({ description: 'The sum of its settlements that wait for approval.' }),
+    }),
+  ),
+  pageName: 'Overpayments',
+  extra: {
+    total: billsAndAmount.nullable().meta({ description: 'Of all pages. Only the first page has it.' }),
+  },
+  file: {
+    name: { en: 'overpayments', zh: '多付款' },
+    columns: [
+      ...STATION,
+      'billYearMonth',
+      'paidAmount',
+      amountColumn('billAmount', 'Bill amount', '账单金额'),
+      amountColumn('writtenOff', 'Written off', '已核销'),
+      amountColumn('overpaid', 'Overpaid', '多付金额'),
+      amountColumn('pending', 'Waits for approval', '待批准'),
+    ],
+  },
+  async read({ store }, given, { cursor, limit }) {
+    const rows = await listOverpayments(store, given, { after: readCursor(cursor), limit: limit + 1 });
+    const last = rows.length > limit ? rows[limit - 1]! : null;
+    return {
+      total: cursor === null ? await sumOverpayments(store, given) : null,
+      items: rows.slice(0, limit).map(({ accountId: _account, ...overpayment }) => overpayment),
+      nextCursor: last === null ? null : `${last.accountId}.${last.partnerBillId}`,
+    };
+  },
+});
+
+const offsetMonthsRoute = show('GET /overpayments/{partnerBillId}/offset-months', {
+  id: 'showOffsetMonths',
+  summary:
+    'Show the payable months of the same station and partner, against which an overpayment may be offset',
+  ids: { partnerBillId: noSuchSettlingBill },
+  answer: namedSchema(
+    'OffsetMonths',
+    z.strictObject({
+      months: z.array(
+        z.strictObject({
+          billYearMonth: month,
+          available: money.meta({ description: 'The payable amount minus offsets that wait for approval.' }),
+          warnings,
+          obstacle: text.nullable().meta({ description: 'Why no offset is possible now; null: it is.' }),
+        }),
+      ),
+    }),
+  ),
+  async read({ store }, { path, language }) {
+    const overpaid = await findSettlingBill(store, path.partnerBillId);
+    if (overpaid === null) throw noSuchSettlingBill(path.partnerBillId);
+    const bills = await listPayableBillsBeside(store, path.partnerBillId);
+    return {
+      months: bills.map((bill) => ({
+        billYearMonth: bill.billYearMonth,
+        available: moneyText(offsettableOf(bill, 'request')),
+        warnings: warningsOf(overpaid, bill),
+        obstacle: obstacleToOffset(bill)?.message[language] ?? null,
+      })),
+    };
+  },
+});
+
+const settlement = namedSchema(
+  'OverpaymentSettlement',
+  z.strictObject({
+    id,
+    ...stationFields,
+    partnerBillId: id,
+    billYearMonth: month.meta({ description: 'The overpaid month.' }),
+    kind: z.enum(SETTLEMENT_KINDS),
+    amount: money,
+    offsetMonth: month.nullable(),
+    undoesSettlementId: id.nullable().meta({ description: 'If set, this books the opposite of that one.' }),
+    warnings: warnings.meta({ description: 'As they were at the request, and then at the approval.' }),
+    reason: text,
+    status: z.enum(SETTLEMENT_STATUSES),
+    requestedBy: text,
+    createTime: instant,
+    decidedBy: text.nullable(),
+    decidedTime: instant.nullable(),
+    decisionReason: text.nullable(),
+  }),
+);
+
+const listSettlementsRoute = list('GET /overpayment-settlements', {
+  id: 'listOverpaymentSettlements',
+  summary: 'List the settlements of overpayments',
+  filters: { ...filters, status: filter.oneOf(SETTLEMENT_STATUSES, 'Only settlements in this status.') },
+  item: settlement,
+  pageName: 'OverpaymentSettlements',
+  file: {
+    name: { en: 'overpayment-settlements', zh: '多付处理' },
+    columns: [
+      'id',
+      ...STATION,
+      'billYearMonth',
+      'kind',
+      'amount',
+      column('offsetMonth', 'Offset against', '抵减账期'),
+      column('undoesSettlementId', 'Undoes', '撤销的处理'),
+      column('warnings', 'Warnings', '提醒'),
+      'reason',
+      'status',
+      column('requestedBy', 'Requested by', '申请人'),
+      'createTime',
+      column('decidedBy', 'Decided by', '审批人'),
+      column('decidedTime', 'Decided at', '审批时间'),
+      column('decisionReason', 'Reason of the decision', '审批意见'),
+    ],
+    words: { kind: SETTLEMENT_KIND_WORDS, status: SETTLEMENT_STATUS_WORDS, warnings: OFFSET_WARNING_WORDS },
+  },
+  read: ({ store }, given, { cursor, limit }) =>
+    listSettlements(store, given, { beforeId: readIdCursor(cursor), limit }),
+});
+
+const positiveAmount = z.string().regex(
+  /^(?=.*[1-9])\d{1,16}(\.\d{1,2})?$/,
+  message({
+    en: 'must be an amount above 0 with at most two decimals, such as "120.00"',
+    zh: '必须是大于 0 且最多两位小数的金额，例如 "120.00"',
+  }),
+);
+
+const requestRoute = command('POST /overpayment-settlements', {
+  id: 'requestOverpaymentSettlement',
+  summary: 'Ask to settle an overpayment as refunded, offset or written off; a second person must approve',
+  role: 'clerk',
+  status: 201,
+  body: z
+    .strictObject({
+      partnerBillId: fields.id,
+      kind: z.enum(SETTLEMENT_KINDS),
+      amount: positiveAmount,
+      offsetMonth: fields.billMonth.optional(),
+      reason: fields.reason,
+    })
+    .refine(({ kind, offsetMonth }) => (kind === 'OFFSET') === (offsetMonth !== undefined), {
+      path: ['offsetMonth'],
+      error: message({
+        en: 'must be given for an offset, and only then',
+        zh: '抵减时必须填写，其他方式不能填写',
+      }),
+    }),
+  answer: settlement,
+  async run({ store }, { offsetMonth = null, ...body }, { operator, response }) {
+    const request = { ...body, offsetMonth, amount: moneyText(amount(body.amount)) };
+    const { isNew, settlement } = await requestSettlement(store, request, operator.name);
+    if (!isNew) response.status(200);
+    return settlement;
+  },
+});
+
+const approveRoute = command('POST /overpayment-settlements/{id}/approve', {
+  id: 'approveOverpaymentSettlement',
+  summary: 'Approve and book a settlement that somebody else asked for; the admin token cannot',
+  role: 'clerk',
+  ids: { id: noSuchSettlement },
+  body: z.strictObject({
+    reason: fields.reason.optional(),
+    acceptedWarnings: warnings.optional().meta({ description: 'Warnings that came up after the request.' }),
+  }),
+  answer: settlement,
+  run: ({ store }, { reason = null, acceptedWarnings = [] }, { path, operator }) =>
+    approveSettlement(store, path.id, { reason, acceptedWarnings }, operator),
+});
+
+const rejectRoute = command('POST /overpayment-settlements/{id}/reject', {
+  id: 'rejectOverpaymentSettlement',
+  summary: 'Reject or withdraw a settlement that waits for approval',
+  role: 'clerk',
+  ids: { id: noSuchSettlement },
+  body: z.strictObject({ reason: fields.reason }),
+  answer: settlement,
+  run: ({ store }, { reason }, { path, operator }) => rejectSettlement(store, path.id, reason, operator.name),
+});
+
+const undoRoute = command('POST /overpayment-settlements/{id}/undo', {
+  id: 'undoOverpaymentSettlement',
+  summary: 'Ask to undo an approved settlement; the answer is a new one, which a second person must approve',
+  role: 'clerk',
+  status: 201,
+  ids: { id: noSuchSettlement },
+  body: z.strictObject({ reason: fields.reason }),
+  answer: settlement,
+  async run({ store }, { reason }, { path, operator, response }) {
+    const { isNew, settlement } = await requestUndoing(store, path.id, reason, operator.name);
+    if (!isNew) response.status(200);
+    return settlement;
+  },
+});
+
+export const OVERPAYMENT_ROUTES = [
+  listRoute,
+  offsetMonthsRoute,
+  listSettlementsRoute,
+  requestRoute,
+  approveRoute,
+  rejectRoute,
+  undoRoute,
+] as const;
+
+function readCursor(cursor: string | null): OverpaymentCursor | null {
+  if (cursor === null) return null;
+  const [accountId = '', partnerBillId = '', ...rest] = cursor.split('.');
+  if (!isId(accountId) || !isId(partnerBillId) || rest.length > 0) throw malformed('cursor', AS_RETURNED);
+  return { accountId, partnerBillId };
+}

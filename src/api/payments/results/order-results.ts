@@ -1,0 +1,154 @@
+/**
+ * Records the audit result and the payment results of an order (PAY-6).
+ *
+ * The audit of an order is its approval or rejection by a second person. It is not the log of changes, which is also
+ * called audit (`reasonForAudit`).
+ */
+import { z } from 'zod';
+import { takeAuditResult } from '../../../actions/payments/orders/take-audit-result.ts';
+import { noSuchOrder } from '../../../actions/payments/refusals.ts';
+import { resolveResults } from '../../../actions/payments/results/resolve-references.ts';
+import {
+  keepRefusedRequest,
+  takePaymentResults,
+} from '../../../actions/payments/results/take-payment-results.ts';
+import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
+import { checkReason } from '../../access/require-reason.ts';
+import * as fields from '../../body-fields.ts';
+import { id, namedSchema } from '../../fields.ts';
+import { reasonForAudit } from '../../reason-body.ts';
+import { command } from '../../route.ts';
+import { message } from '../../schema-texts.ts';
+
+const RESULTS_MAX = 1000;
+const BILLS_MAX = 1000;
+const REFERENCE_LENGTH_MAX = 40;
+
+const version = { paymentOrderId: id, paymentOrderVersionId: id };
+
+export const auditResultRoute = command('POST /payment-orders/{id}/audit-results', {
+  id: 'takeAuditResult',
+  summary: 'Record the audit result of a payment order',
+  role: 'clerk',
+  ids: { id: noSuchOrder },
+  body: z.strictObject({
+    eventId: fields.eventId,
+    paymentOrderVersionId: fields.id,
+    result: z.enum(AUDIT_DECISIONS),
+    unqualifiedBills: z
+      .array(
+        z.strictObject({
+          orderBillId: fields.id,
+          reason: fields.reason,
+          partnerReason: fields.partnerReason,
+        }),
+      )
+      .max(BILLS_MAX)
+      .refine(
+        (bills) => new Set(bills.map((bill) => bill.orderBillId)).size === bills.length,
+        message({ en: 'must name each order bill only once', zh: '付款单明细不能重复' }),
+      )
+      .default([]),
+    reason: reasonForAudit
+      .optional()
+      .meta({ description: 'Why; kept in the audit. People who are signed in must say why they reject.' }),
+  }),
+  answer: namedSchema('AuditAnswer', z.looseObject({ ...version, result: z.enum(AUDIT_DECISIONS) })),
+  run({ store }, { reason = null, ...body }, { path, operator, request }) {
+    if (body.result === 'REJECTED') checkReason(request, reason);
+    return takeAuditResult(store, { ...body, paymentOrderId: path.id, reason }, operator);
+  },
+});
+
+const paidTime = z.iso
+  .datetime({ offset: true })
+  .transform((text) => new Date(text).toISOString())
+  .refine(
+    (text) => text >= '2000' && text < '2100',
+    message({ en: 'must be between the years 2000 and 2100', zh: '必须在 2000 年至 2100 年之间' }),
+  );
+
+const namesBill = {
+  orderBillId: fields.id.optional(),
+  reference: z
+    .string()
+    .min(1)
+    .max(REFERENCE_LENGTH_MAX)
+    .optional()
+    .meta({ description: 'The reference of a line in the payment list. Give this or `orderBillId`.' }),
+};
+
+/** The sender chooses the `eventId`, so that a repeated result counts once. A reversal names the payment's event. */
+const resultSchema = z
+  .discriminatedUnion('outcome', [
+    z.strictObject({
+      eventId: fields.eventId,
+      outcome: z.literal('PAID'),
+      ...namesBill,
+      amount: fields.amount,
+      paidTime,
+    }),
+    z.strictObject({
+      eventId: fields.eventId,
+      outcome: z.literal('FAILED'),
+      ...namesBill,
+      reason: fields.reason.optional().meta({ description: 'Why, in the bank’s words.' }),
+      failedTime: paidTime.optional().meta({ description: 'Now unless given.' }),
+    }),
+    z.strictObject({
+      eventId: fields.eventId,
+      outcome: z.literal('REVERSED'),
+      reversedEventId: fields.eventId,
+      paidTime,
+      reason: reasonForAudit.optional().meta({ description: 'Why. People who are signed in must give one.' }),
+    }),
+    z.strictObject({
+      eventId: fields.eventId,
+      outcome: z.literal('RETURNED'),
+      ...namesBill,
+      amount: fields.amount
+        .refine((text) => Number(text) > 0, message({ en: 'must be above 0', zh: '必须大于 0' }))
+        .optional()
+        .meta({ description: 'The whole payment unless given.' }),
+      reason: fields.reason
+        .optional()
+        .meta({ description: 'Why, in the bank’s words. People who are signed in must give one.' }),
+      partnerReason: fields.partnerReason,
+      returnedTime: paidTime,
+    }),
+  ])
+  .refine((result) => ['orderBillId', 'reference', 'reversedEventId'].some((name) => name in result), {
+    error: message({ en: 'is required unless a reference is given', zh: '未提供 reference 时必填' }),
+    path: ['orderBillId'],
+  });
+
+export const paymentResultsBody = z.strictObject({
+  /** The version that holds the locks of these bills now. */
+  paymentOrderVersionId: fields.id,
+  results: z
+    .array(resultSchema)
+    .min(1)
+    .max(RESULTS_MAX)
+    .refine(
+      (results) => new Set(results.map((result) => result.eventId)).size === results.length,
+      message({ en: 'must name each event only once', zh: '事件不能重复' }),
+    ),
+});
+
+export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-results', {
+  id: 'takePaymentResults',
+  summary: 'Record payment results',
+  role: 'clerk',
+  ids: { id: noSuchOrder },
+  body: paymentResultsBody,
+  answer: namedSchema('PaymentAnswers', z.strictObject({ ...version, results: z.array(z.looseObject({})) })),
+  async run({ store }, body, { path, operator, request }) {
+    for (const result of body.results)
+      if (result.outcome === 'REVERSED' || result.outcome === 'RETURNED') checkReason(request, result.reason);
+    const { results, unknown, refusal } = await resolveResults(store, body.results);
+    const sent = { paymentOrderId: path.id, ...body, results };
+    const unknownPayments = unknown.filter((result) => result.outcome === 'PAID');
+    if (refusal !== null) throw await keepRefusedRequest(store, sent, operator, refusal, unknownPayments);
+    return { ...sent, results: await takePaymentResults(store, sent, operator) };
+  },
+});

@@ -1,0 +1,179 @@
+/** Lists, books and dismisses payment results that did not fit the books (RES-1 to RES-5). */
+import { z } from 'zod';
+import { noSuchOrder } from '../../../actions/payments/refusals.ts';
+import { decideUnmatchedResults } from '../../../actions/payments/results/decide-unmatched-results.ts';
+import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
+import {
+  MISMATCHES,
+  RESULT_OUTCOMES,
+  UNMATCHED_STATUSES,
+} from '../../../domain/payments/results/unmatched-result.ts';
+import {
+  MISMATCH_WORDS,
+  RESULT_OUTCOME_WORDS,
+  UNMATCHED_STATUS_WORDS,
+} from '../../../domain/payments/results/unmatched-result-words.ts';
+import { listDoubtfulBills } from '../../../store/payments/orders/doubtful-bills.ts';
+import { findOrder, listVersions } from '../../../store/payments/orders/payment-orders.ts';
+import { listUnmatchedResults } from '../../../store/payments/results/unmatched-result-lists.ts';
+import * as fields from '../../body-fields.ts';
+import { count, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
+import { filter } from '../../filters.ts';
+import { amountColumn, column, STATION } from '../../headings.ts';
+import { readIdCursor } from '../../list-parameters.ts';
+import { reasonForAudit } from '../../reason-body.ts';
+import { command, list } from '../../route.ts';
+
+const DECIDED_MAX = 1000;
+
+const unmatchedResult = namedSchema(
+  'UnmatchedResult',
+  z
+    .strictObject({
+      id,
+      ...stationFields,
+      billYearMonth: month.nullable(),
+      paymentOrderId: id,
+      orderNo: text,
+      orderBillId: id.nullable().meta({
+        description: 'Null: the bill is unknown, or the payment of a reversal has not been reported.',
+      }),
+      namedAs: text.nullable().meta({ description: 'How a payment named its unknown bill; otherwise null.' }),
+      billAmount: money.nullable(),
+      paidAmount: money.meta({ description: 'The amount that is booked for this order bill now.' }),
+      outcome: z.enum(RESULT_OUTCOMES),
+      amount: money.nullable().meta({
+        description:
+          'For PAID, the money that left the bank; otherwise the money that came back. Null: none, or not known.',
+      }),
+      resultTime: instant.nullable(),
+      bankReason: text.nullable(),
+      eventId: text.nullable().meta({ description: 'Null: the result came in a file.' }),
+      reversedEventId: text.nullable(),
+      mismatch: z.enum(MISMATCHES).meta({ description: 'Why it did not fit when it arrived.' }),
+      receivedFrom: text,
+      createTime: instant,
+      status: z.enum(UNMATCHED_STATUSES).meta({ description: 'While it is OPEN, its month is not paid.' }),
+      decidedBy: text.nullable(),
+      decidedTime: instant.nullable(),
+      decisionReason: text.nullable().meta({ description: 'Null if it was sent again and then fitted.' }),
+      bookedEventId: text.nullable(),
+    })
+    .meta({ description: 'A payment result that did not fit the books, and was kept for a person.' }),
+);
+
+const listResults = list('GET /unmatched-results', {
+  id: 'listUnmatchedResults',
+  summary: 'List payment results that did not fit the books',
+  filters: {
+    status: filter.oneOf(UNMATCHED_STATUSES, 'Only results in this status.'),
+    partnerOrgId: filter.partnerOrgId,
+    paymentOrderId: filter.id('Only results that were reported for this payment order.'),
+    inMonthsOfOrder: filter.id('Only results of other orders for a station and month that this order pays.'),
+    billYearMonth: filter.billYearMonth,
+    stationSelection: filter.stationSelection,
+  },
+  item: unmatchedResult,
+  pageName: 'UnmatchedResults',
+  file: {
+    name: { en: 'unmatched-results', zh: '不符的付款结果' },
+    columns: [
+      ...STATION,
+      'billYearMonth',
+      'orderNo',
+      column('outcome', 'Reported result', '银行结果'),
+      'amount',
+      column('resultTime', 'Reported time', '银行处理时间'),
+      column('bankReason', 'The bank’s reason', '银行说明'),
+      column('mismatch', 'Why it does not fit', '不符原因'),
+      amountColumn('billAmount', 'Amount of the bill', '账单金额'),
+      'paidAmount',
+      'createTime',
+      'status',
+      column('decidedBy', 'Decided by', '处理人'),
+      column('decidedTime', 'Decided at', '处理时间'),
+      column('decisionReason', 'Decided because', '处理原因'),
+      column('namedAs', 'Unknown bill or reference', '找不到的账单或参考号'),
+    ],
+    words: { outcome: RESULT_OUTCOME_WORDS, mismatch: MISMATCH_WORDS, status: UNMATCHED_STATUS_WORDS },
+  },
+  read: ({ store }, given, { cursor, limit }) =>
+    listUnmatchedResults(store, given, { beforeId: readIdCursor(cursor), limit }),
+});
+
+const decideResults = command('POST /unmatched-results/decisions', {
+  id: 'decideUnmatchedResults',
+  summary: 'Book or dismiss unmatched results',
+  role: 'clerk',
+  body: z.strictObject({
+    ids: z.array(fields.id).min(1).max(DECIDED_MAX),
+    decision: z.enum(['BOOK', 'DISMISS']).meta({
+      description:
+        'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are.',
+    }),
+    reason: reasonForAudit,
+  }),
+  answer: namedSchema(
+    'UnmatchedResultDecisions',
+    z.strictObject({
+      decided: count,
+      refused: z.array(z.strictObject({ id, code: text, message: text })).meta({
+        description: 'These results were not changed.',
+        examples: [
+          [{ id: '7', code: 'ALREADY_DECIDED', message: 'This result was booked or dismissed already.' }],
+        ],
+      }),
+    }),
+  ),
+  async run({ store }, body, { operator, language }) {
+    const ids = [...new Set(body.ids)];
+    const undecided = await decideUnmatchedResults(store, { ...body, ids, requester: operator });
+    return {
+      decided: ids.length - undecided.length,
+      refused: undecided.map((one) => ({ ...one, message: one.message[language] })),
+    };
+  },
+});
+
+const listDoubtful = list('GET /payment-orders/{id}/doubtful-bills', {
+  id: 'listDoubtfulBills',
+  summary: 'List the bills of an order whose month had a dismissed payment or a reversal',
+  ids: { id: noSuchOrder },
+  filters: { stationSelection: filter.stationSelection },
+  item: namedSchema(
+    'DoubtfulBill',
+    z.strictObject({
+      orderBillId: id,
+      billYearMonth: month,
+      ...stationFields,
+      amount: money,
+      dismissedAmount: money.nullable().meta({ description: 'Reported as paid, and dismissed by a person.' }),
+      reversedAmount: money
+        .nullable()
+        .meta({ description: 'Booked as paid, and then reversed or returned.' }),
+      reasons: text.meta({ description: 'Who did this, and why.' }),
+    }),
+  ),
+  pageName: 'DoubtfulBills',
+  file: {
+    name: { en: 'doubtful-bills', zh: '可能已付过的账单' },
+    columns: [
+      'billYearMonth',
+      ...STATION,
+      'amount',
+      amountColumn('dismissedAmount', 'Dismissed payments', '已忽略的付款'),
+      amountColumn('reversedAmount', 'Reversed or returned', '已冲销或退票'),
+      column('reasons', 'Who and why', '处理人及原因'),
+    ],
+  },
+  async read({ store }, { stationSelection }, { cursor, limit }, { path }) {
+    const order = await findOrder(store, path.id);
+    if (order === null) throw noSuchOrder(path.id);
+    const page = { afterId: readIdCursor(cursor) ?? '0', limit };
+    const version = (await listVersions(store, order.id)).find((one) => isCurrentVersion(order, one));
+    if (version === undefined) return { items: [], nextCursor: null };
+    return listDoubtfulBills(store, { versionId: version.id, stationSelection }, page);
+  },
+});
+
+export const UNMATCHED_RESULT_ROUTES = [listResults, decideResults, listDoubtful] as const;

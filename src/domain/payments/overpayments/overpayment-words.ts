@@ -1,0 +1,27 @@
+/** Words for the settlements of overpayments. */
+import type { Words } from '../../words.ts';
+import type { OffsetWarning, SettlementKind, SettlementStatus } from './overpayment.ts';
+
+export const SETTLEMENT_KIND_WORDS: Words<SettlementKind> = {
+  REFUNDED: { en: 'Refunded', zh: '已退回' },
+  OFFSET: { en: 'Offset', zh: '抵减' },
+  WRITTEN_OFF: { en: 'Written off', zh: '核销' },
+};
+
+export const SETTLEMENT_STATUS_WORDS: Words<SettlementStatus> = {
+  PENDING: { en: 'Waits for approval', zh: '待批准' },
+  APPROVED: { en: 'Approved', zh: '已批准' },
+  REJECTED: { en: 'Rejected', zh: '已驳回' },
+  UNDONE: { en: 'Undone', zh: '已撤销' },
+};
+
+export const OFFSET_WARNING_WORDS: Words<OffsetWarning> = {
+  DEDUCTION: {
+    en: 'This month has a deduction: the partner may already be recovering the money',
+    zh: '该账期有抵扣：合作方可能已在扣回这笔钱',
+  },
+  OTHER_NAME: {
+    en: 'This month has another household name than the overpaid one',
+    zh: '该账期的户主姓名与多付账期不同',
+  },
+};

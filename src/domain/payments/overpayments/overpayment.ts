@@ -1,0 +1,189 @@
+/**
+ * Decides how an overpayment may be settled, and what a settlement books (OVP-2 to OVP-6). A month is overpaid if more
+ * counts as paid for it than its bill is worth, and the excess was not written off.
+ */
+import { isPayableStatus } from '../../ledger/payment-status.ts';
+import { type Amount, amount, maxOfZeroAnd, moneyText } from '../../money.ts';
+import type { Text } from '../../text.ts';
+
+export const SETTLEMENT_KINDS = ['REFUNDED', 'OFFSET', 'WRITTEN_OFF'] as const;
+export type SettlementKind = (typeof SETTLEMENT_KINDS)[number];
+
+/** `UNDONE`: it was approved, and a later settlement has booked the opposite. */
+export const SETTLEMENT_STATUSES = ['PENDING', 'APPROVED', 'REJECTED', 'UNDONE'] as const;
+export type SettlementStatus = (typeof SETTLEMENT_STATUSES)[number];
+
+export const OFFSET_WARNINGS = ['DEDUCTION', 'OTHER_NAME'] as const;
+export type OffsetWarning = (typeof OFFSET_WARNINGS)[number];
+
+/** The state of a partner's bill, worked out from its payments and settlements. Amounts are CNY. */
+export interface SettlingBill {
+  readonly partnerBillId: string;
+  readonly partnerOrgId: string;
+  readonly platformStationId: string;
+  readonly billYearMonth: string;
+  readonly paymentStatus: string;
+  readonly partnerQueryStatus: string | null;
+  /** Rent minus deduction and frozen amount. */
+  readonly worth: string;
+  readonly deduction: string | null;
+  readonly paid: string;
+  readonly writtenOff: string;
+  /** The sums of the settlements that wait for approval: of this bill's overpayment, and offsets against this bill. */
+  readonly pending: string;
+  readonly pendingOffsets: string;
+  /** The household's name in the push that wrote the bill; null if it is not known. */
+  readonly pushedName: string | null;
+  /** Whether an order has paid the bill under another name than the household has now. */
+  readonly wasPaidUnderOtherName: boolean;
+  readonly isPaidToOther: boolean;
+  readonly hasOpenResult: boolean;
+  /** The number of the payment order that has locked the month. */
+  readonly lockedBy: string | null;
+}
+
+export interface SettlementRefusal {
+  readonly code: string;
+  readonly message: Text;
+}
+
+/** Requests that wait for approval limit a new request. They do not limit an approval, which has to come first. */
+export type SettlementStep = 'request' | 'approval';
+
+function excessOf({ paid, worth }: SettlingBill): Amount {
+  return maxOfZeroAnd(amount(paid).minus(amount(worth)));
+}
+
+export function settleableOf(bill: SettlingBill, step: SettlementStep): Amount {
+  const pending = step === 'request' ? bill.pending : null;
+  return maxOfZeroAnd(excessOf(bill).minus(amount(bill.writtenOff)).minus(amount(pending)));
+}
+
+export function offsettableOf(bill: SettlingBill, step: SettlementStep): Amount {
+  const pending = step === 'request' ? bill.pendingOffsets : null;
+  return maxOfZeroAnd(amount(bill.worth).minus(amount(bill.paid)).minus(amount(pending)));
+}
+
+/** @param target the bill against which the overpayment is offset; null for the other kinds */
+export function refuseSettlement(
+  asked: string,
+  overpaid: SettlingBill,
+  target: SettlingBill | null,
+  step: SettlementStep,
+): SettlementRefusal | null {
+  const month = overpaid.billYearMonth;
+  if (overpaid.hasOpenResult) return resultWaits(month);
+  const open = moneyText(settleableOf(overpaid, step));
+  if (amount(asked).greaterThan(open))
+    return refusal(
+      'EXCEEDS_OVERPAYMENT',
+      `Only ${open} is left to settle for ${month}, not ${asked}.`,
+      `${month} 账期只剩 ${open} 可处理，不能处理 ${asked}。`,
+    );
+  if (target === null) return null;
+  const obstacle = obstacleToOffset(target);
+  const payable = moneyText(offsettableOf(target, step));
+  if (obstacle !== null || !amount(asked).greaterThan(payable)) return obstacle;
+  return refusal(
+    'EXCEEDS_PAYABLE',
+    `At most ${payable} can be offset against ${target.billYearMonth}, not ${asked}.`,
+    `${target.billYearMonth} 账期最多可抵减 ${payable}，不能抵减 ${asked}。`,
+  );
+}
+
+/** An offset counts as a payment of its month, so the month must be one that an order could pay now. */
+export function obstacleToOffset(target: SettlingBill): SettlementRefusal | null {
+  const month = target.billYearMonth;
+  if (target.lockedBy !== null) return monthIsLocked(target);
+  if (target.partnerQueryStatus !== 'VERIFIED' || !isPayableStatus(target.paymentStatus))
+    return refusal(
+      'MONTH_NOT_PAYABLE',
+      `The bill for ${month} is not payable. Verify it first, or choose another month.`,
+      `${month} 账期的账单当前不可付款。请先校核，或选择其他账期。`,
+    );
+  if (target.hasOpenResult) return resultWaits(month);
+  if (!target.isPaidToOther) return null;
+  return refusal(
+    'MONTH_PAID_TO_OTHER_PARTNER',
+    `Another partner was paid for ${month} of this station.`,
+    `该电站 ${month} 账期已向其他合作方付款。`,
+  );
+}
+
+/** An order has fixed its amounts, so the paid amount of a month that it holds must not change. */
+export function refuseUndoing(
+  kind: SettlementKind,
+  bills: readonly SettlingBill[],
+): SettlementRefusal | null {
+  const locked = kind === 'WRITTEN_OFF' ? undefined : bills.find(({ lockedBy }) => lockedBy !== null);
+  return locked === undefined ? null : monthIsLocked(locked);
+}
+
+/** With a deduction, the partner may already recover the same money. With another name, another person would lose it. */
+export function warningsOf(overpaid: SettlingBill, target: SettlingBill): OffsetWarning[] {
+  const names = new Set([overpaid.pushedName, target.pushedName].flatMap((name) => name ?? []));
+  return [
+    ...(amount(target.deduction).greaterThan(0) ? (['DEDUCTION'] as const) : []),
+    ...(names.size > 1 || overpaid.wasPaidUnderOtherName ? (['OTHER_NAME'] as const) : []),
+  ];
+}
+
+/** A change of a month's paid amount or of its written-off amount. */
+export interface NewSettlementEntry {
+  readonly bill: SettlingBill;
+  readonly kind: SettlementKind;
+  readonly paidChange: string;
+  readonly writtenOffChange: string;
+}
+
+/** A write-off leaves the paid amount as it is, because the household keeps the money. */
+export function entriesOf(
+  settlement: { readonly kind: SettlementKind; readonly amount: string; readonly isUndoing: boolean },
+  overpaid: SettlingBill,
+  target: SettlingBill | null,
+): NewSettlementEntry[] {
+  const { kind, isUndoing } = settlement;
+  const signed = amount(settlement.amount).times(isUndoing ? -1 : 1);
+  if (kind === 'WRITTEN_OFF') {
+    // A reversal may have reduced the write-off since.
+    const rest = amount(overpaid.writtenOff).negated();
+    return writeOffEntries(overpaid, signed.lessThan(rest) ? rest : signed);
+  }
+  const entry = (bill: SettlingBill, change: Amount) => ({
+    bill,
+    kind,
+    paidChange: moneyText(change),
+    writtenOffChange: '0.00',
+  });
+  return [entry(overpaid, signed.negated()), ...(target === null ? [] : [entry(target, signed)])];
+}
+
+/** Money that has come back is no loss. If its write-off stayed, it would hide the month's next overpayment. */
+export function entriesAfterReversal(bill: SettlingBill): NewSettlementEntry[] {
+  return writeOffEntries(bill, maxOfZeroAnd(amount(bill.writtenOff).minus(excessOf(bill))).negated());
+}
+
+function writeOffEntries(bill: SettlingBill, change: Amount): NewSettlementEntry[] {
+  if (change.isZero()) return [];
+  return [{ bill, kind: 'WRITTEN_OFF', paidChange: '0.00', writtenOffChange: moneyText(change) }];
+}
+
+function monthIsLocked({ billYearMonth: month, lockedBy }: SettlingBill): SettlementRefusal {
+  return refusal(
+    'PAYMENT_LOCKED',
+    `Payment order ${lockedBy} holds ${month} of this station. First remove the bill from the order, or wait for its result.`,
+    `该电站 ${month} 账期已被付款单 ${lockedBy} 占用。请先从付款单中移除该账单，或等待付款结果。`,
+  );
+}
+
+function resultWaits(month: string): SettlementRefusal {
+  return refusal(
+    'UNMATCHED_RESULT',
+    `A payment result for ${month} waits for a person. Book or dismiss it first.`,
+    `${month} 账期有待处理的付款结果。请先处理该结果。`,
+  );
+}
+
+function refusal(code: string, en: string, zh: string): SettlementRefusal {
+  return { code, message: { en, zh } };
+}

@@ -1,0 +1,110 @@
+/** Decides what a payment means for a bill of an order (DEC-13). Amounts are CNY with two decimals. */
+import { amount, moneyText } from '../../money.ts';
+import { BANK_REASON_LENGTH_MAX } from '../../text-lengths.ts';
+import type { ReportedResult } from './result-history.ts';
+
+/** The results that can be reported for the payment of a bill. */
+export const PAYMENT_OUTCOMES = ['PAID', 'FAILED'] as const;
+export type PaymentOutcome = (typeof PAYMENT_OUTCOMES)[number];
+
+export type PaymentResult =
+  | {
+      readonly eventId: string;
+      readonly outcome: 'PAID';
+      readonly orderBillId: string;
+      readonly amount: string;
+      /** Null if a file has no time. The present time is booked. */
+      readonly paidTime: string | null;
+    }
+  | {
+      readonly eventId: string;
+      readonly outcome: 'FAILED';
+      readonly orderBillId: string;
+      /** The reason that the bank gave. */
+      readonly reason?: string | undefined;
+      /** The present time if it is missing. */
+      readonly failedTime?: string | undefined;
+      /** A file says 退票 (returned) for a bill whose payment was never reported. */
+      readonly isReturn?: boolean;
+    }
+  | {
+      readonly eventId: string;
+      readonly outcome: 'RETURNED';
+      readonly orderBillId: string;
+      /** If it is missing, the whole payment came back. */
+      readonly amount?: string | undefined;
+      readonly reason?: string | undefined;
+      /** The reason that the partner may read (EVT-9). */
+      readonly partnerReason?: string | undefined;
+      readonly returnedTime: string;
+    }
+  | {
+      readonly eventId: string;
+      readonly outcome: 'REVERSED';
+      readonly reversedEventId: string;
+      readonly paidTime: string;
+      readonly reason?: string | undefined;
+    };
+
+/** Cuts a bank's reason to the length that is stored. */
+export function cutBankReason(reason: string | null | undefined): string | null {
+  return reason?.slice(0, BANK_REASON_LENGTH_MAX).toWellFormed() ?? null;
+}
+
+export function reportOf(result: PaymentResult): ReportedResult {
+  const report = { outcome: result.outcome, amount: null, bankReason: null, reversedEventId: null };
+  if (result.outcome === 'PAID') return { ...report, amount: result.amount, time: result.paidTime };
+  const explained = { ...report, bankReason: cutBankReason(result.reason) };
+  if (result.outcome === 'FAILED')
+    return {
+      ...explained,
+      outcome: result.isReturn ? 'RETURNED' : 'FAILED',
+      time: result.failedTime ?? null,
+    };
+  if (result.outcome === 'RETURNED')
+    return { ...explained, amount: result.amount ?? null, time: result.returnedTime };
+  return { ...explained, reversedEventId: result.reversedEventId, time: result.paidTime };
+}
+
+/** The reasons with which a payment result releases the bill's lock. */
+export const PAYMENT_REASONS = ['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL'] as const;
+export type PaymentReason = (typeof PAYMENT_REASONS)[number];
+
+export interface OrderBillPaid {
+  /** The amount to pay. It was fixed when the bill was reserved. */
+  readonly amount: string;
+  /** The sum of all payments so far, minus reversals. */
+  readonly paid: string;
+}
+
+export type PaymentMeaning =
+  | { readonly kind: 'refused'; readonly code: 'AMOUNT_NOT_POSITIVE' | 'MORE_THAN_THE_BILL' }
+  | { readonly kind: 'in-full' | 'in-part'; readonly paid: string };
+
+export function meaningOfPayment(paidNow: string, bill: OrderBillPaid): PaymentMeaning {
+  const payment = amount(paidNow);
+  if (payment.lessThanOrEqualTo(0)) return { kind: 'refused', code: 'AMOUNT_NOT_POSITIVE' };
+  const paid = amount(bill.paid).plus(payment);
+  const billAmount = amount(bill.amount);
+  if (paid.greaterThan(billAmount)) return { kind: 'refused', code: 'MORE_THAN_THE_BILL' };
+  return { kind: paid.equals(billAmount) ? 'in-full' : 'in-part', paid: moneyText(paid) };
+}
+
+/** A reversal always takes back the whole amount of one payment. */
+export function reversalOf(paymentAmount: string): string {
+  return moneyText(amount(paymentAmount).negated());
+}
+
+/**
+ * A partial return is stored as the reversal of the whole payment, and a payment of the rest (RES-4). The bank has not
+ * paid that rest again. Its event id has the id of the unmatched result between these two texts.
+ */
+export const REST_EVENT = { prefix: 'unmatched-', suffix: '-rest' } as const;
+
+export function restEventId(resultId: string): string {
+  return `${REST_EVENT.prefix}${resultId}${REST_EVENT.suffix}`;
+}
+
+export function isRestEvent(eventId: string): boolean {
+  return eventId.startsWith(REST_EVENT.prefix) && eventId.endsWith(REST_EVENT.suffix);
+}

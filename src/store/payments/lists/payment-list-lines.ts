@@ -1,0 +1,155 @@
+/** Finds the bills for a payment list, and writes and reads its lines and their sums (LST-1, LST-2). */
+
+import { moneyText, sumOf } from '../../../domain/money.ts';
+import type { Db } from '../../db.ts';
+import { IncomeDifference } from '../../entities/difference.ts';
+import { PartnerBill } from '../../entities/income.ts';
+import { BillLock, OrderBill } from '../../entities/payment.ts';
+import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
+import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
+import { ITS_COMPANY, itsHousehold, itsStationNumbers, joinByPlatformStation } from '../../lists/names.ts';
+import { AS, alias, insertInto, outerAlias, pick, type RowOf, sql } from '../../statement.ts';
+import { joinKeptNames, keptNames, keptOr } from '../orders/order-bill-names.ts';
+import { LIVE_LOCK_KEY } from '../orders/reservations.ts';
+import { hasOpenResult } from '../results/open-results.ts';
+import type { ListCursor } from './sent-orders.ts';
+
+const bill = alias(OrderBill, 'o');
+const company = alias(PaymentListCompany);
+const difference = alias(IncomeDifference, 'd');
+const failure = alias(PaymentFailure, 'failure');
+const line = alias(PaymentListLine, 'line');
+const lock = outerAlias(BillLock, 'l');
+const partnerBill = alias(PartnerBill, 'b');
+const payment = alias(PaymentFact, 'f');
+const sameMonth = alias(OrderBill, 'same_month');
+
+/**
+ * The bill's amount was fixed when it was locked. A payment for its station and month that was booked later, in any
+ * order, is not deducted from that amount.
+ */
+const WAS_PAID_SINCE_LOCK = sql`(SELECT COUNT(*) > 0 FROM ${sameMonth} FORCE INDEX (idx_order_bill_station)
+  STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+     ON ${payment.partnerBillId} = ${sameMonth.partnerBillId} AND ${payment.orderBillId} = ${sameMonth.id}
+  WHERE ${sameMonth.platformStationId} = ${bill.platformStationId} AND ${sameMonth.billYearMonth} = ${bill.billYearMonth}
+    AND ${payment.amount} > 0 AND ${payment.createTime} >= ${lock.createTime})`;
+
+const HAS_FAILED = sql`(SELECT COUNT(*) > 0 FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+  WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id})`;
+
+/** A push of another month may have changed the station's totals since the bill was locked (VER-15). */
+const FAILS_PRE_RENT_CHECK = sql`(SELECT COUNT(*) > 0 FROM ${difference} FORCE INDEX (uk_income_difference)
+  STRAIGHT_JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
+  WHERE ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${bill.platformStationId}
+    AND ${difference.shareMonth} = ${bill.billYearMonth}
+    AND ${difference.preRentCheckResult} = 'FAIL' AND ${partnerBill.deductionAmount} > 0)`;
+
+const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
+  ${itsStationNumbers}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
+  COALESCE(${keptNames.projectCompanyId}, ${ITS_COMPANY.id}, 0) ${AS.text('projectCompanyId')},
+  COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
+  ${pick(bill, 'partnerBillId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
+  (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK}
+   AND NOT ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })}) ${AS.numeric('isToPay')}`;
+
+/** `isToPay` is 1 if the version still locks the bill, it has no result, booked or waiting (RES-3), and nothing holds it. */
+export type BillToList = RowOf<typeof BILL_COLUMNS>;
+
+/** The next bills of the version, by station and month. */
+export function listBillsToList(
+  db: Db,
+  versionId: string,
+  { lastStationId, lastYearMonth }: ListCursor,
+  limit: number,
+): Promise<BillToList[]> {
+  return db.many(
+    sql`SELECT ${BILL_COLUMNS} FROM ${bill} FORCE INDEX (uk_order_bill)
+          LEFT JOIN ${lock} FORCE INDEX (uk_bill_lock_key)
+            ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${bill.id} AND ${lock.lockStatus} = 'ACTIVE'
+          ${joinKeptNames(bill.id)} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+         WHERE ${bill.paymentOrderVersionId} = ${versionId}
+           AND (${bill.platformStationId} > ${lastStationId}
+                OR (${bill.platformStationId} = ${lastStationId} AND ${bill.billYearMonth} > ${lastYearMonth}))
+         ORDER BY ${bill.platformStationId}, ${bill.billYearMonth} LIMIT ${limit}`,
+  );
+}
+
+/** Also adds the lines to the sums of their project companies. */
+export async function insertLines(
+  db: Db,
+  paymentOrderVersionId: string,
+  lines: readonly (BillToList & { readonly reference: string })[],
+): Promise<void> {
+  if (lines.length === 0) return;
+  const rows = lines.map((one) => ({
+    orderBillId: one.orderBillId,
+    reference: one.reference,
+    paymentOrderVersionId,
+    projectCompanyId: one.projectCompanyId,
+    householdName: one.householdName,
+    partnerStationNo: one.partnerStationNo,
+    platformStationNo: one.platformStationNo,
+    billYearMonth: one.billYearMonth,
+    amount: one.amount,
+  }));
+  await db.changeExactly(rows.length, 'writing lines of a payment list', insertInto(PaymentListLine, rows));
+  const sums = [...Map.groupBy(lines, (one) => one.projectCompanyId)].map(([projectCompanyId, own]) => ({
+    paymentOrderVersionId,
+    projectCompanyId,
+    projectCompanyName: own[0]!.projectCompanyName,
+    billCount: own.length,
+    amount: moneyText(sumOf(own.map((one) => one.amount))),
+  }));
+  await db.change(
+    sql`${insertInto(PaymentListCompany, sums)} ON DUPLICATE KEY UPDATE
+          ${company.billCount} = ${company.billCount} + VALUES(${company.billCount}),
+          ${company.amount} = ${company.amount} + VALUES(${company.amount})`,
+  );
+}
+
+const COMPANY_COLUMNS = pick(company, 'projectCompanyId', 'projectCompanyName', 'billCount', 'amount');
+export type ListCompany = RowOf<typeof COMPANY_COLUMNS>;
+
+export function listCompaniesOfList(db: Db, versionId: string): Promise<ListCompany[]> {
+  return db.many(
+    sql`SELECT ${COMPANY_COLUMNS} FROM ${company}
+         WHERE ${company.paymentOrderVersionId} = ${versionId} ORDER BY ${company.projectCompanyId}`,
+  );
+}
+
+export function sumCompanies(companies: readonly ListCompany[]): { billCount: number; amount: string } {
+  return {
+    billCount: companies.reduce((sum, one) => sum + one.billCount, 0),
+    amount: moneyText(sumOf(companies.map((one) => one.amount))),
+  };
+}
+
+const LINE_COLUMNS = sql`${pick(line, 'orderBillId', 'reference', 'householdName', 'partnerStationNo')},
+  ${pick(line, 'platformStationNo', 'billYearMonth', 'amount')}`;
+export type ListLine = RowOf<typeof LINE_COLUMNS>;
+
+export function listLinesOfCompany(
+  db: Db,
+  { versionId, projectCompanyId }: { readonly versionId: string; readonly projectCompanyId: string },
+  page: { readonly afterId: string; readonly limit: number },
+): Promise<ListLine[]> {
+  return db.many(
+    sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (idx_list_line_company)
+         WHERE ${line.paymentOrderVersionId} = ${versionId} AND ${line.projectCompanyId} = ${projectCompanyId}
+           AND ${line.orderBillId} > ${page.afterId}
+         ORDER BY ${line.orderBillId} LIMIT ${page.limit}`,
+  );
+}
+
+/** Searches all lists, also withdrawn ones and those of other orders. @returns the lines by their references */
+export async function listLinesByReference(
+  db: Db,
+  references: readonly string[],
+): Promise<Map<string, ListLine>> {
+  if (references.length === 0) return new Map();
+  const lines = await db.many(
+    sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (uk_list_line_reference)
+         WHERE ${line.reference} IN (${references})`,
+  );
+  return new Map(lines.map((one) => [one.reference, one]));
+}

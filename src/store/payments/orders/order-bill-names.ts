@@ -1,0 +1,48 @@
+/** Writes and reads the names that the bills of an order keep (LST-7). */
+import type { Db } from '../../db.ts';
+import { OrderBill } from '../../entities/payment.ts';
+import { OrderBillNames } from '../../entities/payment-list.ts';
+import { ITS_COMPANY, itsHousehold, itsPartnerHousehold, joinByPlatformStation } from '../../lists/names.ts';
+import { AS, alias, columnNames, outerAlias, type Statement, sql, tableName } from '../../statement.ts';
+
+const bill = alias(OrderBill, 'o');
+export const keptNames = outerAlias(OrderBillNames, 'kept_names');
+
+/** Copies today's names for the version's bills on these stations. */
+export async function keepNames(
+  db: Db,
+  versionId: string,
+  stationIds: readonly string[],
+  billCount: number,
+): Promise<void> {
+  if (billCount === 0) return;
+  await db.changeExactly(
+    billCount,
+    'keeping the names of order bills',
+    sql`INSERT INTO ${tableName(OrderBillNames)}
+          (${columnNames(OrderBillNames, 'orderBillId', 'paymentOrderVersionId', 'householdName')},
+           ${columnNames(OrderBillNames, 'partnerHouseholdName', 'projectCompanyId', 'projectCompanyName')})
+        SELECT ${bill.id}, ${bill.paymentOrderVersionId}, ${itsHousehold}, ${itsPartnerHousehold},
+               ${ITS_COMPANY.id}, ${ITS_COMPANY.name}
+          FROM ${bill} FORCE INDEX (uk_order_bill) ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+         WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})`,
+  );
+}
+
+export function joinKeptNames(orderBillId: Statement): Statement {
+  return sql`LEFT JOIN ${keptNames} ON ${keptNames.orderBillId} = ${orderBillId}`;
+}
+
+/** A bill has no kept names if a worker of the previous release has built it during an upgrade. */
+export function keptOr(kept: Statement, current: Statement): Statement {
+  return sql`IF(${keptNames.orderBillId} IS NULL, ${current}, ${kept})`;
+}
+
+/** The number of the version's bills for which the partner had pushed another name. */
+export async function countOtherNames(db: Db, versionId: string): Promise<number> {
+  const { bills } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${keptNames} FORCE INDEX (idx_order_bill_names_partner)
+         WHERE ${keptNames.paymentOrderVersionId} = ${versionId} AND ${keptNames.partnerHouseholdName} IS NOT NULL`,
+  );
+  return Number(bills);
+}

@@ -1,0 +1,40 @@
+/** The project companies of payment orders: those that the bills of the published version have kept (CON-15). */
+import type { Db } from '../../db.ts';
+import { ProjectCompanyTable } from '../../entities/partner.ts';
+import { PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
+import { OrderBillNames } from '../../entities/payment-list.ts';
+import { alias, type Columns, type Statement, sql } from '../../statement.ts';
+
+const company = alias(ProjectCompanyTable, 'c');
+const names = alias(OrderBillNames, 'company_bill');
+const order = alias(PaymentOrderTable, 'o');
+const version = alias(PaymentOrderVersionTable, 'company_version');
+
+/** SQL condition. It reads one entry of the index, however many bills the order has. */
+export function hasCompany(
+  of: Columns<'id' | 'currentPublishVersion'>,
+  companyId: string | Statement,
+): Statement {
+  return sql`(SELECT 1 FROM ${version} STRAIGHT_JOIN ${names} FORCE INDEX (idx_order_bill_names_company)
+      ON ${names.paymentOrderVersionId} = ${version.id} AND ${names.projectCompanyId} = ${companyId}
+   WHERE ${version.paymentOrderId} = ${of.id} AND ${version.targetDataVersion} = ${of.currentPublishVersion}
+   LIMIT 1) IS NOT NULL`;
+}
+
+/** Adds today's names of each order's companies. */
+export async function withCompanyNames<Order extends { readonly id: string }>(
+  db: Db,
+  orders: readonly Order[],
+) {
+  if (orders.length === 0) return [];
+  const rows = await db.many(
+    sql`SELECT ${order.id.as('orderId')}, ${company.name.as('name')} FROM ${order} STRAIGHT_JOIN ${company}
+         WHERE ${order.id} IN (${orders.map(({ id }) => id)}) AND ${hasCompany(order, company.id)}
+         ORDER BY ${company.id}`,
+  );
+  const byOrder = Map.groupBy(rows, ({ orderId }) => orderId);
+  return orders.map((one) => ({
+    ...one,
+    projectCompanyNames: (byOrder.get(one.id) ?? []).map(({ name }) => name),
+  }));
+}

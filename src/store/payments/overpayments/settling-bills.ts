@@ -1,0 +1,93 @@
+/** Reads bills with everything that decides about a settlement. This stays true while their station's guard is locked. */
+import type { SettlingBill } from '../../../domain/payments/overpayments/overpayment.ts';
+import type { Db } from '../../db.ts';
+import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
+import { StationMappingTable } from '../../entities/partner.ts';
+import { OrderBillNames } from '../../entities/payment-list.ts';
+import { PaymentFact } from '../../entities/payment-result.ts';
+import { PushedRow } from '../../entities/push.ts';
+import { payableValueOf } from '../../ledger/partner-bills.ts';
+import { householdNameOf } from '../../lists/names.ts';
+import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { lockingOrderNo } from '../locks/bill-locks.ts';
+import { hasOpenResult } from '../results/open-results.ts';
+import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
+import { isPaidToOther } from '../selection/double-payments.ts';
+import { pendingSettlementsOf } from './settlements.ts';
+
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const given = alias(PartnerBill, 'given');
+const mapping = alias(StationMappingTable, 'm');
+const names = alias(OrderBillNames, 'n');
+const payment = alias(PaymentFact, 'f');
+const pushedRow = outerAlias(PushedRow, 'r');
+
+const MONTH = {
+  partner: bill.partnerOrgId,
+  station: mapping.platformStationId,
+  month: bill.billYearMonth,
+  bill: bill.id,
+};
+
+/** The household's name in the order that has paid the bill last. */
+const PAID_NAME = sql`(SELECT ${names.householdName} FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+  STRAIGHT_JOIN ${names} ON ${names.orderBillId} = ${payment.orderBillId}
+  WHERE ${payment.partnerBillId} = ${bill.id} AND ${payment.amount} > 0 ORDER BY ${payment.id} DESC LIMIT 1)`;
+
+/** Null also if the bill's station has no platform station. Such a bill was never paid. */
+export async function findSettlingBill(db: Db, partnerBillId: string): Promise<SettlingBill | null> {
+  return (await listWhere(db, sql`${bill.id} = ${partnerBillId}`))[0] ?? null;
+}
+
+/** The bill of the same partner and station for another month. */
+export async function findBillOfMonth(
+  db: Db,
+  partnerBillId: string,
+  month: string,
+): Promise<SettlingBill | null> {
+  const condition = sql`${isOfSameAccount(partnerBillId)} AND ${bill.billYearMonth} = ${month}`;
+  return (await listWhere(db, condition))[0] ?? null;
+}
+
+/** The bills of the same partner and station that have a payable amount, oldest first. */
+export function listPayableBillsBeside(db: Db, partnerBillId: string): Promise<SettlingBill[]> {
+  return listWhere(db, sql`${isOfSameAccount(partnerBillId)} AND ${bill.currentPayable} > 0`);
+}
+
+export async function listSettlingBills(db: Db, partnerBillIds: readonly string[]): Promise<SettlingBill[]> {
+  return partnerBillIds.length === 0 ? [] : listWhere(db, sql`${bill.id} IN (${partnerBillIds})`);
+}
+
+function isOfSameAccount(partnerBillId: string): Statement {
+  return sql`${bill.customerAccountId} =
+    (SELECT ${given.customerAccountId} FROM ${given} WHERE ${given.id} = ${partnerBillId})`;
+}
+
+async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> {
+  const rows = await db.many(
+    sql`SELECT ${bill.id.as('partnerBillId')}, ${mapping.platformStationId} ${AS.text('platformStationId')},
+               ${pick(bill, 'partnerOrgId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
+               ${payableValueOf(bill)} ${AS.text('worth')}, ${bill.deductionAmount.as('deduction')},
+               ${paidForMonth(MONTH)} ${AS.text('paid')}, ${writtenOffForMonth(MONTH)} ${AS.text('writtenOff')},
+               ${pendingSettlementsOf(MONTH, 'billYearMonth')} ${AS.text('pending')},
+               ${pendingSettlementsOf(MONTH, 'offsetMonth')} ${AS.text('pendingOffsets')},
+               ${pushedRow.householdName.as('pushedName')}, ${householdNameOf(mapping, account)},
+               ${PAID_NAME} ${AS.textOrNull('paidName')},
+               ${isPaidToOther(MONTH)} ${AS.numeric('isPaidToOther')},
+               ${hasOpenResult(MONTH)} ${AS.numeric('hasOpenResult')},
+               ${lockingOrderNo(MONTH)} ${AS.textOrNull('lockedBy')}
+          FROM ${bill}
+          STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
+          STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+           AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+          LEFT JOIN ${pushedRow} ON ${pushedRow.pushId} = ${bill.pushId} AND ${pushedRow.rowNo} = ${bill.pushRowNo}
+         WHERE ${condition} AND ${mapping.platformStationId} IS NOT NULL ORDER BY ${bill.billYearMonth}`,
+  );
+  return rows.map(({ paidName, householdName, ...row }) => ({
+    ...row,
+    wasPaidUnderOtherName: paidName !== null && paidName !== householdName,
+    isPaidToOther: Number(row.isPaidToOther) === 1,
+    hasOpenResult: Number(row.hasOpenResult) === 1,
+  }));
+}

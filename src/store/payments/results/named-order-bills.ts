@@ -1,0 +1,100 @@
+/**
+ * Finds the bills of a payment order's version that a file of payment results names, by their ids or by station
+ * numbers of either side. Each is returned with its paid amount and the status of its bill lock.
+ */
+
+import type { Db } from '../../db.ts';
+import { PartnerAccount } from '../../entities/income.ts';
+import { PropStation, StationMappingTable } from '../../entities/partner.ts';
+import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { householdOf } from '../../lists/names.ts';
+import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
+import { joinKeptNames, keptNames, keptOr } from '../orders/order-bill-names.ts';
+import { paidFor } from './payment-facts.ts';
+
+const account = outerAlias(PartnerAccount, 'a');
+const lock = outerAlias(BillLock, 'l');
+const lastLock = alias(BillLock, 'last_lock');
+const mapping = outerAlias(StationMappingTable, 'm');
+const order = alias(PaymentOrderTable, 'its_order');
+const station = outerAlias(PropStation, 's');
+const namedStation = alias(PropStation, 'named');
+
+/** `lockStatus` is null if the bill has no lock in this version, for example because it has moved to a later one. */
+export type FoundOrderBill = RowOf<typeof COLUMNS>;
+
+const orderBill = alias(OrderBill, 'o');
+
+/** The lock is the last one that the version created or took over for the bill. */
+const ITS_LOCK = sql`LEFT JOIN ${lock} ON ${lock.id} = (
+  SELECT MAX(${lastLock.id}) FROM ${lastLock} FORCE INDEX (idx_bill_lock_order_bill)
+   WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
+
+const COLUMNS = sql`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId', 'amount')},
+  ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(lock, 'lockStatus', 'releaseReason')},
+  ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
+  ${keptOr(keptNames.householdName, householdOf(mapping, account, station.householdName))}
+  ${AS.textOrNull('householdName')}`;
+const JOINS = sql`${joinKeptNames(orderBill.id)} LEFT JOIN ${account}
+    ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+  LEFT JOIN ${station} ON ${station.id} = ${orderBill.platformStationId} ${ITS_LOCK}`;
+
+const ITS_MAPPING = sql`LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
+    AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;
+
+export function listOrderBillsById(
+  db: Db,
+  versionId: string,
+  ids: readonly string[],
+): Promise<FoundOrderBill[]> {
+  return read(
+    db,
+    sql`${orderBill} FORCE INDEX (PRIMARY) ${ITS_MAPPING}`,
+    sql`${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
+  );
+}
+
+export function listOrderBillsByStation(
+  db: Db,
+  version: { readonly id: string; readonly partnerOrgId: string },
+  partnerStationNos: readonly string[],
+): Promise<FoundOrderBill[]> {
+  return read(
+    db,
+    sql`${mapping} FORCE INDEX (uk_mapping_partner_station) STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+          ON ${orderBill.paymentOrderVersionId} = ${version.id}
+         AND ${orderBill.platformStationId} = ${mapping.platformStationId}`,
+    sql`${mapping.partnerOrgId} = ${version.partnerOrgId} AND ${mapping.partnerStationNo} IN (${partnerStationNos})`,
+  );
+}
+
+export function listOrderBillsByOurStation(
+  db: Db,
+  versionId: string,
+  platformStationNos: readonly string[],
+): Promise<FoundOrderBill[]> {
+  return read(
+    db,
+    sql`${namedStation} FORCE INDEX (uk_station_no) STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+          ON ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.platformStationId} = ${namedStation.id}
+        ${ITS_MAPPING}`,
+    sql`${namedStation.stationNo} IN (${platformStationNos})`,
+  );
+}
+
+/** The orders to which these order bills belong. */
+export function listOrdersOfBills(
+  db: Db,
+  ids: readonly string[],
+): Promise<{ orderBillId: string; paymentOrderId: string; orderNo: string }[]> {
+  return db.many(
+    sql`SELECT ${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'paymentOrderId')}, ${pick(order, 'orderNo')}
+          FROM ${orderBill} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}
+         WHERE ${orderBill.id} IN (${ids})`,
+  );
+}
+
+/** @param from must join `orderBill` and its `mapping` */
+function read(db: Db, from: Statement, condition: Statement): Promise<FoundOrderBill[]> {
+  return db.many(sql`SELECT ${COLUMNS} FROM ${from} ${JOINS} WHERE ${condition} ORDER BY ${orderBill.id}`);
+}

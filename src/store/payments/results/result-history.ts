@@ -1,0 +1,57 @@
+/** Reads all payments, failures and unmatched results of some order bills (RES-2). */
+import type { BookedPayment, ResultHistory } from '../../../domain/payments/results/result-history.ts';
+import type { Db } from '../../db.ts';
+import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
+import { isoInstant } from '../../instant.ts';
+import { alias, pick, sql } from '../../statement.ts';
+import { listKeptOfBills } from './unmatched-results.ts';
+
+const failure = alias(PaymentFailure, 'x');
+const payment = alias(PaymentFact, 'f');
+
+/** By order bill; each of these bills has an entry. Payments and failures are found by the index of the partner's bill. */
+export async function readHistories(
+  db: Db,
+  bills: readonly { readonly orderBillId: string; readonly partnerBillId: string }[],
+): Promise<Map<string, ResultHistory>> {
+  if (bills.length === 0) return new Map();
+  const partnerBillIds = bills.map((bill) => bill.partnerBillId);
+  const orderBillIds = bills.map((bill) => bill.orderBillId);
+  const facts = await db.many(
+    sql`SELECT ${pick(payment, 'orderBillId', 'eventId', 'amount', 'paidTime', 'reversedEventId')}
+          FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+         WHERE ${payment.partnerBillId} IN (${partnerBillIds}) ORDER BY ${payment.id}`,
+  );
+  const failures = await db.many(
+    sql`SELECT ${pick(failure, 'orderBillId', 'eventId', 'failedTime', 'returned')}
+          FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+         WHERE ${failure.partnerBillId} IN (${partnerBillIds}) ORDER BY ${failure.createTime}`,
+  );
+  const kept = Map.groupBy(await listKeptOfBills(db, orderBillIds), (one) => one.orderBillId);
+
+  const returnIds = new Set(failures.map((one) => one.eventId));
+  const takenBack = new Map<string | null, BookedPayment['takenBack']>(
+    facts.map((one) => [one.reversedEventId, returnIds.has(one.eventId) ? 'RETURNED' : 'REVERSED']),
+  );
+  const factIds = new Set(facts.map((one) => one.eventId));
+  const paymentsOf = Map.groupBy(
+    facts.filter((one) => one.reversedEventId === null),
+    (one) => one.orderBillId,
+  );
+  const failuresOf = Map.groupBy(failures, (one) => one.orderBillId);
+  const historyOf = (id: string): ResultHistory => ({
+    payments: (paymentsOf.get(id) ?? []).map(({ eventId, amount, paidTime }) => ({
+      eventId,
+      amount,
+      time: isoInstant(paidTime),
+      takenBack: takenBack.get(eventId) ?? null,
+    })),
+    failures: (failuresOf.get(id) ?? []).map(({ eventId, failedTime, returned }) => ({
+      time: isoInstant(failedTime),
+      isReturn: returned === 1,
+      tookPaymentBack: factIds.has(eventId),
+    })),
+    kept: kept.get(id) ?? [],
+  });
+  return new Map(orderBillIds.map((id) => [id, historyOf(id)]));
+}

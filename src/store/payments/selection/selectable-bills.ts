@@ -1,0 +1,106 @@
+/**
+ * Defines which bills a clerk may select for payment, as SQL conditions on a bill's snapshot. Selecting, listing and
+ * adding up use the same rule (DEC-11, PAY-8).
+ */
+import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
+import { StationSelectionItem } from '../../entities/console.ts';
+import { BillSnapshot } from '../../entities/difference.ts';
+import { StationMappingTable } from '../../entities/partner.ts';
+import { BillLock } from '../../entities/payment.ts';
+import { wanted, wantedStations } from '../../ledger/bill-page.ts';
+import { alias, type Statement, sql } from '../../statement.ts';
+import { isLive } from '../locks/bill-locks.ts';
+import { hasOpenResult } from '../results/open-results.ts';
+import { isPaidToOther } from './double-payments.ts';
+
+/** The session that selects bills. REVISE may also select what the order's published version holds (PAY-3). */
+export interface SelectingSession {
+  readonly sessionId: string;
+  readonly partnerOrgId: string;
+  /** Null for a NEW session, or if the order has no published version yet. */
+  readonly ownLocks: OwnLocks | null;
+}
+
+/** The order that is revised, and the number of its published version. Its locks do not prevent a selection. */
+export interface OwnLocks {
+  readonly paymentOrderId: string;
+  readonly dataVersion: string;
+}
+
+/** Bills given by month and station, not one by one. */
+export interface BillsOfFilter {
+  readonly months: readonly string[];
+  /** Only stations from a list of numbers pasted by the user; null for all. */
+  readonly stationSelection: string | null;
+}
+
+/** The snapshot to which the conditions refer. */
+export const snapshot = alias(BillSnapshot, 's');
+const held = alias(BillLock, 'held');
+const item = alias(StationSelectionItem, 'item');
+const chosenMapping = alias(StationMappingTable, 'chosen_mapping');
+
+/** Whether another partner was paid for this station and month, and no approval allows a second payment. */
+export const paidToOther = isPaidToOther({
+  partner: snapshot.partnerOrgId,
+  station: snapshot.platformStationId,
+  month: snapshot.billYearMonth,
+  bill: snapshot.partnerBillId,
+});
+
+/** Whether a payment result for this station and month waits for a person. */
+export const openResult = hasOpenResult({
+  station: snapshot.platformStationId,
+  month: snapshot.billYearMonth,
+});
+
+/** Whether another order has a live lock on this month of the station, for any partner (DEC-12). */
+export function heldByOther(own: OwnLocks | null): Statement {
+  const notOwn =
+    own === null
+      ? sql``
+      : sql`AND NOT (${held.paymentOrderId} = ${own.paymentOrderId}
+                     AND ${held.dataVersion} = ${own.dataVersion})`;
+  return sql`(SELECT COUNT(*) > 0 FROM ${held} FORCE INDEX (idx_bill_lock_station)
+    WHERE ${held.platformStationId} = ${snapshot.platformStationId}
+      AND ${held.billYearMonth} = ${snapshot.billYearMonth}
+      AND ${isLive(held)} ${notOwn})`;
+}
+
+/**
+ * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
+ * is not locked by another order, has no open result, and was not paid to another partner.
+ * `IS TRUE` turns NULL into false.
+ * `reasonAgainst` is the same rule for a single bill.
+ */
+export function isSelectable(own: OwnLocks | null): Statement {
+  return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
+    AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
+    AND ${openResult} = 0
+    AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
+}
+
+/** `FROM … WHERE …` for the snapshots of the partner's bills that match the filter. No other month is read. */
+export function candidatesOf(partnerOrgId: string, { months, stationSelection }: BillsOfFilter): Statement {
+  const from =
+    stationSelection === null
+      ? sql`${snapshot} FORCE INDEX (idx_snapshot_list)`
+      : sql`(${wantedStations({ partnerOrgId, platformStationId: null, stationSelection })}) wanted
+          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+             ON ${snapshot.platformStationId} = ${wanted.platformStationId}`;
+  return sql`FROM ${from} WHERE ${snapshot.partnerOrgId} = ${partnerOrgId} AND ${snapshot.billYearMonth} IN (${months})
+    AND ${snapshot.partnerBillId} IS NOT NULL`;
+}
+
+/** The condition that a platform station is in the list of numbers that the user pasted; null without a list. */
+export function isInSelection(
+  platformStationId: Statement,
+  partnerOrgId: string,
+  stationSelection: string | null,
+): Statement | null {
+  if (stationSelection === null) return null;
+  return sql`${platformStationId} IN (
+    SELECT ${chosenMapping.platformStationId} FROM ${item}
+      JOIN ${chosenMapping} ON ${chosenMapping.id} = ${item.stationMappingId}
+     WHERE ${item.selectionId} = ${stationSelection} AND ${chosenMapping.partnerOrgId} = ${partnerOrgId})`;
+}

@@ -1,0 +1,263 @@
+/**
+ * Lists for a clerk who selects bills for a payment in a selection session, and their sums.
+ *
+ * Candidates are the snapshots of the partner's bills in the session's months. A candidate is selectable if
+ * it may be paid now, and chosen if the clerk has added it to the session. `session.ownLocks` are the locks of the
+ * order that is being revised; they do not keep a bill from being selected.
+ */
+
+import { moneyText, sumOf } from '../../../domain/money.ts';
+import type { Db } from '../../db.ts';
+import { StationSelectionItem } from '../../entities/console.ts';
+import { BillSnapshot } from '../../entities/difference.ts';
+import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
+import { StationMappingTable } from '../../entities/partner.ts';
+import { BillLock } from '../../entities/payment.ts';
+import { SelectionSessionBill } from '../../entities/selection.ts';
+import { type BillPageRequest, readBillPage } from '../../ledger/bill-page.ts';
+import { SNAPSHOT_KEYS } from '../../ledger/bills.ts';
+import { holderColumns, joinHolder } from '../../ledger/holders.ts';
+import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { AS, alias, outerAlias, pick, sql, where } from '../../statement.ts';
+import { isDifferingCandidate } from '../differing-bills.ts';
+import {
+  type BillsOfFilter,
+  candidatesOf,
+  heldByOther,
+  isInSelection,
+  isSelectable,
+  openResult,
+  paidToOther,
+  type SelectingSession,
+  snapshot,
+} from './selectable-bills.ts';
+
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const sessionBill = alias(SelectionSessionBill, 'c');
+const chosen = outerAlias(SelectionSessionBill, 'chosen');
+const snapshotOfChosen = outerAlias(BillSnapshot, 'its_snapshot');
+const item = alias(StationSelectionItem, 'item');
+const lock = alias(BillLock, 'l');
+const mapping = alias(StationMappingTable, 'm');
+
+/** Up to this many chosen bills are found from the selection, and not by testing each candidate. */
+const FEW_CHOSEN_MAX = 1_000;
+
+/** 1 if the session has chosen the snapshot's bill, otherwise 0. */
+function countChosen(sessionId: string) {
+  return sql`(SELECT COUNT(*) FROM ${sessionBill} FORCE INDEX (PRIMARY) WHERE ${sessionBill.sessionId} = ${sessionId}
+    AND ${sessionBill.platformStationId} = ${snapshot.platformStationId}
+    AND ${sessionBill.billYearMonth} = ${snapshot.billYearMonth})`;
+}
+
+async function isChosenCandidate(db: Db, { sessionId, partnerOrgId }: SelectingSession) {
+  const few = await db.many(
+    sql`SELECT ${pick(snapshot, 'id')} FROM ${sessionBill} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot) ON ${snapshot.partnerOrgId} = ${partnerOrgId}
+           AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
+           AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth}
+         WHERE ${sessionBill.sessionId} = ${sessionId} LIMIT ${FEW_CHOSEN_MAX + 1}`,
+  );
+  return few.length > FEW_CHOSEN_MAX
+    ? sql`${countChosen(sessionId)} = 1`
+    : sql`${snapshot.id} IN (${few.map(({ id }) => id)})`;
+}
+
+/** The partner's bills of these months, newest first. If `selectable` or `chosen` is null, it does not filter. */
+export async function listCandidates(
+  db: Db,
+  session: SelectingSession,
+  { months, stationSelection }: BillsOfFilter,
+  {
+    selectable,
+    chosen: isChosen,
+    differing = null,
+  }: {
+    readonly selectable: boolean | null;
+    readonly chosen: boolean | null;
+    readonly differing?: boolean | null;
+  },
+  page: BillPageRequest,
+) {
+  // `readBillPage` finds the ids of a page with `filter` and `filters`, and loads them with `rowsOf`. `holderColumns`
+  // describe the order that has locked the month. `filter` can only name a range of months; `filters` has the exact
+  // ones.
+  const source = {
+    ...SNAPSHOT_KEYS,
+    rowsOf: (ids: readonly string[]) => sql`
+      SELECT ${pick(snapshot, 'id', 'partnerOrgId', 'platformStationId')},
+             ${pick(snapshot, 'billYearMonth', 'partnerBillId', 'partnerRent')},
+             ${pick(snapshot, 'paymentStatus', 'paidAmount', 'currentPayable')},
+             ${pick(snapshot, 'partnerQueryStatus', 'preRentCheckResult')},
+             ${snapshot.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
+             ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
+             ${openResult} ${AS.text('openResult')},
+               ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
+        FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
+             ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
+        LEFT JOIN ${chosen} FORCE INDEX (PRIMARY) ON ${chosen.sessionId} = ${session.sessionId}
+         AND ${chosen.platformStationId} = ${snapshot.platformStationId}
+         AND ${chosen.billYearMonth} = ${snapshot.billYearMonth}
+       WHERE ${snapshot.id} IN (${ids})`,
+  };
+  const sorted = [...months].sort();
+  const filter = {
+    partnerOrgId: session.partnerOrgId,
+    platformStationId: null,
+    monthFrom: sorted[0] ?? null,
+    monthTo: sorted.at(-1) ?? null,
+    stationSelection,
+  };
+  const filters = [
+    sql`${snapshot.billYearMonth} IN (${months})`,
+    sql`${snapshot.partnerBillId} IS NOT NULL`,
+    differing === null ? null : sql`(${isDifferingCandidate}) = ${differing ? 1 : 0}`,
+    selectable === null ? null : sql`${isSelectable(session.ownLocks)} = ${selectable ? 1 : 0}`,
+    isChosen === true ? await isChosenCandidate(db, session) : null,
+    isChosen === false ? sql`${countChosen(session.sessionId)} = 0` : null,
+  ];
+  return readBillPage(db, source, filter, filters, page);
+}
+
+/** The sum of bills that are alike in everything that decides whether a bill can be selected. */
+export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
+
+/** Groups by the first seven columns. `deduction`, `held`, `paidToOther` and `openResult` are 1 for yes and 0 for no. */
+export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOfFilter) {
+  return db.many(
+    sql`SELECT ${pick(snapshot, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
+               IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
+                 ${heldByOther(session.ownLocks)} ${AS.text('held')},
+                 ${paidToOther} ${AS.text('paidToOther')}, ${openResult} ${AS.text('openResult')},
+               COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
+               SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')}
+        ${candidatesOf(session.partnerOrgId, filter)}
+         GROUP BY 1, 2, 3, 4, 5, 6, 7`,
+  );
+}
+
+/** Counts all of the partner's bills of these months, including those that have no snapshot and are no candidates. */
+export async function countPartnerBills(
+  db: Db,
+  { partnerOrgId }: SelectingSession,
+  { months, stationSelection }: BillsOfFilter,
+): Promise<number> {
+  const accounts = sql`SELECT ${account.id} FROM ${item} JOIN ${mapping} ON ${mapping.id} = ${item.stationMappingId}
+    JOIN ${account}
+      ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+   WHERE ${item.selectionId} = ${stationSelection}`;
+  const { bills } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('bills')}
+          FROM ${bill} FORCE INDEX (${stationSelection === null ? sql`idx_partner_bill_list` : sql`uk_partner_bill`})
+        ${where([
+          sql`${bill.partnerOrgId} = ${partnerOrgId}`,
+          sql`${bill.billYearMonth} IN (${months})`,
+          stationSelection === null ? null : sql`${bill.customerAccountId} IN (${accounts})`,
+        ])}`,
+  );
+  return Number(bills);
+}
+
+export interface ChosenCursor {
+  readonly platformStationId: string;
+  readonly month: string;
+}
+
+/**
+ * In the order in which a submit reserves them. Returns one row more than `limit` if there is a next page.
+ * @param dropped true: the bills that the last submit left out; false: all others
+ */
+export function listChosen(
+  db: Db,
+  { sessionId, partnerOrgId }: SelectingSession,
+  { dropped, stationSelection }: { readonly dropped: boolean; readonly stationSelection: string | null },
+  page: { readonly after: ChosenCursor | null; readonly limit: number },
+) {
+  // The id as a piece of SQL, because `joinByPlatformStation` expects a column.
+  const partner = sql`${partnerOrgId}`;
+  const { after } = page;
+  return db.many(
+    sql`SELECT ${pick(sessionBill, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
+               ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
+          FROM ${sessionBill} FORCE INDEX (PRIMARY)
+          LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot) ON ${snapshotOfChosen.partnerOrgId} = ${partner}
+           AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
+           AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
+          ${joinByPlatformStation(partner, sessionBill.platformStationId)}
+            ${joinHolder(sessionBill.platformStationId, sessionBill.billYearMonth)}
+        ${where([
+          sql`${sessionBill.sessionId} = ${sessionId}`,
+          dropped ? sql`${sessionBill.dropReason} IS NOT NULL` : sql`${sessionBill.dropReason} IS NULL`,
+          isInSelection(sessionBill.platformStationId, partnerOrgId, stationSelection),
+          after === null
+            ? null
+            : sql`(${sessionBill.platformStationId} > ${after.platformStationId}
+                OR (${sessionBill.platformStationId} = ${after.platformStationId}
+                    AND ${sessionBill.billYearMonth} > ${after.month}))`,
+        ])}
+         ORDER BY ${sessionBill.platformStationId}, ${sessionBill.billYearMonth} LIMIT ${page.limit + 1}`,
+  );
+}
+
+export type ChosenGroup = Awaited<ReturnType<typeof sumChosen>>[number];
+
+/**
+ * The sum of the chosen bills (`reason` null), and the sums of those that the last submit left out, by reason. `named`
+ * counts the bills that were chosen one by one, not by a filter.
+ * @param partnerBillIds only these bills; null for all
+ */
+export function sumChosen(
+  db: Db,
+  sessionId: string,
+  partnerOrgId: string,
+  partnerBillIds: readonly string[] | null = null,
+) {
+  const index = partnerBillIds === null ? sql`PRIMARY` : sql`idx_session_bill_partner_bill`;
+  const ofBills =
+    partnerBillIds === null ? sql`` : sql`AND ${sessionBill.partnerBillId} IN (${partnerBillIds})`;
+  return db.many(
+    sql`SELECT ${sessionBill.dropReason.as('reason')},
+               COUNT(*) ${AS.text('bills')}, SUM(${sessionBill.named}) ${AS.text('named')},
+                 COALESCE(SUM(${snapshotOfChosen.currentPayable}), 0.00) ${AS.text('amount')}
+          FROM ${sessionBill} FORCE INDEX (${index})
+          LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot)
+            ON ${snapshotOfChosen.partnerOrgId} = ${partnerOrgId}
+           AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
+           AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
+         WHERE ${sessionBill.sessionId} = ${sessionId} ${ofBills} GROUP BY ${sessionBill.dropReason}
+         ORDER BY ${sessionBill.dropReason}`,
+  );
+}
+
+export interface SelectionTotal {
+  readonly billCount: number;
+  readonly amount: string;
+}
+
+/** The bills with which a submit begins. It also tries those again that the last submit left out. */
+export function totalOfChosen(groups: readonly ChosenGroup[]): SelectionTotal {
+  return {
+    billCount: groups.reduce((sum, group) => sum + Number(group.bills), 0),
+    amount: moneyText(sumOf(groups.map((group) => group.amount))),
+  };
+}
+
+/** How many bill locks the session's submits hold, and how many of them were released. */
+export async function countSessionLocks(
+  db: Db,
+  paymentOrderId: string,
+  sessionId: string,
+): Promise<{ readonly held: number; readonly released: number }> {
+  const rows = await db.many(
+    sql`SELECT ${lock.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')}
+          FROM ${lock} FORCE INDEX (idx_bill_lock_submit)
+         WHERE ${lock.paymentOrderId} = ${paymentOrderId} AND ${lock.sessionId} = ${sessionId}
+         GROUP BY ${lock.lockStatus}`,
+  );
+  const count = (isReleased: boolean) =>
+    rows
+      .filter((one) => (one.status === 'RELEASED') === isReleased)
+      .reduce((sum, one) => sum + Number(one.bills), 0);
+  return { held: count(false), released: count(true) };
+}

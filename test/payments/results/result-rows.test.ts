@@ -1,0 +1,216 @@
+/** Decisions about one row of a file of payment results, without a database. */
+import { expect } from 'chai';
+import { type BillState, judgeResult, mayBeOld } from '../../../src/domain/payments/results/judge-result.ts';
+import { RepeatedBills } from '../../../src/domain/payments/results/repeated-bills.ts';
+import {
+  type ResultFile,
+  type ResultRow,
+  readClaim,
+} from '../../../src/domain/payments/results/result-claim.ts';
+
+type Cells = Partial<ResultRow['cells']>;
+
+const BILL: BillState = {
+  amount: '100.00',
+  paid: '0.00',
+  paidTime: null,
+  hasResult: false,
+  isHeld: true,
+  isExcluded: false,
+  earlierResult: null,
+};
+const FILE: ResultFile = {
+  hasResultColumn: true,
+  hasAmountColumn: true,
+  isOwnDownload: false,
+  hasSeveralSheets: false,
+  unreadResultHeading: null,
+  isAllPaidStated: false,
+};
+
+/** A payment of the whole bill, unless the cells say otherwise. */
+function rowOf(cells: Cells, unread: string[] = []): ResultRow {
+  const empty = {
+    reference: null,
+    orderBillId: null,
+    orderNo: null,
+    partnerStationNo: null,
+    platformStationNo: null,
+    householdName: null,
+    billYearMonth: null,
+    paidAmount: null,
+    paidTime: null,
+    failureReason: null,
+  };
+  return { cells: { ...empty, amount: '100.00', paymentResult: 'paid', ...cells }, unread, faults: [] };
+}
+
+/** The code of the first refusal, `known`, or the result that would be recorded. */
+function judge(
+  cells: Cells,
+  bill: Partial<BillState> = {},
+  file: Partial<ResultFile> = {},
+  unread: string[] = [],
+): string {
+  const claim = readClaim(rowOf(cells, unread), { ...FILE, ...file });
+  const { isKnown, refusals } = judgeResult(claim, { ...BILL, ...bill });
+  return [...claim.refusals, ...refusals][0]?.code ?? (isKnown ? 'known' : claim.outcome);
+}
+
+describe('payments: a row in a file of payment results', () => {
+  it('PAY-14 results are understood in both languages and in any case; other words are neither paid nor failed', () => {
+    const words = {
+      PAID: [
+        'Paid',
+        'SUCCESS',
+        'succeeded',
+        'ＯＫ',
+        '成功',
+        '付款成功',
+        '交易成功',
+        '成 功',
+        '已付',
+        '已付款',
+      ],
+      FAILED: ['Failed', 'FAILURE', '失败', '付款失败', '交易失败', '退票'],
+      // The bank may still pay these. 受理成功 means "accepted".
+      RESULT_PENDING: ['未付', 'unpaid', '处理中', '银行处理中', '受理成功', 'Pending'],
+      // "Succeeded in part", "not succeeded", "failed, sent again".
+      RESULT_UNKNOWN: ['部分成功', '未成功', '失败已重发', 'S', '0'],
+      NO_RESULT: [null],
+    };
+    for (const [expected, list] of Object.entries(words))
+      for (const paymentResult of list)
+        expect(judge({ paymentResult }), String(paymentResult)).to.equal(expected);
+  });
+
+  it('PAY-14 a payment that also names a failure is refused; a dash is no reason for a failure', () => {
+    expect(judge({ failureReason: '户名不符' })).to.equal('RESULT_UNCLEAR');
+    expect(judge({}, {}, {}, ['已退票'])).to.equal('RESULT_UNCLEAR');
+    for (const failureReason of ['-', '无', '交易成功']) expect(judge({ failureReason })).to.equal('PAID');
+  });
+
+  it('PAY-14 a payment is refused if a further column says that it came back or has not arrived', () => {
+    for (const cell of [
+      '退票：户名不符',
+      '8月租金，已退汇',
+      '已冲正',
+      '已退回',
+      '未到账',
+      'Returned (closed)',
+    ])
+      expect(judge({}, {}, {}, [cell]), cell).to.equal('RESULT_UNCLEAR');
+    for (const cell of ['未退票', '上月退票重发', '已受理', '待付款'])
+      expect(judge({}, {}, {}, [cell]), cell).to.equal('PAID');
+  });
+
+  it('PAY-14 “all paid” applies only where nothing else may be a result', () => {
+    const stated = { hasResultColumn: false, isAllPaidStated: true };
+    const empty = (file: Partial<ResultFile>, cells: Cells = {}) =>
+      judge({ paymentResult: null, ...cells }, {}, { ...stated, ...file });
+    expect(empty({})).to.equal('PAID');
+    expect(empty({ isAllPaidStated: false })).to.equal('ALL_PAID_NOT_STATED');
+    expect(empty({ hasResultColumn: true })).to.equal('NO_RESULT');
+    expect(empty({ hasSeveralSheets: true })).to.equal('NO_RESULT');
+    expect(empty({ unreadResultHeading: 'Code' })).to.equal('RESULT_NOT_READ');
+    expect(empty({}, { failureReason: '户名不符' })).to.equal('NO_RESULT');
+  });
+
+  it('PAY-10 DEC-13 a payment needs an amount from one cent to the amount of the bill', () => {
+    for (const amount of ['0.01', '100.00']) expect(judge({ amount })).to.equal('PAID');
+    for (const amount of ['0.00', '-1.00']) expect(judge({ amount })).to.equal('AMOUNT_NOT_POSITIVE');
+    expect(judge({ amount: '100.01' })).to.equal('MORE_THAN_THE_BILL');
+  });
+
+  it('PAY-14 a payment with two amounts is refused, unless the second is the 0.00 of a downloaded list', () => {
+    for (const paidAmount of ['40.00', '0.00']) expect(judge({ paidAmount })).to.equal('AMOUNT_UNCLEAR');
+    expect(judge({ paidAmount: '40.00' }, {}, { isOwnDownload: true })).to.equal('AMOUNT_UNCLEAR');
+    expect(judge({ paidAmount: '0.00' }, {}, { isOwnDownload: true })).to.equal('PAID');
+  });
+
+  it('PAY-10 a payment of another amount or day than the recorded one is refused', () => {
+    const bill = { hasResult: true, paid: '40.00', paidTime: '2026-02-01T02:00:00.000Z' };
+    for (const amount of ['39.99', '60.00', '100.00', '100.01'])
+      expect(judge({ amount }, bill), amount).to.equal('DIFFERS_FROM_RECORDED');
+    for (const amount of ['40.00', null]) expect(judge({ amount }, bill), String(amount)).to.equal('known');
+    // The downloaded list of the order has the amount of the bill, and beside it the paid one.
+    expect(judge({ amount: '100.00', paidAmount: '40.00' }, bill)).to.equal('known');
+    expect(judge({ amount: '60.00', paidAmount: '40.00' }, bill)).to.equal('DIFFERS_FROM_RECORDED');
+    // A day in Shanghai begins at 16:00 UTC.
+    expect(judge({ amount: '40.00', paidTime: '2026-01-31T16:00:00.000Z' }, bill)).to.equal('known');
+    expect(judge({ amount: '40.00', paidTime: '2026-02-01T16:00:00.000Z' }, bill)).to.equal(
+      'DIFFERS_FROM_RECORDED',
+    );
+  });
+
+  const DIFFERS = 'DIFFERS_FROM_RECORDED';
+  // Each case: the state, its values, and the outcomes of a row that says "paid" and of one that says "failed".
+  const cases: readonly [string, Partial<BillState>, string, string][] = [
+    ['paid and still locked', { hasResult: true, paid: '100.00' }, 'known', DIFFERS],
+    ['failed and still locked', { hasResult: true }, DIFFERS, 'known'],
+    ['paid in full', { hasResult: true, isHeld: false, paid: '100.00' }, 'known', DIFFERS],
+    ['paid in part', { hasResult: true, isHeld: false, paid: '1.00' }, DIFFERS, DIFFERS],
+    ['failed or reversed', { hasResult: true, isHeld: false }, DIFFERS, 'known'],
+    ['excluded and still locked', { isExcluded: true }, 'BILL_NOT_LOCKED', 'BILL_NOT_LOCKED'],
+    ['without a lock', { isHeld: false }, 'BILL_NOT_LOCKED', 'BILL_NOT_LOCKED'],
+  ];
+  for (const [state, bill, payment, failure] of cases)
+    it(`PAY-10 DEC-13 DEC-26 for a bill that is ${state}, a payment is ${payment} and a failure is ${failure}`, () => {
+      expect([judge({}, bill), judge({ paymentResult: 'failed' }, bill)]).to.deep.equal([payment, failure]);
+    });
+
+  it('PAY-15 rows for one bill are all refused, unless they repeat a failure or a payment in full', () => {
+    const rows = {
+      paid: {},
+      half: { amount: '50.00' },
+      failed: { paymentResult: 'failed' },
+      pending: { paymentResult: 'pending' },
+      unknown: { paymentResult: '冲正' },
+    };
+    const codesOf = (...names: (keyof typeof rows)[]) => {
+      const [repeated, bill] = [new RepeatedBills(), { orderBillId: '1', amount: '100.00' }];
+      const claims = names.map((name) => readClaim(rowOf(rows[name]), FILE));
+      for (const claim of claims) repeated.add(claim, bill);
+      return claims.map((claim) => repeated.judge(claim, bill)[0]?.code ?? null);
+    };
+    expect(codesOf('half')).to.deep.equal([null]);
+    expect(codesOf('paid', 'paid')).to.deep.equal([null, 'ROW_REPEATED']);
+    expect(codesOf('failed', 'failed')).to.deep.equal([null, 'ROW_REPEATED']);
+    expect(codesOf('pending', 'paid')).to.deep.equal([null, null]);
+    const contradictions = [
+      ['failed', 'paid'],
+      ['half', 'half'],
+      ['paid', 'half'],
+      ['failed', 'pending'],
+      ['paid', 'unknown'],
+    ] as const;
+    for (const pair of contradictions)
+      expect(codesOf(...pair), pair.join()).to.deep.equal(['ROWS_CONTRADICT', 'ROWS_CONTRADICT']);
+  });
+
+  it('PAY-16 a row may be old unless it names this order or is later than its publication and the earlier result', () => {
+    // 10:00 in Shanghai.
+    const order = { paymentOrderId: '2', orderNo: 'RIPO-12', publishedTime: '2026-02-02T02:00:00.000Z' };
+    const earlier = { paymentOrderId: '1', orderNo: 'RIPO-11', time: '2026-02-01T00:00:00.000Z' };
+    const isOld = (row: ResultRow, result = earlier) =>
+      mayBeOld(row, { ...BILL, earlierResult: result }, order);
+    const at = (paidTime: string) => rowOf({ paidTime });
+    expect(mayBeOld(rowOf({}), BILL, order)).to.equal(false);
+    // The second is the date of the publication without a time of day.
+    for (const row of [
+      rowOf({}),
+      at('2026-02-01T16:00:00.000Z'),
+      at(order.publishedTime),
+      rowOf({}, ['RIPO-120']),
+    ])
+      expect(isOld(row), JSON.stringify(row)).to.equal(true);
+    const later = at('2026-02-02T02:00:01.000Z');
+    for (const row of [later, rowOf({ orderBillId: '7' }), rowOf({ orderNo: '2' }), rowOf({}, ['RIPO-12'])])
+      expect(isOld(row), JSON.stringify(row)).to.equal(false);
+    expect(isOld(later, { ...earlier, time: later.cells.paidTime! })).to.equal(true);
+    expect(
+      isOld(rowOf({ orderNo: 'RIPO-12' }), { ...earlier, paymentOrderId: '2' }),
+      'earlier version',
+    ).to.equal(true);
+  });
+});

@@ -1,0 +1,153 @@
+/** A clerk records a return, reverses a payment, and decides unmatched results in the console. */
+import { expect } from 'chai';
+import { findAccessibilityProblems } from '../../support/accessibility.ts';
+import type { AskOrThrow } from '../../support/answer-types.ts';
+import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../../support/console-world.ts';
+import { askControlOrThrow, until } from '../../support/rooftally.ts';
+
+/** The first start on a machine may have to download a browser. */
+const START_TIMEOUT_MS = 10 * 60_000;
+const TEST_TIMEOUT_MS = 5 * 60_000;
+const STEP_TIMEOUT_MS = 60_000;
+/** A partner of the example data. */
+const PARTNER = '860101';
+const MONTH = '2026-10';
+const PAID_TIME = '2026-11-05T02:00:00.000Z';
+
+describe('console: returns and unmatched results', function () {
+  this.timeout(TEST_TIMEOUT_MS);
+  let world: ConsoleWorld;
+  let visit: Visit;
+  /** Payable bills that no test has taken yet. */
+  let unused: string[];
+  const ask: AskOrThrow = (method, path, body) => askControlOrThrow(world.system.url, method, path, body);
+
+  before(async function () {
+    this.timeout(START_TIMEOUT_MS);
+    world = await startConsoleWorld();
+    const ofMonth = `billYearMonth=${MONTH}&partnerOrgId=${PARTNER}`;
+    const { items } = await ask('GET', `/differences?${ofMonth}&status=MATCHED&limit=20`);
+    const verifications = items.map(({ partnerBillId, acceptNo }) => ({
+      partnerBillId,
+      acceptNo,
+      partnerQueryStatus: 'VERIFIED',
+    }));
+    await ask('POST', '/verifications', { verifications });
+    unused = await until('payable bills', STEP_TIMEOUT_MS, async () => {
+      const payable = (await ask('GET', `/snapshots?${ofMonth}&paymentStatus=PAYABLE`)).items;
+      return payable.length >= 4 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
+    });
+    visit = await world.visit({ locale: 'zh-CN' });
+  });
+  after(() => world?.stop());
+  afterEach(() => expect(visit.browserErrors).to.deep.equal([]));
+
+  /** A program selects and submits the bills, as soon as they are payable. */
+  async function publish(partnerBillIds: readonly string[]) {
+    const { id } = await ask('POST', '/payment-sessions', { partnerOrgId: PARTNER, months: [MONTH] });
+    await until('the bills to be selectable', STEP_TIMEOUT_MS, async () => {
+      const { items } = await ask('GET', `/payment-sessions/${id}/candidates?selectable=true&limit=200`);
+      return partnerBillIds.every((one) => items.some(({ partnerBillId }) => partnerBillId === one)) || null;
+    });
+    await ask('POST', `/payment-sessions/${id}/bills`, { partnerBillIds });
+    const { paymentOrderId, paymentOrderVersionId } = await ask('POST', `/payment-sessions/${id}/submit`, {});
+    const path = `/payment-orders/${paymentOrderId}` as const;
+    await until('the audit to begin', STEP_TIMEOUT_MS, async () => (await ask('GET', path)).auditStatus);
+    const approve = () =>
+      ask('POST', `${path}/audit-results`, {
+        eventId: `audit-${id}`,
+        paymentOrderVersionId,
+        result: 'APPROVED',
+      });
+    return { path, paymentOrderVersionId, approve, bills: (await ask('GET', `${path}/bills`)).items };
+  }
+
+  it('RES-5 RES-6 RES-7 a clerk records a return and reverses a payment, and the next auditor sees both', async () => {
+    const { page, open } = visit;
+    const dialog = page.getByRole('dialog');
+    const chosen = unused.splice(0, 2);
+    const { path, paymentOrderVersionId, bills } = await publish(chosen);
+    const results = bills.map(({ orderBillId, amount }) => ({
+      eventId: `paid-${orderBillId}`,
+      outcome: 'PAID',
+      orderBillId,
+      amount,
+      paidTime: PAID_TIME,
+    }));
+    await ask('POST', `${path}/payment-results`, { paymentOrderVersionId, results });
+
+    await open(`/stations/${bills[0]!.stationId}#${MONTH}`);
+    await page.getByRole('button', { name: '登记退票' }).click();
+    await dialog.getByLabel('银行给出的退票原因').fill('账户已销户');
+    await dialog.getByRole('button', { name: '登记退票' }).click();
+    await page.getByText('退票：账户已销户').waitFor();
+    await open(`/stations/${bills[1]!.stationId}#${MONTH}`);
+    await page.getByRole('button', { name: /冲\s?销/ }).click();
+    await dialog.getByLabel('原因').fill('勾错了行');
+    await dialog.getByRole('button', { name: /冲\s?销/ }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    expect((await ask('GET', path)).paidAmount).to.equal('0.00');
+    await until('the month to be payable again', STEP_TIMEOUT_MS, async () => {
+      const { months } = await ask('GET', `/stations/${bills[0]!.stationId}/months?to=${MONTH}`);
+      return months[0]!.outcome.code === 'PAYMENT_RETURNED' || null;
+    });
+    await open(`/stations/${bills[0]!.stationId}#${MONTH}`);
+    await page.getByText(/被银行退回.*账户已销户.*请核实收款账户/).waitFor();
+
+    await open((await publish(chosen)).path);
+    await page.getByText('这些账单可能已经付过').waitFor();
+    for (const name of ['账户已销户', '勾错了行']) await page.getByRole('row', { name }).waitFor();
+    await page.getByRole('button', { name: '录入审核结果' }).click();
+    await dialog.getByText('可能已经付过的账单').waitFor();
+  });
+
+  it('RES-1 RES-3 RES-4 a clerk imports the bank’s file for a void order, and books one result and dismisses one', async () => {
+    const { page, open } = visit;
+    const dialog = page.getByRole('dialog');
+    const { path, paymentOrderVersionId, bills, approve } = await publish(unused.splice(0, 2));
+    await approve();
+    await ask('POST', `${path}/void`, {});
+    await until(
+      'the release',
+      STEP_TIMEOUT_MS,
+      async () => (await ask('GET', path)).locks.held === 0 || null,
+    );
+
+    await open(path);
+    await page.getByRole('link', { name: '导入付款结果' }).click();
+    const lines = bills.map(({ orderBillId, amount }) => `${orderBillId},${amount},成功,2026-11-05`);
+    const buffer = Buffer.from(['付款单明细编号,金额,付款结果,付款时间', ...lines].join('\n'));
+    await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
+    await page.getByText('2 行与账面不符，确认导入后').waitFor();
+    await page.getByRole('button', { name: '确认导入' }).click();
+    await dialog.getByRole('button', { name: '确认导入' }).click();
+    await page.getByText('2 行与账面不符，已保留').waitFor();
+
+    await open('/today');
+    await page.getByRole('link', { name: /2 条付款结果与账面不符/ }).click();
+    for (const [at, label] of ['入账（1）', '忽略（1）'].entries()) {
+      await page.getByRole('row', { name: bills[at]!.partnerStationNo! }).getByRole('checkbox').click();
+      await settle(page);
+      if (at === 0) expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+      await page.getByRole('button', { name: label }).click();
+      await dialog.getByLabel('原因').fill('已核对银行流水');
+      await dialog.getByRole('button', { name: label }).click();
+      await page.getByRole('row', { name: bills[at]!.partnerStationNo! }).waitFor({ state: 'detached' });
+    }
+    await page.getByText('没有不符的付款结果').waitFor();
+    expect((await ask('GET', path)).paidAmount).to.equal(bills[0]!.amount);
+
+    const { orderBillId, amount } = bills[0]!;
+    const second = { eventId: 'second', outcome: 'PAID', orderBillId, amount: '1.00', paidTime: PAID_TIME };
+    const refused = await ask('POST', `${path}/payment-results`, {
+      paymentOrderVersionId,
+      results: [second],
+    }).catch(String);
+    expect(refused).to.include('ORDER_NOT_OPEN');
+    await page.reload();
+    await page.getByRole('row', { name: bills[0]!.partnerStationNo! }).getByRole('checkbox').click();
+    await page.getByRole('button', { name: '入账（1）' }).click();
+    const total = (Number(amount) + 1).toLocaleString('en', { minimumFractionDigits: 2 });
+    await dialog.getByText(new RegExp(`入账后共 \\D*${total}`)).waitFor();
+  });
+});
