@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { forwardSignals, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
 
-const LANE = join(PROJECT_FOLDER, 'test', 'support', 'lane.ts');
+const LANE = join(PROJECT_FOLDER, 'test', 'support', 'run', 'lane.ts');
 /**
  * A lane loads many modules and keeps them to its end, so each full garbage collection is expensive and frees little.
  * With these options of Node, a lane uses more memory and less processor time.

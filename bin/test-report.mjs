@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 
-/** Lines that test/support/figures.ts and test/support/stack.ts print. */
+/** Lines that test/support/run/figures.ts and test/support/run/stack.ts print. */
 const FIGURE = /^Measured: (.+) → (.+)$/gm;
 const SERVERS = /^Tests ran on (.+)$/m;
 

@@ -10,7 +10,7 @@ import { ROUTES } from '../../src/api/routes.ts';
 import { LOCK_RELEASE_REASONS } from '../../src/domain/payments/locks/lock-release.ts';
 import { REFUSAL_REASONS } from '../../src/domain/pushes/refusal.ts';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
-import { exportedRoutes, findAnswer } from '../support/declared-routes.ts';
+import { exportedRoutes, findAnswer } from '../support/api/declared-routes.ts';
 
 /** The codes in fields for which the API's schema allows any text. */
 const CODES_IN_TEXTS: Readonly<Record<string, readonly string[]>> = {

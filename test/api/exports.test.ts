@@ -18,12 +18,12 @@ import { dispositionOf, serveList } from '../../src/api/serve-list.ts';
 import { fieldOf } from '../../src/files/write/csv.ts';
 import { ClientDisconnectedError, write } from '../../src/files/write/write.ts';
 import { writeXlsx } from '../../src/files/write/xlsx.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { insertRow, insertRows, makeMapping, makePartner } from '../support/factory.ts';
-import { sizeOf } from '../support/full-run.ts';
-import { Audits, Differences } from '../support/tables.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, Differences } from '../support/database/tables.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { insertRow, insertRows, makeMapping, makePartner } from '../support/rows/factory.ts';
+import { sizeOf } from '../support/run/full-run.ts';
 
 const FORMULA = '=HYPERLINK("http://x","杨")';
 const LONG_NO = '123456789012345678';

@@ -29,7 +29,6 @@ import {
   sumChosen,
 } from '../../src/store/payments/selection/session-bill-lists.ts';
 import { findListedOrder } from '../../src/store/payments/session-and-order-lists.ts';
-import type { Columns } from '../support/factory.ts';
 import {
   EARLIER,
   expectCases,
@@ -40,8 +39,9 @@ import {
   type RowCase,
   type Rows,
   type Variant,
-} from '../support/row-cases.ts';
-import type { Locks, PaymentFacts, Sessions } from '../support/tables.ts';
+} from '../support/database/row-cases.ts';
+import type { Locks, PaymentFacts, Sessions } from '../support/database/tables.ts';
+import type { Columns } from '../support/rows/factory.ts';
 import { setUpLists, test } from './filters-set-up.ts';
 
 describe('control: filters', () => {

@@ -30,8 +30,7 @@ import { findMonthOfDifference } from '../../src/store/stations/notes.ts';
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
 import { listNamesOfStations } from '../../src/store/stations/station-names.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
-import { listAudit } from '../support/control-plane.ts';
-import type { Columns } from '../support/factory.ts';
+import { listAudit } from '../support/api/control-plane.ts';
 import {
   EARLIER,
   expectCases,
@@ -41,8 +40,9 @@ import {
   OTHER,
   type RowCase,
   type Rows,
-} from '../support/row-cases.ts';
-import { type PushedRows, PushMonths } from '../support/tables.ts';
+} from '../support/database/row-cases.ts';
+import { type PushedRows, PushMonths } from '../support/database/tables.ts';
+import type { Columns } from '../support/rows/factory.ts';
 import { setUpLists, test } from './filters-set-up.ts';
 
 describe('control: filters', () => {

@@ -8,7 +8,7 @@
  * and for each change in `found`, and none for each in `notFound`. `withRows` inserts rows once, for ordinary
  * assertions.
  *
- * The defaults of these rows (`support/row-cases.ts`): all ids are 1; partner Sun, station S1 of household Wang, our
+ * The defaults of these rows (`support/database/row-cases.ts`): all ids are 1; partner Sun, station S1 of household Wang, our
  * station P1 "Roof", month 2026-10, rent 10, `acceptNo` 5; order PO1 of 10 by Lin, a payment of 3. `OTHER.…` moves a
  * row to id 2, station S2 or 2026-09. `sent` is a pushed row, `open` marks a push as in progress, `selected` puts a
  * station into a station selection, `chosen` puts a bill into a selection session, and `upload` is an import.
@@ -21,11 +21,8 @@ import { NO_FIGURES } from '../../src/domain/statements/figures.ts';
 import { sql } from '../../src/store/statement.ts';
 import { saveEntries } from '../../src/store/statements/entries.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/factory.ts';
-import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
 import {
   BulkActionItems,
   BulkActions,
@@ -40,7 +37,10 @@ import {
   ProjectDifferences,
   Sessions,
   Snapshots,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/rows/factory.ts';
+import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/rows/related-rows.ts';
 
 export let test: TestStore;
 export let plane: ControlPlane;

@@ -4,9 +4,9 @@
  */
 import { expect } from 'chai';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
-import { expectSameInPages } from '../support/control-plane.ts';
-import { insertNumberedRow, insertRows } from '../support/factory.ts';
-import { PropStations, Sessions } from '../support/tables.ts';
+import { expectSameInPages } from '../support/api/control-plane.ts';
+import { PropStations, Sessions } from '../support/database/tables.ts';
+import { insertNumberedRow, insertRows } from '../support/rows/factory.ts';
 import { plane, rows, setUpLists, test } from './filters-set-up.ts';
 
 interface Parameter {

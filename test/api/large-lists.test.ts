@@ -7,15 +7,15 @@ import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { inspect } from '../../src/actions/inspection/inspect.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { type LargeWorld, makeLargeWorld } from '../support/large-world.ts';
-import { countRowsRead } from '../support/rows-read.ts';
-import { ProjectCompanies } from '../support/tables.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
+import { ProjectCompanies } from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { insertRow } from '../support/rows/factory.ts';
+import { type LargeWorld, makeLargeWorld } from '../support/rows/large-world.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 
 const BILLS = sizeOf({ short: 6_000, full: 500_000 });
 /**

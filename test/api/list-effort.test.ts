@@ -5,12 +5,10 @@
 import { expect } from 'chai';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { AS, alias, row, sql } from '../../src/store/statement.ts';
-import type { ControlPlane } from '../support/control-plane.ts';
-import { startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { type AnyColumns, insertRows, makePartner, type OnlyColumns } from '../support/factory.ts';
-import { countRowsRead } from '../support/rows-read.ts';
+import type { ControlPlane } from '../support/api/control-plane.ts';
+import { startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
 import {
   type AnyTable,
   Differences,
@@ -19,7 +17,9 @@ import {
   PartnerBills,
   PlatformBills,
   Snapshots,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { type AnyColumns, insertRows, makePartner, type OnlyColumns } from '../support/rows/factory.ts';
 
 const d = alias(IncomeDifference, 'd');
 

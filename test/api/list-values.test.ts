@@ -51,7 +51,6 @@ import { findMonthOfDifference, getNote, listNotes } from '../../src/store/stati
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
 import { listNamesOfStations } from '../../src/store/stations/station-names.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
-import type { Columns } from '../support/factory.ts';
 import {
   EARLIER,
   expectCases,
@@ -61,8 +60,9 @@ import {
   type Row,
   type Variant,
   withRows,
-} from '../support/row-cases.ts';
-import type { Differences, Mappings } from '../support/tables.ts';
+} from '../support/database/row-cases.ts';
+import type { Differences, Mappings } from '../support/database/tables.ts';
+import type { Columns } from '../support/rows/factory.ts';
 import { setUpLists, test } from './filters-set-up.ts';
 
 describe('control: filters', () => {

@@ -27,23 +27,18 @@ import { Place } from '../../src/domain/pushes/place.ts';
 import { acquireLeases } from '../../src/engine/leases/lease.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import { requireRedisUrl } from '../support/bull.ts';
-import { callRoute, routeOn } from '../support/call-route.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, makeSlots, openToyStore } from '../support/engine.ts';
+import { callRoute, routeOn } from '../support/api/call-route.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import {
-  type Columns,
-  insertNumberedRow,
-  insertRow,
-  insertRows,
-  makeBillLock,
-  makePlatformAccount,
-  makeSnapshot,
-  releaseBillLock,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { EARLIER, expectCases, LATER, type Row, type Rows, type Variant } from '../support/row-cases.ts';
+  EARLIER,
+  expectCases,
+  LATER,
+  type Row,
+  type Rows,
+  type Variant,
+} from '../support/database/row-cases.ts';
 import {
   Audits,
   Differences,
@@ -56,7 +51,19 @@ import {
   Slots,
   type Snapshots,
   Versions,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { requireRedisUrl } from '../support/engine/bull.ts';
+import { makeEngine, makeSlots, openToyStore } from '../support/engine/engine.ts';
+import {
+  type Columns,
+  insertNumberedRow,
+  insertRow,
+  insertRows,
+  makeBillLock,
+  makePlatformAccount,
+  makeSnapshot,
+  releaseBillLock,
+} from '../support/rows/factory.ts';
 
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 /** Too large for a JavaScript number, so it only survives as text. */

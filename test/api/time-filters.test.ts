@@ -2,9 +2,9 @@
 import { expect } from 'chai';
 import type { Route } from '../../src/api/route.ts';
 import { ROUTES } from '../../src/api/routes.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 
 describe('control: filters by time', () => {
   let testStore: TestStore;

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
-import { PAGES } from '../support/pages.ts';
+import { PAGES } from '../support/checks/pages.ts';
 
 const proseOf = (file: string) => readFileSync(file, 'utf8').replace(/^ *```[\s\S]*?^ *```$/gm, '');
 

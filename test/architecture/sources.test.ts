@@ -6,7 +6,7 @@ import ts from '@typescript/typescript6';
 import { expect } from 'chai';
 import { entities } from '../../src/store/entities/all.ts';
 import { columnNames, type Table } from '../../src/store/statement.ts';
-import { Tasks } from '../support/tables.ts';
+import { Tasks } from '../support/database/tables.ts';
 
 const PROJECT = resolve(import.meta.dirname, '../..');
 const PRODUCTION = ['src/**/*.ts', 'queues/**/*.ts', 'actors/**/*.ts'];
@@ -69,7 +69,7 @@ describe('architecture: source files', () => {
           .filter((text) => /\W/.test(text) && PLAIN_NAME.test(text))
           .map((text) => `${file}: ${text}`),
       );
-    expect(plain, 'use test/support/tables.ts').to.deep.equal([]);
+    expect(plain, 'use test/support/database/tables.ts').to.deep.equal([]);
   });
 
   it('tests have no statements of their own on the task table', () => {
@@ -80,7 +80,7 @@ describe('architecture: source files', () => {
     const files = filesThatSay(new RegExp(`${statement.source}|${Tasks.text}`), ['test/**/*.test.ts']);
     expect(
       files.filter((file) => !SCHEMA_TESTS.includes(file)),
-      'use test/support/tasks.ts',
+      'use test/support/engine/tasks.ts',
     ).to.deep.equal([]);
   });
 

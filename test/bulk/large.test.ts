@@ -10,12 +10,15 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { makeComparedBills } from '../support/compared-bills.ts';
-import { holdRows } from '../support/engine.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Audits, BulkActionItems, PartnerBills } from '../support/database/tables.ts';
+import { holdRows } from '../support/engine/engine.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/engine/waits.ts';
+import { makeComparedBills } from '../support/rows/compared-bills.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 import {
   askControlOrThrow,
   push,
@@ -23,11 +26,12 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { Audits, BulkActionItems, PartnerBills } from '../support/tables.ts';
-import { assertNoFindings } from '../support/verify.ts';
-import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
-import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import {
+  killOneWhileRunning,
+  startWorkerProcess,
+  type WorkerProcess,
+} from '../support/system/worker-process.ts';
 
 const MONTHS = Array.from({ length: 10 }, (_, index) => `2025-${String(index + 1).padStart(2, '0')}`);
 const STATIONS = sizeOf({ short: 400, full: 10_000 });

@@ -23,28 +23,7 @@ import { takeSlot } from '../../src/engine/take-slot.ts';
 import { readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import { listPushesOfStation, listPushesWithFailures } from '../../src/store/tasks/failed-work.ts';
-import {
-  endLease,
-  makeTask,
-  makeTasks,
-  readTask,
-  slotOf,
-  statusOf,
-  type TaskColumns,
-} from '../support/engine.ts';
-import {
-  type Columns,
-  changeRow,
-  insertRow,
-  makeBillLock,
-  makeMapping,
-  makePlatformAccount,
-  makePropStation,
-  releaseBillLock,
-} from '../support/factory.ts';
-import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
-import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
 import {
   Differences,
   Mappings,
@@ -54,8 +33,29 @@ import {
   PushCompletions,
   Pushes,
   type Tasks,
-} from '../support/tables.ts';
-import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import {
+  endLease,
+  makeTask,
+  makeTasks,
+  readTask,
+  slotOf,
+  statusOf,
+  type TaskColumns,
+} from '../support/engine/engine.ts';
+import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/engine/tasks.ts';
+import {
+  type Columns,
+  changeRow,
+  insertRow,
+  makeBillLock,
+  makeMapping,
+  makePlatformAccount,
+  makePropStation,
+  releaseBillLock,
+} from '../support/rows/factory.ts';
+import { ask, JANUARY, openPayments, type Payments } from '../support/worlds/payments.ts';
+import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/worlds/stages.ts';
 
 /** The task of a bulk action belongs to no partner. It uses the slots of this id. */
 const NO_PARTNER = '0';

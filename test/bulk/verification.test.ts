@@ -34,10 +34,20 @@ import { listVerifiableBills } from '../../src/store/ledger/verifications.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { Store, type Transaction } from '../../src/store/transaction.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { makeEngine } from '../support/engine.ts';
-import { type Columns, changeRow, insertRows, makeMapping } from '../support/factory.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import {
+  Audits,
+  BulkActionItems,
+  BulkActions,
+  Differences,
+  PartnerBills,
+  Tasks,
+} from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow, insertRows, makeMapping } from '../support/rows/factory.ts';
 import {
   FEBRUARY,
   JANUARY,
@@ -46,11 +56,8 @@ import {
   type PayableRoofs,
   type Payments,
   verify,
-} from '../support/payments.ts';
-import { plain } from '../support/plain-sql.ts';
-import { acceptPush, bill, claim, makeStagedPartner, unclaim } from '../support/stages.ts';
-import { Audits, BulkActionItems, BulkActions, Differences, PartnerBills, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill, claim, makeStagedPartner, unclaim } from '../support/worlds/stages.ts';
 
 /** The task of a bulk action belongs to no partner. It uses the slots of this id. */
 const NO_PARTNER = '0';

@@ -1,15 +1,15 @@
 /** One bulk verification takes a partner's whole month: 200,000 bills in the full run, and two pages of a preview else. */
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { makeComparedBills } from '../support/compared-bills.ts';
-import { countRows } from '../support/effects.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { until } from '../support/rooftally.ts';
-import { PartnerBills } from '../support/tables.ts';
-import { countTasks } from '../support/tasks.ts';
+import { countRows } from '../support/checks/effects.ts';
+import { PartnerBills } from '../support/database/tables.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { makeComparedBills } from '../support/rows/compared-bills.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
+import { until } from '../support/system/rooftally.ts';
+import { ask, JANUARY, openPayments, type Payments } from '../support/worlds/payments.ts';
 
 const BILLS = sizeOf({ short: 1_050, full: 200_000 });
 const DEADLINE_MS = sizeOf({ short: 120_000, full: 3_600_000 });

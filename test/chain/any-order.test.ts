@@ -8,13 +8,19 @@
  */
 import fc from 'fast-check';
 import { AS, sql } from '../../src/store/statement.ts';
-import { ChainModel, MONTHS, type PartnerPlan, type RowPlan, STATIONS } from '../support/chain-model.ts';
-import { CHAIN, ChainWorld } from '../support/chain-world.ts';
-import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
-import { plain } from '../support/plain-sql.ts';
-import { assertProperty } from '../support/properties.ts';
-import { assertConsistent } from '../support/rooftally.ts';
-import { openStages, type Stages } from '../support/stages.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { assertProperty } from '../support/run/properties.ts';
+import { assertConsistent } from '../support/system/rooftally.ts';
+import {
+  ChainModel,
+  MONTHS,
+  type PartnerPlan,
+  type RowPlan,
+  STATIONS,
+} from '../support/worlds/chain-model.ts';
+import { CHAIN, ChainWorld } from '../support/worlds/chain-world.ts';
+import { openStages, type Stages } from '../support/worlds/stages.ts';
 
 const PARTNERS = 2;
 /** A third crash could end a task as CRASHED (ENG-11), which the model does not know. */

@@ -7,7 +7,10 @@ import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { Places, Tasks } from '../support/database/tables.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import {
   assertConsistent,
   coverageOf,
@@ -17,10 +20,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Places, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+} from '../support/system/rooftally.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 

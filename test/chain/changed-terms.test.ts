@@ -8,8 +8,11 @@
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { sql } from '../../src/store/statement.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Differences, PartnerBills, Partners } from '../support/database/tables.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import {
   assertConsistent,
   placesOf,
@@ -18,10 +21,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Differences, PartnerBills, Partners } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+} from '../support/system/rooftally.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 /** The differences and the bills of both sides. Their payment columns have the same names. */

@@ -19,22 +19,8 @@ import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
-import { DyingStore } from '../support/dying-store.ts';
-import { countRows } from '../support/effects.ts';
-import {
-  type MadeMapping,
-  makeMapping,
-  makePlatformAccount,
-  makePlatformBill,
-  makePropStation,
-  makeSnapshot,
-} from '../support/factory.ts';
-import { type OpenSubmit, openPayments, type Payments, submitAll } from '../support/payments.ts';
-import { plain } from '../support/plain-sql.ts';
-import { assertProperty } from '../support/properties.ts';
-import { assertConsistent } from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { acceptPush, bill, makeStagedPartner, type Stages } from '../support/stages.ts';
+import { countRows } from '../support/checks/effects.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import {
   Differences,
   Handovers,
@@ -50,8 +36,22 @@ import {
   Snapshots,
   StageControls,
   Tasks,
-} from '../support/tables.ts';
-import { changeTasks, countOpenWork, listTasks, makeTasksDue } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { changeTasks, countOpenWork, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import { DyingStore } from '../support/faults/dying-store.ts';
+import {
+  type MadeMapping,
+  makeMapping,
+  makePlatformAccount,
+  makePlatformBill,
+  makePropStation,
+  makeSnapshot,
+} from '../support/rows/factory.ts';
+import { assertProperty } from '../support/run/properties.ts';
+import { assertConsistent } from '../support/system/rooftally.ts';
+import { type OpenSubmit, openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
+import { acceptPush, bill, makeStagedPartner, type Stages } from '../support/worlds/stages.ts';
 
 const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const PARTNER = '77';

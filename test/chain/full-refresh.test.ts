@@ -6,9 +6,11 @@
  */
 import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
-import { eventually } from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { PartnerBills } from '../support/database/tables.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { countTasks, UNFINISHED } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import {
   askControlOrThrow,
   assertConsistent,
@@ -17,9 +19,7 @@ import {
   startTestSystem,
   type TestSystem,
   untilDone,
-} from '../support/rooftally.ts';
-import { PartnerBills } from '../support/tables.ts';
-import { countTasks, UNFINISHED } from '../support/tasks.ts';
+} from '../support/system/rooftally.ts';
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const SNAPSHOTS = 'fi_resident_income_payment_bill_dimension_snapshot';

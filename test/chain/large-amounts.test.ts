@@ -1,7 +1,8 @@
 /** The largest possible amounts: all sums over stations, pushes and partners must fit into their columns. */
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { Differences, ProjectDifferences } from '../support/database/tables.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import {
   assertConsistent,
   billOf,
@@ -10,8 +11,7 @@ import {
   startTestSystem,
   type TestSystem,
   untilDone,
-} from '../support/rooftally.ts';
-import { Differences, ProjectDifferences } from '../support/tables.ts';
+} from '../support/system/rooftally.ts';
 
 /** The largest amount that a bill may have (DEC-17). */
 const LARGEST = '9999999999999999.99';

@@ -3,7 +3,7 @@
  * place.
  */
 import { expect } from 'chai';
-import { makeRoofs } from '../support/roofs.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 import {
   assertConsistent,
   placesOf,
@@ -11,7 +11,7 @@ import {
   startTestSystem,
   type TestSystem,
   untilDone,
-} from '../support/rooftally.ts';
+} from '../support/system/rooftally.ts';
 
 describe('a push without errors', () => {
   let system: TestSystem;

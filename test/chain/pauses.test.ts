@@ -4,8 +4,8 @@
  */
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 import {
   askControlOrThrow,
   coverageOf,
@@ -15,7 +15,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
+} from '../support/system/rooftally.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 

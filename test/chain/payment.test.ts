@@ -4,8 +4,9 @@
  */
 import { expect } from 'chai';
 import { pick, sql } from '../../src/store/statement.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { PartnerBills } from '../support/database/tables.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 import {
   askControlOrThrow,
   assertConsistent,
@@ -14,8 +15,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { PartnerBills } from '../support/tables.ts';
+} from '../support/system/rooftally.ts';
 
 const MONTH = '2026-01';
 const DEADLINE_MS = 30_000;

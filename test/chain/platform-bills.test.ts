@@ -15,9 +15,12 @@ import { writePlatformBills } from '../../src/actions/ledger/write-platform-bill
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/transaction.ts';
-import { makeBillLock, makeSnapshot, releaseBillLock } from '../support/factory.ts';
-import { listLedgerFaults, MATCHING_AMOUNTS } from '../support/platform-bills.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { PartnerBills, Partners } from '../support/database/tables.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { countTasks, UNFINISHED } from '../support/engine/tasks.ts';
+import { makeBillLock, makeSnapshot, releaseBillLock } from '../support/rows/factory.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import {
   askControl,
   assertConsistent,
@@ -27,11 +30,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { PartnerBills, Partners } from '../support/tables.ts';
-import { countTasks, UNFINISHED } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/system/rooftally.ts';
+import { listLedgerFaults, MATCHING_AMOUNTS } from '../support/worlds/platform-bills.ts';
 
 const differences = alias(IncomeDifference, 'd');
 const snapshots = alias(BillSnapshot, 's');

@@ -12,10 +12,13 @@ import { expect } from 'chai';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import { makeBillLock, releaseBillLock } from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Differences, Handovers, PartnerBills, Tasks } from '../support/database/tables.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { changeTasks, listTasks } from '../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/faults/refused-writes.ts';
+import { makeBillLock, releaseBillLock } from '../support/rows/factory.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 import {
   askControlOrThrow,
   assertConsistent,
@@ -25,11 +28,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Differences, Handovers, PartnerBills, Tasks } from '../support/tables.ts';
-import { changeTasks, listTasks } from '../support/tasks.ts';
-import { startWorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { startWorkerProcess } from '../support/system/worker-process.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 

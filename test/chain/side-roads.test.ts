@@ -12,9 +12,20 @@ import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { AS, alias, pick, row, sql } from '../../src/store/statement.ts';
-import { makeBillLock, makeMapping, makeSnapshot, releaseBillLock } from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import {
+  Differences,
+  Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  Pushes,
+  Snapshots,
+} from '../support/database/tables.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { changeTasks, listTaskIds, listTasks } from '../support/engine/tasks.ts';
+import { makeBillLock, makeMapping, makeSnapshot, releaseBillLock } from '../support/rows/factory.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 import {
   askControlOrThrow,
   assertConsistent,
@@ -26,18 +37,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import {
-  Differences,
-  Mappings,
-  PartnerAccounts,
-  PartnerBills,
-  Places,
-  Pushes,
-  Snapshots,
-} from '../support/tables.ts';
-import { changeTasks, listTaskIds, listTasks } from '../support/tasks.ts';
+} from '../support/system/rooftally.ts';
 
 const Outcomes = alias(AccountOutcome, 'o');
 

@@ -1,7 +1,7 @@
 /** One trace id from the response to the last task, read only through HTTP (ING-8). */
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import {
   ADMIN_TOKEN,
   assertConsistent,
@@ -9,7 +9,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
+} from '../support/system/rooftally.ts';
 
 interface RowTrace {
   readonly taskCode: string;

@@ -1,11 +1,17 @@
 /** Two worker processes share the work of a partner through its slots. */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import { countDeadlocks } from '../support/deadlocks.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { assertConsistent, push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
-import { listTasks } from '../support/tasks.ts';
-import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+import { countDeadlocks } from '../support/database/deadlocks.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import {
+  assertConsistent,
+  push,
+  startTestSystem,
+  type TestSystem,
+  untilDone,
+} from '../support/system/rooftally.ts';
+import { startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
 
 describe('two worker processes', function () {
   this.timeout(120_000);

@@ -7,11 +7,11 @@ import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
-import { Differences } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Differences } from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/system/rooftally.ts';
 
 const DEADLINE_MS = 30_000;
 

@@ -1,9 +1,9 @@
 /** A partner that was not created through the API, and therefore has no slots, is served like all others. */
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { placesOf, push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
-import { Slots } from '../support/tables.ts';
+import { Slots } from '../support/database/tables.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { placesOf, push, startTestSystem, type TestSystem, untilDone } from '../support/system/rooftally.ts';
 
 describe('a partner without slots', () => {
   let system: TestSystem;

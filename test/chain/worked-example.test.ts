@@ -17,23 +17,6 @@ import { joined, pick, type Statement, sql } from '../../src/store/statement.ts'
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
-  type Columns,
-  type MadeMapping,
-  makeMapping,
-  makePlatformAccount,
-  makePlatformBill,
-  makeSnapshot,
-} from '../support/factory.ts';
-import { spreadIds } from '../support/payment-factory.ts';
-import {
-  type AcceptedPush,
-  ALL_ROWS,
-  acceptPush,
-  makeStagedPartner,
-  openStages,
-  type Stages,
-} from '../support/stages.ts';
-import {
   Differences,
   Handovers,
   PartnerAccounts,
@@ -43,8 +26,25 @@ import {
   ProjectDifferences,
   type PushedRows,
   Snapshots,
-} from '../support/tables.ts';
-import { getTask, listTasks } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { getTask, listTasks } from '../support/engine/tasks.ts';
+import {
+  type Columns,
+  type MadeMapping,
+  makeMapping,
+  makePlatformAccount,
+  makePlatformBill,
+  makeSnapshot,
+} from '../support/rows/factory.ts';
+import { spreadIds } from '../support/rows/payment-factory.ts';
+import {
+  type AcceptedPush,
+  ALL_ROWS,
+  acceptPush,
+  makeStagedPartner,
+  openStages,
+  type Stages,
+} from '../support/worlds/stages.ts';
 
 const [JANUARY, FEBRUARY] = ['2026-01', '2026-02'];
 

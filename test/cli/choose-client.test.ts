@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import { ApiClient } from '../../src/cli/api-client.ts';
 import { adminClient, clientForPush, findLatestPush, partnerClient } from '../../src/cli/choose-client.ts';
 import { DEFAULT_DATA_FOLDER } from '../../src/cli/data-folder.ts';
-import { withDemoState } from '../support/commands.ts';
+import { withDemoState } from '../support/system/commands.ts';
 
 const DEMO = {
   url: 'http://demo',

@@ -7,11 +7,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { bodyIn, FORMS, type StationToSend } from '../support/push-formats.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
-import { getTask } from '../support/tasks.ts';
+import { bodyIn, FORMS, type StationToSend } from '../support/api/push-formats.ts';
+import { getTask } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
 

@@ -1,7 +1,7 @@
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import { untilInterrupted } from '../../src/cli/interruption.ts';
-import { withStoppedClock } from '../support/clock.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 describe('interrupting a command', () => {
   afterEach(() => mock.reset());

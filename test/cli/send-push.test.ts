@@ -23,7 +23,7 @@ import { testWebhooksCommand } from '../../src/cli/test-webhooks.ts';
 import { watchCommand } from '../../src/cli/watch.ts';
 import { areAllComplete } from '../../src/cli/watch-pushes.ts';
 import { Failure } from '../../src/errors/errors.ts';
-import { runCommand } from '../support/commands.ts';
+import { runCommand } from '../support/system/commands.ts';
 
 describe('sending a file', () => {
   const kinds = [

@@ -16,10 +16,10 @@ import { SqlRunner } from '../../src/store/db.ts';
 import { renumberInstallation } from '../../src/store/installation/claim-installation.ts';
 import { findInstallation } from '../../src/store/installation/installations.ts';
 import { sql } from '../../src/store/statement.ts';
-import { runCommand } from '../support/commands.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually } from '../support/engine.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { runCommand } from '../support/system/commands.ts';
+import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
 

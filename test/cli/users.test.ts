@@ -7,12 +7,12 @@ import { isPassword } from '../../src/actions/users/password.ts';
 import { usersCommand } from '../../src/cli/users.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findUserByName } from '../../src/store/users/users.ts';
-import { runCommand, withDemoState } from '../support/commands.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
-import { Users } from '../support/tables.ts';
-import { addUser, PASSWORD } from '../support/users.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { addUser, PASSWORD } from '../support/api/users.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Users } from '../support/database/tables.ts';
+import { runCommand, withDemoState } from '../support/system/commands.ts';
+import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
 

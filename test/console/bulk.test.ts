@@ -3,8 +3,14 @@
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { pick, sql } from '../../src/store/statement.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  settle,
+  startConsoleWorld,
+  type Visit,
+} from '../support/browser/console-world.ts';
+import { Mappings } from '../support/database/tables.ts';
 import {
   type MadeMapping,
   type MadePartner,
@@ -12,10 +18,9 @@ import {
   makeMappings,
   makePartner,
   makePropStation,
-} from '../support/factory.ts';
-import { languagesOf } from '../support/full-run.ts';
-import { askControlOrThrow, billOf, push, until, untilDone } from '../support/rooftally.ts';
-import { Mappings } from '../support/tables.ts';
+} from '../support/rows/factory.ts';
+import { languagesOf } from '../support/run/full-run.ts';
+import { askControlOrThrow, billOf, push, until, untilDone } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

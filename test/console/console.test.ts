@@ -7,8 +7,8 @@
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import readXlsx from 'read-excel-file/node';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import type { BodyOf } from '../support/answer-types.ts';
+import type { BodyOf } from '../support/api/answer-types.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
   DEFAULT_USER,
@@ -16,10 +16,10 @@ import {
   signIn,
   startConsoleWorld,
   type Visit,
-} from '../support/console-world.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, languagesOf } from '../support/full-run.ts';
-import { askControlOrThrow, until } from '../support/rooftally.ts';
+} from '../support/browser/console-world.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
+import { askControlOrThrow, until } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -8,11 +8,11 @@ import { expect } from 'chai';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { findBrowser } from '../../src/stack/browser.ts';
 import { csvOf, encode, type TestRows, xlsxOf } from '../files/write-files.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { collectBrowserErrors, settle, signIn } from '../support/console-world.ts';
-import { until } from '../support/rooftally.ts';
-import { type StartedRooftally, startAsCompany } from '../support/started-rooftally.ts';
-import { PASSWORD } from '../support/users.ts';
+import { PASSWORD } from '../support/api/users.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
+import { until } from '../support/system/rooftally.ts';
+import { type StartedRooftally, startAsCompany } from '../support/system/started-rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

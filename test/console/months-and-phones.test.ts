@@ -1,12 +1,23 @@
 /** All months on the start page, project companies, the words of a paid month, lists on a phone, and the manual. */
 import { expect } from 'chai';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
-import { insertRow } from '../support/factory.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { askControlOrThrow, type PushedStation, push, until, untilDone } from '../support/rooftally.ts';
-import { ProjectCompanies } from '../support/tables.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  settle,
+  startConsoleWorld,
+  type Visit,
+} from '../support/browser/console-world.ts';
+import { ProjectCompanies } from '../support/database/tables.ts';
+import { insertRow } from '../support/rows/factory.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import {
+  askControlOrThrow,
+  type PushedStation,
+  push,
+  until,
+  untilDone,
+} from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

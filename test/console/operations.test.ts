@@ -10,15 +10,20 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Db } from '../../src/store/db.ts';
 import { beginInspection, saveInspectionResults } from '../../src/store/inspection/inspections.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, languagesOf } from '../support/full-run.ts';
-import { makeOpenWork } from '../support/open-work.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { askControlOrThrow, coverageOf, push, until, untilDone } from '../support/rooftally.ts';
-import { Mappings } from '../support/tables.ts';
-import { countTasks } from '../support/tasks.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  settle,
+  startConsoleWorld,
+  type Visit,
+} from '../support/browser/console-world.ts';
+import { Mappings } from '../support/database/tables.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
+import { askControlOrThrow, coverageOf, push, until, untilDone } from '../support/system/rooftally.ts';
+import { makeOpenWork } from '../support/worlds/open-work.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -2,12 +2,17 @@
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { makeMapping, makePartner, makePropStation } from '../support/factory.ts';
-import { languagesOf } from '../support/full-run.ts';
-import { askControlOrThrow, billOf, push, until, untilDone } from '../support/rooftally.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  settle,
+  startConsoleWorld,
+  type Visit,
+} from '../support/browser/console-world.ts';
+import { makeMapping, makePartner, makePropStation } from '../support/rows/factory.ts';
+import { languagesOf } from '../support/run/full-run.ts';
+import { askControlOrThrow, billOf, push, until, untilDone } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -2,14 +2,19 @@
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { recordEarlierPayments } from '../../src/actions/payments/results/earlier-payments.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../support/console-world.ts';
-import { makeMapping, makePartner } from '../support/factory.ts';
-import { languagesOf } from '../support/full-run.ts';
-import { makeOpenWork } from '../support/open-work.ts';
-import { makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
-import { askControlOrThrow, until } from '../support/rooftally.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  DEFAULT_USER,
+  settle,
+  startConsoleWorld,
+} from '../support/browser/console-world.ts';
+import { makeMapping, makePartner } from '../support/rows/factory.ts';
+import { makeBillWithLock, makeSubmit } from '../support/rows/payment-factory.ts';
+import { languagesOf } from '../support/run/full-run.ts';
+import { askControlOrThrow, until } from '../support/system/rooftally.ts';
+import { makeOpenWork } from '../support/worlds/open-work.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

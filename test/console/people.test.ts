@@ -3,19 +3,19 @@ import { expect } from 'chai';
 import type { Locator } from 'playwright-core';
 import { shanghaiTime } from '../../src/domain/month.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
-import type { Columns } from '../support/factory.ts';
-import { languagesOf } from '../support/full-run.ts';
+import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
+import { Locks, Mappings } from '../support/database/tables.ts';
+import type { Columns } from '../support/rows/factory.ts';
 import {
   finishPublishedBatches,
   type MadeSubmit,
   makeBillWithLock,
   makeSubmit,
-} from '../support/payment-factory.ts';
-import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
-import { Locks, Mappings } from '../support/tables.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
+} from '../support/rows/payment-factory.ts';
+import { languagesOf } from '../support/run/full-run.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { sql } from '../../src/store/statement.ts';
-import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
-import { rolesOfRoutes } from '../support/declared-routes.ts';
-import { FULL_RUN, languagesOf } from '../support/full-run.ts';
-import { makeOpenWork, type OpenWork } from '../support/open-work.ts';
-import { Audits } from '../support/tables.ts';
+import { rolesOfRoutes } from '../support/api/declared-routes.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
+import { Audits } from '../support/database/tables.ts';
+import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
+import { makeOpenWork, type OpenWork } from '../support/worlds/open-work.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -7,8 +7,8 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePort, LOOPBACK } from '../../src/stack/ports.ts';
 import { startOnFreePort } from '../../src/stack/server.ts';
-import { until } from '../support/rooftally.ts';
-import { runShell } from '../support/shell.ts';
+import { runShell } from '../support/servers/shell.ts';
+import { until } from '../support/system/rooftally.ts';
 import { DEPLOY_FOLDER, fromCondaForge, log, run } from './programs.ts';
 
 const FOLDER = join(DEPLOY_FOLDER, 'cluster');

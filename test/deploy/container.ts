@@ -10,7 +10,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { until } from '../support/rooftally.ts';
+import { until } from '../support/system/rooftally.ts';
 import type { Image } from './image.ts';
 
 const START_DEADLINE_MS = 180_000;

@@ -1,7 +1,7 @@
 /** The first month of the manual, from an empty database to the payment, with the command line. */
 import { expect } from 'chai';
-import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 import { run } from './programs.ts';
 
 const EXAMPLE = 'examples/first-month';

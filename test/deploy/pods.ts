@@ -4,7 +4,7 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../support/rooftally.ts';
+import { until } from '../support/system/rooftally.ts';
 import type { Cluster } from './cluster.ts';
 import { type Container, startContainer } from './container.ts';
 import { getImage } from './image.ts';

@@ -1,7 +1,7 @@
 /** Rooftally on the other servers that companies have, as a user with ordinary rights. */
 import { expect } from 'chai';
-import { ADMIN_TOKEN, askControl } from '../support/rooftally.ts';
-import { type Served, serve, spawnRooftally, untilStarted } from '../support/served.ts';
+import { ADMIN_TOKEN, askControl } from '../support/system/rooftally.ts';
+import { type Served, serve, spawnRooftally, untilStarted } from '../support/system/served.ts';
 import { payFirstMonth, warningsIn } from './first-month.ts';
 import { log } from './programs.ts';
 import { mariadb, mysql, type Servers, startServers } from './servers.ts';

@@ -11,7 +11,7 @@ import { type MysqlOptions, startMysql } from '../../src/stack/mysql.ts';
 import { askVersion, type DatabaseProgram, type Invocation } from '../../src/stack/programs.ts';
 import { startRedis } from '../../src/stack/redis.ts';
 import { findInRoot, installationIn } from '../../src/stack/unpacked-root.ts';
-import { plain } from '../support/plain-sql.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import { DEPLOY_FOLDER, fromCondaForge, log, PACKAGES_FOLDER } from './programs.ts';
 
 /** docs/operations/kubernetes.md names the same rights. */

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
+import { renderWordsPage, WORDS_PAGE } from '../../bin/generate/words-page.ts';
 import { monthSpellings } from '../../src/domain/month.ts';
 import { BILL_PARTS, billsOfPart } from '../../src/domain/overview/today.ts';
 import { ORDER_STATES, orderStateOf } from '../../src/domain/payments/orders/payment-submit.ts';
 import { fieldWord, refusalForClerks, withFieldWords } from '../../src/domain/pushes/pushed-field-words.ts';
 import { needsErrorText } from '../../src/domain/pushes/reason-words.ts';
 import { wordsIn } from '../../src/domain/words.ts';
-import { renderWordsPage, WORDS_PAGE } from '../support/words-page.ts';
 
 describe('words for clerks', () => {
   it('messages about refused bills contain words instead of field names, but received values are not changed', () => {

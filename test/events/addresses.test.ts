@@ -17,7 +17,7 @@ import {
 } from '../../src/actions/events/post-callback.ts';
 import { isAllowedAddress, namesForbiddenAddress } from '../../src/domain/events/address.ts';
 import { retryDelayMs } from '../../src/domain/events/delivery.ts';
-import { makeAuthority } from '../support/certificates.ts';
+import { makeAuthority } from '../support/servers/certificates.ts';
 import { type CallbackReceiver, LOOPBACK, refusing, startCallbackReceiver } from './receiver.ts';
 
 describe('events: decisions about callbacks', () => {

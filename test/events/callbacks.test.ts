@@ -12,11 +12,11 @@ import type { Db } from '../../src/store/db.ts';
 import { insertEvent } from '../../src/store/events/events.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import { makePartner } from '../support/factory.ts';
-import { until } from '../support/rooftally.ts';
-import { openStages, type Stages } from '../support/stages.ts';
-import { Callbacks, Deliveries, PublishedEvents } from '../support/tables.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import { Callbacks, Deliveries, PublishedEvents } from '../support/database/tables.ts';
+import { makePartner } from '../support/rows/factory.ts';
+import { until } from '../support/system/rooftally.ts';
+import { openStages, type Stages } from '../support/worlds/stages.ts';
 import { type CallbackReceiver, LOOPBACK, PATH_KEY, refusing, startCallbackReceiver } from './receiver.ts';
 
 const secretKeys = [{ name: 'first', key: createSecretKey(randomBytes(32)) }];

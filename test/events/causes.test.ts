@@ -2,9 +2,11 @@
 import { expect } from 'chai';
 import { publishNewEvents } from '../../src/actions/events/jobs/publish-events.ts';
 import { billResultsSchema, eventListSchema } from '../../src/partner-api/reply-schemas.ts';
-import { payEarlier, reverseEarlier } from '../support/earlier-payments.ts';
-import { insertRows, makeCredential } from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi } from '../support/partner-api.ts';
+import { type PartnerApi, type PartnerClient, startPartnerApi } from '../support/api/partner-api.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
+import { PartnerBills } from '../support/database/tables.ts';
+import { insertRows, makeCredential } from '../support/rows/factory.ts';
+import { payEarlier, reverseEarlier } from '../support/worlds/earlier-payments.ts';
 import {
   ask,
   FEBRUARY,
@@ -18,9 +20,7 @@ import {
   payAll,
   submitAll,
   verify,
-} from '../support/payments.ts';
-import { countRowsRead } from '../support/rows-read.ts';
-import { PartnerBills } from '../support/tables.ts';
+} from '../support/worlds/payments.ts';
 
 const INTERNAL = 'only for colleagues';
 const PAID_TIME = '2026-02-01T08:00:00.000Z';

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Webhook } from 'standardwebhooks';
 import type { FeedEvent } from '../../src/domain/events/event.ts';
-import type { ServerCertificate } from '../support/certificates.ts';
+import type { ServerCertificate } from '../support/servers/certificates.ts';
 
 export const LOOPBACK = '127.0.0.1/32';
 /** A part of the address that must not be shown anywhere. */

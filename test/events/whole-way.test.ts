@@ -2,9 +2,10 @@
 import { expect } from 'chai';
 import type { FeedEvent } from '../../src/domain/events/event.ts';
 import { sql } from '../../src/store/statement.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { untilKilledAt } from '../support/killed-process.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import { Deliveries, Leaders } from '../support/database/tables.ts';
+import { untilKilledAt } from '../support/faults/killed-process.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import {
   askControlOrThrow,
   push,
@@ -12,9 +13,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { Deliveries, Leaders } from '../support/tables.ts';
-import { spawnServe } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { spawnServe } from '../support/system/worker-process.ts';
 import { type CallbackReceiver, LOOPBACK, PATH_KEY, refusing, startCallbackReceiver } from './receiver.ts';
 
 const DEADLINE_MS = 60_000;

@@ -3,10 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { getBlock } from '../support/pages.ts';
-import { runShell } from '../support/shell.ts';
-import { START_DEADLINE_MS, type StartedRooftally, startAsCompany } from '../support/started-rooftally.ts';
-import { PASSWORD, sendFirstAccountForm } from '../support/users.ts';
+import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
+import { getBlock } from '../support/checks/pages.ts';
+import { runShell } from '../support/servers/shell.ts';
+import {
+  START_DEADLINE_MS,
+  type StartedRooftally,
+  startAsCompany,
+} from '../support/system/started-rooftally.ts';
 
 describe("the manual's backup of the data folder", function () {
   this.timeout(2 * START_DEADLINE_MS);

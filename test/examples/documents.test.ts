@@ -15,12 +15,17 @@ import { type LoadedExample, loadExample } from '../../examples/demo/load-exampl
 import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { LOOPBACK } from '../events/receiver.ts';
-import { type Block, blocksOf, getBlock, PAGES, readPage } from '../support/pages.ts';
-import { plain } from '../support/plain-sql.ts';
-import { startReceiver } from '../support/receivers.ts';
-import { ADMIN_TOKEN, askControlOrThrow, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { runShell, writeProgram } from '../support/shell.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
+import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import { type Block, blocksOf, getBlock, PAGES, readPage } from '../support/checks/pages.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { startReceiver } from '../support/servers/receivers.ts';
+import { runShell, writeProgram } from '../support/servers/shell.ts';
+import {
+  ADMIN_TOKEN,
+  askControlOrThrow,
+  startTestSystem,
+  type TestSystem,
+} from '../support/system/rooftally.ts';
 import { NOT_RUN, RUN_BY_A_TEST } from './other-blocks.ts';
 
 /** Blocks in these languages show data, not something to run. */

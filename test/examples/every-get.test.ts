@@ -9,13 +9,13 @@ import { ROUTES } from '../../src/api/routes.ts';
 import { type ControlDependencies, createControlRouter } from '../../src/control/router.ts';
 import { ItemState } from '../../src/domain/bulk/bulk-action.ts';
 import { row, sql } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN, type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { exportedRoutes } from '../support/declared-routes.ts';
-import { makeEngine } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
-import { askEveryGet, type ListableRouter, walkRoutes } from '../support/routes.ts';
-import { BulkActionItems, BulkActions, Pushes } from '../support/tables.ts';
+import { ADMIN_TOKEN, type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { exportedRoutes } from '../support/api/declared-routes.ts';
+import { askEveryGet, type ListableRouter, walkRoutes } from '../support/api/routes.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { BulkActionItems, BulkActions, Pushes } from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { insertRow } from '../support/rows/factory.ts';
 
 const PUSHES = sql`SELECT ${Pushes.pushId} id FROM ${Pushes}`;
 /** The loader imports the stations first, and then the mappings. */

@@ -14,9 +14,8 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { showImport } from '../../src/store/imports/import-lists.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import {
   Credentials,
   Locks,
@@ -27,8 +26,9 @@ import {
   Sessions,
   Slots,
   Tasks,
-} from '../support/tables.ts';
-import { getTask, listTasks } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { getTask, listTasks } from '../support/engine/tasks.ts';
 
 const account = alias(PlatformAccount, 'account');
 

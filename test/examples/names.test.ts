@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import type { Command } from 'commander';
 import { environmentSchema } from '../../config/settings.ts';
 import { buildProgram } from '../../src/cli/program.ts';
-import { blocksOf, PAGES, readPage } from '../support/pages.ts';
+import { blocksOf, PAGES, readPage } from '../support/checks/pages.ts';
 
 /** The pages in `test/` are made from the tests. */
 const WRITTEN_PAGES = PAGES.filter((page) => !page.startsWith('test/'));
@@ -12,7 +12,7 @@ const SCRIPTS: Readonly<Record<string, string>> = JSON.parse(readPage('package.j
 /** These are no settings of the server. Each is read by the named file. */
 const OTHER_VARIABLES: Readonly<Record<string, string>> = {
   ROOFTALLY_URL: 'console/vite.config.ts',
-  ROOFTALLY_TEST_SEED: 'test/support/properties.ts',
+  ROOFTALLY_TEST_SEED: 'test/support/run/properties.ts',
 };
 /** The ways to call `rooftally`, with the arguments up to the end of the shell's command. */
 const CALL =

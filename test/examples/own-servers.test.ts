@@ -10,12 +10,12 @@ import { PROJECT_FOLDER, STACK_FOLDER } from '../../src/cli/folders.ts';
 import { MACHINE_SUITE, unpackPackages } from '../../src/stack/debian-packages.ts';
 import { findOnPath } from '../../src/stack/locate.ts';
 import { findInRoot } from '../../src/stack/unpacked-root.ts';
-import { getBlock } from '../support/pages.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, untilDone } from '../support/rooftally.ts';
-import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/served.ts';
-import { runShell, writeProgram } from '../support/shell.ts';
-import { getStack } from '../support/stack.ts';
+import { getBlock } from '../support/checks/pages.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/stack.ts';
+import { runShell, writeProgram } from '../support/servers/shell.ts';
+import { push, untilDone } from '../support/system/rooftally.ts';
+import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/system/served.ts';
 
 const BACKUP = 'docs/operations/backup.md';
 /** For each kind of server: Debian's package of its clients, and their names in it. */

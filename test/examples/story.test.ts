@@ -22,7 +22,9 @@ import { ApiClient } from '../../src/cli/api-client.ts';
 import { LiveLines } from '../../src/cli/live-lines.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import type { Text } from '../../src/domain/text.ts';
-import { FULL_RUN } from '../support/full-run.ts';
+import { askEveryGet } from '../support/api/routes.ts';
+import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import {
   ADMIN_TOKEN,
   askControl,
@@ -30,9 +32,7 @@ import {
   assertConsistent,
   startTestSystem,
   type TestSystem,
-} from '../support/rooftally.ts';
-import { askEveryGet } from '../support/routes.ts';
-import { expectTodayMatchesLists } from '../support/today.ts';
+} from '../support/system/rooftally.ts';
 
 /** An account is tried three times, 2 s and 10 s apart (ACC-10). */
 const STORY_TIMEOUT_MS = 120_000;

@@ -11,10 +11,19 @@ import { expect } from 'chai';
 import { routeOf } from '../../queues/route.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { type JobWatch, watchJobs } from '../support/job-watch.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { Places, Slots } from '../support/database/tables.ts';
+import { type JobWatch, watchJobs } from '../support/engine/job-watch.ts';
+import {
+  countEarlyTakeovers,
+  countTakeoversAfterExpiry,
+  listSlotUsage,
+  type SlotUsage,
+  watchSlots,
+} from '../support/engine/slot-watch.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/engine/waits.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 import {
   assertConsistent,
   FINAL_STATE_PAUSE_MS,
@@ -23,17 +32,12 @@ import {
   startTestSystem,
   type TestSystem,
   until,
-} from '../support/rooftally.ts';
+} from '../support/system/rooftally.ts';
 import {
-  countEarlyTakeovers,
-  countTakeoversAfterExpiry,
-  listSlotUsage,
-  type SlotUsage,
-  watchSlots,
-} from '../support/slot-watch.ts';
-import { Places, Slots } from '../support/tables.ts';
-import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
-import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+  killOneWhileRunning,
+  startWorkerProcess,
+  type WorkerProcess,
+} from '../support/system/worker-process.ts';
 
 const FLOOD_STATIONS = sizeOf({ short: 5_000, full: 50_000 });
 const OTHERS = 20;

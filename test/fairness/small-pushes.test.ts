@@ -8,9 +8,12 @@ import { readConfig } from '../../config/config.ts';
 import { route, routeOf } from '../../queues/route.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { Places } from '../support/database/tables.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/engine/waits.ts';
+import { stopWorkOf } from '../support/faults/standstill.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import {
   assertConsistent,
   push,
@@ -18,11 +21,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { stopWorkOf } from '../support/standstill.ts';
-import { Places } from '../support/tables.ts';
-import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
-import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
 
 const YEAR = Array.from({ length: 12 }, (_, n) => `2026-${String(n + 1).padStart(2, '0')}`);
 const FLOOD_STATIONS = 3_500;

@@ -3,10 +3,11 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { type HeldRows, holdRows } from '../support/engine.ts';
-import { noteFigure } from '../support/figures.ts';
-import { sizeOf } from '../support/full-run.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { Outcomes, Places, Snapshots } from '../support/database/tables.ts';
+import { type HeldRows, holdRows } from '../support/engine/engine.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { sizeOf } from '../support/run/full-run.ts';
 import {
   assertConsistent,
   placesOf,
@@ -15,9 +16,12 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { Outcomes, Places, Snapshots } from '../support/tables.ts';
-import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import {
+  killOneWhileRunning,
+  startWorkerProcess,
+  type WorkerProcess,
+} from '../support/system/worker-process.ts';
 
 const ROUNDS = sizeOf({ short: 2, full: 30 });
 const STATIONS = 100;

@@ -12,10 +12,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
-import { countEffects, listDifferenceVersions } from '../support/effects.ts';
-import { selectKillPoints } from '../support/full-run.ts';
-import { KILLABLE, untilApiKilledAt, untilKilledAt } from '../support/killed-process.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { countEffects, listDifferenceVersions } from '../support/checks/effects.ts';
+import { Partners, PushCompletions, Pushes } from '../support/database/tables.ts';
+import { KILLABLE, untilApiKilledAt, untilKilledAt } from '../support/faults/killed-process.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { selectKillPoints } from '../support/run/full-run.ts';
 import {
   assertConsistent,
   placesOf,
@@ -24,16 +25,15 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { Partners, PushCompletions, Pushes } from '../support/tables.ts';
-import { spawnServe, startWorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { spawnServe, startWorkerProcess } from '../support/system/worker-process.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 const STATIONS = 3;
 const ROWS = STATIONS * MONTHS.length;
 const DEATH_DEADLINE_MS = 60_000;
 
-/** Each point consists of a transaction's name, its stage, and the moment (see `test/support/kill-point.ts`). */
+/** Each point consists of a transaction's name, its stage, and the moment (see `test/support/faults/kill-point.ts`). */
 const WORKER_POINTS = [
   'take slot bill-station committed',
   'run tasks bill-station before commit',

@@ -7,11 +7,19 @@
  */
 import { expect } from 'chai';
 import { pick, type Statement, sql } from '../../src/store/statement.ts';
-import { countRows } from '../support/effects.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { untilApiKilledAt } from '../support/killed-process.ts';
-import { MATCHING_AMOUNTS } from '../support/platform-bills.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { countRows } from '../support/checks/effects.ts';
+import {
+  Audits,
+  Differences,
+  Locks,
+  PartnerBills,
+  PaymentFacts,
+  Versions,
+} from '../support/database/tables.ts';
+import { countTasks, UNFINISHED } from '../support/engine/tasks.ts';
+import { untilApiKilledAt } from '../support/faults/killed-process.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import {
   type Answer,
   askControl,
@@ -21,9 +29,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { Audits, Differences, Locks, PartnerBills, PaymentFacts, Versions } from '../support/tables.ts';
-import { countTasks, UNFINISHED } from '../support/tasks.ts';
+} from '../support/system/rooftally.ts';
+import { MATCHING_AMOUNTS } from '../support/worlds/platform-bills.ts';
 
 const MONTH = '2026-01';
 const OTHER_MONTH = '2026-02';
@@ -59,7 +66,7 @@ describe('kill -9 of an API process after it executed a request', function () {
   /**
    * Sends the request to an API process that is killed after the commit, and repeats it at a healthy one. The full run
    * first sends it to a process that is killed before the commit.
-   * @param point the name of the transaction, and its stage if it has one (see `test/support/kill-point.ts`)
+   * @param point the name of the transaction, and its stage if it has one (see `test/support/faults/kill-point.ts`)
    * @param auditEntries how many entries the committed request must write
    * @returns the answer to the repeated request
    */

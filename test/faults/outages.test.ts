@@ -11,13 +11,17 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { row, sql } from '../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import { countDeadlocks } from '../support/deadlocks.ts';
-import { countEffects, listDifferenceVersions, type PartnerPush } from '../support/effects.ts';
-import { untilWaiting } from '../support/engine.ts';
-import { sizeOf } from '../support/full-run.ts';
-import { KILLABLE } from '../support/killed-process.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import { countEffects, listDifferenceVersions, type PartnerPush } from '../support/checks/effects.ts';
+import { countDeadlocks } from '../support/database/deadlocks.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Mappings, PartnerBills } from '../support/database/tables.ts';
+import { untilWaiting } from '../support/engine/engine.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { KILLABLE } from '../support/faults/killed-process.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { sizeOf } from '../support/run/full-run.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 import {
   assertConsistent,
   placesOf,
@@ -26,12 +30,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Mappings, PartnerBills } from '../support/tables.ts';
-import { countTasks } from '../support/tasks.ts';
-import { spawnServe, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { spawnServe, startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
 
 const INSTANCE = 'outages';
 /** So many that a worker cannot do them in one transaction. */

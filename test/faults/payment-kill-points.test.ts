@@ -3,16 +3,25 @@
  * continues: in the end there is one published version with exactly its locks, or no lock at all.
  *
  * `untilKilledAt` starts a worker that kills itself at a point: a transaction's name, its stage and the moment (see
- * `test/support/kill-point.ts`). No other worker runs meanwhile. Each point has its own partner and order.
+ * `test/support/faults/kill-point.ts`). No other worker runs meanwhile. Each point has its own partner and order.
  * `selectKillPoints` returns all points in the full run, and in `npm test` only those that its second argument accepts.
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { pick, row, sql } from '../../src/store/statement.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { selectKillPoints } from '../support/full-run.ts';
-import { untilKilledAt } from '../support/killed-process.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import {
+  AuditPlans,
+  Locks,
+  OrderBills,
+  PartnerBills,
+  Partners,
+  Versions,
+} from '../support/database/tables.ts';
+import { countTasks, UNFINISHED } from '../support/engine/tasks.ts';
+import { untilKilledAt } from '../support/faults/killed-process.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { selectKillPoints } from '../support/run/full-run.ts';
 import {
   askControlOrThrow,
   assertConsistent,
@@ -21,10 +30,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { AuditPlans, Locks, OrderBills, PartnerBills, Partners, Versions } from '../support/tables.ts';
-import { countTasks, UNFINISHED } from '../support/tasks.ts';
-import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
 
 const MONTH = '2026-01';
 const STATIONS = 2;

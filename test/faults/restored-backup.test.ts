@@ -6,10 +6,12 @@
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { type Backup, copyDataFolder, dumpDatabase, listIds } from '../support/backups.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { PartnerBills } from '../support/database/tables.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
+import { type Backup, copyDataFolder, dumpDatabase, listIds } from '../support/servers/backups.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 import {
   askControl,
   askControlOrThrow,
@@ -18,9 +20,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { PartnerBills } from '../support/tables.ts';
+} from '../support/system/rooftally.ts';
 
 const INSTANCE = 'backups';
 const MONTH = '2026-01';

@@ -5,7 +5,7 @@
  * only has those around the completion of a push, and checks that the list is complete; the full run has all.
  *
  * The system runs without a scheduler. Each test creates work for one of the scheduler's jobs, and starts a scheduler
- * that kills itself at a point of this job (`test/support/kill-point.ts` explains the names). The last test creates
+ * that kills itself at a point of this job (`test/support/faults/kill-point.ts` explains the names). The last test creates
  * work for all jobs, lets a healthy scheduler do it together with all that is left, and compares its points with
  * `POINTS`.
  */
@@ -24,22 +24,7 @@ import { InspectionResult, InspectionRun } from '../../src/store/entities/inspec
 import { insertEvent, listNewEventIds } from '../../src/store/events/events.ts';
 import { AS, alias, pick, type Statement, sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import { countRows } from '../support/effects.ts';
-import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { KILLABLE, untilKilledAt } from '../support/killed-process.ts';
-import { CREATOR, PAYMENT_PARTNER } from '../support/payment-factory.ts';
-import { makeReleaseSlots } from '../support/release-world.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import {
-  assertConsistent,
-  coverageOf,
-  push,
-  startTestSystem,
-  type TestSystem,
-  until,
-  untilDone,
-} from '../support/rooftally.ts';
+import { countRows } from '../support/checks/effects.ts';
 import {
   Handovers,
   InspectionRuns,
@@ -60,9 +45,24 @@ import {
   StopRequests,
   Tasks,
   WrongPasswords,
-} from '../support/tables.ts';
-import { changeTasks, countTasks, listTaskIds } from '../support/tasks.ts';
-import { spawnServe } from '../support/worker-process.ts';
+} from '../support/database/tables.ts';
+import { changeTasks, countTasks, listTaskIds } from '../support/engine/tasks.ts';
+import { KILLABLE, untilKilledAt } from '../support/faults/killed-process.ts';
+import { insertNumberedRow, insertRows, makePartner } from '../support/rows/factory.ts';
+import { CREATOR, PAYMENT_PARTNER } from '../support/rows/payment-factory.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
+import {
+  assertConsistent,
+  coverageOf,
+  push,
+  startTestSystem,
+  type TestSystem,
+  until,
+  untilDone,
+} from '../support/system/rooftally.ts';
+import { spawnServe } from '../support/system/worker-process.ts';
+import { makeReleaseSlots } from '../support/worlds/release-world.ts';
 
 const runs = alias(InspectionRun, 'r');
 const ruleResults = alias(InspectionResult, 's');

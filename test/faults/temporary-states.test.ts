@@ -6,17 +6,17 @@
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { eventually } from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { ADMIN_TOKEN, askControl, startTestSystem, type TestSystem } from '../support/rooftally.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { eventually } from '../support/engine/engine.ts';
 import {
   fillTableSpace,
   SMALL_TABLE_SPACE,
   whileFullOfConnections,
   whileSet,
-} from '../support/server-faults.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+} from '../support/faults/server-faults.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
+import { ADMIN_TOKEN, askControl, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
 
 const INSTANCE = 'temporary';
 const MONTH = '2026-01';

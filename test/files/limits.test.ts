@@ -15,8 +15,8 @@ import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { readTable, TABLE_LIMITS } from '../../src/files/read-table.ts';
 import { toProblem } from '../../src/http/problem.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN } from '../support/full-run.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import { COLUMNS, read, refusalOf } from './read-files.ts';
 import { csvOf, xlsxOf } from './write-files.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { RefusedError } from '../../src/errors/errors.ts';
-import { assertProperty } from '../support/properties.ts';
+import { assertProperty } from '../support/run/properties.ts';
 import { COLUMNS, read } from './read-files.ts';
 import {
   csvOf,

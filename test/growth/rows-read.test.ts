@@ -15,8 +15,8 @@ import { untilIdle } from '../../bench/wait.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { entities } from '../../src/store/entities/all.ts';
 import { sql, tableName } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { countRowsRead } from '../support/rows-read.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
+import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
 
 const SMALL = 250;
 const LARGE = 5 * SMALL;

@@ -2,11 +2,11 @@ import { mock } from 'node:test';
 import { expect } from 'chai';
 import { pino } from 'pino';
 import { sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually, signal } from '../support/engine.ts';
-import { type MadePartner, makePartner } from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
-import { Credentials, Pushes } from '../support/tables.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Credentials, Pushes } from '../support/database/tables.ts';
+import { eventually, signal } from '../support/engine/engine.ts';
+import { type MadePartner, makePartner } from '../support/rows/factory.ts';
 
 describe('the HTTP server', () => {
   let database: TestStore;

@@ -5,7 +5,7 @@ import express, { type Response } from 'express';
 import { pino } from 'pino';
 import { answerErrors } from '../../src/http/answer-errors.ts';
 import { limitConcurrency } from '../../src/partner-api/concurrency-limit.ts';
-import { eventually } from '../support/engine.ts';
+import { eventually } from '../support/engine/engine.ts';
 
 describe('requests of one partner at the same time', () => {
   it('ING-7 ING-10 a request above the limit gets 429 with Retry-After; other partners are not affected, and each ended request makes room', async () => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { CONTRACTS, CONTRACTS_FOLDER } from '../support/contracts.ts';
+import { CONTRACTS, CONTRACTS_FOLDER } from '../../bin/generate/contracts.ts';
 
 describe('the published contracts', () => {
   for (const [name, textOf] of Object.entries(CONTRACTS)) {

@@ -8,14 +8,14 @@ import { createApp } from '../../src/control/app.ts';
 import { createControlRouter } from '../../src/control/router.ts';
 import { listen } from '../../src/http/server.ts';
 import { sql } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { findAnswer } from '../support/declared-routes.ts';
-import { makeEngine } from '../support/engine.ts';
-import { type MadePartner, makePartner } from '../support/factory.ts';
-import { LIMITS } from '../support/partner-api.ts';
-import { type ListableRouter, walkRoutes } from '../support/routes.ts';
-import { Audits, Pushes, Tasks } from '../support/tables.ts';
+import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
+import { findAnswer } from '../support/api/declared-routes.ts';
+import { LIMITS } from '../support/api/partner-api.ts';
+import { type ListableRouter, walkRoutes } from '../support/api/routes.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Audits, Pushes, Tasks } from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { type MadePartner, makePartner } from '../support/rows/factory.ts';
 
 /** Pages for people, and the descriptions themselves. */
 const NOT_API = /^\w+ (\/docs.*|\/openapi\.json|\/admin|\/admin\/(login|logout|board|openapi\.json).*)$/;

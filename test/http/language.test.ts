@@ -1,10 +1,10 @@
 /** The reader's language is chosen by Accept-Language; codes and pointers are the same in all (ING-3, ING-10). */
 import { expect } from 'chai';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { type MadePartner, makeMapping, makePartner } from '../support/rows/factory.ts';
 
 const CHINESE = /\p{Script=Han}/u;
 

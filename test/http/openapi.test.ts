@@ -11,9 +11,14 @@ import {
   receiptSchema,
   rowTracesSchema,
 } from '../../src/partner-api/reply-schemas.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeBillLock, makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeBillLock, makeMapping, makePartner } from '../support/rows/factory.ts';
 
 describe('the description of the partners’ API', () => {
   let database: TestStore;

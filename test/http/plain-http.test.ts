@@ -5,7 +5,7 @@
 import { once } from 'node:events';
 import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
 import { expect } from 'chai';
-import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/rooftally.ts';
+import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
 
 const HOST = 'rooftally.example:8080';
 

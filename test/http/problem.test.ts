@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { BusyError, Failure, FencedOutError, RefusedError } from '../../src/errors/errors.ts';
 import { jsonIn } from '../../src/http/language.ts';
 import { problemHead, toProblem } from '../../src/http/problem.ts';
-import { Partners } from '../support/tables.ts';
+import { Partners } from '../support/database/tables.ts';
 
 /** Errors as the MySQL driver creates them: for a broken connection, and for a refusal by the server. */
 const connectionError = (code: string) => Object.assign(new Error(code), { code, fatal: true });

@@ -8,7 +8,7 @@ import { readFlag, readLimit, readRowCursor, readText, refuseOtherParameters } f
 import { refuseProxied } from '../../src/http/refuse-proxied.ts';
 import { logRequests } from '../../src/http/request-log.ts';
 import { traceIdOf } from '../../src/http/trace.ts';
-import { withStoppedClock } from '../support/clock.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 describe('reading the query and the headers of a request', () => {
   const withQuery = (query: object) => ({ query }) as Request;

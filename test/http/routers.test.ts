@@ -18,9 +18,9 @@ import { type CheckResult, checkRedis, healthRouter } from '../../src/http/healt
 import { securityHeaders } from '../../src/http/security-headers.ts';
 import { listen } from '../../src/http/server.ts';
 import { limitRate } from '../../src/partner-api/rate-limit.ts';
-import { asProgram } from '../support/call-route.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { errorWithStatus } from '../support/error-with-status.ts';
+import { asProgram } from '../support/api/call-route.ts';
+import { errorWithStatus } from '../support/api/error-with-status.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 describe('probes, headers and files', () => {
   /** Serves `handler` for one GET request. Returns the answer, and the `levels` of the lines that were logged. */

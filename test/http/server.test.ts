@@ -7,8 +7,8 @@ import type { ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { expect } from 'chai';
 import { listen } from '../../src/http/server.ts';
-import { delaysOf } from '../support/clock.ts';
-import { signal } from '../support/engine.ts';
+import { delaysOf } from '../support/engine/clock.ts';
+import { signal } from '../support/engine/engine.ts';
 
 /** An open connection would delay the closing for this time. */
 const GRACE_MS = 30_000;

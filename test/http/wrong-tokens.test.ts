@@ -7,12 +7,12 @@ import type { Request } from 'express';
 import { WrongTokens } from '../../src/http/wrong-tokens.ts';
 import { CredentialLookup } from '../../src/partner-api/credential-lookup.ts';
 import { type Statement, sql } from '../../src/store/statement.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { signal } from '../support/engine.ts';
-import { type MadePartner, makeCredential, makePartner } from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
-import { Credentials } from '../support/tables.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Credentials } from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
+import { signal } from '../support/engine/engine.ts';
+import { type MadePartner, makeCredential, makePartner } from '../support/rows/factory.ts';
 
 const WRONG_MAX = 10;
 

@@ -5,11 +5,15 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { importCommand } from '../../src/cli/import.ts';
-import { runCommand } from '../support/commands.ts';
-import { getBlock } from '../support/pages.ts';
-import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
-import { runShell, writeProgram } from '../support/shell.ts';
-import { START_DEADLINE_MS, type StartedRooftally, startAsCompany } from '../support/started-rooftally.ts';
+import { getBlock } from '../support/checks/pages.ts';
+import { runShell, writeProgram } from '../support/servers/shell.ts';
+import { runCommand } from '../support/system/commands.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
+import {
+  START_DEADLINE_MS,
+  type StartedRooftally,
+  startAsCompany,
+} from '../support/system/started-rooftally.ts';
 
 describe('imports: the first months on the command line', function () {
   this.timeout(START_DEADLINE_MS);

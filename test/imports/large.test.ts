@@ -10,21 +10,21 @@ import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { writeXlsx } from '../../src/files/write/xlsx.ts';
 import type { Statement } from '../../src/store/statement.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { AskOrThrow } from '../support/answer-types.ts';
-import { makeMappings, makePartner } from '../support/factory.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { plain } from '../support/plain-sql.ts';
+import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { ImportRows, Mappings, PlatformBills, Pushes } from '../support/database/tables.ts';
+import { stopWrites } from '../support/faults/standstill.ts';
+import { makeMappings, makePartner } from '../support/rows/factory.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 import {
   ADMIN_TOKEN,
   askControlOrThrow,
   startTestSystem,
   type TestSystem,
   until,
-} from '../support/rooftally.ts';
-import { stopWrites } from '../support/standstill.ts';
-import { ImportRows, Mappings, PlatformBills, Pushes } from '../support/tables.ts';
-import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
 
 const ROWS = sizeOf({ short: 600, full: 200_000 });
 const DEADLINE_MS = sizeOf({ short: 180_000, full: 1_800_000 });

@@ -13,15 +13,26 @@ import { removeOldImports } from '../../src/store/imports/old-imports.ts';
 import { upsertPartnerAccounts } from '../../src/store/ledger/partner-accounts.ts';
 import { upsertPartnerBills } from '../../src/store/ledger/partner-bills.ts';
 import { xlsxOf } from '../files/write-files.ts';
-import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
-import { changeRow, insertNumberedRow, insertRow, makeMapping, makePartner } from '../support/factory.ts';
-import { importsOn } from '../support/imports.ts';
-import { until } from '../support/rooftally.ts';
-import { ImportRows, Imports, Slots } from '../support/tables.ts';
-import { getTask } from '../support/tasks.ts';
-import { addUser, signedInAs } from '../support/users.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
+import { importsOn } from '../support/api/imports.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { ImportRows, Imports, Slots } from '../support/database/tables.ts';
+import { makeEngine, openToyStore, type TestEngine } from '../support/engine/engine.ts';
+import { getTask } from '../support/engine/tasks.ts';
+import {
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  makeMapping,
+  makePartner,
+} from '../support/rows/factory.ts';
+import { until } from '../support/system/rooftally.ts';
 
 const SLOT = { stage: 'import', partnerOrgId: '0', slotNo: 1 } as const;
 

@@ -1,10 +1,17 @@
 /** The inspection finds nothing during normal work, at any stage and at any moment (INV-1). */
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { placesOf, push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { assertNoFindings } from '../support/verify.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import {
+  placesOf,
+  push,
+  startTestSystem,
+  type TestSystem,
+  until,
+  untilDone,
+} from '../support/system/rooftally.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 

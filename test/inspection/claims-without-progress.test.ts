@@ -11,10 +11,10 @@ import {
   recordProgressIfRunning,
 } from '../../src/store/tasks/running-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { insertNumberedRow } from '../support/factory.ts';
-import { Tasks } from '../support/tables.ts';
-import { getTask } from '../support/tasks.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Tasks } from '../support/database/tables.ts';
+import { getTask } from '../support/engine/tasks.ts';
+import { insertNumberedRow } from '../support/rows/factory.ts';
 
 describe('inspection: tasks that are claimed without progress', () => {
   let testStore: TestStore;

@@ -1,7 +1,7 @@
 /** The database that the tests of an inspection share. */
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine, type TestEngine } from '../support/engine.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeEngine, type TestEngine } from '../support/engine/engine.ts';
 
 let testStore: TestStore;
 export let store: Store;

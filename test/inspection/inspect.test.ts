@@ -32,18 +32,15 @@ import {
   partnerStationGuard,
   platformStationGuard,
 } from '../../src/store/tasks/guards.ts';
-import { callRoute, routeOn } from '../support/call-route.ts';
+import { callRoute, routeOn } from '../support/api/call-route.ts';
 import {
   ADMIN_TOKEN,
   type Answer,
   type ControlPlane,
   listAudit,
   startControlPlane,
-} from '../support/control-plane.ts';
-import { withRollback } from '../support/database.ts';
-import { makeTask, type TaskColumns } from '../support/engine.ts';
-import { changeRow, insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
-import { until } from '../support/rooftally.ts';
+} from '../support/api/control-plane.ts';
+import { withRollback } from '../support/database/database.ts';
 import {
   Guards,
   InspectionFindings,
@@ -55,7 +52,10 @@ import {
   PushCompletions,
   Tasks,
   Versions,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { makeTask, type TaskColumns } from '../support/engine/engine.ts';
+import { changeRow, insertRow, makeBillLock, makeMappings } from '../support/rows/factory.ts';
+import { until } from '../support/system/rooftally.ts';
 import { engine, setUpStore, store } from './inspect-set-up.ts';
 
 const PLACEHOLDER = { en: 'said', zh: '说明' };

@@ -13,14 +13,6 @@ import { UnmatchedResult } from '../../src/store/entities/unmatched-result.ts';
 import { insertWithdrawal } from '../../src/store/payments/lists/sent-orders.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import type { TaskColumns } from '../support/engine.ts';
-import {
-  type ColumnName,
-  type Columns,
-  insertNumberedRow,
-  insertRow,
-  makeBillLock,
-} from '../support/factory.ts';
 import {
   Batches,
   Differences,
@@ -35,8 +27,16 @@ import {
   Snapshots,
   type Tasks,
   Versions,
-} from '../support/tables.ts';
-import { changeTasks, removeTasks } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import type { TaskColumns } from '../support/engine/engine.ts';
+import { changeTasks, removeTasks } from '../support/engine/tasks.ts';
+import {
+  type ColumnName,
+  type Columns,
+  insertNumberedRow,
+  insertRow,
+  makeBillLock,
+} from '../support/rows/factory.ts';
 import { bill, change, foundAfter, makeTask, type Plant, setUpProcessedBill } from './rules-set-up.ts';
 
 /** The tables that store a bill's payment status, paid amount and payable amount (its projection). */

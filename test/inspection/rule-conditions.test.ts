@@ -32,8 +32,14 @@ import {
 } from '../../src/store/messages/reported-findings.ts';
 import { row, type Statement, sql } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
-import { type Columns, insertRow } from '../support/factory.ts';
-import { expectCases, expectFound, OTHER, type Row, type Rows, type Variant } from '../support/row-cases.ts';
+import {
+  expectCases,
+  expectFound,
+  OTHER,
+  type Row,
+  type Rows,
+  type Variant,
+} from '../support/database/row-cases.ts';
 import {
   type Locks,
   type PartnerBills,
@@ -41,13 +47,14 @@ import {
   ProjectDifferences,
   type Snapshots,
   type Tasks,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { type Columns, insertRow } from '../support/rows/factory.ts';
 import { setUpStore, store } from './inspect-set-up.ts';
 
 describe('inspection: a run', () => {
   setUpStore();
 
-  // How to read these tests (see `test/support/row-cases.ts`): the second argument names the base rows, such as `{
+  // How to read these tests (see `test/support/database/row-cases.ts`): the second argument names the base rows, such as `{
   // bill: {} }`. A variant changes or adds rows; a list gives several rows of a kind, and `[]` none.
   // - `expectFound`: the base rows and each variant in `found` give one finding, those in `notFound` none.
   // - `expectCases`: each case is [variant, expected result].

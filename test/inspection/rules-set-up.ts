@@ -17,10 +17,10 @@ import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { readChanges } from '../../src/store/inspection/changes.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import { type Columns, changeRow, insertNumberedRow } from '../support/factory.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
-import { type AnyTable, Tasks } from '../support/tables.ts';
+import { type AnyTable, Tasks } from '../support/database/tables.ts';
+import { type Columns, changeRow, insertNumberedRow } from '../support/rows/factory.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { push, startTestSystem, type TestSystem, untilDone } from '../support/system/rooftally.ts';
 
 const bills = alias(PartnerBill, 'b');
 const differences = alias(IncomeDifference, 'd');

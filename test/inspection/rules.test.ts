@@ -11,15 +11,8 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import type { TaskColumns } from '../support/engine.ts';
-import {
-  type ColumnName,
-  type Columns,
-  changeRow,
-  insertNumberedRow,
-  insertRow,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import {
   Differences,
   Guards,
@@ -33,9 +26,16 @@ import {
   Slots,
   Snapshots,
   type Tasks,
-} from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/database/tables.ts';
+import type { TaskColumns } from '../support/engine/engine.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import {
+  type ColumnName,
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+} from '../support/rows/factory.ts';
 import { bill, change, foundAfter, makeTask, pushId, setUpProcessedBill, system } from './rules-set-up.ts';
 
 describe('inspection: each rule', () => {

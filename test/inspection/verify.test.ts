@@ -9,9 +9,9 @@ import { rules } from '../../src/actions/inspection/all.ts';
 import { verifyText } from '../../src/cli/verify.ts';
 import type { RuleResult } from '../../src/domain/inspection/inspection.ts';
 import { sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeBillLock } from '../support/factory.ts';
-import { Guards, InspectionRuns, Locks } from '../support/tables.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Guards, InspectionRuns, Locks } from '../support/database/tables.ts';
+import { makeBillLock } from '../support/rows/factory.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 

@@ -16,8 +16,11 @@ import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { AS, alias, sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { readSlot, readTask, statusOf } from '../support/engine.ts';
-import { type Columns, changeRow } from '../support/factory.ts';
+import { Differences, PartnerBills, Partners, Slots, Tasks } from '../support/database/tables.ts';
+import { readSlot, readTask, statusOf } from '../support/engine/engine.ts';
+import { changeTasks, getTask, listTaskIds, listTasks, lockStatement } from '../support/engine/tasks.ts';
+import { whileTurnWaits } from '../support/faults/while-waiting.ts';
+import { type Columns, changeRow } from '../support/rows/factory.ts';
 import {
   bill,
   type Claimed,
@@ -28,10 +31,7 @@ import {
   type Stages,
   unclaim,
   type World,
-} from '../support/stages.ts';
-import { Differences, PartnerBills, Partners, Slots, Tasks } from '../support/tables.ts';
-import { changeTasks, getTask, listTaskIds, listTasks, lockStatement } from '../support/tasks.ts';
-import { whileTurnWaits } from '../support/while-waiting.ts';
+} from '../support/worlds/stages.ts';
 
 const Outcomes = alias(AccountOutcome, 'o');
 

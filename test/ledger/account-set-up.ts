@@ -12,9 +12,11 @@ import type { AccountRefresh, RefreshProgress } from '../../src/domain/ledger/ac
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { Columns } from '../support/factory.ts';
-import { spreadIds } from '../support/payment-factory.ts';
-import { plain } from '../support/plain-sql.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Differences, PartnerBills, type PushedRows } from '../support/database/tables.ts';
+import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import type { Columns } from '../support/rows/factory.ts';
+import { spreadIds } from '../support/rows/payment-factory.ts';
 import {
   type AcceptedPush,
   claim,
@@ -25,9 +27,7 @@ import {
   type WorkOptions,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import { Differences, PartnerBills, type PushedRows } from '../support/tables.ts';
-import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 
 const Outcomes = alias(AccountOutcome, 'o');
 

@@ -17,9 +17,19 @@ import { readPlaces } from '../../src/store/pushes/coverage.ts';
 import { sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
-import { dueInMs, holdRows, makeTask } from '../support/engine.ts';
-import { type Columns, changeRow } from '../support/factory.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import {
+  Differences,
+  Guards,
+  PartnerAccounts,
+  Partners,
+  Places,
+  PlatformAccounts,
+  type Tasks,
+} from '../support/database/tables.ts';
+import { dueInMs, holdRows, makeTask } from '../support/engine/engine.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow } from '../support/rows/factory.ts';
 import {
   bill,
   type Claimed,
@@ -29,17 +39,7 @@ import {
   unclaim,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import {
-  Differences,
-  Guards,
-  PartnerAccounts,
-  Partners,
-  Places,
-  PlatformAccounts,
-  type Tasks,
-} from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 import {
   changeData,
   ledgerOf,

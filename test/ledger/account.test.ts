@@ -21,11 +21,24 @@ import { payableValueOf } from '../../src/store/ledger/partner-bills.ts';
 import { recalculateAccounts } from '../../src/store/ledger/projections.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { type Columns, changeRow, insertNumberedRow, makeMappings } from '../support/factory.ts';
-import { countLockedGuards } from '../support/locked-guards.ts';
-import { plain } from '../support/plain-sql.ts';
-import { expectCases, OTHER } from '../support/row-cases.ts';
+import { countLockedGuards } from '../support/database/locked-guards.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { expectCases, OTHER } from '../support/database/row-cases.ts';
+import {
+  Differences,
+  Guards,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  PaymentFacts,
+  Places,
+  PlatformAccounts,
+  PlatformBills,
+  Tasks,
+} from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
+import { changeTasks, listTaskIds, listTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow, insertNumberedRow, makeMappings } from '../support/rows/factory.ts';
 import {
   type AcceptedPush,
   acceptPush,
@@ -38,20 +51,7 @@ import {
   unclaim,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import {
-  Differences,
-  Guards,
-  PartnerAccounts,
-  PartnerBills,
-  Partners,
-  PaymentFacts,
-  Places,
-  PlatformAccounts,
-  PlatformBills,
-  Tasks,
-} from '../support/tables.ts';
-import { changeTasks, listTaskIds, listTasks } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 import {
   changeData,
   ledgerOf,

@@ -15,11 +15,11 @@ import { BEFORE_ALL } from '../../src/store/inspection/key-ranges.ts';
 import { listPartnersWithUncheckedBills } from '../../src/store/ledger/unchecked-bills.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { makeMapping } from '../support/factory.ts';
-import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
-import { Differences, PartnerBills } from '../support/tables.ts';
-import { changeTasks, listTasks } from '../support/tasks.ts';
+import { Differences, PartnerBills } from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
+import { changeTasks, listTasks } from '../support/engine/tasks.ts';
+import { makeMapping } from '../support/rows/factory.ts';
+import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/worlds/stages.ts';
 
 const push = alias(Push, 'p');
 const rowPlace = alias(PushedRowPlace, 'w');

@@ -7,10 +7,10 @@ import { closeSegments } from '../../actors/diff/close-segments.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { insertNumberedRow, insertRow, makePartner } from '../support/factory.ts';
-import { Handovers, Pushes, Slots } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Handovers, Pushes, Slots } from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { insertNumberedRow, insertRow, makePartner } from '../support/rows/factory.ts';
 
 const RIGHT = { stage: 'income-diff', slotNo: 1, holder: 'worker-a', fence: '5' } as const;
 

@@ -6,11 +6,16 @@ import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { OperationAudit } from '../../src/store/entities/engine.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../support/console-world.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { askControlOrThrow, push, until, untilDone } from '../support/rooftally.ts';
-import { PropStations } from '../support/tables.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  DEFAULT_USER,
+  settle,
+  startConsoleWorld,
+} from '../support/browser/console-world.ts';
+import { PropStations } from '../support/database/tables.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { askControlOrThrow, push, until, untilDone } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -14,9 +14,12 @@ import { Failure } from '../../src/errors/errors.ts';
 import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type MadeMapping, makeMapping, makePlatformAccount } from '../support/factory.ts';
-import { listLedgerFaults } from '../support/platform-bills.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Differences, Handovers, Mappings, Places } from '../support/database/tables.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import { type MadeMapping, makeMapping, makePlatformAccount } from '../support/rows/factory.ts';
+import { listLedgerFaults } from '../support/worlds/platform-bills.ts';
 import {
   acceptPush,
   bill,
@@ -27,10 +30,7 @@ import {
   placesByRow,
   type Stages,
   unclaim,
-} from '../support/stages.ts';
-import { Differences, Handovers, Mappings, Places } from '../support/tables.ts';
-import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/worlds/stages.ts';
 
 const accounts = alias(PartnerAccount, 'a');
 const partnerBills = alias(PartnerBill, 'b');

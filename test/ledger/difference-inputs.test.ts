@@ -29,21 +29,10 @@ import {
 import { writeProjections } from '../../src/store/ledger/projections.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
-import { codeOf } from '../support/comparison.ts';
-import {
-  type Columns,
-  changeRow,
-  insertNumberedRow,
-  makeDifference,
-  makeMappings,
-  makePartner,
-  makePlatformAccount,
-  makePlatformBill,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
-import { expectCases } from '../support/row-cases.ts';
-import { bill, makeWorld, placesByRow, type World } from '../support/stages.ts';
+import { codeOf } from '../support/checks/comparison.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { expectCases } from '../support/database/row-cases.ts';
 import {
   Differences,
   Handovers,
@@ -55,8 +44,19 @@ import {
   PlatformAccounts,
   ProjectDifferences,
   type PushedRows,
-} from '../support/tables.ts';
-import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import {
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  makeDifference,
+  makeMappings,
+  makePartner,
+  makePlatformAccount,
+  makePlatformBill,
+} from '../support/rows/factory.ts';
+import { bill, makeWorld, placesByRow, type World } from '../support/worlds/stages.ts';
 import {
   commitStations,
   createMessages,

@@ -11,8 +11,10 @@
  */
 import { pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { Columns } from '../support/factory.ts';
-import { spreadIds } from '../support/payment-factory.ts';
+import { Differences, ProjectDifferences, type PushedRows } from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import type { Columns } from '../support/rows/factory.ts';
+import { spreadIds } from '../support/rows/payment-factory.ts';
 import {
   type AcceptedPush,
   type Claimed,
@@ -22,9 +24,7 @@ import {
   type Stages,
   unclaim,
   type World,
-} from '../support/stages.ts';
-import { Differences, ProjectDifferences, type PushedRows } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 
 export const STAGE = 'income-diff';
 

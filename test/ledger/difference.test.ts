@@ -21,8 +21,21 @@ import {
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { pick, row, sql } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
-import { CORRUPTIONS, codeOf, corruptBeforeReadBack, stepsOf } from '../support/comparison.ts';
-import { makeTask, statusOf } from '../support/engine.ts';
+import { CORRUPTIONS, codeOf, corruptBeforeReadBack, stepsOf } from '../support/checks/comparison.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { countLockedGuards } from '../support/database/locked-guards.ts';
+import {
+  Differences,
+  Guards,
+  Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  type PlatformBills,
+  ProjectDifferences,
+} from '../support/database/tables.ts';
+import { makeTask, statusOf } from '../support/engine/engine.ts';
+import { changeTasks, removeTasks } from '../support/engine/tasks.ts';
 import {
   type Columns,
   insertNumberedRow,
@@ -31,9 +44,7 @@ import {
   makePlatformAccount,
   makePlatformBill,
   makePropStation,
-} from '../support/factory.ts';
-import { countLockedGuards } from '../support/locked-guards.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
+} from '../support/rows/factory.ts';
 import {
   acceptPush,
   bill,
@@ -46,18 +57,7 @@ import {
   type WorkOptions,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import {
-  Differences,
-  Guards,
-  Mappings,
-  PartnerAccounts,
-  PartnerBills,
-  Places,
-  type PlatformBills,
-  ProjectDifferences,
-} from '../support/tables.ts';
-import { changeTasks, removeTasks } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 import {
   claimMessage,
   commitStations,

@@ -8,7 +8,9 @@ import { expect } from 'chai';
 import { DifferingOrderBill, DifferingVerification } from '../../src/store/entities/differing-bill.ts';
 import { Migration20261227DifferingBills } from '../../src/store/migrations/20261227-differing-bills.ts';
 import { alias, sql } from '../../src/store/statement.ts';
-import { type Columns, makeMapping } from '../support/factory.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import type { PushedRows } from '../support/database/tables.ts';
+import { type Columns, makeMapping } from '../support/rows/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -21,10 +23,8 @@ import {
   payAll,
   submitAll,
   verify,
-} from '../support/payments.ts';
-import { plain } from '../support/plain-sql.ts';
-import { acceptPush, bill } from '../support/stages.ts';
-import type { PushedRows } from '../support/tables.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 const NO_PARTNER = '0';
 const REASON = '补发去年的租金';

@@ -4,13 +4,13 @@
  */
 import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore, readTask, statusOf, type TestEngine } from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
-import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { Audits, Partners, Tasks } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, Partners, Tasks } from '../support/database/tables.ts';
+import { makeEngine, openToyStore, readTask, statusOf, type TestEngine } from '../support/engine/engine.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/faults/refused-writes.ts';
+import { makePartner } from '../support/rows/factory.ts';
 
 describe('control: full refreshes', () => {
   let testStore: TestStore;

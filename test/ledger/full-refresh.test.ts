@@ -30,7 +30,29 @@ import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { isStopRequested } from '../../src/store/tasks/task-lists.ts';
 import { hasUnfinishedRefresh, resumeIfStopped } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { dueInMs, holdRows, makeTask, readTask, statusOf, untilWaiting } from '../support/engine.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import {
+  Differences,
+  Guards,
+  Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  PlatformAccounts,
+  PlatformBills,
+  Tasks,
+} from '../support/database/tables.ts';
+import { dueInMs, holdRows, makeTask, readTask, statusOf, untilWaiting } from '../support/engine/engine.ts';
+import {
+  changeTasks,
+  getTask,
+  listTaskIds,
+  listTasks,
+  makeTasksDue,
+  type TaskChanges,
+} from '../support/engine/tasks.ts';
+import { whileTurnWaits } from '../support/faults/while-waiting.ts';
 import {
   type Columns,
   changeRow,
@@ -42,9 +64,7 @@ import {
   makePlatformAccount,
   makePlatformBill,
   makePropStation,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
+} from '../support/rows/factory.ts';
 import {
   type AcceptedPush,
   acceptPush,
@@ -59,27 +79,7 @@ import {
   unclaim,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import {
-  Differences,
-  Guards,
-  Mappings,
-  PartnerAccounts,
-  PartnerBills,
-  Partners,
-  PlatformAccounts,
-  PlatformBills,
-  Tasks,
-} from '../support/tables.ts';
-import {
-  changeTasks,
-  getTask,
-  listTaskIds,
-  listTasks,
-  makeTasksDue,
-  type TaskChanges,
-} from '../support/tasks.ts';
-import { whileTurnWaits } from '../support/while-waiting.ts';
+} from '../support/worlds/stages.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');

@@ -15,20 +15,25 @@ import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, row, sql } from '../../src/store/statement.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import { holdRows, untilWaiting } from '../support/engine.ts';
-import { listPushedBills, openPayments, type Payments, verify } from '../support/payments.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Guards, PlatformAccounts } from '../support/database/tables.ts';
+import { holdRows, untilWaiting } from '../support/engine/engine.ts';
+import {
+  commitInOrder,
+  type Stopped,
+  stopCommand,
+  stopStageWork,
+} from '../support/faults/stopped-transactions.ts';
+import { withGuardsTakenLate } from '../support/faults/while-waiting.ts';
+import { listPushedBills, openPayments, type Payments, verify } from '../support/worlds/payments.ts';
 import {
   listLedgerFaults,
   MATCHING_AMOUNTS,
   makePlatformWorld,
   type PlatformWorld,
-} from '../support/platform-bills.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
-import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
-import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
-import { Guards, PlatformAccounts } from '../support/tables.ts';
-import { assertNoFindings } from '../support/verify.ts';
-import { withGuardsTakenLate } from '../support/while-waiting.ts';
+} from '../support/worlds/platform-bills.ts';
+import { acceptPush, bill, claim, unclaim } from '../support/worlds/stages.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');

@@ -14,19 +14,8 @@ import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PlatformAccount, PlatformBill } from '../../src/store/entities/income.ts';
 import { AS, alias, pick, row, sql } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { holdRows, untilWaiting } from '../support/engine.ts';
-import {
-  makeBillLock,
-  makePartner,
-  makePlatformAccount,
-  makePropStation,
-  releaseBillLock,
-} from '../support/factory.ts';
-import { openPayments, type Payments, submitAll } from '../support/payments.ts';
-import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
-import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { acceptPush, bill } from '../support/stages.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
 import {
   Audits,
   Differences,
@@ -37,9 +26,20 @@ import {
   PlatformAccounts,
   PlatformBills,
   Tasks,
-} from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/database/tables.ts';
+import { holdRows, untilWaiting } from '../support/engine/engine.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/faults/refused-writes.ts';
+import {
+  makeBillLock,
+  makePartner,
+  makePlatformAccount,
+  makePropStation,
+  releaseBillLock,
+} from '../support/rows/factory.ts';
+import { openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
+import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/worlds/platform-bills.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 const ownAccount = alias(PlatformAccount, 'a');
 const ownBill = alias(PlatformBill, 'b');

@@ -29,18 +29,30 @@ import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick, row, sql } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { CORRUPTIONS, codeOf, corruptBeforeReadBack, stepsOf } from '../support/comparison.ts';
-import { makeTask, statusOf } from '../support/engine.ts';
-import { type Columns, makeMapping, makePlatformAccount } from '../support/factory.ts';
-import { openPayments, type Payments } from '../support/payments.ts';
+import { CORRUPTIONS, codeOf, corruptBeforeReadBack, stepsOf } from '../support/checks/comparison.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import {
+  Differences,
+  Mappings,
+  PartnerAccounts,
+  Partners,
+  Places,
+  PlatformAccounts,
+  PlatformBills,
+  ProjectDifferences,
+} from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { makeTask, statusOf } from '../support/engine/engine.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/engine/tasks.ts';
+import { type Columns, makeMapping, makePlatformAccount } from '../support/rows/factory.ts';
+import { openPayments, type Payments } from '../support/worlds/payments.ts';
 import {
   listLedgerFaults,
   MATCHING_AMOUNTS,
   makePlatformWorld,
   type PlatformWorld,
-} from '../support/platform-bills.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
+} from '../support/worlds/platform-bills.ts';
 import {
   acceptPush,
   bill,
@@ -53,19 +65,7 @@ import {
   unclaim,
   type WorkOptions,
   workDirectly,
-} from '../support/stages.ts';
-import {
-  Differences,
-  Mappings,
-  PartnerAccounts,
-  Partners,
-  Places,
-  PlatformAccounts,
-  PlatformBills,
-  ProjectDifferences,
-} from '../support/tables.ts';
-import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/worlds/stages.ts';
 
 const ourAccounts = alias(PlatformAccount, 'a');
 const differences = alias(IncomeDifference, 'd');

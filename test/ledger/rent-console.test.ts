@@ -1,10 +1,10 @@
 /** An admin sets a partner's terms for verdicts, and a clerk releases a held bill, in a real browser. */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, untilDone } from '../support/rooftally.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { push, untilDone } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

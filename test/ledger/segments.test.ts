@@ -20,9 +20,12 @@ import {
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { holdRows, makeTask } from '../support/engine.ts';
-import { type Columns, changeRow, insertNumberedRow, insertRows } from '../support/factory.ts';
+import { Handovers, Places, PushedRows, Pushes, Tasks } from '../support/database/tables.ts';
+import { WatchedStore } from '../support/database/watched-store.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { holdRows, makeTask } from '../support/engine/engine.ts';
+import { changeTasks, listTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow, insertNumberedRow, insertRows } from '../support/rows/factory.ts';
 import {
   type Claimed,
   claim,
@@ -30,10 +33,7 @@ import {
   openStages,
   type Stages,
   unclaim,
-} from '../support/stages.ts';
-import { Handovers, Places, PushedRows, Pushes, Tasks } from '../support/tables.ts';
-import { changeTasks, listTasks } from '../support/tasks.ts';
-import { WatchedStore } from '../support/watched-store.ts';
+} from '../support/worlds/stages.ts';
 
 const STAGE = 'income-diff';
 

@@ -22,18 +22,21 @@ import { insertMissingSnapshots, refreshExistingSnapshots } from '../../src/stor
 import { alias, pick, row, sql } from '../../src/store/statement.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import { dueInMs, readTask } from '../support/engine.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { countLockedGuards } from '../support/database/locked-guards.ts';
+import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/database/tables.ts';
+import { dueInMs, readTask } from '../support/engine/engine.ts';
+import { changeTasks, getTask, inFirstRun, listTasks, type TaskChanges } from '../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/faults/refused-writes.ts';
+import { whileTurnWaits as whileWaiting } from '../support/faults/while-waiting.ts';
 import {
   type Columns,
   makeDifference,
   makePartner,
   makePlatformAccount,
   makeSnapshot,
-} from '../support/factory.ts';
-import { countLockedGuards } from '../support/locked-guards.ts';
-import { spreadIds } from '../support/payment-factory.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
-import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
+} from '../support/rows/factory.ts';
+import { spreadIds } from '../support/rows/payment-factory.ts';
 import {
   type AcceptedPush,
   bill,
@@ -47,10 +50,7 @@ import {
   unclaim,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/tables.ts';
-import { changeTasks, getTask, inFirstRun, listTasks, type TaskChanges } from '../support/tasks.ts';
-import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
+} from '../support/worlds/stages.ts';
 
 const differences = alias(IncomeDifference, 'd');
 const snapshots = alias(BillSnapshot, 's');

@@ -13,10 +13,24 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Migration20261227HeldAndPaidStatuses } from '../../src/store/migrations/20261227-held-and-paid-statuses.ts';
 import { Migration20261227VerdictTerms } from '../../src/store/migrations/20261227-verdict-terms.ts';
 import { sql } from '../../src/store/statement.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { signal, untilWaiting } from '../support/engine.ts';
-import { type Columns, makeMapping } from '../support/factory.ts';
-import { importsOn } from '../support/imports.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { importsOn } from '../support/api/imports.ts';
+import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import {
+  Differences,
+  Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  type Partners,
+  PlatformBills,
+  type PushedRows,
+  Snapshots,
+} from '../support/database/tables.ts';
+import { signal, untilWaiting } from '../support/engine/engine.ts';
+import { listTasks, UNFINISHED } from '../support/engine/tasks.ts';
+import { type Columns, makeMapping } from '../support/rows/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -31,22 +45,8 @@ import {
   payAll,
   submitAll,
   verify,
-} from '../support/payments.ts';
-import { plain } from '../support/plain-sql.ts';
-import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
-import {
-  Differences,
-  Mappings,
-  PartnerAccounts,
-  PartnerBills,
-  type Partners,
-  PlatformBills,
-  type PushedRows,
-  Snapshots,
-} from '../support/tables.ts';
-import { listTasks, UNFINISHED } from '../support/tasks.ts';
-import { expectTodayMatchesLists } from '../support/today.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/worlds/stages.ts';
 
 type Bill = Columns<typeof PushedRows>;
 type Roofs = Pick<PayableRoofs, 'partnerOrgId' | 'mappings'>;

@@ -18,7 +18,7 @@ import { deliver, deliverTest } from '../../src/actions/messages/deliver.ts';
 import { FORMATS } from '../../src/actions/messages/formats.ts';
 import type { News, PushNews } from '../../src/actions/messages/news.ts';
 import type { WebhookKind } from '../../src/domain/messages/webhook-kind.ts';
-import { answering, type Receiver, startReceiver } from '../support/receivers.ts';
+import { answering, type Receiver, startReceiver } from '../support/servers/receivers.ts';
 
 const ZH: Wording = { language: 'zh', publicUrl: 'https://rooftally.example.com' };
 const EN: Wording = { ...ZH, language: 'en' };

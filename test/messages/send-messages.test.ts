@@ -39,9 +39,11 @@ import {
 import { rememberReportedFindings } from '../../src/store/messages/reported-findings.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually, makeEngine, type TestEngine } from '../support/engine.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Messages, OpenPushes, Places, Pushes, WebhookTurns } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { eventually, makeEngine, type TestEngine } from '../support/engine/engine.ts';
 import {
   type Columns,
   changeRow,
@@ -49,10 +51,8 @@ import {
   insertRow,
   insertRows,
   makePartner,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { answering, type Receiver, startReceiver } from '../support/receivers.ts';
-import { Messages, OpenPushes, Places, Pushes, WebhookTurns } from '../support/tables.ts';
+} from '../support/rows/factory.ts';
+import { answering, type Receiver, startReceiver } from '../support/servers/receivers.ts';
 
 const WORDING = { language: 'en', publicUrl: 'https://rooftally.example.com' } as const;
 

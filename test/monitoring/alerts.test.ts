@@ -8,7 +8,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect } from 'chai';
-import { promtool, RULES_FILE } from '../support/prometheus.ts';
+import { promtool, RULES_FILE } from '../support/servers/prometheus.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 const SAMPLE_INTERVAL = '30s';

@@ -6,9 +6,14 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { dashboards } from '../../deploy/grafana/source/all.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { RULES_FILE, type Sample, startTestPrometheus, type TestPrometheus } from '../support/prometheus.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
+import {
+  RULES_FILE,
+  type Sample,
+  startTestPrometheus,
+  type TestPrometheus,
+} from '../support/servers/prometheus.ts';
 import {
   askControlOrThrow,
   push,
@@ -16,8 +21,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { spawnServe, untilStarted } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const DEADLINE_MS = 45_000;
 /** Long enough for the start of four processes. */

@@ -7,16 +7,16 @@ import { join, resolve } from 'node:path';
 import { expect } from 'chai';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { METRICS_PAGE, renderMetricsPage } from '../../bin/generate/metrics-page.ts';
 import { readConfig } from '../../config/config.ts';
 import { environmentSchema } from '../../config/settings.ts';
 import { dashboards } from '../../deploy/grafana/source/all.ts';
 import { createMonitoring, type MonitoringDependencies } from '../../src/actions/monitoring/monitoring.ts';
 import { createMetrics } from '../../src/telemetry/metrics/metrics.ts';
 import { registerPlatform } from '../../src/telemetry/metrics/platform.ts';
-import { composeConfig } from '../support/docker-compose.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { METRICS_PAGE, renderMetricsPage } from '../support/metrics-page.ts';
-import { promtool, RULES_FILE } from '../support/prometheus.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
+import { composeConfig } from '../support/servers/docker-compose.ts';
+import { promtool, RULES_FILE } from '../support/servers/prometheus.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 const readYaml = (path: string): unknown =>

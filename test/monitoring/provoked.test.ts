@@ -13,18 +13,8 @@ import type { Stack } from '../../src/stack/embedded-stack.ts';
 import type { Db } from '../../src/store/db.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeTask } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { makeOrder } from '../support/payment-factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { RULES_FILE, startTestPrometheus, type TestPrometheus } from '../support/prometheus.ts';
-import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { ADMIN_TOKEN, push, until } from '../support/rooftally.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import {
   InspectionResults,
   InspectionRuns,
@@ -34,9 +24,19 @@ import {
   Slots,
   StationNotes,
   UnmatchedResults,
-} from '../support/tables.ts';
-import { removeTasks } from '../support/tasks.ts';
-import { type ServeOptions, spawnServe, untilStarted } from '../support/worker-process.ts';
+} from '../support/database/tables.ts';
+import { makeTask } from '../support/engine/engine.ts';
+import { removeTasks } from '../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites } from '../support/faults/refused-writes.ts';
+import { insertRow } from '../support/rows/factory.ts';
+import { makeOrder } from '../support/rows/payment-factory.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
+import { RULES_FILE, startTestPrometheus, type TestPrometheus } from '../support/servers/prometheus.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
+import { ADMIN_TOKEN, push, until } from '../support/system/rooftally.ts';
+import { type ServeOptions, spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 const INSTANCE = 'alerts';

@@ -7,19 +7,19 @@ import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts'
 import { MonthCount } from '../../src/store/entities/month-count.ts';
 import { StationMappingTable } from '../../src/store/entities/partner.ts';
 import { alias, sql } from '../../src/store/statement.ts';
-import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { insertRow, insertRows, type MadeMapping } from '../support/factory.ts';
-import { countRowsRead } from '../support/rows-read.ts';
+import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/api/control-plane.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
 import {
   Differences,
   Mappings,
   PartnerBills,
   ProjectCompanies,
   ProjectDifferences,
-} from '../support/tables.ts';
-import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/varied-month.ts';
+} from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { insertRow, insertRows, type MadeMapping } from '../support/rows/factory.ts';
+import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/rows/varied-month.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');

@@ -1,15 +1,21 @@
 /** The steps to the first payment, as the API reports them. */
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { makeMapping, makePartner } from '../support/factory.ts';
-import { makeBillWithLock, makeEvent, makeFact, makeOrder, makeSubmit } from '../support/payment-factory.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { countRowsRead } from '../support/rows-read.ts';
-import { Users } from '../support/tables.ts';
-import { addUser } from '../support/users.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { addUser } from '../support/api/users.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
+import { Users } from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { makeMapping, makePartner } from '../support/rows/factory.ts';
+import {
+  makeBillWithLock,
+  makeEvent,
+  makeFact,
+  makeOrder,
+  makeSubmit,
+} from '../support/rows/payment-factory.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 
 describe('overview: the first steps', () => {
   let database: TestStore;

@@ -11,8 +11,9 @@
 import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { insertRow, makeMapping, makePartner } from '../support/factory.ts';
+import { Mappings, Places, PushedRows, Pushes, StationSelections } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { insertRow, makeMapping, makePartner } from '../support/rows/factory.ts';
 import {
   makePayableRoofs,
   openPayments,
@@ -20,9 +21,8 @@ import {
   type Payments,
   submitAll,
   verify,
-} from '../support/payments.ts';
-import { acceptPush, bill } from '../support/stages.ts';
-import { Mappings, Places, PushedRows, Pushes, StationSelections } from '../support/tables.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 const MONTHS = ['2026-08', '2026-09', '2026-10'];
 const OCTOBER = '2026-10';

@@ -34,19 +34,10 @@ import { readLockedOrFailed, readUnfinishedBills } from '../../src/store/overvie
 import { listPartners } from '../../src/store/partners/partner-lists.ts';
 import { sql } from '../../src/store/statement.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
-import { callRoute, routeOn } from '../support/call-route.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
-import { makeEngine, makeTask } from '../support/engine.ts';
-import {
-  type Columns,
-  changeRow,
-  insertRow,
-  type MadeMapping,
-  makeMapping,
-  makePropStations,
-} from '../support/factory.ts';
+import { callRoute, routeOn } from '../support/api/call-route.ts';
+import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/api/control-plane.ts';
+import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database/database.ts';
 import {
   EARLIER,
   expectCases,
@@ -55,8 +46,7 @@ import {
   OTHER,
   type RowCase,
   type Variant,
-} from '../support/row-cases.ts';
-import { acceptPush, bill } from '../support/stages.ts';
+} from '../support/database/row-cases.ts';
 import {
   Mappings,
   OpenPushes,
@@ -69,9 +59,19 @@ import {
   Pushes,
   Sessions,
   StageControls,
-} from '../support/tables.ts';
-import { expectTodayMatchesLists } from '../support/today.ts';
-import { APRIL, JUNE, MAY, makeRefusedPush, makeVariedMonth } from '../support/varied-month.ts';
+} from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { makeEngine, makeTask } from '../support/engine/engine.ts';
+import {
+  type Columns,
+  changeRow,
+  insertRow,
+  type MadeMapping,
+  makeMapping,
+  makePropStations,
+} from '../support/rows/factory.ts';
+import { APRIL, JUNE, MAY, makeRefusedPush, makeVariedMonth } from '../support/rows/varied-month.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 type Item = Record<string, unknown>;
 

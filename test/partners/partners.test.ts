@@ -11,8 +11,9 @@ import { expect } from 'chai';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { findCredentialOwner } from '../../src/store/partners/credentials.ts';
 import { AS, row, sql } from '../../src/store/statement.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, Credentials, Partners, Pushes, Slots, Tasks } from '../support/database/tables.ts';
 import {
   endLease,
   makeEngine,
@@ -23,7 +24,7 @@ import {
   slotOf,
   statusOf,
   type TestEngine,
-} from '../support/engine.ts';
+} from '../support/engine/engine.ts';
 import {
   type ColumnName,
   insertNumberedRow,
@@ -31,8 +32,7 @@ import {
   makeMapping,
   makeMappings,
   makePartner,
-} from '../support/factory.ts';
-import { Audits, Credentials, Partners, Pushes, Slots, Tasks } from '../support/tables.ts';
+} from '../support/rows/factory.ts';
 
 const NEW_PARTNER = { partnerOrgId: '70001', orgCode: 'GREEN', name: 'Green roofs' };
 

@@ -13,15 +13,21 @@ import { sendPush } from '../../src/cli/send-push.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { spendNonce } from '../../src/store/partners/request-nonces.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { type Columns, makeMapping, makePartner } from '../support/factory.ts';
-import { type Answer, type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { plain } from '../support/plain-sql.ts';
-import { COMPONENTS, type Deviation, digestOf, type SigningKey, signedHeaders } from '../support/signer.ts';
-import { Credentials, Nonces, Pushes } from '../support/tables.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { type Answer, type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import {
+  COMPONENTS,
+  type Deviation,
+  digestOf,
+  type SigningKey,
+  signedHeaders,
+} from '../support/api/signer.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Credentials, Nonces, Pushes } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { type Columns, makeMapping, makePartner } from '../support/rows/factory.ts';
 
 const DAY_MS = 86_400_000;
 /** How far the time of a signature may be from the server's time, in either direction. */

@@ -16,7 +16,8 @@ import { STAGES, type StageName } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
-import { importsOn } from '../support/imports.ts';
+import { importsOn } from '../support/api/imports.ts';
+import { listTasks, makeTasksDue } from '../support/engine/tasks.ts';
 import {
   ask,
   JANUARY,
@@ -29,9 +30,8 @@ import {
   stateOf,
   submitAll,
   verify,
-} from '../support/payments.ts';
-import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
-import { listTasks, makeTasksDue } from '../support/tasks.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill, claim, unclaim } from '../support/worlds/stages.ts';
 
 /** The partner id of tasks that belong to no partner, such as those of bulk actions. */
 const NO_PARTNER = '0';

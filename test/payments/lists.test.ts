@@ -34,16 +34,7 @@ import {
   listSessions,
 } from '../../src/store/payments/session-and-order-lists.ts';
 import { sql } from '../../src/store/statement.ts';
-import { callRoute, routeOn } from '../support/call-route.ts';
-import type { Columns } from '../support/factory.ts';
-import {
-  makePayableRoofs,
-  openPayments,
-  openSession,
-  type PayableRoofs,
-  type Payments,
-  submitAll,
-} from '../support/payments.ts';
+import { callRoute, routeOn } from '../support/api/call-route.ts';
 import {
   EARLIER,
   expectCases,
@@ -54,8 +45,17 @@ import {
   type Row,
   type Rows,
   type Variant,
-} from '../support/row-cases.ts';
-import { PartnerBills, type Versions } from '../support/tables.ts';
+} from '../support/database/row-cases.ts';
+import { PartnerBills, type Versions } from '../support/database/tables.ts';
+import type { Columns } from '../support/rows/factory.ts';
+import {
+  makePayableRoofs,
+  openPayments,
+  openSession,
+  type PayableRoofs,
+  type Payments,
+  submitAll,
+} from '../support/worlds/payments.ts';
 
 describe('payment: lists', () => {
   let world: Payments;

@@ -17,8 +17,17 @@ import { readOrderFigures } from '../../src/store/payments/orders/order-figures.
 import { findVersion } from '../../src/store/payments/orders/payment-orders.ts';
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/orders/submit-batches.ts';
 import { type Statement, sql } from '../../src/store/statement.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { type Columns, changeRow, insertRow, insertRows } from '../support/factory.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import {
+  AuditPlans,
+  Batches,
+  Locks,
+  OrderBills,
+  Sessions,
+  type Versions,
+} from '../support/database/tables.ts';
+import { countTasks, getTask, removeTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow, insertRow, insertRows } from '../support/rows/factory.ts';
 import {
   CREATOR,
   finishPublishedBatches,
@@ -30,10 +39,8 @@ import {
   makeRevise,
   makeSubmit,
   readLocks,
-} from '../support/payment-factory.ts';
-import { stateOf } from '../support/payments.ts';
-import { AuditPlans, Batches, Locks, OrderBills, Sessions, type Versions } from '../support/tables.ts';
-import { countTasks, getTask, removeTasks } from '../support/tasks.ts';
+} from '../support/rows/payment-factory.ts';
+import { stateOf } from '../support/worlds/payments.ts';
 import { setUpPayments, world } from './near-misses-set-up.ts';
 
 describe('payment: rows that miss one condition', () => {

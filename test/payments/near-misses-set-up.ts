@@ -1,7 +1,7 @@
 /** The database that the tests with rows that miss one condition share. */
-import { makeSlots } from '../support/engine.ts';
-import { PAYMENT_PARTNER } from '../support/payment-factory.ts';
-import { openPayments, type Payments } from '../support/payments.ts';
+import { makeSlots } from '../support/engine/engine.ts';
+import { PAYMENT_PARTNER } from '../support/rows/payment-factory.ts';
+import { openPayments, type Payments } from '../support/worlds/payments.ts';
 
 export let world: Payments;
 

@@ -57,10 +57,7 @@ import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import { pick, type Statement, sql } from '../../src/store/statement.ts';
 import { hasPlatformBills, listBillsOfStations } from '../../src/store/stations/station-mapping-changes.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import { withRollback } from '../support/database.ts';
-import { type Columns, changeRow } from '../support/factory.ts';
-import { type MadeSubmit, makeEvent, makeFact } from '../support/payment-factory.ts';
-import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
+import { withRollback } from '../support/database/database.ts';
 import {
   type AnyTable,
   Differences,
@@ -85,8 +82,11 @@ import {
   Snapshots,
   Tasks,
   Versions,
-} from '../support/tables.ts';
-import { getTask } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { getTask } from '../support/engine/tasks.ts';
+import { type Columns, changeRow } from '../support/rows/factory.ts';
+import { type MadeSubmit, makeEvent, makeFact } from '../support/rows/payment-factory.ts';
+import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/rows/related-rows.ts';
 import { setUpPayments, world } from './near-misses-set-up.ts';
 
 describe('payment: rows that miss one condition', () => {

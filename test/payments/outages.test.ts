@@ -10,13 +10,24 @@ import { expect } from 'chai';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
-import { makeMapping } from '../support/factory.ts';
-import { makePayableRoofs, openPayments, type Payments, stateOf, submitAll } from '../support/payments.ts';
-import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
-import { Tasks } from '../support/tables.ts';
-import { changeTasks, countTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Tasks } from '../support/database/tables.ts';
+import { changeTasks, countTasks } from '../support/engine/tasks.ts';
+import {
+  acceptWrites,
+  type Refusal,
+  refuseWrites,
+  UNKNOWN_REFUSAL,
+} from '../support/faults/refused-writes.ts';
+import { makeMapping } from '../support/rows/factory.ts';
+import {
+  makePayableRoofs,
+  openPayments,
+  type Payments,
+  stateOf,
+  submitAll,
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/worlds/stages.ts';
 
 const OUTAGE_S = 300;
 /**

@@ -13,11 +13,8 @@ import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { sumStationAmounts } from '../../src/store/ledger/partner-bills.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import { type Columns, changeRow, makePlatformAccount } from '../support/factory.ts';
-import { makePayableRoofs, openPayments, openSession, type Payments, verify } from '../support/payments.ts';
-import { plain } from '../support/plain-sql.ts';
-import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
-import { acceptPush, bill } from '../support/stages.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import {
   Differences,
   PartnerAccounts,
@@ -26,9 +23,18 @@ import {
   PlatformBills,
   type PushedRows,
   Snapshots,
-} from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow, makePlatformAccount } from '../support/rows/factory.ts';
+import {
+  makePayableRoofs,
+  openPayments,
+  openSession,
+  type Payments,
+  verify,
+} from '../support/worlds/payments.ts';
+import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/worlds/platform-bills.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 const ourAccount = alias(PlatformAccount, 'a');
 const snapshot = alias(BillSnapshot, 's');

@@ -23,6 +23,8 @@ import { sameText } from '../../src/domain/text.ts';
 import { PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import { SelectionSession } from '../../src/store/entities/selection.ts';
 import { pick, row, sql } from '../../src/store/statement.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Batches, Sessions, Versions } from '../support/database/tables.ts';
 import {
   ask,
   makePayableRoofs,
@@ -33,9 +35,7 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../support/payments.ts';
-import { plain } from '../support/plain-sql.ts';
-import { Batches, Sessions, Versions } from '../support/tables.ts';
+} from '../support/worlds/payments.ts';
 
 /** The values of the decision. They are written down a second time, so that the code alone cannot change them. */
 const SESSION = [

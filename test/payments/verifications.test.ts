@@ -11,9 +11,12 @@ import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, row, sql } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { holdRows, untilWaiting } from '../support/engine.ts';
-import { changeRow } from '../support/factory.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { Audits, Differences, Guards, PartnerBills, Partners, Places } from '../support/database/tables.ts';
+import { holdRows, untilWaiting } from '../support/engine/engine.ts';
+import { getTask } from '../support/engine/tasks.ts';
+import { withGuardsTakenLate } from '../support/faults/while-waiting.ts';
+import { changeRow } from '../support/rows/factory.ts';
 import {
   ask,
   JANUARY,
@@ -23,11 +26,8 @@ import {
   type Payments,
   submitAll,
   verify,
-} from '../support/payments.ts';
-import { acceptPush, bill } from '../support/stages.ts';
-import { Audits, Differences, Guards, PartnerBills, Partners, Places } from '../support/tables.ts';
-import { getTask } from '../support/tasks.ts';
-import { withGuardsTakenLate } from '../support/while-waiting.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const diff = alias(IncomeDifference, 'd');

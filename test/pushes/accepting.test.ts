@@ -5,12 +5,17 @@
 import { IsolationLevel } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { pick, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { holdRows, untilWaiting } from '../support/engine.ts';
-import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { plain } from '../support/plain-sql.ts';
-import { Partners, PushedRows, Pushes, Tasks } from '../support/tables.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Partners, PushedRows, Pushes, Tasks } from '../support/database/tables.ts';
+import { holdRows, untilWaiting } from '../support/engine/engine.ts';
+import { type MadePartner, makeMapping, makePartner } from '../support/rows/factory.ts';
 
 /** The number of rows that a push of two stations with two bills each writes, by table. */
 const WRITTEN = {

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { jsonStations } from '../../src/partner-api/push/json-station-source.ts';
 import { ndjsonStations } from '../../src/partner-api/push/ndjson-station-source.ts';
-import { eventsOf, problemOf } from '../support/source-events.ts';
+import { eventsOf, problemOf } from '../support/api/source-events.ts';
 
 describe('the exact limits of a body', () => {
   const fields = (count: number) => Array.from({ length: count }, (_, at) => `"f${at}":1`).join();

@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { expect } from 'chai';
 import { SpoolFile } from '../../src/actions/pushes/accept/spool-file.ts';
 import { bodySink } from '../../src/partner-api/push/body-sink.ts';
-import { problemOf } from '../support/source-events.ts';
+import { problemOf } from '../support/api/source-events.ts';
 
 const BYTES_MAX = 100_000;
 /** Only `bytesMax` matters here. */

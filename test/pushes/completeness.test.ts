@@ -11,7 +11,22 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { listMissingStations } from '../../src/store/overview/missing-stations.ts';
 import { EXPECTED, expectedStations } from '../../src/store/pushes/completeness.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import {
+  type Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  type PlatformAccounts,
+  type PlatformBills,
+} from '../support/database/tables.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
 import {
   type Columns,
   changeRow,
@@ -22,17 +37,7 @@ import {
   makePartner,
   makePlatformAccount,
   makePlatformBill,
-} from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import {
-  type Mappings,
-  PartnerAccounts,
-  PartnerBills,
-  Places,
-  type PlatformAccounts,
-  type PlatformBills,
-} from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+} from '../support/rows/factory.ts';
 
 describe('GET /api/v1/completeness', () => {
   let database: TestStore;

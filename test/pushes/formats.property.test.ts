@@ -15,11 +15,11 @@ import { bodySink } from '../../src/partner-api/push/body-sink.ts';
 import { jsonStations } from '../../src/partner-api/push/json-station-source.ts';
 import { ndjsonStations } from '../../src/partner-api/push/ndjson-station-source.ts';
 import { tableBodyEvents } from '../../src/partner-api/push/table-body.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { LIMITS } from '../support/partner-api.ts';
-import { assertProperty } from '../support/properties.ts';
-import { COLUMNS, csvCell, type StationToSend } from '../support/push-formats.ts';
-import { piecesOf } from '../support/source-events.ts';
+import { LIMITS } from '../support/api/partner-api.ts';
+import { COLUMNS, csvCell, type StationToSend } from '../support/api/push-formats.ts';
+import { piecesOf } from '../support/api/source-events.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { assertProperty } from '../support/run/properties.ts';
 
 const RULES = { strict: true, versioned: false, currentMonth: '2026-11' };
 const NO_TOTALS = { count: null, amount: null };

@@ -9,24 +9,24 @@
 
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import {
-  type Columns,
-  type MadePartner,
-  makeBillLock,
-  makeMapping,
-  makePartner,
-} from '../support/factory.ts';
 import {
   type Answer,
   type PartnerApi,
   type PartnerClient,
   type PushRequest,
   startPartnerApi,
-} from '../support/partner-api.ts';
-import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-formats.ts';
-import { PushedRows } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+} from '../support/api/partner-api.ts';
+import { bodyIn, FORMS, type Form, type StationToSend } from '../support/api/push-formats.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { PushedRows } from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import {
+  type Columns,
+  type MadePartner,
+  makeBillLock,
+  makeMapping,
+  makePartner,
+} from '../support/rows/factory.ts';
 
 // In `FORMS`, each format is followed by its compressed form.
 const [JSON_FORM, , NDJSON, , CSV] = FORMS as [Form, Form, Form, Form, Form, Form];

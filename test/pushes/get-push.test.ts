@@ -16,13 +16,18 @@ import { openPushes } from '../../src/store/pushes/open-pushes.ts';
 import { findPush } from '../../src/store/pushes/pushes.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeTask } from '../support/engine.ts';
-import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { ALL_ROWS } from '../support/stages.ts';
-import { Places } from '../support/tables.ts';
-import { changeTasks, listTaskIds, type TaskChanges } from '../support/tasks.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Places } from '../support/database/tables.ts';
+import { makeTask } from '../support/engine/engine.ts';
+import { changeTasks, listTaskIds, type TaskChanges } from '../support/engine/tasks.ts';
+import { type MadePartner, makeMapping, makePartner } from '../support/rows/factory.ts';
+import { ALL_ROWS } from '../support/worlds/stages.ts';
 
 describe('GET /api/v1/pushes/{pushId}', () => {
   let database: TestStore;

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
 import {
   coverageOf,
   push,
@@ -10,7 +10,7 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
+} from '../support/system/rooftally.ts';
 
 const STATIONS = 120;
 /** Shorter than the time after which the server ends the silent session that holds the guards. */

@@ -10,8 +10,17 @@ import { expect } from 'chai';
 import { Push, PushIdentity } from '../../src/store/entities/push.ts';
 import { lockIdentity } from '../../src/store/pushes/push-identities.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { type AnyTable, Mappings, Pushes, PushIdentities, Tasks } from '../support/database/tables.ts';
+import { WatchedStore } from '../support/database/watched-store.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { startTcpProxy } from '../support/faults/tcp-proxy.ts';
 import {
   insertRow,
   type MadePartner,
@@ -19,11 +28,7 @@ import {
   makeCredential,
   makeMapping,
   makePartner,
-} from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { type AnyTable, Mappings, Pushes, PushIdentities, Tasks } from '../support/tables.ts';
-import { startTcpProxy } from '../support/tcp-proxy.ts';
-import { WatchedStore } from '../support/watched-store.ts';
+} from '../support/rows/factory.ts';
 
 const storedKey = alias(PushIdentity, 'kept');
 const push = alias(Push, 'push');

@@ -8,9 +8,9 @@ import type { TableRow } from '../../src/files/table.ts';
 import { findLastOperation } from '../../src/store/audit/operation-audit.ts';
 import { upsertPartnerAccounts } from '../../src/store/ledger/partner-accounts.ts';
 import { upsertPartnerBills } from '../../src/store/ledger/partner-bills.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeBillLock, makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeBillLock, makeMapping, makePartner } from '../support/rows/factory.ts';
 
 type Cells = Partial<Record<PushColumn, string>>;
 const NAMES = Object.keys(PUSH_COLUMNS) as PushColumn[];

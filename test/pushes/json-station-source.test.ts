@@ -6,7 +6,7 @@
 import { expect } from 'chai';
 import { JsonNumber, NestedValue, RepeatedValue } from '../../src/domain/pushes/raw-value.ts';
 import { jsonStations } from '../../src/partner-api/push/json-station-source.ts';
-import { problemOf, eventsOf as readEvents } from '../support/source-events.ts';
+import { problemOf, eventsOf as readEvents } from '../support/api/source-events.ts';
 
 const eventsOf = (body: string | Uint8Array, pieceBytes?: number) =>
   readEvents(jsonStations, body, pieceBytes === undefined ? {} : { pieceBytes });

@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import { expect } from 'chai';
 import type { SqlValue } from '../../src/store/statement.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { type MadePartner, makeBillLock, makePartner } from '../support/factory.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-formats.ts';
-import { Mappings, PushedRows, Pushes } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+import { bodyIn, FORMS, type Form, type StationToSend } from '../support/api/push-formats.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Mappings, PushedRows, Pushes } from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { type MadePartner, makeBillLock, makePartner } from '../support/rows/factory.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 
 const STATIONS = 8_334;
 const MONTHS = 12;
@@ -34,7 +34,7 @@ describe('a push of 100,000 rows', () => {
     database = await openTestStore();
     partner = await makePartner(database.store);
     await mapStations();
-    child = fork(new URL('../support/ingest-process.ts', import.meta.url), [database.databaseUrl], {
+    child = fork(new URL('../support/system/ingest-process.ts', import.meta.url), [database.databaseUrl], {
       execArgv: [`--max-old-space-size=${HEAP_MB}`, '--max-semi-space-size=8'],
     });
     const [ready] = (await once(child, 'message')) as [{ url: string }];

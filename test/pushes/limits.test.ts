@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { lineBlocks } from '../../src/actions/pushes/accept/line-blocks.ts';
 import { PushLimits } from '../../src/actions/pushes/accept/push-limits.ts';
 import { JsonLineReader, JsonTokenReader } from '../../src/partner-api/push/json-tokens.ts';
-import { LIMITS } from '../support/partner-api.ts';
+import { LIMITS } from '../support/api/partner-api.ts';
 
 describe('limits of reading a push', () => {
   it('ING-7 a station counts once, one without a number does not count, and the entries have a limit of their own', () => {

@@ -14,7 +14,15 @@ import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/pushe
 import { stationTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Differences, Handovers, Outcomes, PartnerBills, Places, Tasks } from '../support/database/tables.ts';
+import { changeTasks, getTask } from '../support/engine/tasks.ts';
 import {
   type Columns,
   changeRow,
@@ -24,12 +32,9 @@ import {
   type MadePartner,
   makeMapping,
   makePartner,
-} from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { makeHandover, makeOutcome } from '../support/push-rows.ts';
-import { ALL_ROWS } from '../support/stages.ts';
-import { Differences, Handovers, Outcomes, PartnerBills, Places, Tasks } from '../support/tables.ts';
-import { changeTasks, getTask } from '../support/tasks.ts';
+} from '../support/rows/factory.ts';
+import { makeHandover, makeOutcome } from '../support/rows/push-rows.ts';
+import { ALL_ROWS } from '../support/worlds/stages.ts';
 
 describe('GET /api/v1/pushes/{pushId}/bills', () => {
   let database: TestStore;

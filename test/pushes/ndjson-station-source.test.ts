@@ -5,9 +5,9 @@
 import { expect } from 'chai';
 import { JsonNumber, RepeatedValue } from '../../src/domain/pushes/raw-value.ts';
 import { ndjsonStations } from '../../src/partner-api/push/ndjson-station-source.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { eventsOf, problemOf } from '../support/source-events.ts';
+import { eventsOf, problemOf } from '../support/api/source-events.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 
 /** Microseconds for a blank line; decoding it as text would take ten times as long. Checked only in the full run. */
 const BLANK_LINE_US_MAX = 0.15;

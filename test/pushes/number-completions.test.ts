@@ -37,26 +37,7 @@ import {
 import { moveRows } from '../../src/store/pushes/places.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { holdRows, signal, untilWaiting } from '../support/engine.ts';
-import {
-  changeRow,
-  insertNumberedRow,
-  insertRows,
-  type MadePartner,
-  makeBillLock,
-  makeMapping,
-  makePropStation,
-} from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { makeBarePush } from '../support/push-rows.ts';
-import {
-  type AcceptedPush,
-  acceptPush,
-  bill,
-  makeStagedPartner,
-  openStages,
-  type Stages,
-} from '../support/stages.ts';
+import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
 import {
   Mappings,
   OpenPushes,
@@ -65,8 +46,27 @@ import {
   Pushes,
   PushMonths,
   Tasks,
-} from '../support/tables.ts';
-import { changeTasks, getTask, listTasks } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { holdRows, signal, untilWaiting } from '../support/engine/engine.ts';
+import { changeTasks, getTask, listTasks } from '../support/engine/tasks.ts';
+import {
+  changeRow,
+  insertNumberedRow,
+  insertRows,
+  type MadePartner,
+  makeBillLock,
+  makeMapping,
+  makePropStation,
+} from '../support/rows/factory.ts';
+import { makeBarePush } from '../support/rows/push-rows.ts';
+import {
+  type AcceptedPush,
+  acceptPush,
+  bill,
+  makeStagedPartner,
+  openStages,
+  type Stages,
+} from '../support/worlds/stages.ts';
 
 describe('scheduler: completed pushes', () => {
   let stages: Stages;

@@ -8,8 +8,10 @@ import { askForLocks, withErrorReporting } from '../../src/actions/pushes/accept
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { listLocksOf } from '../../src/store/payments/locks/bill-locks.ts';
 import { sql } from '../../src/store/statement.ts';
-import { delaysOf } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import { startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Places } from '../support/database/tables.ts';
+import { delaysOf } from '../support/engine/clock.ts';
 import {
   type Columns,
   type MadePartner,
@@ -17,9 +19,7 @@ import {
   makeMapping,
   makePartner,
   releaseBillLock,
-} from '../support/factory.ts';
-import { startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Places } from '../support/tables.ts';
+} from '../support/rows/factory.ts';
 
 describe('the payment lock check when a push is accepted', () => {
   let database: TestStore;

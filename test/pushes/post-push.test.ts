@@ -18,8 +18,16 @@ import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { findPush } from '../../src/store/pushes/pushes.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { OpenPushes, Partners, Places, PushedRows, Pushes, PushMonths } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { listTasks } from '../support/engine/tasks.ts';
 import {
   type Columns,
   type MadePartner,
@@ -28,10 +36,7 @@ import {
   makeMapping,
   makeMappings,
   makePartner,
-} from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { OpenPushes, Partners, Places, PushedRows, Pushes, PushMonths } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+} from '../support/rows/factory.ts';
 
 const rowPlace = alias(PushedRowPlace, 'rowPlace');
 

@@ -14,11 +14,11 @@ import { SpoolFile } from '../../src/actions/pushes/accept/spool-file.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually, randomName } from '../support/engine.ts';
-import { type MadePartner, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Pushes } from '../support/tables.ts';
+import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Pushes } from '../support/database/tables.ts';
+import { eventually, randomName } from '../support/engine/engine.ts';
+import { type MadePartner, makeCredential, makeMapping, makePartner } from '../support/rows/factory.ts';
 
 describe('receiving a push', () => {
   let database: TestStore;

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import type { Request } from 'express';
 import { SpoolFile } from '../../src/actions/pushes/accept/spool-file.ts';
 import { receiveBody } from '../../src/partner-api/push/receive-body.ts';
-import { LIMITS } from '../support/partner-api.ts';
+import { LIMITS } from '../support/api/partner-api.ts';
 
 /** How many turns of the event loop a write takes. The stream has emitted `end` long before. */
 const WRITE_TURNS = 20;

@@ -2,9 +2,14 @@
 import { expect } from 'chai';
 import { PushIdentity } from '../../src/store/entities/push.ts';
 import { alias, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeMapping, makePartner } from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeMapping, makePartner } from '../support/rows/factory.ts';
 
 const identities = alias(PushIdentity);
 /** Above 2^53, where a binary floating-point number would change the last digit. */

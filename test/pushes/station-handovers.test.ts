@@ -20,18 +20,6 @@ import {
 import type { SlotKey } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { endLease, readTask, statusOf } from '../support/engine.ts';
-import { type MadeMapping, makePropStation } from '../support/factory.ts';
-import { ScriptedStore } from '../support/scripted-store.ts';
-import {
-  bill,
-  type Claimed,
-  claim,
-  makeWorld,
-  placesByRow,
-  unclaim,
-  workDirectly,
-} from '../support/stages.ts';
 import {
   Guards,
   Handovers,
@@ -40,8 +28,20 @@ import {
   PartnerBills,
   Places,
   Slots,
-} from '../support/tables.ts';
-import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { endLease, readTask, statusOf } from '../support/engine/engine.ts';
+import { changeTasks, getTask, makeTasksDue } from '../support/engine/tasks.ts';
+import { ScriptedStore } from '../support/faults/scripted-store.ts';
+import { type MadeMapping, makePropStation } from '../support/rows/factory.ts';
+import {
+  bill,
+  type Claimed,
+  claim,
+  makeWorld,
+  placesByRow,
+  unclaim,
+  workDirectly,
+} from '../support/worlds/stages.ts';
 import {
   accountLog,
   billsOf,

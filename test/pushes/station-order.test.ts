@@ -11,14 +11,15 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import { readTask, untilWaiting } from '../support/engine.ts';
+import { Guards, Mappings, PartnerBills, Places } from '../support/database/tables.ts';
+import { readTask, untilWaiting } from '../support/engine/engine.ts';
 import {
   type Columns,
   makeBillLock,
   makeMapping,
   makePropStation,
   releaseBillLock,
-} from '../support/factory.ts';
+} from '../support/rows/factory.ts';
 import {
   type AcceptedPush,
   acceptPush,
@@ -29,8 +30,7 @@ import {
   placesByRow,
   unclaim,
   workDirectly,
-} from '../support/stages.ts';
-import { Guards, Mappings, PartnerBills, Places } from '../support/tables.ts';
+} from '../support/worlds/stages.ts';
 import {
   accountsOf,
   billsOf,

@@ -13,8 +13,10 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { PartnerAccountLog } from '../../src/store/entities/income.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type Columns, makeMapping } from '../support/factory.ts';
-import { spreadIds } from '../support/payment-factory.ts';
+import { Handovers, PartnerAccounts, PartnerBills, type PushedRows } from '../support/database/tables.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import { type Columns, makeMapping } from '../support/rows/factory.ts';
+import { spreadIds } from '../support/rows/payment-factory.ts';
 import {
   type AcceptedPush,
   claim,
@@ -25,9 +27,7 @@ import {
   unclaim,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import { Handovers, PartnerAccounts, PartnerBills, type PushedRows } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 
 export const accountLog = alias(PartnerAccountLog, 'l');
 

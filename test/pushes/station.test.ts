@@ -7,6 +7,16 @@
 import { expect } from 'chai';
 import { lockHandoversOf } from '../../src/store/ledger/diff-handovers.ts';
 import { AS, joined, pick, row, sql } from '../../src/store/statement.ts';
+import { countLockedGuards } from '../support/database/locked-guards.ts';
+import {
+  Mappings,
+  PartnerAccountLogs,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  type PushedRows,
+  Pushes,
+} from '../support/database/tables.ts';
 import {
   type ColumnName,
   type Columns,
@@ -15,8 +25,7 @@ import {
   type MadeMapping,
   makeMapping,
   makePropStation,
-} from '../support/factory.ts';
-import { countLockedGuards } from '../support/locked-guards.ts';
+} from '../support/rows/factory.ts';
 import {
   acceptPush,
   bill,
@@ -26,16 +35,7 @@ import {
   unclaim,
   type World,
   workDirectly,
-} from '../support/stages.ts';
-import {
-  Mappings,
-  PartnerAccountLogs,
-  PartnerAccounts,
-  PartnerBills,
-  Partners,
-  type PushedRows,
-  Pushes,
-} from '../support/tables.ts';
+} from '../support/worlds/stages.ts';
 import {
   accountLog,
   accountsOf,

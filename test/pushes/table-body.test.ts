@@ -4,16 +4,16 @@ import { gzipSync } from 'node:zlib';
 import { utils, write } from '@e965/xlsx';
 import { expect } from 'chai';
 import { contentHeaders } from '../../src/cli/send-push.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeMapping, makePartner } from '../support/factory.ts';
 import {
   type Answer,
   type PartnerApi,
   type PartnerClient,
   type PushRequest,
   startPartnerApi,
-} from '../support/partner-api.ts';
-import { COLUMNS, csvOf } from '../support/push-formats.ts';
+} from '../support/api/partner-api.ts';
+import { COLUMNS, csvOf } from '../support/api/push-formats.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeMapping, makePartner } from '../support/rows/factory.ts';
 
 const SAMPLES = new URL('../files/samples/', import.meta.url);
 const EXPECTED = JSON.parse(readFileSync(new URL('expected.json', SAMPLES), 'utf8'));

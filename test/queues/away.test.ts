@@ -16,8 +16,8 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/transaction.ts';
-import { type Bull, openBull, requireRedisUrl } from '../support/bull.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { type Bull, openBull, requireRedisUrl } from '../support/engine/bull.ts';
 import {
   clearTasks,
   eventually,
@@ -32,9 +32,9 @@ import {
   STAGE,
   signal,
   slotOf,
-} from '../support/engine.ts';
-import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
 
 describe('queues: while Redis or the database is unavailable', () => {
   let testStore: TestStore;

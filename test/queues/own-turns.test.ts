@@ -2,8 +2,8 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type Bull, openBull, requireRedisUrl } from '../support/bull.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { type Bull, openBull, requireRedisUrl } from '../support/engine/bull.ts';
 import {
   clearTasks,
   eventually,
@@ -17,11 +17,11 @@ import {
   readTask,
   signal,
   slotOf,
-} from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
-import { countTasks } from '../support/tasks.ts';
-import { startTcpProxy } from '../support/tcp-proxy.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import { startTcpProxy } from '../support/faults/tcp-proxy.ts';
+import { makePartner } from '../support/rows/factory.ts';
 
 const quietMs = 50;
 

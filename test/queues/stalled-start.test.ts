@@ -5,10 +5,10 @@ import { expect } from 'chai';
 import { route } from '../../queues/route.ts';
 import { Waker } from '../../queues/wake.ts';
 import { openRedis } from '../../src/engine/leases/redis.ts';
-import { requireRedisUrl } from '../support/bull.ts';
-import { eventually, PARTNER, randomName } from '../support/engine.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
+import { requireRedisUrl } from '../support/engine/bull.ts';
+import { eventually, PARTNER, randomName } from '../support/engine/engine.ts';
+import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 
 describe('queues: Redis stalls while a process starts', () => {
   let proxy: TcpProxy;

@@ -18,8 +18,8 @@ import { acceptTasks } from '../../src/engine/accept-tasks.ts';
 import { scanOnce } from '../../src/engine/scheduler/scan-due-work.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type Bull, openBull } from '../support/bull.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { type Bull, openBull } from '../support/engine/bull.ts';
 import {
   clearTasks,
   eventually,
@@ -36,9 +36,9 @@ import {
   signal,
   slotOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { countTasks } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
 
 describe('queues: waking workers', () => {
   let testStore: TestStore;

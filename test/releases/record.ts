@@ -14,8 +14,8 @@ import { brotliCompressSync } from 'node:zlib';
 import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
-import { until } from '../support/rooftally.ts';
-import { Tasks } from '../support/tables.ts';
+import { Tasks } from '../support/database/tables.ts';
+import { until } from '../support/system/rooftally.ts';
 import { offersOfAnswer, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
 import { ADMIN_PATH, DUMP, folderOf, OFFERS } from './releases.ts';
 

@@ -14,9 +14,9 @@ import { openApiDocument } from '../../src/partner-api/openapi.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
-import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
-import { spawnRooftally } from '../support/served.ts';
-import { listTasks } from '../support/tasks.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
+import { spawnRooftally } from '../support/system/served.ts';
 import { missingOffers, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
 import { RELEASES, readDump, readOffers } from './releases.ts';
 

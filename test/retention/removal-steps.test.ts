@@ -25,12 +25,9 @@ import {
 } from '../../src/store/retention/retention.ts';
 import { sql } from '../../src/store/statement.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { eventually, makeTask, makeTasks, type TaskColumns } from '../support/engine.ts';
-import { type Columns, changeRow, insertNumberedRow, insertRow, insertRows } from '../support/factory.ts';
-import { makeBarePush, makeHandover, makeOutcome } from '../support/push-rows.ts';
-import { countRowsRead } from '../support/rows-read.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
 import {
   type AnyTable,
   Audits,
@@ -47,9 +44,18 @@ import {
   PushIdentities,
   StopRequests,
   Tasks,
-} from '../support/tables.ts';
-import { listTaskIds } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { eventually, makeTask, makeTasks, type TaskColumns } from '../support/engine/engine.ts';
+import { listTaskIds } from '../support/engine/tasks.ts';
+import {
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  insertRows,
+} from '../support/rows/factory.ts';
+import { makeBarePush, makeHandover, makeOutcome } from '../support/rows/push-rows.ts';
 import {
   client,
   countRows,

@@ -8,11 +8,15 @@ import {
 } from '../../src/actions/retention/jobs/remove-old-rows.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { type MadeMapping, type MadePartner, makeMapping } from '../support/factory.ts';
-import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
-import { makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import {
+  type PartnerApi,
+  type PartnerClient,
+  startPartnerApi,
+  stationOf,
+} from '../support/api/partner-api.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
 import {
   Handovers,
   JobControls,
@@ -22,8 +26,9 @@ import {
   Pushes,
   PushIdentities,
   Tasks,
-} from '../support/tables.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/database/tables.ts';
+import { type MadeMapping, type MadePartner, makeMapping } from '../support/rows/factory.ts';
+import { makeStagedPartner, openStages, type Stages } from '../support/worlds/stages.ts';
 
 export const OPTIONS: RetentionOptions = {
   everyMs: 1_000,

@@ -23,15 +23,8 @@ import { runTasks } from '../../src/engine/run-tasks.ts';
 import { cancelTask } from '../../src/engine/steer-task.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import { setJobPaused } from '../../src/store/tasks/job-control.ts';
-import { withProcessClock } from '../support/clock.ts';
-import {
-  insertNumberedRow,
-  insertRow,
-  insertRows,
-  makeMapping,
-  makePropStation,
-} from '../support/factory.ts';
-import { stationOf } from '../support/partner-api.ts';
+import { stationOf } from '../support/api/partner-api.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
 import {
   Audits,
   Differences,
@@ -47,9 +40,16 @@ import {
   Pushes,
   PushIdentities,
   Tasks,
-} from '../support/tables.ts';
-import { changeTasks, getTask, listTaskIds, listTasks, removeTasks } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { changeTasks, getTask, listTaskIds, listTasks, removeTasks } from '../support/engine/tasks.ts';
+import {
+  insertNumberedRow,
+  insertRow,
+  insertRows,
+  makeMapping,
+  makePropStation,
+} from '../support/rows/factory.ts';
 import {
   client,
   countRows,

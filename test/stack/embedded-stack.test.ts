@@ -10,9 +10,9 @@ import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { findCommandLine, isAlive } from '../../src/stack/process-table.ts';
 import { askRedis } from '../../src/stack/redis-protocol.ts';
-import { eventually } from '../support/engine.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { getStack } from '../support/stack.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { getStack } from '../support/run/stack.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 
 const INSTANCE = 'embedded';
 

@@ -10,7 +10,7 @@ import { connectGivenDatabase, connectGivenRedis } from '../../src/stack/given-s
 import { parseGreeting, readGreeting } from '../../src/stack/mysql-greeting.ts';
 import { LOOPBACK } from '../../src/stack/ports.ts';
 import { askRedis, readRedisVersion } from '../../src/stack/redis-protocol.ts';
-import { getStack } from '../support/stack.ts';
+import { getStack } from '../support/run/stack.ts';
 
 describe('stack: detecting the type of a server', () => {
   it('MySQL is recognised by its greeting', () => {

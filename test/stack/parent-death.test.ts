@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { expect } from 'chai';
 import { pollUntil } from '../../src/stack/poll.ts';
 import { findCommandLine, isAlive } from '../../src/stack/process-table.ts';
-import { removeSmallStack, smallStackOptions, startSmallStack } from '../support/small-stack.ts';
+import { removeSmallStack, smallStackOptions, startSmallStack } from '../support/servers/small-stack.ts';
 
 const INSTANCE = 'orphans';
 const STACK_MODULE = resolve(import.meta.dirname, '../../src/stack/embedded-stack.ts');

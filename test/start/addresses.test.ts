@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { ConfigError, readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { givenServers, readLocalConfig } from '../../config/local-config.ts';
-import { type Authority, makeAuthority } from '../support/certificates.ts';
+import { type Authority, makeAuthority } from '../support/servers/certificates.ts';
 
 const DATABASE_URL = 'mysql://user:secret-1@db.example:3306/rooftally';
 const REDIS_URL = 'redis://:secret-2@redis.example:6379/0';

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
-import { openTestStore } from '../support/database.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, untilDone } from '../support/rooftally.ts';
+import { openTestStore } from '../support/database/database.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { push, untilDone } from '../support/system/rooftally.ts';
 
 const DATABASE_URL = 'mysql://user:secret@db.example/rooftally';
 const read = (settings: Readonly<Record<string, string>>) =>

@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
-import { startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { spawnServe, untilStarted } from '../support/worker-process.ts';
+import { startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 const DOCKERFILE = readFileSync(join(PROJECT_FOLDER, 'Dockerfile'), 'utf8');

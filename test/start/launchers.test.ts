@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { eventually } from '../support/engine.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { placesOf, push, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { stopWorkOf } from '../support/standstill.ts';
-import { Leaders, Slots } from '../support/tables.ts';
-import { spawnServe, untilStarted } from '../support/worker-process.ts';
+import { Leaders, Slots } from '../support/database/tables.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { stopWorkOf } from '../support/faults/standstill.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { placesOf, push, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 const LAUNCHER = join(PROJECT_FOLDER, 'bin/rooftally.mjs');

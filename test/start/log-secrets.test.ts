@@ -4,17 +4,17 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { row, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { push, until } from '../support/rooftally.ts';
-import { type Served, serve, untilStarted } from '../support/served.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { PartnerAccounts, PushedRows } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { PartnerAccounts, PushedRows } from '../support/database/tables.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
+import { push, until } from '../support/system/rooftally.ts';
+import { type Served, serve, untilStarted } from '../support/system/served.ts';
 
 /** A module that causes the unhandled error "no user '<TEST_SECRET>'" once the server is running. */
-const UNCAUGHT_ERROR = new URL('../support/uncaught-error.ts', import.meta.url).href;
+const UNCAUGHT_ERROR = new URL('../support/system/uncaught-error.ts', import.meta.url).href;
 const INSTANCE = 'secrets';
 const USER = 'served';
 const DEADLINE_MS = 60_000;

@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import type { HttpServer } from '../../src/http/server.ts';
 import { buildJobs, type Role, stopAll, stopInOrder } from '../../src/main.ts';
-import { withStoppedClock } from '../support/clock.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 const configOf = (settings: Record<string, string>) =>
   readConfig({ DATABASE_URL: 'mysql://a@b/c', REDIS_URL: 'redis://a', ...settings });

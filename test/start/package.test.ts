@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { chooseWorkFolder, PROJECT_FOLDER } from '../../src/cli/folders.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
+import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
 const run = promisify(execFile);
 const manifest = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));

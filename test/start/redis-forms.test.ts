@@ -8,13 +8,13 @@ import { readConfig } from '../../config/config.ts';
 import type { Failure } from '../../src/errors/errors.ts';
 import { startRooftally } from '../../src/main.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
-import { makeAuthority } from '../support/certificates.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { FULL_RUN } from '../support/full-run.ts';
-import { type RedisProcess, startRedisProcess } from '../support/redis-process.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, until, untilDone } from '../support/rooftally.ts';
-import { startTcpProxy } from '../support/tcp-proxy.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { startTcpProxy } from '../support/faults/tcp-proxy.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
+import { makeAuthority } from '../support/servers/certificates.ts';
+import { type RedisProcess, startRedisProcess } from '../support/servers/redis-process.ts';
+import { push, until, untilDone } from '../support/system/rooftally.ts';
 
 const DEADLINE_MS = 60_000;
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { DEFAULTS_ELSEWHERE, renderSettingsPage, SETTINGS_PAGE } from '../../bin/generate/settings-page.ts';
 import { environmentSchema } from '../../config/settings.ts';
-import { DEFAULTS_ELSEWHERE, renderSettingsPage, SETTINGS_PAGE } from '../support/settings-page.ts';
 
 function inWords(name: string, value: number): string {
   if (name.endsWith('_MS')) return `${value / 60_000} minutes`;

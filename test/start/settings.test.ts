@@ -6,9 +6,9 @@ import { expect } from 'chai';
 import { type Config, readConfig } from '../../config/config.ts';
 import { nearestName } from '../../config/nearest-name.ts';
 import { startRooftally } from '../../src/main.ts';
-import { openTestStore } from '../support/database.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, untilDone } from '../support/rooftally.ts';
+import { openTestStore } from '../support/database/database.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { push, untilDone } from '../support/system/rooftally.ts';
 
 const SERVERS = {
   DATABASE_URL: 'mysql://db.example/rooftally',

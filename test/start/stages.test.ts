@@ -3,8 +3,9 @@ import { expect } from 'chai';
 import { serveCommand } from '../../src/cli/serve.ts';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import { runCommand } from '../support/commands.ts';
-import { makeMappings, makePartner } from '../support/factory.ts';
+import { countTasks, listTasks } from '../support/engine/tasks.ts';
+import { makeMappings, makePartner } from '../support/rows/factory.ts';
+import { runCommand } from '../support/system/commands.ts';
 import {
   billOf,
   placesOf,
@@ -13,9 +14,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { type Served, spawnRooftally, untilStarted } from '../support/served.ts';
-import { countTasks, listTasks } from '../support/tasks.ts';
+} from '../support/system/rooftally.ts';
+import { type Served, spawnRooftally, untilStarted } from '../support/system/served.ts';
 
 describe('a worker with some stages', () => {
   let system: TestSystem;

@@ -10,12 +10,16 @@ import { partnerClient } from '../../src/cli/choose-client.ts';
 import { statusCommand } from '../../src/cli/status.ts';
 import { verifyCommand } from '../../src/cli/verify.ts';
 import { isAlive } from '../../src/stack/process-table.ts';
-import { runCommand } from '../support/commands.ts';
-import { openTestStore } from '../support/database.ts';
-import { ADMIN_TOKEN } from '../support/rooftally.ts';
-import { spawnRooftally } from '../support/served.ts';
-import { START_DEADLINE_MS, type StartedRooftally, startAsCompany } from '../support/started-rooftally.ts';
-import { PASSWORD, sendFirstAccountForm } from '../support/users.ts';
+import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
+import { openTestStore } from '../support/database/database.ts';
+import { runCommand } from '../support/system/commands.ts';
+import { ADMIN_TOKEN } from '../support/system/rooftally.ts';
+import { spawnRooftally } from '../support/system/served.ts';
+import {
+  START_DEADLINE_MS,
+  type StartedRooftally,
+  startAsCompany,
+} from '../support/system/started-rooftally.ts';
 
 describe('rooftally start', function () {
   this.timeout(START_DEADLINE_MS);

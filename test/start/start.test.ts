@@ -18,15 +18,21 @@ import { Failure } from '../../src/errors/errors.ts';
 import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually } from '../support/engine.ts';
-import { insertRow, makePartner } from '../support/factory.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { askControl, askControlOrThrow, push, startTestSystem, untilDone } from '../support/rooftally.ts';
-import { BARE_ENVIRONMENT } from '../support/served.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { Audits, Leaders, PartnerBills, Slots } from '../support/tables.ts';
-import { listTasks } from '../support/tasks.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Audits, Leaders, PartnerBills, Slots } from '../support/database/tables.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { insertRow, makePartner } from '../support/rows/factory.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
+import {
+  askControl,
+  askControlOrThrow,
+  push,
+  startTestSystem,
+  untilDone,
+} from '../support/system/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 

@@ -9,11 +9,11 @@ import { readConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { sql } from '../../src/store/statement.ts';
-import { eventually } from '../support/engine.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { push, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { Pushes } from '../support/tables.ts';
-import { spawnServe } from '../support/worker-process.ts';
+import { Pushes } from '../support/database/tables.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { push, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+import { spawnServe } from '../support/system/worker-process.ts';
 
 const MONTH = '2026-01';
 /** Longer than the time limit of a test, so a test that waits for its end fails. */

@@ -10,11 +10,11 @@ import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { row, sql } from '../../src/store/statement.ts';
-import { type Authority, makeAuthority } from '../support/certificates.ts';
-import { eventually } from '../support/engine.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, untilDone } from '../support/rooftally.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { type Authority, makeAuthority } from '../support/servers/certificates.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
+import { push, untilDone } from '../support/system/rooftally.ts';
 
 const INSTANCE = 'tls';
 

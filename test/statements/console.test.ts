@@ -1,9 +1,9 @@
 /** The monthly statement in the browser. Each bill has a rent of 120.00 and a deduction of 10.00. */
 import { expect } from 'chai';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { askControlOrThrow, push, until, untilDone } from '../support/rooftally.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { askControlOrThrow, push, until, untilDone } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -13,14 +13,14 @@ import { Migration20261228Statements } from '../../src/store/migrations/20261228
 import { alias, sql } from '../../src/store/statement.ts';
 import { advancePeriod } from '../../src/store/statements/period.ts';
 import { yuanOf } from '../payments/results/bank-model.ts';
-import { ADMIN_TOKEN } from '../support/control-plane.ts';
-import { type MadePartner, makeMapping } from '../support/factory.ts';
-import { sizeOf } from '../support/full-run.ts';
-import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
-import { ask, listPushedBills, openPayments, type Payments, submitAll } from '../support/payments.ts';
-import { acceptPush, makeStagedPartner, bill as pushedBill } from '../support/stages.ts';
-import { addUser, signedInAs } from '../support/users.ts';
-import { assertNoFindings } from '../support/verify.ts';
+import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { type MadePartner, makeMapping } from '../support/rows/factory.ts';
+import { sizeOf } from '../support/run/full-run.ts';
+import { ask, listPushedBills, openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
+import { acceptPush, makeStagedPartner, bill as pushedBill } from '../support/worlds/stages.ts';
 import {
   type Bill,
   Books,

@@ -4,7 +4,7 @@
  */
 import { FIGURES, type Figure, figuresFrom } from '../../src/domain/statements/figures.ts';
 import { yuanOf } from '../payments/results/bank-model.ts';
-import type { MadeMapping } from '../support/factory.ts';
+import type { MadeMapping } from '../support/rows/factory.ts';
 
 export interface Station {
   readonly partnerOrgId: string;

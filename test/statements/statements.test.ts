@@ -10,11 +10,12 @@ import { statementBillsSchema, statementSchema } from '../../src/partner-api/get
 import { StatementEntry, StatementPeriod } from '../../src/store/entities/monthly-statement.ts';
 import { ProjectCompanyTable } from '../../src/store/entities/partner.ts';
 import { alias, pick, type Statement, sql } from '../../src/store/statement.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { payEarlier, reverseEarlier } from '../support/earlier-payments.ts';
-import { signal, untilWaiting } from '../support/engine.ts';
-import { changeRow, insertRows, makeCredential } from '../support/factory.ts';
-import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { Differences, PartnerBills } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { signal, untilWaiting } from '../support/engine/engine.ts';
+import { changeRow, insertRows, makeCredential } from '../support/rows/factory.ts';
+import { payEarlier, reverseEarlier } from '../support/worlds/earlier-payments.ts';
 import {
   ask,
   FEBRUARY,
@@ -25,9 +26,8 @@ import {
   type Payments,
   payAll,
   verify,
-} from '../support/payments.ts';
-import { acceptPush, bill } from '../support/stages.ts';
-import { Differences, PartnerBills } from '../support/tables.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill } from '../support/worlds/stages.ts';
 
 const entries = alias(StatementEntry);
 

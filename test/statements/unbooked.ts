@@ -3,7 +3,7 @@ import { bookBill } from '../../src/domain/statements/booking.ts';
 import type { Db } from '../../src/store/db.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import { listBillFacts, listEntriesOfBills } from '../../src/store/statements/entries.ts';
-import { Differences } from '../support/tables.ts';
+import { Differences } from '../support/database/tables.ts';
 
 /** @returns the stored entries, and those that a booking would add */
 export async function compareWithBooking(db: Db) {

@@ -1,8 +1,8 @@
 /** An operator creates a partner, a station and its mapping in a real browser, and types no id. */
 import { expect } from 'chai';
 import type { Locator } from 'playwright-core';
-import { findAccessibilityProblems } from '../support/accessibility.ts';
-import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

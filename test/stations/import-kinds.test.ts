@@ -8,11 +8,11 @@ import { mappingsKind } from '../../src/actions/stations/import-mappings.ts';
 import { ownBillsKind } from '../../src/actions/stations/import-own-bills.ts';
 import { stationsKind } from '../../src/actions/stations/import-stations.ts';
 import { readTable } from '../../src/files/read-table.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { makeBillLock, makePropStation } from '../support/factory.ts';
-import { importsOn } from '../support/imports.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { importsOn } from '../support/api/imports.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { makeBillLock, makePropStation } from '../support/rows/factory.ts';
 
 describe('stations: kinds of import', () => {
   let testStore: TestStore;

@@ -9,11 +9,15 @@ import { expect } from 'chai';
 import { writeXlsx } from '../../src/files/write/xlsx.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { AskOrThrow, BodyOf } from '../support/answer-types.ts';
-import { makePartner, makePropStations } from '../support/factory.ts';
-import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../support/full-run.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
+import type { AskOrThrow, BodyOf } from '../support/api/answer-types.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Audits, ImportRows, Mappings } from '../support/database/tables.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/engine/waits.ts';
+import { stopWrites } from '../support/faults/standstill.ts';
+import { makePartner, makePropStations } from '../support/rows/factory.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { noteFigure } from '../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 import {
   ADMIN_TOKEN,
   askControlOrThrow,
@@ -22,12 +26,8 @@ import {
   type TestSystem,
   until,
   untilDone,
-} from '../support/rooftally.ts';
-import { stopWrites } from '../support/standstill.ts';
-import { Audits, ImportRows, Mappings } from '../support/tables.ts';
-import { assertNoFindings } from '../support/verify.ts';
-import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
-import { spawnServe, untilStarted } from '../support/worker-process.ts';
+} from '../support/system/rooftally.ts';
+import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const ROWS = sizeOf({ short: 600, full: 20_000 });
 const PUSHES = sizeOf({ short: 1, full: 10 });

@@ -6,8 +6,10 @@
 
 import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Credentials, Differences, Mappings, PartnerBills } from '../support/database/tables.ts';
 import {
   FEBRUARY,
   JANUARY,
@@ -17,10 +19,8 @@ import {
   type Payments,
   payAll,
   verify,
-} from '../support/payments.ts';
-import { acceptPush, bill, placesByRow } from '../support/stages.ts';
-import { Credentials, Differences, Mappings, PartnerBills } from '../support/tables.ts';
-import { assertNoFindings } from '../support/verify.ts';
+} from '../support/worlds/payments.ts';
+import { acceptPush, bill, placesByRow } from '../support/worlds/stages.ts';
 
 describe('control: corrections of station mappings', () => {
   let world: Payments;

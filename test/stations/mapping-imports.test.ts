@@ -22,10 +22,13 @@ import type { Db } from '../../src/store/db.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { exportedRoutes } from '../support/declared-routes.ts';
-import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import { exportedRoutes } from '../support/api/declared-routes.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { expectCases, type Row, type Variant } from '../support/database/row-cases.ts';
+import { Audits, Imports, Mappings, PropStations } from '../support/database/tables.ts';
+import { makeEngine, openToyStore, type TestEngine } from '../support/engine/engine.ts';
+import { getTask, removeTasks } from '../support/engine/tasks.ts';
 import {
   changeRow,
   insertNumberedRow,
@@ -33,11 +36,8 @@ import {
   makeMapping,
   makePartner,
   makePropStation,
-} from '../support/factory.ts';
-import { sizeOf } from '../support/full-run.ts';
-import { expectCases, type Row, type Variant } from '../support/row-cases.ts';
-import { Audits, Imports, Mappings, PropStations } from '../support/tables.ts';
-import { getTask, removeTasks } from '../support/tasks.ts';
+} from '../support/rows/factory.ts';
+import { sizeOf } from '../support/run/full-run.ts';
 
 /**
  * The columns of the lines below: the partner's station number, the partner's station id, our station number, the

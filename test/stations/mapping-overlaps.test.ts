@@ -1,10 +1,10 @@
 /** Two partners' mappings of one platform station must not share a month, unless a user gives a reason (DEC-28). */
 import { expect } from 'chai';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { type Columns, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
-import type { Mappings } from '../support/tables.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import type { Mappings } from '../support/database/tables.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { type Columns, makeMapping, makePartner, makePropStation } from '../support/rows/factory.ts';
 
 describe('control: overlapping station mappings', () => {
   let testStore: TestStore;

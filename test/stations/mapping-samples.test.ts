@@ -1,10 +1,10 @@
 /** Files of mappings as people save them, through the route that answers at once. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { makePartner } from '../support/rows/factory.ts';
 
 const SAMPLES = new URL('../files/samples/', import.meta.url);
 const expected = JSON.parse(readFileSync(new URL('expected.json', SAMPLES), 'utf8'));

@@ -19,12 +19,12 @@ import {
   findStationsByNumber,
   insertStationList,
 } from '../../src/store/stations/station-selections.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
-import { makeEngine } from '../support/engine.ts';
-import { insertRow, makeMapping, makeMappings } from '../support/factory.ts';
-import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
-import { Audits, InspectionFindings } from '../support/tables.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database/database.ts';
+import { Audits, InspectionFindings } from '../support/database/tables.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import { insertRow, makeMapping, makeMappings } from '../support/rows/factory.ts';
+import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/rows/related-rows.ts';
 
 /**
  * These lists cannot be filtered by station. They show users, processes, whole partners or companies; or bulk actions and

@@ -14,9 +14,11 @@ import {
   partnerStationGuard,
   platformStationGuard,
 } from '../../src/store/tasks/guards.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Audits, Guards, PartnerAccounts, PartnerBills } from '../support/database/tables.ts';
+import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine/engine.ts';
 import {
   insertNumberedRow,
   insertRow,
@@ -25,9 +27,7 @@ import {
   makePlatformAccount,
   makePlatformBill,
   makePropStation,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { Audits, Guards, PartnerAccounts, PartnerBills } from '../support/tables.ts';
+} from '../support/rows/factory.ts';
 
 describe('control: station mappings', () => {
   let testStore: TestStore;

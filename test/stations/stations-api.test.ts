@@ -2,12 +2,12 @@
 import { expect } from 'chai';
 import { Migration20261226Stations } from '../../src/store/migrations/20261226-stations.ts';
 import { sql } from '../../src/store/statement.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { insertRow, makeMapping, makePropStation } from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { PartnerAccounts, PlatformAccounts } from '../support/tables.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { PartnerAccounts, PlatformAccounts } from '../support/database/tables.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { insertRow, makeMapping, makePropStation } from '../support/rows/factory.ts';
 
 describe('stations: API', () => {
   let testStore: TestStore;

@@ -8,17 +8,17 @@ import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { isDatabaseUnavailable } from '../../src/store/database-unavailable.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually } from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
-import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { acceptWrites, refuseWrites } from '../support/faults/refused-writes.ts';
 import {
   fillTableSpace,
   SMALL_TABLE_SPACE,
   whileFullOfConnections,
   whileSet,
-} from '../support/server-faults.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+} from '../support/faults/server-faults.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 
 const INSTANCE = 'away';
 

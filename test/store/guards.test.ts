@@ -18,9 +18,9 @@ import {
   readFences,
 } from '../../src/store/tasks/guards.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
-import { openToyStore, signal, untilWaiting } from '../support/engine.ts';
-import { Guards } from '../support/tables.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Guards } from '../support/database/tables.ts';
+import { openToyStore, signal, untilWaiting } from '../support/engine/engine.ts';
 
 const withoutFences = (...keys: GuardKey[]): GuardWithFence[] => keys.map((key) => ({ key }));
 

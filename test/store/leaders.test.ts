@@ -3,9 +3,9 @@ import { expect } from 'chai';
 import { pick, sql } from '../../src/store/statement.ts';
 import { findLeader, renewLeadership, stepDown, tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
-import { openToyStore } from '../support/engine.ts';
-import { Leaders } from '../support/tables.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Leaders } from '../support/database/tables.ts';
+import { openToyStore } from '../support/engine/engine.ts';
 
 const LEASE_MS = 30_000;
 

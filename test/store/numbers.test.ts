@@ -3,16 +3,16 @@ import { expect } from 'chai';
 import { receiptText } from '../../src/cli/receipt-text.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { Installations } from '../support/database/tables.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { askControlOrThrow, push, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
 import {
   makePayableRoofs,
   openPayments,
   openSession,
   type Payments,
   submitAll,
-} from '../support/payments.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { askControlOrThrow, push, startTestSystem, type TestSystem } from '../support/rooftally.ts';
-import { Installations } from '../support/tables.ts';
+} from '../support/worlds/payments.ts';
 
 /** Has the effect of a restart of MySQL: the server is the same, but its start is not the recorded one. */
 const restart = (store: Store) =>

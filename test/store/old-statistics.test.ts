@@ -6,10 +6,10 @@
 import { expect } from 'chai';
 import type { Db } from '../../src/store/db.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { plain } from '../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { acceptPush, bill, openStages, placesByRow, type Stages } from '../support/stages.ts';
-import { assertNoFindings } from '../support/verify.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { acceptPush, bill, openStages, placesByRow, type Stages } from '../support/worlds/stages.ts';
 
 const STATIONS_BEFORE = 600;
 const STATIONS = 20;

@@ -8,8 +8,8 @@ import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { eventually } from '../support/engine.ts';
-import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
 
 const given = () => new URL(process.env.DATABASE_URL!);
 const open = (url: URL, retryForMs = 0) =>

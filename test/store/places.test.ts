@@ -26,18 +26,9 @@ import {
 import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
 import { readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { pick, row, sql } from '../../src/store/statement.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import {
-  type Columns,
-  changeRow,
-  insertNumberedRow,
-  insertRow,
-  insertRows,
-  makePartner,
-} from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { type Row as CaseRow, expectCases, OTHER } from '../support/row-cases.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { type Row as CaseRow, expectCases, OTHER } from '../support/database/row-cases.ts';
 import {
   Differences,
   OpenPushes,
@@ -48,7 +39,16 @@ import {
   Pushes,
   PushMonths,
   Snapshots,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import {
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  insertRows,
+  makePartner,
+} from '../support/rows/factory.ts';
 
 const PLACES = Object.keys(Place) as PlaceName[];
 /** The snapshot tasks of the first and of the second push. */

@@ -6,8 +6,8 @@ import { expect } from 'chai';
 import { isDatabaseUnavailable } from '../../src/store/database-unavailable.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { plain } from '../support/plain-sql.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
 
 /** More than a test's pool has connections. If each attempt lost a connection, the later ones would get none. */
 const ATTEMPTS = 15;

@@ -13,8 +13,8 @@ import type { Statement } from '../../src/store/statement.ts';
 import { sql } from '../../src/store/statement.ts';
 import { Store, type Transaction } from '../../src/store/transaction.ts';
 import { isWritable } from '../../src/store/writable.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { expectCases } from '../support/row-cases.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { expectCases } from '../support/database/row-cases.ts';
 
 class RewritingStore extends Store {
   rewrite: (statement: string) => string = (statement) => statement;

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { chunkRanges, inRanges, mergeAdjacent } from '../../src/store/row-ranges.ts';
-import { Places } from '../support/tables.ts';
+import { Places } from '../support/database/tables.ts';
 
 const range = (firstRowNo: number, lastRowNo: number, pushId = '9') => ({ pushId, firstRowNo, lastRowNo });
 

@@ -17,11 +17,9 @@ import { closeStore, listPendingMigrations, migrate, openStore } from '../../src
 import { checkDatabase } from '../../src/store/schema-check.ts';
 import { AS, pick, type Statement, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually, holdRows } from '../support/engine.ts';
-import { type Columns, insertRow } from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { EARLIER, expectCases, LATER, type RowCase, type Variant } from '../support/row-cases.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { EARLIER, expectCases, LATER, type RowCase, type Variant } from '../support/database/row-cases.ts';
 import {
   type Audits,
   OpenPushes,
@@ -29,7 +27,9 @@ import {
   PaymentFailures,
   PushedRows,
   PushMonths,
-} from '../support/tables.ts';
+} from '../support/database/tables.ts';
+import { eventually, holdRows } from '../support/engine/engine.ts';
+import { type Columns, insertRow } from '../support/rows/factory.ts';
 
 describe('store: schema', () => {
   let testStore: TestStore;

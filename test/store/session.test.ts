@@ -11,7 +11,8 @@ import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { AS, row, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Tasks } from '../support/database/tables.ts';
 import {
   eventually,
   makeTask,
@@ -20,8 +21,7 @@ import {
   readSlot,
   readTask,
   slotOf,
-} from '../support/engine.ts';
-import { Tasks } from '../support/tables.ts';
+} from '../support/engine/engine.ts';
 
 describe('store: properties of the database that the engine needs', () => {
   let testStore: TestStore;

@@ -10,10 +10,10 @@ import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { closeStore, migrate, openStore } from '../../src/store/open-store.ts';
 import { checkDatabase } from '../../src/store/schema-check.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
-import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { PushedRows } from '../support/tables.ts';
+import { PushedRows } from '../support/database/tables.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
+import { push, startTestSystem, type TestSystem, untilDone } from '../support/system/rooftally.ts';
 
 const INSTANCE = 'sql-mode';
 /** Server-wide settings that some administrators use. */

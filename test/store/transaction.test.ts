@@ -9,7 +9,9 @@ import { BusyError } from '../../src/errors/errors.ts';
 import type { DeferredKind } from '../../src/store/db.ts';
 import { AS, integers, sql, valueById } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Tasks } from '../support/database/tables.ts';
 import {
   holdRows,
   makeEngine,
@@ -18,10 +20,8 @@ import {
   readTask,
   signal,
   untilWaiting,
-} from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
-import { Tasks } from '../support/tables.ts';
-import { changeTasks, listTasks, lockStatement, removeTasks } from '../support/tasks.ts';
+} from '../support/engine/engine.ts';
+import { changeTasks, listTasks, lockStatement, removeTasks } from '../support/engine/tasks.ts';
 
 const increment = (tx: Transaction, taskCode: string) =>
   changeTasks(tx, { taskCode }, { requestGeneration: sql`${Tasks.requestGeneration} + 1` });

@@ -14,12 +14,12 @@ import { claimInstallation, renumberInstallation } from '../../src/store/install
 import { listIdTables } from '../../src/store/installation/id-tables.ts';
 import { AS, pick, type Statement, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withProcessClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { eventually } from '../support/engine.ts';
-import { changeRow, insertNumberedRow } from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { Audits, Credentials, Installations } from '../support/tables.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Audits, Credentials, Installations } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { eventually } from '../support/engine/engine.ts';
+import { changeRow, insertNumberedRow } from '../support/rows/factory.ts';
 
 const TABLE = Credentials;
 /** A higher id shows that the counters were raised: raised counters follow the clock, and tests insert few rows. */

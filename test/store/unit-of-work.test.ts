@@ -11,10 +11,10 @@ import { SelectionSession } from '../../src/store/entities/selection.ts';
 import { lockOrder } from '../../src/store/payments/orders/payment-orders.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { signal, untilWaiting } from '../support/engine.ts';
-import { CREATOR, makeOrder } from '../support/payment-factory.ts';
-import { Orders, Sessions } from '../support/tables.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Orders, Sessions } from '../support/database/tables.ts';
+import { signal, untilWaiting } from '../support/engine/engine.ts';
+import { CREATOR, makeOrder } from '../support/rows/payment-factory.ts';
 
 describe('store: unit of work', () => {
   let testStore: TestStore;

@@ -11,8 +11,8 @@ import {
   newTaskMainId,
 } from '../../src/domain/ledger/difference-request.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { listTasks } from '../support/tasks.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { listTasks } from '../support/engine/tasks.ts';
 
 describe('actors: a new difference request', () => {
   let testStore: TestStore;

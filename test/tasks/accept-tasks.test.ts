@@ -12,7 +12,7 @@ import type { TaskSeed } from '../../src/store/tasks/tasks.ts';
 import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { setTracer } from '../../src/telemetry/tracing/spans.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
 import {
   dueInMs,
   makeTask,
@@ -21,8 +21,8 @@ import {
   seedOf,
   signal,
   untilWaiting,
-} from '../support/engine.ts';
-import { countTasks, getTask, listTasks, removeTasks } from '../support/tasks.ts';
+} from '../support/engine/engine.ts';
+import { countTasks, getTask, listTasks, removeTasks } from '../support/engine/tasks.ts';
 
 describe('tasks: accepting', () => {
   let testStore: TestStore;

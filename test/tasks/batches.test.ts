@@ -25,7 +25,8 @@ import { BusyError, Failure } from '../../src/errors/errors.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { StopRequests } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -42,10 +43,9 @@ import {
   seedOf,
   slotOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { StopRequests } from '../support/tables.ts';
-import { countTasks } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
 
 const fifty = Array.from({ length: 50 }, (_, index) => `t${String(index).padStart(2, '0')}`);
 

@@ -1,12 +1,12 @@
 /** Bull Board and BullMQ: its own queues beside the tasks, and the routes that Bull Board only has for them. */
 import { expect } from 'chai';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
-import { type Bull, openBull, requireRedisUrl } from '../support/bull.ts';
-import { ADMIN_TOKEN, type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, makeTask, openToyStore } from '../support/engine.ts';
-import { until } from '../support/rooftally.ts';
-import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
+import { ADMIN_TOKEN, type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { type Bull, openBull, requireRedisUrl } from '../support/engine/bull.ts';
+import { makeEngine, makeTask, openToyStore } from '../support/engine/engine.ts';
+import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
+import { until } from '../support/system/rooftally.ts';
 
 interface ShownQueue {
   readonly name: string;

@@ -13,8 +13,14 @@ import { AdminToken } from '../../src/api/access/admin-token.ts';
 import { sealSession } from '../../src/api/access/session.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Slots, type Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   makeEngine,
@@ -23,9 +29,8 @@ import {
   makeTasks,
   openToyStore,
   readTask,
-} from '../support/engine.ts';
-import { type Columns, makePartner } from '../support/factory.ts';
-import { Slots, type Tasks } from '../support/tables.ts';
+} from '../support/engine/engine.ts';
+import { type Columns, makePartner } from '../support/rows/factory.ts';
 
 describe('control: Bull Board', () => {
   let testStore: TestStore;

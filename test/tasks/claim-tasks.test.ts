@@ -22,7 +22,8 @@ import { AS, type Statement, sql } from '../../src/store/statement.ts';
 import { lockDueTasks, markRunning, postponeUnclaimed } from '../../src/store/tasks/running-tasks.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Partners, Slots, Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -39,14 +40,19 @@ import {
   slotOf,
   type TaskColumns,
   type TestEngine,
-} from '../support/engine.ts';
-import { type Columns, makePartner } from '../support/factory.ts';
-import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { ScriptedStore } from '../support/scripted-store.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Partners, Slots, Tasks } from '../support/tables.ts';
-import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
-import { changeTasks, countTasks, lockStatement } from '../support/tasks.ts';
+} from '../support/engine/engine.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import {
+  codesOf,
+  columnsWrittenBy,
+  EACH_STATUS,
+  makeTaskVariants,
+  NOW,
+} from '../support/engine/task-writes.ts';
+import { changeTasks, countTasks, lockStatement } from '../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/faults/refused-writes.ts';
+import { ScriptedStore } from '../support/faults/scripted-store.ts';
+import { type Columns, makePartner } from '../support/rows/factory.ts';
 
 describe('tasks: claiming', () => {
   let testStore: TestStore;

@@ -20,7 +20,8 @@ import { bringForward, listLanesWithFutureTasks } from '../../src/store/tasks/du
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Leaders, Slots, type Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -34,12 +35,11 @@ import {
   slotOf,
   type TaskColumns,
   type TestEngine,
-} from '../support/engine.ts';
-import type { Columns } from '../support/factory.ts';
-import { Leaders, Slots, type Tasks } from '../support/tables.ts';
-import { makeTaskVariants } from '../support/task-writes.ts';
-import { countTasks } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { makeTaskVariants } from '../support/engine/task-writes.ts';
+import { countTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import type { Columns } from '../support/rows/factory.ts';
 
 const JUMP_S = 3_600;
 

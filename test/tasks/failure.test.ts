@@ -31,7 +31,9 @@ import {
   stopIfRunning,
 } from '../../src/store/tasks/running-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Guards } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -51,13 +53,11 @@ import {
   type TaskColumns,
   type TestEngine,
   untilWaiting,
-} from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
-import { ScriptedStore } from '../support/scripted-store.ts';
-import { Guards } from '../support/tables.ts';
-import { columnsWrittenBy, NOW } from '../support/task-writes.ts';
-import { changeTasks, listTasks, makeTasksDue } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { columnsWrittenBy, NOW } from '../support/engine/task-writes.ts';
+import { changeTasks, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import { ScriptedStore } from '../support/faults/scripted-store.ts';
 
 describe('tasks: failures', () => {
   let testStore: TestStore;

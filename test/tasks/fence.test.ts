@@ -41,7 +41,8 @@ import {
   useLockedSlot,
 } from '../../src/store/tasks/slots.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Slots } from '../support/database/tables.ts';
 import {
   clearTasks,
   endLease,
@@ -57,10 +58,9 @@ import {
   slotOf,
   type TestEngine,
   untilWaiting,
-} from '../support/engine.ts';
-import { Slots } from '../support/tables.ts';
-import { changeTasks, countTasks } from '../support/tasks.ts';
-import { effectKeys, listEffects } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { changeTasks, countTasks } from '../support/engine/tasks.ts';
+import { effectKeys, listEffects } from '../support/engine/toy-handler.ts';
 
 describe('tasks: the fence', () => {
   let testStore: TestStore;

@@ -23,7 +23,8 @@ import { sql } from '../../src/store/statement.ts';
 import { lockAnyFreeSlot } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Slots } from '../support/database/tables.ts';
 import {
   clearTasks,
   endLease,
@@ -40,12 +41,11 @@ import {
   slotOf,
   statusOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Slots } from '../support/tables.ts';
-import { makeTaskVariants } from '../support/task-writes.ts';
-import { changeTasks, listTaskIds, listTasks, lockStatement } from '../support/tasks.ts';
-import { effectKeys, type Script, ToyHandler } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { makeTaskVariants } from '../support/engine/task-writes.ts';
+import { changeTasks, listTaskIds, listTasks, lockStatement } from '../support/engine/tasks.ts';
+import { effectKeys, type Script, ToyHandler } from '../support/engine/toy-handler.ts';
 
 const [FIRST, SECOND, THIRD]: readonly [StageName, StageName, StageName] = [
   'income-diff',

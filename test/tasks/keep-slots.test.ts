@@ -9,11 +9,11 @@ import { route } from '../../queues/route.ts';
 import { keepSlots } from '../../src/engine/scheduler/keep-slots.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, makeSlots, makeTask, openToyStore, STAGE } from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
-import { Partners, Slots, Tasks } from '../support/tables.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Partners, Slots, Tasks } from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
+import { makeEngine, makeSlots, makeTask, openToyStore, STAGE } from '../support/engine/engine.ts';
+import { makePartner } from '../support/rows/factory.ts';
 
 describe('scheduler: slots for all partners', () => {
   let testStore: TestStore;

@@ -13,8 +13,10 @@ import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { row, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type Child, type ChildOptions, startChild } from '../support/child.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { Slots } from '../support/database/tables.ts';
+import { type Child, type ChildOptions, startChild } from '../support/engine/child.ts';
 import {
   clearTasks,
   endLease,
@@ -27,11 +29,9 @@ import {
   readSlot,
   readTask,
   slotOf,
-} from '../support/engine.ts';
-import { plain } from '../support/plain-sql.ts';
-import { Slots } from '../support/tables.ts';
-import { lockStatement } from '../support/tasks.ts';
-import { effectKeys, listEffects } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { lockStatement } from '../support/engine/tasks.ts';
+import { effectKeys, listEffects } from '../support/engine/toy-handler.ts';
 
 describe('tasks: killed and frozen processes', () => {
   let testStore: TestStore;

@@ -9,7 +9,7 @@ import {
   type RedisAddress,
   readRedisMemory,
 } from '../../src/engine/leases/redis.ts';
-import { withStoppedClock } from '../support/clock.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 describe('connections to Redis', () => {
   const withInfo = (...lines: string[]) =>

@@ -11,8 +11,8 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { acquireLeases, type HeldLeases, type LeaseOptions } from '../../src/engine/leases/lease.ts';
 import { openRedis } from '../../src/engine/leases/redis.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { eventually } from '../support/engine.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
+import { eventually } from '../support/engine/engine.ts';
 
 /** A separate Redis database, so that emptying it does not affect other tests. */
 const OWN_DATABASE = 9;

@@ -13,7 +13,7 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
 import {
   clearTasks,
   makeEngine,
@@ -25,10 +25,10 @@ import {
   readTask,
   slotOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { ScriptedStore } from '../support/scripted-store.ts';
-import { changeTasks } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import { ScriptedStore } from '../support/faults/scripted-store.ts';
 
 const codesUpTo = (count: number) => Array.from({ length: count }, (_, index) => `t${index}`);
 

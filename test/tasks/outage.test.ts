@@ -20,7 +20,8 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
 import { listOutageFigures } from '../../src/store/tasks/task-figures.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { StageControls, Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -34,11 +35,15 @@ import {
   STAGE,
   slotOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { StageControls, Tasks } from '../support/tables.ts';
-import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import { changeTasks, getTask, makeTasksDue } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import {
+  acceptWrites,
+  type Refusal,
+  refuseWrites,
+  UNKNOWN_REFUSAL,
+} from '../support/faults/refused-writes.ts';
 
 describe('tasks: outages', () => {
   let testStore: TestStore;

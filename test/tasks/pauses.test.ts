@@ -6,8 +6,9 @@ import { expect } from 'chai';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
 import { changePause, listPauses } from '../../src/store/tasks/pauses.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Partners } from '../support/database/tables.ts';
 import {
   clearTasks,
   makeEngine,
@@ -17,9 +18,8 @@ import {
   slotOf,
   statusOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
-import { Partners } from '../support/tables.ts';
+} from '../support/engine/engine.ts';
+import { makePartner } from '../support/rows/factory.ts';
 
 describe('control: pauses', () => {
   let testStore: TestStore;

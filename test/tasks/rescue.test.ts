@@ -22,7 +22,8 @@ import { sql } from '../../src/store/statement.ts';
 import { handBackHeld, listHeldTasks, rescueTasks, reviveCrashed } from '../../src/store/tasks/held-tasks.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Slots, Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -37,11 +38,16 @@ import {
   STAGE,
   slotOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { Slots, Tasks } from '../support/tables.ts';
-import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
-import { changeTasks, removeTasks } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import {
+  codesOf,
+  columnsWrittenBy,
+  EACH_STATUS,
+  makeTaskVariants,
+  NOW,
+} from '../support/engine/task-writes.ts';
+import { changeTasks, removeTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
 
 describe('tasks: recovery after a crash', () => {
   let testStore: TestStore;

@@ -23,7 +23,13 @@ import { pick, sql } from '../../src/store/statement.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { endLease, readTask } from '../support/engine.ts';
+import { startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import { checkPlaces } from '../support/checks/recompute-places.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { Mappings, Partners, Places, PlatformAccounts } from '../support/database/tables.ts';
+import { endLease, readTask } from '../support/engine/engine.ts';
+import { getTask, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import { killWaiting, whileTurnWaits } from '../support/faults/while-waiting.ts';
 import {
   type MadePartner,
   makeBillLock,
@@ -31,9 +37,7 @@ import {
   makePlatformAccount,
   makePropStation,
   releaseBillLock,
-} from '../support/factory.ts';
-import { startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { checkPlaces } from '../support/recompute-places.ts';
+} from '../support/rows/factory.ts';
 import {
   ALL_ROWS,
   bill,
@@ -46,11 +50,7 @@ import {
   type Stages,
   unclaim,
   type World,
-} from '../support/stages.ts';
-import { Mappings, Partners, Places, PlatformAccounts } from '../support/tables.ts';
-import { getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
-import { assertNoFindings } from '../support/verify.ts';
-import { killWaiting, whileTurnWaits } from '../support/while-waiting.ts';
+} from '../support/worlds/stages.ts';
 
 /** Each stage, and the place at which a bill waits for it. */
 const CHAIN: readonly [stage: StageName, before: PlaceName][] = [

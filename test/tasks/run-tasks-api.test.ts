@@ -13,12 +13,19 @@ import {
   listAudit,
   startControlPlane,
   WorkingWake,
-} from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, makeSlots, makeTask, openToyStore, readTask, statusOf } from '../support/engine.ts';
-import { Audits, Tasks } from '../support/tables.ts';
-import { codesOf, makeTaskVariants } from '../support/task-writes.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, Tasks } from '../support/database/tables.ts';
+import {
+  makeEngine,
+  makeSlots,
+  makeTask,
+  openToyStore,
+  readTask,
+  statusOf,
+} from '../support/engine/engine.ts';
+import { codesOf, makeTaskVariants } from '../support/engine/task-writes.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
 
 describe('control: running tasks manually', () => {
   let testStore: TestStore;

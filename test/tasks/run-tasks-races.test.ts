@@ -9,7 +9,8 @@ import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { runTasks } from '../../src/engine/run-tasks.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Slots, Tasks } from '../support/database/tables.ts';
 import {
   makeEngine,
   makeSlots,
@@ -19,9 +20,8 @@ import {
   STAGE,
   type TestEngine,
   untilWaiting,
-} from '../support/engine.ts';
-import { Slots, Tasks } from '../support/tables.ts';
-import { changeTasks, lockStatement, type TaskChanges } from '../support/tasks.ts';
+} from '../support/engine/engine.ts';
+import { changeTasks, lockStatement, type TaskChanges } from '../support/engine/tasks.ts';
 
 describe('tasks: a manual run while another person changes the task', () => {
   let testStore: TestStore;

@@ -23,8 +23,8 @@ import { Failure, RefusedError } from '../../src/errors/errors.ts';
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { lockTasksToRun, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 import {
   clearTasks,
   endLease,
@@ -39,10 +39,16 @@ import {
   slotOf,
   type TaskColumns,
   type TestEngine,
-} from '../support/engine.ts';
-import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
-import { changeTasks } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import {
+  codesOf,
+  columnsWrittenBy,
+  EACH_STATUS,
+  makeTaskVariants,
+  NOW,
+} from '../support/engine/task-writes.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
 
 describe('tasks: a manual run', () => {
   let testStore: TestStore;

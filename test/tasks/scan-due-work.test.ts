@@ -20,8 +20,16 @@ import type { WakeCandidate } from '../../src/store/tasks/slots.ts';
 import { listWakeCandidates, useLockedSlot } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import {
+  Handovers,
+  Partners,
+  Slots,
+  StageControls,
+  StopRequests,
+  Tasks,
+} from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 import {
   clearTasks,
   endLease,
@@ -34,12 +42,11 @@ import {
   STAGE,
   slotOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { insertRow, makePartner } from '../support/factory.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
-import { Handovers, Partners, Slots, StageControls, StopRequests, Tasks } from '../support/tables.ts';
-import { makeTaskVariants } from '../support/task-writes.ts';
-import { removeTasks } from '../support/tasks.ts';
+} from '../support/engine/engine.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { makeTaskVariants } from '../support/engine/task-writes.ts';
+import { removeTasks } from '../support/engine/tasks.ts';
+import { insertRow, makePartner } from '../support/rows/factory.ts';
 
 describe('scheduler: the scan for due work', () => {
   let testStore: TestStore;

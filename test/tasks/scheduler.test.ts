@@ -7,9 +7,9 @@ import {
 } from '../../src/engine/scheduler/scheduler.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
-import { eventually, makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
-import { Leaders } from '../support/tables.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Leaders } from '../support/database/tables.ts';
+import { eventually, makeEngine, openToyStore, type TestEngine } from '../support/engine/engine.ts';
 
 const LEASE_MS = 1_000;
 /** Longer than the time limit of a test, so a test that waits for it fails. */

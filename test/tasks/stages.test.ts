@@ -5,8 +5,9 @@
 import { expect } from 'chai';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, StageControls, Tasks } from '../support/database/tables.ts';
 import {
   makeEngine,
   makeSlots,
@@ -15,8 +16,7 @@ import {
   slotOf,
   statusOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { Audits, StageControls, Tasks } from '../support/tables.ts';
+} from '../support/engine/engine.ts';
 
 describe('control: pausing stages', () => {
   let testStore: TestStore;

@@ -6,11 +6,11 @@
  * `npm test`, and `full` that for the full run.
  */
 import fc from 'fast-check';
-import type { TestStore } from '../support/database.ts';
-import { clearTasks, makeEngine, makeSlots, openToyStore } from '../support/engine.ts';
-import { assertProperty } from '../support/properties.ts';
-import { TaskModel } from '../support/task-model.ts';
-import { taskSteps } from '../support/task-steps.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { clearTasks, makeEngine, makeSlots, openToyStore } from '../support/engine/engine.ts';
+import { TaskModel } from '../support/engine/task-model.ts';
+import { taskSteps } from '../support/engine/task-steps.ts';
+import { assertProperty } from '../support/run/properties.ts';
 
 /** Events in one sequence. Many are skipped, because they are not possible in the current state. */
 const STEPS_MAX = 120;

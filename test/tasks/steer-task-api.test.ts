@@ -6,8 +6,14 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, StopRequests, Tasks } from '../support/database/tables.ts';
 import {
   makeEngine,
   makeSlots,
@@ -17,9 +23,8 @@ import {
   slotOf,
   statusOf,
   type TestEngine,
-} from '../support/engine.ts';
-import { Audits, StopRequests, Tasks } from '../support/tables.ts';
-import { lockStatement } from '../support/tasks.ts';
+} from '../support/engine/engine.ts';
+import { lockStatement } from '../support/engine/tasks.ts';
 
 describe('control: stopping, resuming and cancelling tasks', () => {
   let testStore: TestStore;

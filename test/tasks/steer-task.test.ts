@@ -31,7 +31,8 @@ import {
   stopIfWaiting,
 } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits, StopRequests } from '../support/database/tables.ts';
 import {
   clearTasks,
   dueInMs,
@@ -49,13 +50,18 @@ import {
   slotText,
   type TaskColumns,
   type TestEngine,
-} from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
-import { ScriptedStore } from '../support/scripted-store.ts';
-import { Audits, StopRequests } from '../support/tables.ts';
-import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
-import { changeTasks, listTasks, lockStatement } from '../support/tasks.ts';
-import { effectKeys } from '../support/toy-handler.ts';
+} from '../support/engine/engine.ts';
+import {
+  codesOf,
+  columnsWrittenBy,
+  EACH_STATUS,
+  makeTaskVariants,
+  NOW,
+} from '../support/engine/task-writes.ts';
+import { changeTasks, listTasks, lockStatement } from '../support/engine/tasks.ts';
+import { effectKeys } from '../support/engine/toy-handler.ts';
+import { ScriptedStore } from '../support/faults/scripted-store.ts';
+import { makePartner } from '../support/rows/factory.ts';
 
 const actor = 'operator-1';
 

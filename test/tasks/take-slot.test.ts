@@ -15,7 +15,8 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
 import { lockSlotIfHeld, setSlotCount } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import type { TestStore } from '../support/database.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Slots } from '../support/database/tables.ts';
 import {
   clearTasks,
   endLease,
@@ -31,8 +32,7 @@ import {
   STAGE,
   signal,
   slotOf,
-} from '../support/engine.ts';
-import { Slots } from '../support/tables.ts';
+} from '../support/engine/engine.ts';
 
 describe('tasks: taking a slot', () => {
   let testStore: TestStore;

@@ -5,12 +5,12 @@
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, makeTask, makeTasks, openToyStore } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
-import { Outcomes, Slots, StopRequests, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Outcomes, Slots, StopRequests, Tasks } from '../support/database/tables.ts';
+import { makeEngine, makeTask, makeTasks, openToyStore } from '../support/engine/engine.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
+import { insertRow } from '../support/rows/factory.ts';
 
 describe('control: finding tasks', () => {
   let testStore: TestStore;

@@ -13,8 +13,10 @@ import { runTasks } from '../../src/engine/run-tasks.ts';
 import { cancelTask } from '../../src/engine/steer-task.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { makeTask, readTask } from '../support/engine.ts';
-import { type Columns, makeMapping } from '../support/factory.ts';
+import type { Tasks } from '../support/database/tables.ts';
+import { makeTask, readTask } from '../support/engine/engine.ts';
+import { changeTasks, getTask } from '../support/engine/tasks.ts';
+import { type Columns, makeMapping } from '../support/rows/factory.ts';
 import {
   acceptPush,
   bill,
@@ -24,9 +26,7 @@ import {
   placesByRow,
   type Stages,
   unclaim,
-} from '../support/stages.ts';
-import type { Tasks } from '../support/tables.ts';
-import { changeTasks, getTask } from '../support/tasks.ts';
+} from '../support/worlds/stages.ts';
 
 describe('actors: tasks with unreadable data', () => {
   let stages: Stages;

@@ -13,9 +13,11 @@ import { takeSlot } from '../../src/engine/take-slot.ts';
 import { sql } from '../../src/store/statement.ts';
 import { countTaskStates, listTaskIdsInState, listTasksInState } from '../../src/store/tasks/task-states.ts';
 import { countDueTasks, listLaneLoads } from '../../src/store/tasks/workload.ts';
-import { callRoute, routeOn } from '../support/call-route.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
+import { callRoute, routeOn } from '../support/api/call-route.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { expectCases, OTHER, type RowCase } from '../support/database/row-cases.ts';
+import { Slots, Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   makeEngine,
@@ -25,10 +27,8 @@ import {
   openToyStore,
   slotOf,
   type TaskColumns,
-} from '../support/engine.ts';
-import { type Columns, changeRow, insertRows, makePartner } from '../support/factory.ts';
-import { expectCases, OTHER, type RowCase } from '../support/row-cases.ts';
-import { Slots, Tasks } from '../support/tables.ts';
+} from '../support/engine/engine.ts';
+import { type Columns, changeRow, insertRows, makePartner } from '../support/rows/factory.ts';
 
 describe('control: current work', () => {
   let testStore: TestStore;

@@ -21,11 +21,7 @@ import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import { row, sql } from '../../src/store/statement.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
-import { makeEngine, makeSlots, makeTask, makeTasks } from '../support/engine.ts';
-import { type Columns, changeRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
-import { setStagePaused } from '../support/stage-pauses.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database/database.ts';
 import {
   Handovers,
   InspectionResults,
@@ -37,8 +33,12 @@ import {
   Slots,
   StageControls,
   Tasks,
-} from '../support/tables.ts';
-import { removeTasks } from '../support/tasks.ts';
+} from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
+import { makeEngine, makeSlots, makeTask, makeTasks } from '../support/engine/engine.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
+import { removeTasks } from '../support/engine/tasks.ts';
+import { type Columns, changeRow, insertRow, insertRows, makePartner } from '../support/rows/factory.ts';
 
 const HOUR_S = 3_600;
 

@@ -10,8 +10,8 @@ import { expect } from 'chai';
 import express from 'express';
 import { answerErrors } from '../../src/http/answer-errors.ts';
 import { createLog, type Log } from '../../src/telemetry/log/log.ts';
-import { withStoppedClock } from '../support/clock.ts';
-import { errorWithStatus } from '../support/error-with-status.ts';
+import { errorWithStatus } from '../support/api/error-with-status.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 interface Line {
   readonly level: number;

@@ -17,7 +17,7 @@ import { createRequestCounter } from '../../src/telemetry/metrics/http.ts';
 import { createMetrics, type Metrics } from '../../src/telemetry/metrics/metrics.ts';
 import { registerPlatform } from '../../src/telemetry/metrics/platform.ts';
 import { type CountedPush, countPushes } from '../../src/telemetry/metrics/pushes.ts';
-import { withStoppedClock } from '../support/clock.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 /** Scrapes, and returns the lines that begin with `rooftally_` and the regular expression `name`. */
 const linesOf = async (metrics: Metrics, name: string) =>

@@ -9,7 +9,7 @@ import { readRegularly } from '../../src/actions/monitoring/read-figures.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { ClusterFigures } from '../../src/telemetry/metrics/cluster-figures.ts';
 import type { FigureParts, StageFigures } from '../../src/telemetry/metrics/cluster-gauges.ts';
-import { withStoppedClock } from '../support/clock.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 
 describe('metrics: reading figures', () => {
   const warnings: string[] = [];

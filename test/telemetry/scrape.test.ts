@@ -8,10 +8,10 @@ import { LEADER_NAME } from '../../src/engine/scheduler/scheduler.ts';
 import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import { sql } from '../../src/store/statement.ts';
 import { stepDown } from '../../src/store/tasks/leaders.ts';
-import { makeRoofs } from '../support/roofs.ts';
-import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
-import { getStack } from '../support/stack.ts';
-import { Leaders } from '../support/tables.ts';
+import { Leaders } from '../support/database/tables.ts';
+import { makeRoofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/stack.ts';
+import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/system/rooftally.ts';
 
 const DEADLINE_MS = 30_000;
 

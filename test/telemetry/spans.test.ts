@@ -17,8 +17,8 @@ import {
   traceTasks,
   traceTransaction,
 } from '../../src/telemetry/tracing/spans.ts';
-import { type CollectedSpan, type Collector, startCollector } from '../support/collector.ts';
-import { PushedRows } from '../support/tables.ts';
+import { PushedRows } from '../support/database/tables.ts';
+import { type CollectedSpan, type Collector, startCollector } from '../support/servers/collector.ts';
 
 /** OTLP's status code of a failed span. */
 const STATUS_ERROR = 2;

@@ -7,17 +7,17 @@ import { expect } from 'chai';
 import { ConfigError, readConfig } from '../../config/config.ts';
 import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
 import { setTracer, type Tracer } from '../../src/telemetry/tracing/spans.ts';
-import { type CollectedSpan, type Collector, startCollector } from '../support/collector.ts';
-import { withRollback } from '../support/database.ts';
-import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
-import { listTasks } from '../support/tasks.ts';
-import { spawnServe, untilStarted } from '../support/worker-process.ts';
+import { withRollback } from '../support/database/database.ts';
+import { listTasks } from '../support/engine/tasks.ts';
+import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { type CollectedSpan, type Collector, startCollector } from '../support/servers/collector.ts';
+import { startTestSystem, type TestSystem, untilDone } from '../support/system/rooftally.ts';
+import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const STAGES = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const SENDER = { spanId: '1234567890abcdef' };
 /** Writes the URL of each OpenTelemetry module that a process loads to the file `TEST_MODULES_FILE`. */
-const PRELOAD = new URL('../support/loaded-modules.ts', import.meta.url).href;
+const PRELOAD = new URL('../support/system/loaded-modules.ts', import.meta.url).href;
 
 describe('traces for OpenTelemetry', function () {
   this.timeout(180_000);

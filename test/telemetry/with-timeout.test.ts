@@ -7,7 +7,7 @@ import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect } from 'chai';
 import { withTimeout } from '../../src/telemetry/metrics/with-timeout.ts';
-import { delaysOf, withStoppedClock } from '../support/clock.ts';
+import { delaysOf, withStoppedClock } from '../support/engine/clock.ts';
 
 describe('metrics: waiting for a server', () => {
   it('MON-2 a response that arrived while the process was busy counts, even after the time limit', async () => {

@@ -18,10 +18,10 @@ import {
   type ControlPlane,
   listAudit,
   startControlPlane,
-} from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { Audits } from '../support/tables.ts';
+} from '../support/api/control-plane.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { Audits } from '../support/database/tables.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 
 const HOUR_MS = 3_600_000;
 const PAUSE = '/admin/api/v1/stages/bill-station/pause';

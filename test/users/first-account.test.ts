@@ -4,12 +4,12 @@ import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import { listAudit } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { until } from '../support/rooftally.ts';
-import { serve } from '../support/served.ts';
-import { ConsoleSessions, Users } from '../support/tables.ts';
-import { addUser, PASSWORD, sendFirstAccountForm } from '../support/users.ts';
+import { listAudit } from '../support/api/control-plane.ts';
+import { addUser, PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { ConsoleSessions, Users } from '../support/database/tables.ts';
+import { until } from '../support/system/rooftally.ts';
+import { serve } from '../support/system/served.ts';
 
 describe('the first account', () => {
   let testStore: TestStore;

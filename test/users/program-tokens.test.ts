@@ -4,10 +4,15 @@ import { loadConsoleSecret } from '../../src/api/access/console-secret.ts';
 import type { UserRole } from '../../src/domain/users/user-role.ts';
 import { ProgramToken } from '../../src/store/entities/user.ts';
 import { alias, sql } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
+import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 
 describe('control: program tokens', () => {
   let testStore: TestStore;

@@ -5,11 +5,16 @@ import type { Route } from '../../src/api/route.ts';
 import { ROUTES } from '../../src/api/routes.ts';
 import { isBlank } from '../../src/domain/blank-text.ts';
 import { USER_ROLES } from '../../src/domain/users/user-role.ts';
-import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { importsOn } from '../support/imports.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
+import { importsOn } from '../support/api/imports.ts';
+import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 
 const INVISIBLE = '\u200b \u3164\u2800\ufe0f\u0000';
 

@@ -14,12 +14,17 @@ import { apiRouter, createControlRouter } from '../../src/control/router.ts';
 import { USER_ROLES, type UserRole } from '../../src/domain/users/user-role.ts';
 import { answerErrors } from '../../src/http/answer-errors.ts';
 import { listen } from '../../src/http/server.ts';
-import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { rolesOfRoutes } from '../support/declared-routes.ts';
-import { makeEngine, openToyStore } from '../support/engine.ts';
-import { type ListableRouter, walkRoutes } from '../support/routes.ts';
-import { addUser, signedInAs } from '../support/users.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
+import { rolesOfRoutes } from '../support/api/declared-routes.ts';
+import { type ListableRouter, walkRoutes } from '../support/api/routes.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
+import type { TestStore } from '../support/database/database.ts';
+import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 
 /** Pages for everybody, or for every signed-in user. Bull Board has its own test below. */
 const PAGES = ['GET /', 'GET /login', 'POST /login', 'GET /logout', 'POST /logout', 'GET /openapi.json'];

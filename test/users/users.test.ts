@@ -26,7 +26,6 @@ import {
   recordSignInTime,
 } from '../../src/store/users/users.ts';
 import { beginAttempt, forgetAttempts, forgetOldAttempts } from '../../src/store/users/wrong-passwords.ts';
-import { withProcessClock } from '../support/clock.ts';
 import {
   ADMIN_TOKEN,
   type Answer,
@@ -34,14 +33,15 @@ import {
   expectSameInPages,
   listAudit,
   startControlPlane,
-} from '../support/control-plane.ts';
-import { type TestStore, withRollback } from '../support/database.ts';
-import { holdRows, makeEngine, makeTask, openToyStore, untilWaiting } from '../support/engine.ts';
-import { type Columns, changeRow, insertRow } from '../support/factory.ts';
-import { plain } from '../support/plain-sql.ts';
-import { EARLIER, expectCases } from '../support/row-cases.ts';
-import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
+} from '../support/api/control-plane.ts';
+import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import { type TestStore, withRollback } from '../support/database/database.ts';
+import { plain } from '../support/database/plain-sql.ts';
+import { EARLIER, expectCases } from '../support/database/row-cases.ts';
+import { ConsoleSessions, Users, WrongPasswords } from '../support/database/tables.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
+import { holdRows, makeEngine, makeTask, openToyStore, untilWaiting } from '../support/engine/engine.ts';
+import { type Columns, changeRow, insertRow } from '../support/rows/factory.ts';
 
 describe('control: users', () => {
   let testStore: TestStore;

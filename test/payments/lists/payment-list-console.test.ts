@@ -2,16 +2,16 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
-import { findAccessibilityProblems } from '../../support/accessibility.ts';
-import type { AskOrThrow } from '../../support/answer-types.ts';
+import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
   DEFAULT_USER,
   settle,
   startConsoleWorld,
   type Visit,
-} from '../../support/console-world.ts';
-import { askControlOrThrow, until } from '../../support/rooftally.ts';
+} from '../../support/browser/console-world.ts';
+import { askControlOrThrow, until } from '../../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

@@ -8,7 +8,9 @@ import { expect } from 'chai';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
 import { sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
-import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/control-plane.ts';
+import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { Mappings } from '../../support/database/tables.ts';
 import {
   ask,
   locksOf,
@@ -18,10 +20,8 @@ import {
   type PayableRoofs,
   type Payments,
   submitAll,
-} from '../../support/payments.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
-import { Mappings } from '../../support/tables.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 
 describe('payment: the payment list', () => {
   let world: Payments;

@@ -17,9 +17,12 @@ import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { Failure } from '../../../src/errors/errors.ts';
 import { countUnfinishedReleases } from '../../../src/store/payments/locks/order-releases.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { RecordingWake, readTask } from '../../support/engine.ts';
-import type { Columns } from '../../support/factory.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { OperationLogs, Orders, Sessions, Versions } from '../../support/database/tables.ts';
+import { RecordingWake, readTask } from '../../support/engine/engine.ts';
+import { EACH_STATUS, makeTaskVariants } from '../../support/engine/task-writes.ts';
+import { changeTasks, countTasks, getTask } from '../../support/engine/tasks.ts';
+import type { Columns } from '../../support/rows/factory.ts';
 import {
   makeBillWithLock,
   makeReplacedVersion,
@@ -27,11 +30,8 @@ import {
   makeSubmit,
   type SubmitParts,
   spreadIds,
-} from '../../support/payment-factory.ts';
-import { accept, forgetTasks } from '../../support/release-world.ts';
-import { OperationLogs, Orders, Sessions, Versions } from '../../support/tables.ts';
-import { EACH_STATUS, makeTaskVariants } from '../../support/task-writes.ts';
-import { changeTasks, countTasks, getTask } from '../../support/tasks.ts';
+} from '../../support/rows/payment-factory.ts';
+import { accept, forgetTasks } from '../../support/worlds/release-world.ts';
 
 describe('lock release: requests', () => {
   let testStore: TestStore;

@@ -27,8 +27,10 @@ import { lockRunningTasks } from '../../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../../src/store/tasks/tasks.ts';
 import { reopenIfCancelled } from '../../../src/store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { readTask, statusOf } from '../../support/engine.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Batches, Orders, Sessions, Versions } from '../../support/database/tables.ts';
+import { readTask, statusOf } from '../../support/engine/engine.ts';
+import { changeTasks } from '../../support/engine/tasks.ts';
 import {
   CREATOR,
   lockStatuses,
@@ -41,10 +43,13 @@ import {
   type SubmitParts,
   spreadIds,
   versionStatus,
-} from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { Batches, Orders, Sessions, Versions } from '../../support/tables.ts';
-import { changeTasks } from '../../support/tasks.ts';
+} from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 const FAILURES: LockReleaseReason[] = [
   'BUILD_FAILED',

@@ -12,14 +12,19 @@ import { Activation, TaskStatus } from '../../../src/domain/tasks/task-status.ts
 import { clampLimit, runTasks } from '../../../src/engine/run-tasks.ts';
 import { scanOnce } from '../../../src/engine/scheduler/scan-due-work.ts';
 import { markManuallyDue } from '../../../src/store/tasks/waiting-tasks.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { DyingStore } from '../../support/dying-store.ts';
-import { readTask, statusOf } from '../../support/engine.ts';
-import type { Columns } from '../../support/factory.ts';
-import { makeSubmit } from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import type { Tasks } from '../../support/tables.ts';
-import { getTask, listTasks } from '../../support/tasks.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import type { Tasks } from '../../support/database/tables.ts';
+import { readTask, statusOf } from '../../support/engine/engine.ts';
+import { getTask, listTasks } from '../../support/engine/tasks.ts';
+import { DyingStore } from '../../support/faults/dying-store.ts';
+import type { Columns } from '../../support/rows/factory.ts';
+import { makeSubmit } from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 const EARLY = '2026-01-01 00:00:00.000';
 const LATER = '2026-01-02 00:00:00.000';

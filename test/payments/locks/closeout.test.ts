@@ -12,9 +12,10 @@ import { sessionCleanupCode } from '../../../src/domain/tasks/task-codes.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { cancelOpenPhases, listBatches } from '../../../src/store/payments/orders/submit-batches.ts';
 import { sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { readTask, statusOf } from '../../support/engine.ts';
-import { changeRow } from '../../support/factory.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Batches, Versions } from '../../support/database/tables.ts';
+import { readTask, statusOf } from '../../support/engine/engine.ts';
+import { changeRow } from '../../support/rows/factory.ts';
 import {
   lockStatuses,
   type MadeSubmit,
@@ -26,9 +27,13 @@ import {
   type SubmitParts,
   spreadIds,
   versionStatus,
-} from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { Batches, Versions } from '../../support/tables.ts';
+} from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 describe('lock release: cancelling an invalid revision', () => {
   let testStore: TestStore;

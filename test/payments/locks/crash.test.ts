@@ -6,9 +6,11 @@
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { DyingStore } from '../../support/dying-store.ts';
-import { endLease, readTask, slotOf } from '../../support/engine.ts';
+import { assertNoFindings } from '../../support/checks/verify.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { endLease, readTask, slotOf } from '../../support/engine/engine.ts';
+import { DyingStore } from '../../support/faults/dying-store.ts';
+import { ScriptedStore } from '../../support/faults/scripted-store.ts';
 import {
   finishPublishedBatches,
   lockStatuses,
@@ -18,10 +20,8 @@ import {
   readBatch,
   readSession,
   versionStatus,
-} from '../../support/payment-factory.ts';
-import { makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { ScriptedStore } from '../../support/scripted-store.ts';
-import { assertNoFindings } from '../../support/verify.ts';
+} from '../../support/rows/payment-factory.ts';
+import { makeRelease, makeReleaseSlots, makeWorker } from '../../support/worlds/release-world.ts';
 
 const LOCKS = 5;
 /** One commit claims the task, three release up to two locks each, one ends the task, and one frees the slot. */

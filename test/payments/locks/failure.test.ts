@@ -17,9 +17,13 @@ import { PaymentOrderTable, PaymentOrderVersionTable } from '../../../src/store/
 import { SelectionSessionTable } from '../../../src/store/entities/selection.ts';
 import { listBatches, lockBatch } from '../../../src/store/payments/orders/submit-batches.ts';
 import { alias, type Statement, sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { dueInMs, makeTask, readTask, statusOf, type TaskColumns } from '../../support/engine.ts';
-import { type Columns, insertNumberedRow } from '../../support/factory.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { plain } from '../../support/database/plain-sql.ts';
+import { Batches, Locks, Sessions, Tasks, Versions } from '../../support/database/tables.ts';
+import { dueInMs, makeTask, readTask, statusOf, type TaskColumns } from '../../support/engine/engine.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue } from '../../support/engine/tasks.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../../support/faults/refused-writes.ts';
+import { type Columns, insertNumberedRow } from '../../support/rows/factory.ts';
 import {
   lockStatuses,
   type MadeSubmit,
@@ -29,18 +33,14 @@ import {
   readBatch,
   spreadIds,
   versionStatus,
-} from '../../support/payment-factory.ts';
-import { plain } from '../../support/plain-sql.ts';
-import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../../support/refused-writes.ts';
+} from '../../support/rows/payment-factory.ts';
 import {
   forgetTasks,
   makeRelease,
   makeReleaseSlots,
   makeWorker,
   type ReleaseWorker,
-} from '../../support/release-world.ts';
-import { Batches, Locks, Sessions, Tasks, Versions } from '../../support/tables.ts';
-import { changeTasks, getTask, listTasks, makeTasksDue } from '../../support/tasks.ts';
+} from '../../support/worlds/release-world.ts';
 
 const orders = alias(PaymentOrderTable, 'o');
 const sessions = alias(SelectionSessionTable, 's');

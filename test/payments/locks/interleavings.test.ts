@@ -25,7 +25,9 @@ import { releaseRange } from '../../../src/store/payments/locks/lock-releases.ts
 import { findVersion } from '../../../src/store/payments/orders/payment-orders.ts';
 import { AS, sql } from '../../../src/store/statement.ts';
 import type { Store, Transaction } from '../../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Batches, Locks, Orders, Sessions, Slots, Tasks, Versions } from '../../support/database/tables.ts';
+import { WatchedStore } from '../../support/database/watched-store.ts';
 import {
   endLease,
   eventually,
@@ -36,7 +38,9 @@ import {
   slotOf,
   statusOf,
   untilWaiting,
-} from '../../support/engine.ts';
+} from '../../support/engine/engine.ts';
+import { changeTasks, countTasks, countUnlockedTasks, makeTasksDue } from '../../support/engine/tasks.ts';
+import { ScriptedStore } from '../../support/faults/scripted-store.ts';
 import {
   CREATOR,
   lockStatuses,
@@ -47,12 +51,13 @@ import {
   publish,
   readBatch,
   versionStatus,
-} from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { ScriptedStore } from '../../support/scripted-store.ts';
-import { Batches, Locks, Orders, Sessions, Slots, Tasks, Versions } from '../../support/tables.ts';
-import { changeTasks, countTasks, countUnlockedTasks, makeTasksDue } from '../../support/tasks.ts';
-import { WatchedStore } from '../../support/watched-store.ts';
+} from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 /** Long enough to begin work within it on a machine that is busy; the test waits for it to run out. */
 const SHORT_LEASE_MS = 2_000;

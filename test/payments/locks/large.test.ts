@@ -6,19 +6,19 @@
  */
 import { expect } from 'chai';
 import { AS, sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { DyingStore } from '../../support/dying-store.ts';
-import { endLease, readTask, slotOf, statusOf } from '../../support/engine.ts';
-import { noteFigure } from '../../support/figures.ts';
-import { FULL_RUN, sizeOf } from '../../support/full-run.ts';
-import { makeLocks, makeSubmit, PAYMENT_PARTNER, readBatch } from '../../support/payment-factory.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Locks } from '../../support/database/tables.ts';
+import { endLease, readTask, slotOf, statusOf } from '../../support/engine/engine.ts';
+import { DyingStore } from '../../support/faults/dying-store.ts';
+import { makeLocks, makeSubmit, PAYMENT_PARTNER, readBatch } from '../../support/rows/payment-factory.ts';
+import { noteFigure } from '../../support/run/figures.ts';
+import { FULL_RUN, sizeOf } from '../../support/run/full-run.ts';
 import {
   makeRelease,
   makeReleaseSlots,
   makeWorker,
   type ReleaseWorker,
-} from '../../support/release-world.ts';
-import { Locks } from '../../support/tables.ts';
+} from '../../support/worlds/release-world.ts';
 
 const BATCHES = 200;
 const BATCH_SIZE = sizeOf({ short: 100, full: 1_000 });

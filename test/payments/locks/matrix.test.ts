@@ -14,8 +14,11 @@ import {
 } from '../../../src/domain/payments/locks/lock-release.ts';
 import { SubmitBatchTable } from '../../../src/store/entities/payment.ts';
 import { AS, alias, sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { readTask, statusOf } from '../../support/engine.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Batches, Locks } from '../../support/database/tables.ts';
+import { readTask, statusOf } from '../../support/engine/engine.ts';
+import { changeTasks, countTasks } from '../../support/engine/tasks.ts';
+import { ScriptedStore } from '../../support/faults/scripted-store.ts';
 import {
   lockStatuses,
   makeBillWithLock,
@@ -24,11 +27,13 @@ import {
   readBatch,
   readLocks,
   spreadIds,
-} from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { ScriptedStore } from '../../support/scripted-store.ts';
-import { Batches, Locks } from '../../support/tables.ts';
-import { changeTasks, countTasks } from '../../support/tasks.ts';
+} from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 const phase = alias(SubmitBatchTable, 'b');
 

@@ -7,8 +7,11 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { AS, sql } from '../../../src/store/statement.ts';
-import { readTask } from '../../support/engine.ts';
-import { lockStatuses } from '../../support/payment-factory.ts';
+import { plain } from '../../support/database/plain-sql.ts';
+import { Tasks } from '../../support/database/tables.ts';
+import { readTask } from '../../support/engine/engine.ts';
+import { getTask } from '../../support/engine/tasks.ts';
+import { lockStatuses } from '../../support/rows/payment-factory.ts';
 import {
   ask,
   locksOf,
@@ -18,10 +21,7 @@ import {
   type PayableRoofs,
   type Payments,
   submitAll,
-} from '../../support/payments.ts';
-import { plain } from '../../support/plain-sql.ts';
-import { Tasks } from '../../support/tables.ts';
-import { getTask } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
 
 /** The tables that a release may change: its locks, its phase and its slot. Tasks are compared without its own row. */
 const CHANGEABLE_TABLES = ['fi_resident_income_payment_bill_lock', 'selection_submit_batch', 'stage_slot'];

@@ -14,10 +14,13 @@ import type { LockReleaseReason } from '../../../src/domain/payments/locks/lock-
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { SubmitBatchTable } from '../../../src/store/entities/payment.ts';
 import { AS, alias, sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { makeTask, readTask, statusOf } from '../../support/engine.ts';
-import type { ColumnName, Columns } from '../../support/factory.ts';
-import { changeRow } from '../../support/factory.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Batches, type Locks, Sessions } from '../../support/database/tables.ts';
+import { makeTask, readTask, statusOf } from '../../support/engine/engine.ts';
+import { changeTasks, countTasks, makeTasksDue } from '../../support/engine/tasks.ts';
+import { ScriptedStore } from '../../support/faults/scripted-store.ts';
+import type { ColumnName, Columns } from '../../support/rows/factory.ts';
+import { changeRow } from '../../support/rows/factory.ts';
 import {
   lockStatuses,
   makeBillWithLock,
@@ -27,11 +30,13 @@ import {
   readBatch,
   readLocks,
   spreadIds,
-} from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { ScriptedStore } from '../../support/scripted-store.ts';
-import { Batches, type Locks, Sessions } from '../../support/tables.ts';
-import { changeTasks, countTasks, makeTasksDue } from '../../support/tasks.ts';
+} from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 const batch = alias(SubmitBatchTable, 'b');
 

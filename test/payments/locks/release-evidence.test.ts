@@ -10,10 +10,12 @@
 import { expect } from 'chai';
 import { lockReleaseBody } from '../../../src/api/payments/locks/bill-locks.ts';
 import { sql } from '../../../src/store/statement.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { RecordingWake } from '../../support/engine.ts';
-import { type Columns, changeRow } from '../../support/factory.ts';
+import { type ControlPlane, listAudit, startControlPlane } from '../../support/api/control-plane.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Audits, type OrderBills, PaymentEvents } from '../../support/database/tables.ts';
+import { RecordingWake } from '../../support/engine/engine.ts';
+import { listTasks } from '../../support/engine/tasks.ts';
+import { type Columns, changeRow } from '../../support/rows/factory.ts';
 import {
   type MadeSubmit,
   makeBillWithLock,
@@ -21,10 +23,8 @@ import {
   makeFact,
   makeSubmit,
   spreadIds,
-} from '../../support/payment-factory.ts';
-import { forgetTasks, makeWorker } from '../../support/release-world.ts';
-import { Audits, type OrderBills, PaymentEvents } from '../../support/tables.ts';
-import { listTasks } from '../../support/tasks.ts';
+} from '../../support/rows/payment-factory.ts';
+import { forgetTasks, makeWorker } from '../../support/worlds/release-world.ts';
 
 describe('control: conditions for releasing bills', () => {
   let testStore: TestStore;

@@ -6,13 +6,23 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { sql } from '../../../src/store/statement.ts';
-import { type ControlPlane, listAudit, startControlPlane, WorkingWake } from '../../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
-import { readTask, statusOf } from '../../support/engine.ts';
-import { lockStatuses, makeLocks, makeSubmit } from '../../support/payment-factory.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { Audits } from '../../support/tables.ts';
-import { listTasks } from '../../support/tasks.ts';
+import {
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+  WorkingWake,
+} from '../../support/api/control-plane.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { Audits } from '../../support/database/tables.ts';
+import { readTask, statusOf } from '../../support/engine/engine.ts';
+import { listTasks } from '../../support/engine/tasks.ts';
+import { lockStatuses, makeLocks, makeSubmit } from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 describe('control: releasing locks', () => {
   let testStore: TestStore;

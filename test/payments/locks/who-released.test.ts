@@ -9,7 +9,10 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
-import { ADMIN_TOKEN, listAudit } from '../../support/control-plane.ts';
+import { ADMIN_TOKEN, listAudit } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { Locks } from '../../support/database/tables.ts';
+import { changeTasks } from '../../support/engine/tasks.ts';
 import {
   ask,
   locksOf,
@@ -21,11 +24,8 @@ import {
   type Payments,
   payAll,
   submitAll,
-} from '../../support/payments.ts';
-import { accept } from '../../support/release-world.ts';
-import { Locks } from '../../support/tables.ts';
-import { changeTasks } from '../../support/tasks.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
+} from '../../support/worlds/payments.ts';
+import { accept } from '../../support/worlds/release-world.ts';
 
 const CLERK = '林会计';
 

@@ -14,7 +14,17 @@ import { takeAuditResult } from '../../../src/actions/payments/orders/take-audit
 import { IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../../src/store/entities/income.ts';
 import { alias, pick, row, sql } from '../../../src/store/statement.ts';
-import { listAudit } from '../../support/control-plane.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import {
+  Differences,
+  Guards,
+  OperationLogs,
+  Orders,
+  PartnerBills,
+  Snapshots,
+  Versions,
+} from '../../support/database/tables.ts';
+import { WatchedStore } from '../../support/database/watched-store.ts';
 import {
   ask,
   locksOf,
@@ -25,17 +35,7 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import {
-  Differences,
-  Guards,
-  OperationLogs,
-  Orders,
-  PartnerBills,
-  Snapshots,
-  Versions,
-} from '../../support/tables.ts';
-import { WatchedStore } from '../../support/watched-store.ts';
+} from '../../support/worlds/payments.ts';
 
 const bill = alias(PartnerBill, 'b');
 const diff = alias(IncomeDifference, 'd');

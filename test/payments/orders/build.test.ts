@@ -24,8 +24,27 @@ import { SelectionSessionTable } from '../../../src/store/entities/selection.ts'
 import { listReservableBills } from '../../../src/store/payments/orders/reservations.ts';
 import { listOrderVersions } from '../../../src/store/payments/session-and-order-lists.ts';
 import { alias, pick, row, sql } from '../../../src/store/statement.ts';
-import { endLease, readTask } from '../../support/engine.ts';
-import { type Columns, changeRow, insertRows, makeBillLock, releaseBillLock } from '../../support/factory.ts';
+import {
+  Batches,
+  Differences,
+  Locks,
+  OrderBills,
+  PartnerBills,
+  Partners,
+  SessionBills,
+  Sessions,
+  Tasks,
+  Versions,
+} from '../../support/database/tables.ts';
+import { endLease, readTask } from '../../support/engine/engine.ts';
+import { changeTasks, getTask, makeTasksDue } from '../../support/engine/tasks.ts';
+import {
+  type Columns,
+  changeRow,
+  insertRows,
+  makeBillLock,
+  releaseBillLock,
+} from '../../support/rows/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -40,21 +59,8 @@ import {
   stateOf,
   submitAll,
   verify,
-} from '../../support/payments.ts';
-import { acceptPush, bill, claim, unclaim, workDirectly } from '../../support/stages.ts';
-import {
-  Batches,
-  Differences,
-  Locks,
-  OrderBills,
-  PartnerBills,
-  Partners,
-  SessionBills,
-  Sessions,
-  Tasks,
-  Versions,
-} from '../../support/tables.ts';
-import { changeTasks, getTask, makeTasksDue } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill, claim, unclaim, workDirectly } from '../../support/worlds/stages.ts';
 
 const batch = alias(SubmitBatchTable, 'b');
 const pushes = alias(Push, 'p');

@@ -16,8 +16,10 @@ import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { sameText } from '../../../src/domain/text.ts';
 import { type Statement, sql } from '../../../src/store/statement.ts';
 import { cancelIfWaiting } from '../../../src/store/tasks/waiting-tasks.ts';
-import { listAudit } from '../../support/control-plane.ts';
-import { eventually, holdRows, untilWaiting } from '../../support/engine.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import { Orders, PartnerBills, Versions } from '../../support/database/tables.ts';
+import { eventually, holdRows, untilWaiting } from '../../support/engine/engine.ts';
+import { getTask } from '../../support/engine/tasks.ts';
 import {
   ask,
   locksOf,
@@ -29,9 +31,7 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import { Orders, PartnerBills, Versions } from '../../support/tables.ts';
-import { getTask } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
 
 describe('payment: cancelling and voiding', () => {
   let world: Payments;

@@ -10,7 +10,18 @@
  */
 import { expect } from 'chai';
 import { AS, row, sql } from '../../../src/store/statement.ts';
-import { endLease } from '../../support/engine.ts';
+import { assertNoFindings } from '../../support/checks/verify.ts';
+import {
+  AuditPlans,
+  Audits,
+  Batches,
+  OrderBills,
+  Orders,
+  Sessions,
+  Tasks,
+  Versions,
+} from '../../support/database/tables.ts';
+import { endLease } from '../../support/engine/engine.ts';
 import {
   ask,
   locksOf,
@@ -22,19 +33,8 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import { type Claimed, claim } from '../../support/stages.ts';
-import {
-  AuditPlans,
-  Audits,
-  Batches,
-  OrderBills,
-  Orders,
-  Sessions,
-  Tasks,
-  Versions,
-} from '../../support/tables.ts';
-import { assertNoFindings } from '../../support/verify.ts';
+} from '../../support/worlds/payments.ts';
+import { type Claimed, claim } from '../../support/worlds/stages.ts';
 
 /** Two batches and the end of the build, the publish, two batches and the end of the activation, and the audit plan. */
 const STEPS_OF_A_SUBMIT = 8;

@@ -25,8 +25,17 @@ import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
-import { holdRows, readTask, untilWaiting } from '../../support/engine.ts';
-import { versionStatus } from '../../support/payment-factory.ts';
+import { PartnerBills, Places, Sessions, Versions } from '../../support/database/tables.ts';
+import { holdRows, readTask, untilWaiting } from '../../support/engine/engine.ts';
+import { listTasks, makeTasksDue } from '../../support/engine/tasks.ts';
+import {
+  commitInOrder,
+  type Stopped,
+  stopCommand,
+  stopStageWork,
+} from '../../support/faults/stopped-transactions.ts';
+import { withGuardsTakenLate } from '../../support/faults/while-waiting.ts';
+import { versionStatus } from '../../support/rows/payment-factory.ts';
 import {
   ask,
   JANUARY,
@@ -39,18 +48,9 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import { makeRelease } from '../../support/release-world.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
-import {
-  commitInOrder,
-  type Stopped,
-  stopCommand,
-  stopStageWork,
-} from '../../support/stopped-transactions.ts';
-import { PartnerBills, Places, Sessions, Versions } from '../../support/tables.ts';
-import { listTasks, makeTasksDue } from '../../support/tasks.ts';
-import { withGuardsTakenLate } from '../../support/while-waiting.ts';
+} from '../../support/worlds/payments.ts';
+import { makeRelease } from '../../support/worlds/release-world.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 
 describe('payment: two operations at the same time', () => {
   let world: Payments;

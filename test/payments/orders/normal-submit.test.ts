@@ -15,7 +15,7 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
+} from '../../support/worlds/payments.ts';
 
 describe('payment: a submit without errors', () => {
   let world: Payments;

@@ -4,6 +4,7 @@ import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { upsertPartnerAccounts } from '../../../src/store/ledger/partner-accounts.ts';
 import { Migration20261227PaymentLists } from '../../../src/store/migrations/20261227-payment-lists.ts';
 import { alias, pick, sql } from '../../../src/store/statement.ts';
+import { Mappings, PartnerAccounts, PropStations } from '../../support/database/tables.ts';
 import {
   ask,
   FEBRUARY,
@@ -13,9 +14,8 @@ import {
   type PayableRoofs,
   type Payments,
   submitAll,
-} from '../../support/payments.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
-import { Mappings, PartnerAccounts, PropStations } from '../../support/tables.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 
 describe('payment: the names and bills that people saw', () => {
   let world: Payments;

@@ -26,9 +26,16 @@ import {
 } from '../../../src/store/payments/orders/payment-orders.ts';
 import { alias, pick, type Statement, sql } from '../../../src/store/statement.ts';
 import { markManuallyDue } from '../../../src/store/tasks/waiting-tasks.ts';
-import { holdRows, readTask, untilWaiting } from '../../support/engine.ts';
-import type { Columns } from '../../support/factory.ts';
-import { makeBillWithLock, makeOrder, makeSubmit, versionStatus } from '../../support/payment-factory.ts';
+import { AuditPlans, Locks, Orders, Sessions, Versions } from '../../support/database/tables.ts';
+import { holdRows, readTask, untilWaiting } from '../../support/engine/engine.ts';
+import { changeTasks, makeTasksDue, type TaskChanges } from '../../support/engine/tasks.ts';
+import type { Columns } from '../../support/rows/factory.ts';
+import {
+  makeBillWithLock,
+  makeOrder,
+  makeSubmit,
+  versionStatus,
+} from '../../support/rows/payment-factory.ts';
 import {
   ask,
   locksOf,
@@ -39,10 +46,8 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import { makeRelease } from '../../support/release-world.ts';
-import { AuditPlans, Locks, Orders, Sessions, Versions } from '../../support/tables.ts';
-import { changeTasks, makeTasksDue, type TaskChanges } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
+import { makeRelease } from '../../support/worlds/release-world.ts';
 
 const billLock = alias(BillLock, 'l');
 const orderBill = alias(OrderBill, 'o');

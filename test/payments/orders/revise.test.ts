@@ -16,7 +16,9 @@ import { submitTaskCode } from '../../../src/domain/payments/orders/payment-subm
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { listBatches } from '../../../src/store/payments/orders/submit-batches.ts';
 import { sql } from '../../../src/store/statement.ts';
-import { readTask } from '../../support/engine.ts';
+import { PartnerBills } from '../../support/database/tables.ts';
+import { readTask } from '../../support/engine/engine.ts';
+import { getTask, makeTasksDue } from '../../support/engine/tasks.ts';
 import {
   ask,
   locksOf,
@@ -28,10 +30,8 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import { makeRelease } from '../../support/release-world.ts';
-import { PartnerBills } from '../../support/tables.ts';
-import { getTask, makeTasksDue } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
+import { makeRelease } from '../../support/worlds/release-world.ts';
 
 const CREATOR = 'lin';
 

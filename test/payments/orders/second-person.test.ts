@@ -10,8 +10,9 @@
 import { expect } from 'chai';
 import { OperationAudit } from '../../../src/store/entities/engine.ts';
 import { insertInto, sql } from '../../../src/store/statement.ts';
-import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/control-plane.ts';
-import { makeSubmit } from '../../support/payment-factory.ts';
+import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { makeSubmit } from '../../support/rows/payment-factory.ts';
 import {
   JANUARY,
   locksOf,
@@ -22,8 +23,7 @@ import {
   type Payments,
   payPublished,
   submitAll,
-} from '../../support/payments.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
+} from '../../support/worlds/payments.ts';
 
 describe('payment: a second person', () => {
   let world: Payments;

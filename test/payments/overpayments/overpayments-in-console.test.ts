@@ -4,11 +4,16 @@
  */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
-import { findAccessibilityProblems } from '../../support/accessibility.ts';
-import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../../support/console-world.ts';
-import { locksOf } from '../../support/payments.ts';
-import { makeRoofs } from '../../support/roofs.ts';
-import { askControlOrThrow, push, until, untilDone } from '../../support/rooftally.ts';
+import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  DEFAULT_USER,
+  settle,
+  startConsoleWorld,
+} from '../../support/browser/console-world.ts';
+import { makeRoofs } from '../../support/rows/roofs.ts';
+import { askControlOrThrow, push, until, untilDone } from '../../support/system/rooftally.ts';
+import { locksOf } from '../../support/worlds/payments.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

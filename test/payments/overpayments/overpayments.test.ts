@@ -11,9 +11,12 @@ import { billResultsSchema, eventListSchema } from '../../../src/partner-api/rep
 import { nameFindings } from '../../../src/store/inspection/finding-subjects.ts';
 import { verifyUntouchedBills } from '../../../src/store/ledger/rule-verifications.ts';
 import { sql } from '../../../src/store/statement.ts';
-import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/control-plane.ts';
-import { type Columns, makeCredential } from '../../support/factory.ts';
-import { startPartnerApi } from '../../support/partner-api.ts';
+import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
+import { startPartnerApi } from '../../support/api/partner-api.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { assertNoFindings } from '../../support/checks/verify.ts';
+import { Mappings, type PushedRows } from '../../support/database/tables.ts';
+import { type Columns, makeCredential } from '../../support/rows/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -28,11 +31,8 @@ import {
   type Payments,
   payAll,
   submitAll,
-} from '../../support/payments.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
-import { Mappings, type PushedRows } from '../../support/tables.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
-import { assertNoFindings } from '../../support/verify.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 
 const PLAIN = { deduction_amount: '0.00', household_name: '张三' };
 

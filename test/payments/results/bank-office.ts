@@ -3,15 +3,15 @@
  * model what has happened. An errand that the product refuses changes nothing. Lin submits, and Wang audits.
  */
 import { expect } from 'chai';
-import { ADMIN_TOKEN, type Answer } from '../../support/control-plane.ts';
+import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import {
   FEBRUARY,
   JANUARY,
   makePayableRoofs,
   type PayableRoofs,
   type Payments,
-} from '../../support/payments.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 import {
   Bank,
   type Fate,

@@ -7,12 +7,12 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
-import { ADMIN_TOKEN } from '../../support/control-plane.ts';
-import { noteFigure } from '../../support/figures.ts';
-import { sizeOf } from '../../support/full-run.ts';
-import { openPayments, type Payments } from '../../support/payments.ts';
-import { assertProperty } from '../../support/properties.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
+import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { noteFigure } from '../../support/run/figures.ts';
+import { sizeOf } from '../../support/run/full-run.ts';
+import { assertProperty } from '../../support/run/properties.ts';
+import { openPayments, type Payments } from '../../support/worlds/payments.ts';
 import { FATES, type Fate, fenOf, nameOf, sum } from './bank-model.ts';
 import { type Browsers, idsOf, Office } from './bank-office.ts';
 

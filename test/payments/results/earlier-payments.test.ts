@@ -15,8 +15,11 @@ import type { NewEarlierPayment } from '../../../src/domain/payments/results/ear
 import type { Table, TableRow } from '../../../src/files/table.ts';
 import { insertEarlierPayments } from '../../../src/store/payments/results/earlier-payments.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
-import { listAudit } from '../../support/control-plane.ts';
-import { changeRow, makeMapping, makePropStation } from '../../support/factory.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import { assertNoFindings } from '../../support/checks/verify.ts';
+import { DoublePaymentApprovals, Mappings, OrderBills } from '../../support/database/tables.ts';
+import { whileTurnWaits } from '../../support/faults/while-waiting.ts';
+import { changeRow, makeMapping, makePropStation } from '../../support/rows/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -30,11 +33,8 @@ import {
   payAll,
   payPublished,
   submitAll,
-} from '../../support/payments.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
-import { DoublePaymentApprovals, Mappings, OrderBills } from '../../support/tables.ts';
-import { assertNoFindings } from '../../support/verify.ts';
-import { whileTurnWaits } from '../../support/while-waiting.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 
 type Name = keyof typeof kind.columns;
 type Cells = Partial<TableRow<Name>['cells']>;

@@ -14,13 +14,13 @@ import { listOrderBills } from '../../../src/store/payments/orders/order-bill-li
 import { readOrderFigures, storeVersionFigures } from '../../../src/store/payments/orders/order-figures.ts';
 import { row, sql } from '../../../src/store/statement.ts';
 import type { Store, Transaction } from '../../../src/store/transaction.ts';
-import { insertRows, makeMappings } from '../../support/factory.ts';
-import { sizeOf } from '../../support/full-run.ts';
-import { finishPublishedBatches, makeSubmit } from '../../support/payment-factory.ts';
-import { openPayments, type Payments } from '../../support/payments.ts';
-import { plain } from '../../support/plain-sql.ts';
-import { countRowsRead } from '../../support/rows-read.ts';
-import { Locks, OrderBills } from '../../support/tables.ts';
+import { plain } from '../../support/database/plain-sql.ts';
+import { countRowsRead } from '../../support/database/rows-read.ts';
+import { Locks, OrderBills } from '../../support/database/tables.ts';
+import { insertRows, makeMappings } from '../../support/rows/factory.ts';
+import { finishPublishedBatches, makeSubmit } from '../../support/rows/payment-factory.ts';
+import { sizeOf } from '../../support/run/full-run.ts';
+import { openPayments, type Payments } from '../../support/worlds/payments.ts';
 
 const BILLS = sizeOf({ short: 2_000, full: 20_000 });
 const STEP = resultsImport.rowsPerStep!;

@@ -16,7 +16,16 @@ import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { BillSnapshot, IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformBill } from '../../../src/store/entities/income.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
-import { listAudit } from '../../support/control-plane.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import {
+  Differences,
+  Locks,
+  OperationLogs,
+  PaymentFacts,
+  PaymentFailures,
+  Places,
+} from '../../support/database/tables.ts';
+import { countTasks, getTask, makeTasksDue } from '../../support/engine/tasks.ts';
 import {
   ask,
   locksOf,
@@ -27,16 +36,7 @@ import {
   type Payments,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import {
-  Differences,
-  Locks,
-  OperationLogs,
-  PaymentFacts,
-  PaymentFailures,
-  Places,
-} from '../../support/tables.ts';
-import { countTasks, getTask, makeTasksDue } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');

@@ -12,7 +12,7 @@
 import { expect } from 'chai';
 import { IS_KEPT } from '../../../src/domain/payments/results/result-refusals.ts';
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
-import { ADMIN_TOKEN } from '../../support/control-plane.ts';
+import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import {
   locksOf,
   makePayableRoofs,
@@ -21,7 +21,7 @@ import {
   type PayableRoofs,
   type Payments,
   submitAll,
-} from '../../support/payments.ts';
+} from '../../support/worlds/payments.ts';
 
 describe('payment: results from a file', () => {
   let world: Payments;

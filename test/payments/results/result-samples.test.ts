@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { changeRow } from '../../support/factory.ts';
-import { importsOn } from '../../support/imports.ts';
-import { makePayableRoofs, openPayments, type Payments, submitAll } from '../../support/payments.ts';
-import { Mappings, OrderBills } from '../../support/tables.ts';
+import { importsOn } from '../../support/api/imports.ts';
+import { Mappings, OrderBills } from '../../support/database/tables.ts';
+import { changeRow } from '../../support/rows/factory.ts';
+import { makePayableRoofs, openPayments, type Payments, submitAll } from '../../support/worlds/payments.ts';
 
 interface Result {
   readonly partnerStationNo: string;

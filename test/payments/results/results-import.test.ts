@@ -12,8 +12,9 @@ import type { ImportStatements } from '../../../src/domain/imports/import.ts';
 import { shanghaiTime } from '../../../src/domain/month.ts';
 import { readTable } from '../../../src/files/read-table.ts';
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
-import { changeRow } from '../../support/factory.ts';
-import { importsOn } from '../../support/imports.ts';
+import { importsOn } from '../../support/api/imports.ts';
+import { Mappings, PropStations, Versions } from '../../support/database/tables.ts';
+import { changeRow } from '../../support/rows/factory.ts';
 import {
   ask,
   makePayableRoofs,
@@ -22,8 +23,7 @@ import {
   type PayableRoofs,
   type Payments,
   submitAll,
-} from '../../support/payments.ts';
-import { Mappings, PropStations, Versions } from '../../support/tables.ts';
+} from '../../support/worlds/payments.ts';
 
 interface Bill {
   readonly orderBillId: string;

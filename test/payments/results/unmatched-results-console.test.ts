@@ -1,9 +1,14 @@
 /** A clerk records a return, reverses a payment, and decides unmatched results in the console. */
 import { expect } from 'chai';
-import { findAccessibilityProblems } from '../../support/accessibility.ts';
-import type { AskOrThrow } from '../../support/answer-types.ts';
-import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../../support/console-world.ts';
-import { askControlOrThrow, until } from '../../support/rooftally.ts';
+import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  settle,
+  startConsoleWorld,
+  type Visit,
+} from '../../support/browser/console-world.ts';
+import { askControlOrThrow, until } from '../../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;

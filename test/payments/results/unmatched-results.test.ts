@@ -7,8 +7,9 @@ import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
 import { DoubtfulMonth, OrderVersionFigures } from '../../../src/store/entities/order-figures.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
-import { ADMIN_TOKEN, type Answer } from '../../support/control-plane.ts';
-import { importsOn } from '../../support/imports.ts';
+import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
+import { importsOn } from '../../support/api/imports.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
 import {
   ask,
   JANUARY,
@@ -19,8 +20,7 @@ import {
   type PayableRoofs,
   type Payments,
   submitAll,
-} from '../../support/payments.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
+} from '../../support/worlds/payments.ts';
 
 const DAY_1 = '2026-02-01T08:00:00.000Z';
 const DAY_2 = '2026-02-02T08:00:00.000Z';

@@ -8,9 +8,13 @@ import { SelectionSessionBill } from '../../../src/store/entities/selection.ts';
 import { SelectionFigures } from '../../../src/store/entities/selection-figures.ts';
 import { selectFiltered } from '../../../src/store/payments/selection/session-bills.ts';
 import { AS, alias, sql } from '../../../src/store/statement.ts';
-import { countRows } from '../../support/effects.ts';
-import { eventually } from '../../support/engine.ts';
-import { makeBillLock } from '../../support/factory.ts';
+import { countRows } from '../../support/checks/effects.ts';
+import { plain } from '../../support/database/plain-sql.ts';
+import { countRowsRead } from '../../support/database/rows-read.ts';
+import { Snapshots } from '../../support/database/tables.ts';
+import { eventually } from '../../support/engine/engine.ts';
+import { makeBillLock } from '../../support/rows/factory.ts';
+import { makeRoofs, type Roofs } from '../../support/rows/roofs.ts';
 import {
   ask,
   FEBRUARY,
@@ -21,12 +25,8 @@ import {
   type Payments,
   type PushedBill,
   verify,
-} from '../../support/payments.ts';
-import { plain } from '../../support/plain-sql.ts';
-import { makeRoofs, type Roofs } from '../../support/roofs.ts';
-import { countRowsRead } from '../../support/rows-read.ts';
-import { acceptPush, bill } from '../../support/stages.ts';
-import { Snapshots } from '../../support/tables.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill } from '../../support/worlds/stages.ts';
 
 interface Phase {
   readonly batchPhase: string;

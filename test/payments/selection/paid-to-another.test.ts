@@ -17,7 +17,14 @@ import {
 import { OrderBill } from '../../../src/store/entities/payment.ts';
 import { PaymentFact } from '../../../src/store/entities/payment-result.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
-import { listAudit } from '../../support/control-plane.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import {
+  DoublePaymentApprovals,
+  Guards,
+  Mappings,
+  PartnerBills,
+  Versions,
+} from '../../support/database/tables.ts';
 import {
   ask,
   JANUARY,
@@ -31,8 +38,7 @@ import {
   payPublished,
   stateOf,
   submitAll,
-} from '../../support/payments.ts';
-import { DoublePaymentApprovals, Guards, Mappings, PartnerBills, Versions } from '../../support/tables.ts';
+} from '../../support/worlds/payments.ts';
 
 const fact = alias(PaymentFact, 'f');
 const orderBill = alias(OrderBill, 'o');

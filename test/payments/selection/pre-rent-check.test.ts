@@ -13,7 +13,10 @@ import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { markManuallyDue } from '../../../src/store/tasks/waiting-tasks.ts';
-import { type Columns, makeMapping, makePropStation } from '../../support/factory.ts';
+import { assertNoFindings } from '../../support/checks/verify.ts';
+import { Differences, type Partners, type PushedRows, Snapshots } from '../../support/database/tables.ts';
+import { listTasks } from '../../support/engine/tasks.ts';
+import { type Columns, makeMapping, makePropStation } from '../../support/rows/factory.ts';
 import {
   ask,
   JANUARY,
@@ -26,11 +29,8 @@ import {
   stateOf,
   submitAll,
   verify,
-} from '../../support/payments.ts';
-import { acceptPush, bill, makeStagedPartner, placesByRow } from '../../support/stages.ts';
-import { Differences, type Partners, type PushedRows, Snapshots } from '../../support/tables.ts';
-import { listTasks } from '../../support/tasks.ts';
-import { assertNoFindings } from '../../support/verify.ts';
+} from '../../support/worlds/payments.ts';
+import { acceptPush, bill, makeStagedPartner, placesByRow } from '../../support/worlds/stages.ts';
 
 const diff = alias(IncomeDifference, 'd');
 

@@ -9,9 +9,11 @@
 
 import { expect } from 'chai';
 import { sql } from '../../../src/store/statement.ts';
-import { ADMIN_TOKEN } from '../../support/control-plane.ts';
-import { makePartner } from '../../support/factory.ts';
-import { makeBillWithLock, makeSubmit } from '../../support/payment-factory.ts';
+import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { Snapshots } from '../../support/database/tables.ts';
+import { makePartner } from '../../support/rows/factory.ts';
+import { makeBillWithLock, makeSubmit } from '../../support/rows/payment-factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -23,9 +25,7 @@ import {
   type Payments,
   submitAll,
   verify,
-} from '../../support/payments.ts';
-import { Snapshots } from '../../support/tables.ts';
-import { addUser, signedInAs } from '../../support/users.ts';
+} from '../../support/worlds/payments.ts';
 
 describe('payment: selecting bills', () => {
   let world: Payments;

@@ -17,7 +17,18 @@ import { Activation, TaskStatus } from '../../../src/domain/tasks/task-status.ts
 import { SelectionSession } from '../../../src/store/entities/selection.ts';
 import { listSessionObstacles } from '../../../src/store/payments/selection/session-cleanups.ts';
 import { sql } from '../../../src/store/statement.ts';
-import { openTestStore, type TestStore } from '../../support/database.ts';
+import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { plain } from '../../support/database/plain-sql.ts';
+import {
+  Batches,
+  Locks,
+  OperationLogs,
+  Sessions,
+  Slots,
+  Tasks,
+  Versions,
+} from '../../support/database/tables.ts';
+import { WatchedStore } from '../../support/database/watched-store.ts';
 import {
   dueInMs,
   holdRows,
@@ -26,8 +37,9 @@ import {
   statusOf,
   type TaskColumns,
   untilWaiting,
-} from '../../support/engine.ts';
-import { type Columns, changeRow, insertNumberedRow } from '../../support/factory.ts';
+} from '../../support/engine/engine.ts';
+import { changeTasks, listTaskIds, makeTasksDue } from '../../support/engine/tasks.ts';
+import { type Columns, changeRow, insertNumberedRow } from '../../support/rows/factory.ts';
 import {
   type MadeSubmit,
   makeLocks,
@@ -36,12 +48,13 @@ import {
   PAYMENT_PARTNER,
   readSession,
   spreadIds,
-} from '../../support/payment-factory.ts';
-import { plain } from '../../support/plain-sql.ts';
-import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../../support/release-world.ts';
-import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../../support/tables.ts';
-import { changeTasks, listTaskIds, makeTasksDue } from '../../support/tasks.ts';
-import { WatchedStore } from '../../support/watched-store.ts';
+} from '../../support/rows/payment-factory.ts';
+import {
+  forgetTasks,
+  makeRelease,
+  makeReleaseSlots,
+  makeWorker,
+} from '../../support/worlds/release-world.ts';
 
 const INVALIDATED = {
   invalidated_flag: 1,

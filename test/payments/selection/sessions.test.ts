@@ -10,9 +10,10 @@
  */
 import { expect } from 'chai';
 import { AS, pick, type Statement, sql } from '../../../src/store/statement.ts';
-import { listAudit } from '../../support/control-plane.ts';
-import { type Columns, makeBillLock } from '../../support/factory.ts';
-import { CREATOR, makeOrder } from '../../support/payment-factory.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import { Audits, Locks, PartnerBills, Sessions, Snapshots, Versions } from '../../support/database/tables.ts';
+import { type Columns, makeBillLock } from '../../support/rows/factory.ts';
+import { CREATOR, makeOrder } from '../../support/rows/payment-factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -24,8 +25,7 @@ import {
   type Payments,
   submitAll,
   verify,
-} from '../../support/payments.ts';
-import { Audits, Locks, PartnerBills, Sessions, Snapshots, Versions } from '../../support/tables.ts';
+} from '../../support/worlds/payments.ts';
 
 describe('payment: sessions and their bills', () => {
   let world: Payments;

@@ -18,7 +18,9 @@ import { snapshotTaskCode } from '../../../src/domain/tasks/task-codes.ts';
 import { BillSnapshot } from '../../../src/store/entities/difference.ts';
 import { Push, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { alias, pick, sql } from '../../../src/store/statement.ts';
-import { insertRows } from '../../support/factory.ts';
+import { Differences, Snapshots } from '../../support/database/tables.ts';
+import { getTask, listTasks } from '../../support/engine/tasks.ts';
+import { insertRows } from '../../support/rows/factory.ts';
 import {
   ask,
   JANUARY,
@@ -26,10 +28,8 @@ import {
   openPayments,
   type PayableRoofs,
   type Payments,
-} from '../../support/payments.ts';
-import { makeStagedPartner } from '../../support/stages.ts';
-import { Differences, Snapshots } from '../../support/tables.ts';
-import { getTask, listTasks } from '../../support/tasks.ts';
+} from '../../support/worlds/payments.ts';
+import { makeStagedPartner } from '../../support/worlds/stages.ts';
 
 const push = alias(Push, 'p');
 const snapshot = alias(BillSnapshot, 's');
