@@ -2,7 +2,7 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { givenServers } from '../config/local-config.ts';
 import { STACK_FOLDER } from '../src/cli/folders.ts';
-import { say } from '../src/cli/say.ts';
+import { say } from '../src/cli/output/say.ts';
 import { startStack } from '../src/stack/embedded-stack.ts';
 
 interface CommandOptions {

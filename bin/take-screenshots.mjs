@@ -23,7 +23,7 @@ const { tellStory } = await import('../examples/demo/story.ts');
 const { listAll, openSession, submit, listBills, showSession, waitFor, ADMIN_API } = await import(
   '../examples/demo/payment-api.ts'
 );
-const { LiveLines } = await import('../src/cli/live-lines.ts');
+const { LiveLines } = await import('../src/cli/output/live-lines.ts');
 const { findBrowser } = await import('../src/stack/browser.ts');
 const { chromium } = await import('playwright-core');
 

@@ -1,8 +1,8 @@
 /** `rooftally demo`: runs all of Rooftally on this machine, with an example in which every kind of failure occurs. */
 import { Command } from 'commander';
 import { untilInterrupted } from '../../src/cli/interruption.ts';
-import { LiveLines } from '../../src/cli/live-lines.ts';
-import { say as inLanguage, type Say } from '../../src/cli/say.ts';
+import { LiveLines } from '../../src/cli/output/live-lines.ts';
+import { say as inLanguage, type Say } from '../../src/cli/output/say.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import type { DemoContext } from './demo-context.ts';

@@ -1,6 +1,6 @@
 /** Objects that every step of the demo's story needs. */
-import type { LiveLines } from '../../src/cli/live-lines.ts';
-import type { Say } from '../../src/cli/say.ts';
+import type { LiveLines } from '../../src/cli/output/live-lines.ts';
+import type { Say } from '../../src/cli/output/say.ts';
 import type { World } from './world.ts';
 
 export interface DemoContext {

@@ -2,7 +2,7 @@
 
 import { join, relative } from 'node:path';
 import { WORK_FOLDER } from '../../src/cli/folders.ts';
-import { say } from '../../src/cli/say.ts';
+import { say } from '../../src/cli/output/say.ts';
 import { EXAMPLE_USERS } from './example-users.ts';
 import type { LoadedExample } from './load-example.ts';
 import { EXAMPLES_FOLDER } from './seeds.ts';

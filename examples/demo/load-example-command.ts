@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import { readConfig } from '../../config/config.ts';
 import { withStore } from '../../src/cli/database.ts';
-import { say } from '../../src/cli/say.ts';
+import { say } from '../../src/cli/output/say.ts';
 import { loadExample } from './load-example.ts';
 
 export function loadExampleCommand(): Command {

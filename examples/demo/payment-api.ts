@@ -1,6 +1,6 @@
 /** The payment scenes' requests to the operators' API, and a function that waits for a state with a deadline. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ApiClient } from '../../src/cli/api-client.ts';
+import type { ApiClient } from '../../src/cli/client/api-client.ts';
 import { Failure } from '../../src/errors/errors.ts';
 
 export const ADMIN_API = '/admin/api/v1';

@@ -1,5 +1,5 @@
 /** Chooses and verifies the bills for the payment scenes: six roofs of one month, neither paid nor locked. */
-import type { ApiClient } from '../../src/cli/api-client.ts';
+import type { ApiClient } from '../../src/cli/client/api-client.ts';
 import { compareIds } from '../../src/domain/ids.ts';
 import { ADMIN_API, listAll, waitFor } from './payment-api.ts';
 

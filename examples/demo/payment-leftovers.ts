@@ -2,7 +2,7 @@
  * Cancels the payment sessions and orders that an interrupted run of the demo left behind. Otherwise their locks would
  * refuse bills that this run pushes.
  */
-import { ApiError } from '../../src/cli/api-client.ts';
+import { ApiError } from '../../src/cli/client/api-client.ts';
 import type { DemoContext } from './demo-context.ts';
 import {
   ADMIN_API,

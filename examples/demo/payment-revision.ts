@@ -6,7 +6,7 @@
  * The revision then waits for that bill's refresh.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { runTasks } from '../../src/cli/tasks.ts';
+import { runTasks } from '../../src/cli/commands/tasks.ts';
 import {
   ADMIN_API,
   LIN,

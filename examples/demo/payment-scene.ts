@@ -1,5 +1,5 @@
 /** Data and functions that the payment scenes share. */
-import { say } from '../../src/cli/say.ts';
+import { say } from '../../src/cli/output/say.ts';
 import type { DemoContext } from './demo-context.ts';
 import { type Submitted, showOrder } from './payment-api.ts';
 import type { SceneBill, SceneBills } from './payment-bills.ts';

@@ -4,8 +4,8 @@
  * Lin's order has `bills[1]` to `bills[4]`. Wang has selected `bills[0]` and `bills[3]` before. Each scene returns the
  * states that it has seen, which `payment-verdict.ts` checks.
  */
-import { ApiError } from '../../src/cli/api-client.ts';
-import { grouped } from '../../src/cli/figures.ts';
+import { ApiError } from '../../src/cli/client/api-client.ts';
+import { grouped } from '../../src/cli/output/figures.ts';
 import type { DemoContext } from './demo-context.ts';
 import {
   ADMIN_API,

@@ -1,9 +1,10 @@
 /**
  * Prints the coverage of a push: how many of its bills and how much money reached each step, and why others did not.
  */
-import { coverageText } from '../../src/cli/coverage-text.ts';
-import type { PushReport } from '../../src/cli/push-report.ts';
-import { readNotes } from '../../src/cli/read-notes.ts';
+
+import type { PushReport } from '../../src/cli/client/push-report.ts';
+import { readNotes } from '../../src/cli/client/read-notes.ts';
+import { coverageText } from '../../src/cli/output/coverage-text.ts';
 import type { DemoContext } from './demo-context.ts';
 import type { SentPush } from './send-example.ts';
 

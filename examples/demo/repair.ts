@@ -2,12 +2,13 @@
  * A step of the demo. One station has failed, because a payment locked one of its months after the push was accepted.
  * This step releases the lock and runs the station's task again, as an operator would.
  */
-import { countOf, grouped } from '../../src/cli/figures.ts';
-import type { PushReport } from '../../src/cli/push-report.ts';
-import { readBillsAt } from '../../src/cli/read-notes.ts';
-import { say as inLanguage } from '../../src/cli/say.ts';
-import { runTasks } from '../../src/cli/tasks.ts';
-import { areAllComplete, readReport, watchPushes } from '../../src/cli/watch-pushes.ts';
+
+import type { PushReport } from '../../src/cli/client/push-report.ts';
+import { readBillsAt } from '../../src/cli/client/read-notes.ts';
+import { areAllComplete, readReport, watchPushes } from '../../src/cli/client/watch-pushes.ts';
+import { runTasks } from '../../src/cli/commands/tasks.ts';
+import { countOf, grouped } from '../../src/cli/output/figures.ts';
+import { say as inLanguage } from '../../src/cli/output/say.ts';
 import { shanghaiTime } from '../../src/domain/month.ts';
 import { releaseExampleLock } from '../store/example-locks.ts';
 import type { DemoContext } from './demo-context.ts';

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ApiClient } from '../../src/cli/api-client.ts';
-import type { PushReply } from '../../src/cli/push-report.ts';
-import { sendPush } from '../../src/cli/send-push.ts';
-import type { WatchedPush } from '../../src/cli/watch-pushes.ts';
+import { ApiClient } from '../../src/cli/client/api-client.ts';
+import type { PushReply } from '../../src/cli/client/push-report.ts';
+import { sendPush } from '../../src/cli/client/send-push.ts';
+import type { WatchedPush } from '../../src/cli/client/watch-pushes.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
 import type { Share } from '../../src/domain/pushes/funnel.ts';
 import type { ExpectedPush } from './expectation.ts';

@@ -5,7 +5,7 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../src/cli/running-demo.ts';
+import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../src/cli/client/running-demo.ts';
 import { EXAMPLE_USERS } from './example-users.ts';
 
 const ENVIRONMENT_FILE = 'env';

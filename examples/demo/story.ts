@@ -7,9 +7,9 @@
  *   wait until nothing is in progress ─ release the lock and run the failed task again
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { type PushReport, rowsAt } from '../../src/cli/push-report.ts';
-import { receiptText } from '../../src/cli/receipt-text.ts';
-import { areAllComplete, watchPushes } from '../../src/cli/watch-pushes.ts';
+import { type PushReport, rowsAt } from '../../src/cli/client/push-report.ts';
+import { areAllComplete, watchPushes } from '../../src/cli/client/watch-pushes.ts';
+import { receiptText } from '../../src/cli/output/receipt-text.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { releaseExampleLock, reserveExampleLock } from '../store/example-locks.ts';
 import type { DemoContext } from './demo-context.ts';

@@ -3,7 +3,7 @@
  * a fault, is a sentence. The demo reads the coverage twice: before and after it repairs a failed station.
  */
 
-import type { PushReply, PushReport } from '../../src/cli/push-report.ts';
+import type { PushReply, PushReport } from '../../src/cli/client/push-report.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
 import type { Share } from '../../src/domain/pushes/funnel.ts';
 import type { PlaceName } from '../../src/domain/pushes/place.ts';

@@ -9,7 +9,7 @@ import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { WORK_FOLDER } from './folders.ts';
-import { say } from './say.ts';
+import { say } from './output/say.ts';
 
 export const DEFAULT_DATA_FOLDER = join(WORK_FOLDER, 'data');
 export const START_STATE = 'state.json';

@@ -5,8 +5,8 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Failure } from '../errors/errors.ts';
 import { closeStore, openStore } from '../store/open-store.ts';
 import type { Store } from '../store/transaction.ts';
+import { findRunning } from './client/find-running.ts';
 import type { DataOptions } from './data-folder.ts';
-import { findRunning } from './find-running.ts';
 
 const POOL_MAX = 4;
 

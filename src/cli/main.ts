@@ -1,6 +1,6 @@
 /** The `rooftally` command. */
-import { errorText } from './error-line.ts';
-import { printError } from './print.ts';
+import { errorText } from './output/error-line.ts';
+import { printError } from './output/print.ts';
 import { buildProgram } from './program.ts';
 
 // Node would print an uncaught error with all its fields, including statements and passwords.

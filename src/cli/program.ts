@@ -5,7 +5,7 @@ import { Command } from 'commander';
 import { sameText, type Text } from '../domain/text.ts';
 import { PROJECT_FOLDER } from './folders.ts';
 import { type InstalledFolder, isInstalled, refusalCommand } from './installed-folders.ts';
-import { say } from './say.ts';
+import { say } from './output/say.ts';
 
 interface CommandLoader {
   readonly load: () => Promise<Command>;
@@ -15,23 +15,23 @@ interface CommandLoader {
 
 /** In the order in which the help shows them. */
 const COMMANDS: Readonly<Record<string, CommandLoader>> = {
-  start: { load: async () => (await import('./start.ts')).startCommand() },
+  start: { load: async () => (await import('./commands/start.ts')).startCommand() },
   demo: {
     load: async () => (await import('../../examples/demo/demo-command.ts')).demoCommand(),
     requiredFolder: 'examples',
   },
-  serve: { load: async () => (await import('./serve.ts')).serveCommand() },
-  migrate: { load: async () => (await import('./migrate.ts')).migrateCommand() },
-  renumber: { load: async () => (await import('./renumber.ts')).renumberCommand() },
-  users: { load: async () => (await import('./users.ts')).usersCommand() },
-  import: { load: async () => (await import('./import.ts')).importCommand() },
-  push: { load: async () => (await import('./push.ts')).pushCommand() },
-  watch: { load: async () => (await import('./watch.ts')).watchCommand() },
-  status: { load: async () => (await import('./status.ts')).statusCommand() },
-  tasks: { load: async () => (await import('./tasks.ts')).tasksCommand() },
-  verify: { load: async () => (await import('./verify.ts')).verifyCommand() },
-  doctor: { load: async () => (await import('./doctor.ts')).doctorCommand() },
-  'test-webhooks': { load: async () => (await import('./test-webhooks.ts')).testWebhooksCommand() },
+  serve: { load: async () => (await import('./commands/serve.ts')).serveCommand() },
+  migrate: { load: async () => (await import('./commands/migrate.ts')).migrateCommand() },
+  renumber: { load: async () => (await import('./commands/renumber.ts')).renumberCommand() },
+  users: { load: async () => (await import('./commands/users.ts')).usersCommand() },
+  import: { load: async () => (await import('./commands/import.ts')).importCommand() },
+  push: { load: async () => (await import('./commands/push.ts')).pushCommand() },
+  watch: { load: async () => (await import('./commands/watch.ts')).watchCommand() },
+  status: { load: async () => (await import('./commands/status.ts')).statusCommand() },
+  tasks: { load: async () => (await import('./commands/tasks.ts')).tasksCommand() },
+  verify: { load: async () => (await import('./commands/verify.ts')).verifyCommand() },
+  doctor: { load: async () => (await import('./commands/doctor.ts')).doctorCommand() },
+  'test-webhooks': { load: async () => (await import('./commands/test-webhooks.ts')).testWebhooksCommand() },
   bench: {
     load: async () => (await import('../../bench/bench-command.ts')).benchCommand(),
     requiredFolder: 'bench',

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { Failure } from '../errors/errors.ts';
 import { exitCodeOf } from './interruption.ts';
-import { say } from './say.ts';
+import { say } from './output/say.ts';
 
 export async function readPassword(): Promise<string> {
   if (!process.stdin.isTTY) return readFirstLine();

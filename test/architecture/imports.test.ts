@@ -72,7 +72,7 @@ const ALLOWED: [file: string, imports: string][] = [
   ['actors/snapshot.ts', '../src/engine/engine.ts'],
   ['src/api/home.ts', '../partner-api/reply-schemas.ts'],
   ['src/cli/doctor.ts', '../stack/start.ts'],
-  ['examples/demo/story.ts', '../../src/cli/watch.ts'],
+  ['examples/demo/story.ts', '../../src/cli/commands/watch.ts'],
   ['src/main.ts', '../actors/run.ts'],
   ['src/engine/turn.ts', '../telemetry/observer.ts'],
   ['src/actions/messages/text.ts', '../inspection/all.ts'],

@@ -87,7 +87,7 @@ describe('architecture: source files', () => {
   it('the Chinese texts of the command line show the same values as the English ones', () => {
     const valuesIn = (text = '') =>
       [...text.matchAll(/\$\{([\w.!()]+)\}/g)].map(([, value]) => value!.replace(/\.(en|zh)$/, '')).sort();
-    const pairs = list(['src/cli/*.ts']).flatMap((file) => [
+    const pairs = list(['src/cli/**/*.ts']).flatMap((file) => [
       ...withoutComments(file).matchAll(/\ben:\s+(`.*?`),\s+zh:\s+(`.*?`)(?:,| \})/gs),
     ]);
     expect(pairs).to.not.be.empty;

@@ -7,8 +7,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { expect } from 'chai';
-import { ApiClient } from '../../src/cli/api-client.ts';
-import { adminClient, clientForPush, findLatestPush, partnerClient } from '../../src/cli/choose-client.ts';
+import { ApiClient } from '../../src/cli/client/api-client.ts';
+import {
+  adminClient,
+  clientForPush,
+  findLatestPush,
+  partnerClient,
+} from '../../src/cli/client/choose-client.ts';
 import { DEFAULT_DATA_FOLDER } from '../../src/cli/data-folder.ts';
 import { withDemoState } from '../support/system/commands.ts';
 

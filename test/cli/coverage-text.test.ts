@@ -3,11 +3,11 @@
  * are in their place. `notesOf` makes one note for all rows that have the same reason.
  */
 import { expect } from 'chai';
-import { coverageText } from '../../src/cli/coverage-text.ts';
-import { grouped } from '../../src/cli/figures.ts';
-import { PLACE_EXPLANATIONS, PLACE_ORDER } from '../../src/cli/place-explanations.ts';
-import { type PushReport, rowsAt, rowsThatReached } from '../../src/cli/push-report.ts';
-import { notesOf, type PlacedBill } from '../../src/cli/read-notes.ts';
+import { type PushReport, rowsAt, rowsThatReached } from '../../src/cli/client/push-report.ts';
+import { notesOf, type PlacedBill } from '../../src/cli/client/read-notes.ts';
+import { coverageText } from '../../src/cli/output/coverage-text.ts';
+import { grouped } from '../../src/cli/output/figures.ts';
+import { PLACE_EXPLANATIONS, PLACE_ORDER } from '../../src/cli/output/place-explanations.ts';
 import { shanghaiTime } from '../../src/domain/month.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 

@@ -3,8 +3,8 @@
  * least one push is always shown, so even a narrower terminal gets 25 characters.
  */
 import { expect } from 'chai';
-import { bar, drawFunnel, progressLine } from '../../src/cli/funnel.ts';
-import type { PushReport } from '../../src/cli/push-report.ts';
+import type { PushReport } from '../../src/cli/client/push-report.ts';
+import { bar, drawFunnel, progressLine } from '../../src/cli/output/funnel.ts';
 import { FUNNEL_STAGES } from '../../src/domain/pushes/place.ts';
 
 /** @param rows how many rows have reached each step. No row is dropped: all others are still in progress. */

@@ -3,7 +3,7 @@
  * cursor up two lines, `2K` erases the line, and `0J` erases everything below the cursor.
  */
 import { expect } from 'chai';
-import { LiveLines } from '../../src/cli/live-lines.ts';
+import { LiveLines } from '../../src/cli/output/live-lines.ts';
 
 function screen(options: { isTTY: boolean; columns?: number }) {
   const written: string[] = [];

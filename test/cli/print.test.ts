@@ -1,9 +1,9 @@
 /** Text from outside cannot control the terminal. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { LiveLines } from '../../src/cli/live-lines.ts';
-import { escapeControls } from '../../src/cli/print.ts';
+import { LiveLines } from '../../src/cli/output/live-lines.ts';
+import { escapeControls } from '../../src/cli/output/print.ts';
 
 describe('cli: control characters', () => {
   it('USR-18 control characters are shown as escapes, and other text is unchanged', () => {
@@ -17,9 +17,9 @@ describe('cli: control characters', () => {
 
   it('USR-18 no command prints without escaping', () => {
     const folder = join(import.meta.dirname, '../../src/cli');
-    const printing = readdirSync(folder).filter((name) =>
+    const printing = globSync('**/*.ts', { cwd: folder }).filter((name) =>
       /console\.\w+\(|stdout\.write/.test(readFileSync(join(folder, name), 'utf8')),
     );
-    expect(printing).to.deep.equal(['print.ts']);
+    expect(printing).to.deep.equal([join('output', 'print.ts')]);
   });
 });

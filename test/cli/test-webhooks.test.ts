@@ -1,6 +1,6 @@
 import { mock } from 'node:test';
 import { expect } from 'chai';
-import { testWebhooksCommand } from '../../src/cli/test-webhooks.ts';
+import { testWebhooksCommand } from '../../src/cli/commands/test-webhooks.ts';
 
 describe('the command rooftally test-webhooks', () => {
   afterEach(() => {

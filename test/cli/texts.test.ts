@@ -6,11 +6,11 @@ import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
 import { invitation } from '../../examples/demo/invitation.ts';
 import { rules } from '../../src/actions/inspection/all.ts';
-import { errorLine, errorText } from '../../src/cli/error-line.ts';
-import { countOf } from '../../src/cli/figures.ts';
-import { receiptText } from '../../src/cli/receipt-text.ts';
-import { table } from '../../src/cli/table.ts';
-import { verifyText } from '../../src/cli/verify.ts';
+import { verifyText } from '../../src/cli/commands/verify.ts';
+import { errorLine, errorText } from '../../src/cli/output/error-line.ts';
+import { countOf } from '../../src/cli/output/figures.ts';
+import { receiptText } from '../../src/cli/output/receipt-text.ts';
+import { table } from '../../src/cli/output/table.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { StackError } from '../../src/stack/stack-error.ts';
 

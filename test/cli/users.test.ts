@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import { isPassword } from '../../src/actions/users/password.ts';
-import { usersCommand } from '../../src/cli/users.ts';
+import { usersCommand } from '../../src/cli/commands/users.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findUserByName } from '../../src/store/users/users.ts';
 import { listAudit } from '../support/api/control-plane.ts';

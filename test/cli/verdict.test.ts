@@ -9,7 +9,7 @@ import { expect } from 'chai';
 import type { Expectation } from '../../examples/demo/expectation.ts';
 import { readExpectation } from '../../examples/demo/expectation.ts';
 import { type Observed, verdict } from '../../examples/demo/verdict.ts';
-import type { PlaceSum, PushReport } from '../../src/cli/push-report.ts';
+import type { PlaceSum, PushReport } from '../../src/cli/client/push-report.ts';
 
 const expectation: Expectation = readExpectation();
 

@@ -5,7 +5,7 @@
  */
 import { expect } from 'chai';
 import { ConfigError } from '../../config/config.ts';
-import { errorLine, errorText } from '../../src/cli/error-line.ts';
+import { errorLine, errorText } from '../../src/cli/output/error-line.ts';
 import { hideCredentials, reportError, textOf } from '../../src/errors/error-text.ts';
 import { Failure, toFailure } from '../../src/errors/errors.ts';
 

@@ -18,8 +18,8 @@ import { EXPECTED_PAYMENT_SCENES } from '../../examples/demo/payment-verdict.ts'
 import { runInspection } from '../../examples/demo/run-inspection.ts';
 import { observedOf, tellStory } from '../../examples/demo/story.ts';
 import { verdict } from '../../examples/demo/verdict.ts';
-import { ApiClient } from '../../src/cli/api-client.ts';
-import { LiveLines } from '../../src/cli/live-lines.ts';
+import { ApiClient } from '../../src/cli/client/api-client.ts';
+import { LiveLines } from '../../src/cli/output/live-lines.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { askEveryGet } from '../support/api/routes.ts';

@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
-import { verifyText } from '../../src/cli/verify.ts';
+import { verifyText } from '../../src/cli/commands/verify.ts';
 import type { RuleResult } from '../../src/domain/inspection/inspection.ts';
 import { sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';

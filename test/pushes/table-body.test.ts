@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { utils, write } from '@e965/xlsx';
 import { expect } from 'chai';
-import { contentHeaders } from '../../src/cli/send-push.ts';
+import { contentHeaders } from '../../src/cli/client/send-push.ts';
 import {
   type Answer,
   type PartnerApi,

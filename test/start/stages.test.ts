@@ -1,6 +1,6 @@
 /** `serve --stages` and `--except-stages`, with real worker processes. */
 import { expect } from 'chai';
-import { serveCommand } from '../../src/cli/serve.ts';
+import { serveCommand } from '../../src/cli/commands/serve.ts';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { countTasks, listTasks } from '../support/engine/tasks.ts';

@@ -1,6 +1,6 @@
 /** People know pushes and payment orders by short numbers, also when ids have jumped to 14 digits. */
 import { expect } from 'chai';
-import { receiptText } from '../../src/cli/receipt-text.ts';
+import { receiptText } from '../../src/cli/output/receipt-text.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { Installations } from '../support/database/tables.ts';

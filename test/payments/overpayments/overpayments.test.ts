@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { publishNewEvents } from '../../../src/actions/events/jobs/publish-events.ts';
 import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
-import { verifyText } from '../../../src/cli/verify.ts';
+import { verifyText } from '../../../src/cli/commands/verify.ts';
 import { billResultsSchema, eventListSchema } from '../../../src/partner-api/reply-schemas.ts';
 import { nameFindings } from '../../../src/store/inspection/finding-subjects.ts';
 import { verifyUntouchedBills } from '../../../src/store/ledger/rule-verifications.ts';

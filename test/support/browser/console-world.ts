@@ -9,7 +9,7 @@ import { type Browser, type BrowserContext, type Cookie, chromium, type Page } f
 import { readExpectation } from '../../../examples/demo/expectation.ts';
 import { loadExample } from '../../../examples/demo/load-example.ts';
 import { sendExample } from '../../../examples/demo/send-example.ts';
-import { ApiClient } from '../../../src/cli/api-client.ts';
+import { ApiClient } from '../../../src/cli/client/api-client.ts';
 import { userNameKey } from '../../../src/domain/users/user-name.ts';
 import { completeRoles, USER_ROLES, type UserRole } from '../../../src/domain/users/user-role.ts';
 import { findBrowser } from '../../../src/stack/browser.ts';

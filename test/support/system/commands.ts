@@ -4,8 +4,8 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import type { Command } from 'commander';
+import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../../src/cli/client/running-demo.ts';
 import { DEFAULT_DATA_FOLDER, START_STATE, type StartState } from '../../../src/cli/data-folder.ts';
-import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../../src/cli/running-demo.ts';
 
 /**
  * Returns the printed lines, with one space between columns. Errors are thrown, including those about arguments.

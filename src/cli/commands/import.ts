@@ -1,0 +1,147 @@
+/** `rooftally import`: checks a file through the operators' API and, with `--yes`, imports it (IMP-6). */
+import { openAsBlob } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { Argument, Command } from 'commander';
+import { IMPORT_KINDS } from '../../domain/imports/import.ts';
+import { Failure } from '../../errors/errors.ts';
+import { type ApiClient, ApiError } from '../client/api-client.ts';
+import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
+import {
+  type ImportedRow,
+  type ImportReport,
+  type KindOfImport,
+  progressLine,
+  readingLines,
+  refusedLines,
+  resultLines,
+} from '../output/import-text.ts';
+import { LiveLines } from '../output/live-lines.ts';
+import { print } from '../output/print.ts';
+import { say } from '../output/say.ts';
+
+const API = '/admin/api/v1';
+const POLL_MS = 250;
+/** An import survives a restart of the server, so the command waits for it. */
+const OUTAGE_MAX_MS = 120_000;
+const REFUSED_SHOWN_MAX = 50;
+
+interface ImportOptions extends AdminOptions {
+  readonly partner?: string;
+  readonly order?: string;
+  readonly yes?: boolean;
+  readonly reason?: string;
+  readonly column?: readonly string[];
+  readonly allPaid?: boolean;
+  readonly confirmResults?: string;
+}
+
+export function importCommand(): Command {
+  return withAdminOptions(new Command('import'))
+    .description(
+      say({
+        en: 'Check a spreadsheet and, with --yes, import it. Exits with 1 if a row is refused',
+        zh: '检查表格文件；加 --yes 则导入。有行被拒绝时退出码为 1',
+      }),
+    )
+    .addArgument(
+      new Argument('<kind>', say({ en: 'what the file contains', zh: '文件内容' })).choices(IMPORT_KINDS),
+    )
+    .argument('<file>', 'XLSX, XLS, CSV, TSV')
+    .option('--partner <code>', say({ en: 'the partner to which the file belongs', zh: '文件所属的合作方' }))
+    .option('--order <number>', say({ en: 'for results: the payment order', zh: '付款结果所属的付款单' }))
+    .option('--yes', say({ en: 'import the rows that are not refused', zh: '导入未被拒绝的行' }))
+    .option('--reason <reason>', say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }))
+    .option(
+      '--column <heading=name>',
+      say({
+        en: 'read a heading as this column, or without a name not at all; it is remembered',
+        zh: '将某个标题读作该列；等号后留空则不读取。此设置会被记住',
+      }),
+      (value: string, before: readonly string[] = []) => [...before, value],
+    )
+    .option(
+      '--all-paid',
+      say({
+        en: 'the bank’s file has no result column, and all rows are paid',
+        zh: '银行文件没有结果列，且所有行均已付款',
+      }),
+    )
+    .option(
+      '--confirm-results <reason>',
+      say({
+        en: 'the results belong to this order, although its bills had results before',
+        zh: '确认结果属于此付款单（其账单此前已有付款结果）',
+      }),
+    )
+    .action(importFile);
+}
+
+async function importFile(kind: string, path: string, options: ImportOptions): Promise<void> {
+  const choices = choicesOf(options);
+  const client = adminClient(options);
+  const { id } = await upload(client, kind, path, options);
+  if (choices !== null) await client.post(`${API}/imports/${id}/checks`, choices);
+  let report = await follow(client, id);
+  const { items: kinds } = await client.get<{ items: KindOfImport[] }>(`${API}/import-kinds`);
+  printLines(readingLines(report, kinds.find(({ name }) => name === kind)!));
+  if (options.yes === true && report.state === 'CHECKED' && report.pendingRows > 0) {
+    await client.post(`${API}/imports/${id}/start`, { reason: options.reason, checkNo: report.checkNo });
+    report = await follow(client, id);
+  }
+  const refused = `${API}/imports/${id}/rows?outcome=REFUSED&limit=${REFUSED_SHOWN_MAX}`;
+  if (report.rows.REFUSED > 0)
+    printLines(refusedLines(report, (await client.get<{ items: ImportedRow[] }>(refused)).items));
+  printLines(resultLines(report));
+  if (report.rows.REFUSED > 0 || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
+}
+
+function choicesOf({ column = [], allPaid, confirmResults }: ImportOptions): object | null {
+  if (column.length === 0 && allPaid === undefined && confirmResults === undefined) return null;
+  const columns = column.map((given) => {
+    const at = given.lastIndexOf('=');
+    if (at > 0) return { heading: given.slice(0, at), name: given.slice(at + 1) || null };
+    throw new Failure('USAGE', {
+      en: 'Write --column as heading=name, for example --column "Due=rent"',
+      zh: '--column 的格式为 标题=列名，例如 --column "应付=rent"',
+    });
+  });
+  return { columns, allPaid, resultsConfirmedBecause: confirmResults };
+}
+
+async function upload(
+  client: ApiClient,
+  kind: string,
+  path: string,
+  options: ImportOptions,
+): Promise<ImportReport> {
+  if ((await stat(path).catch(() => null))?.isFile() !== true)
+    throw new Failure('NO_FILE', { en: `There is no file ${path}`, zh: `文件 ${path} 不存在` });
+  const query = new URLSearchParams({ kind, fileName: basename(path) });
+  if (options.partner !== undefined) query.set('partner', options.partner);
+  if (options.order !== undefined) query.set('order', options.order);
+  const headers = { 'content-type': 'application/octet-stream' };
+  return (await client.send<ImportReport>(`${API}/imports?${query}`, await openAsBlob(path), headers)).body;
+}
+
+/** Shows the progress until the import waits for a person or has ended. */
+async function follow(client: ApiClient, id: string): Promise<ImportReport> {
+  const screen = new LiveLines(process.stdout);
+  for (let answeredMs = performance.now(); ; await pause(POLL_MS)) {
+    const report = await client.get<ImportReport>(`${API}/imports/${id}`).catch((error) => {
+      const isOutage = !(error instanceof ApiError) || error.status >= 500;
+      if (!isOutage || performance.now() - answeredMs > OUTAGE_MAX_MS) throw error;
+      return null;
+    });
+    if (report === null) continue;
+    answeredMs = performance.now();
+    const isBusy = report.state === 'CHECKING' || report.state === 'RUNNING';
+    screen.show(isBusy ? [progressLine(report, screen.isLive)] : []);
+    if (!isBusy) return report;
+  }
+}
+
+function printLines(lines: readonly string[]): void {
+  for (const line of lines) print(line);
+}

@@ -1,0 +1,231 @@
+/**
+ * `rooftally start`: runs all of Rooftally for a company on this machine, until Ctrl-C (RUN-11). MySQL and Redis are
+ * the embedded ones, unless DATABASE_URL and REDIS_URL name others. The terminal shows only what a person needs; the
+ * log goes to a file in the data folder.
+ */
+import { execFile } from 'node:child_process';
+import { existsSync, mkdirSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { Command } from 'commander';
+import { destination } from 'pino';
+import type { Config } from '../../../config/config.ts';
+import { givenSecretKeys, givenServers, readLocalConfig } from '../../../config/local-config.ts';
+import { textOf } from '../../errors/error-text.ts';
+import { Failure } from '../../errors/errors.ts';
+import { type Running, startRooftally } from '../../main.ts';
+import { type Stack, startStack } from '../../stack/embedded-stack.ts';
+import { type FolderLock, lockOwner, tryLock } from '../../stack/folder-lock.ts';
+import {
+  type DataOptions,
+  dataFolderOf,
+  dataOption,
+  findStartState,
+  removeStartState,
+  withFolderSecretKey,
+  writeStartState,
+} from '../data-folder.ts';
+import { PROJECT_FOLDER, STACK_FOLDER } from '../folders.ts';
+import { exitCodeOf, untilInterrupted } from '../interruption.ts';
+import { browserAddress, firstAccountLines, localAddress } from '../output/first-account-link.ts';
+import { print, printError } from '../output/print.ts';
+import { say } from '../output/say.ts';
+
+/** No load balancer has to notice a stop, and nothing rotates the log file. */
+const DEFAULTS = { ROOFTALLY_DRAIN_MS: '0', ROOFTALLY_LOG_LEVEL: 'warn' };
+const LOG_FILE = 'rooftally.log';
+const SERVER_CHECK_MS = 1_000;
+
+export function startCommand(): Command {
+  return new Command('start')
+    .description(
+      say({
+        en: 'Run Rooftally on this machine, with its own MySQL and Redis unless DATABASE_URL and REDIS_URL are set',
+        zh: '在本机运行 Rooftally；未设置 DATABASE_URL 和 REDIS_URL 时使用自带的 MySQL 和 Redis',
+      }),
+    )
+    .addOption(dataOption())
+    .action((options: DataOptions) => start(dataFolderOf(options)));
+}
+
+/** The steps that end what has been started. They run in reverse order. */
+type Undo = (() => unknown)[];
+
+interface Started {
+  readonly config: Config;
+  readonly running: Running;
+  /** Null if both servers were given. */
+  readonly stack: Stack | null;
+}
+
+async function start(folder: string): Promise<void> {
+  const interrupted = untilInterrupted();
+  const undo: Undo = [];
+  try {
+    const started = await Promise.race([bringUp(folder, undo), interrupted]);
+    // Interrupted during the start: the servers that were already started end with this process.
+    if (typeof started === 'string') process.exit(exitCodeOf(started));
+    for (const line of welcome(folder, started)) print(line);
+    await Promise.race([interrupted, failWhenServerEnds(started.stack)]);
+    print(say({ en: 'Stopping…', zh: '正在停止…' }));
+  } finally {
+    for (const step of undo.reverse()) await step();
+  }
+  print(say({ en: 'Rooftally has stopped. All data is kept.', zh: 'Rooftally 已停止，数据均已保留。' }));
+  // Work that did not end within ROOFTALLY_SHUTDOWN_TIMEOUT_MS must not keep the process alive.
+  process.exit();
+}
+
+async function bringUp(folder: string, undo: Undo): Promise<Started> {
+  // Settings and ports are checked first, because starting the servers may take minutes.
+  const { http, warnings } = readSettings(null);
+  for (const warning of warnings) printError(`rooftally: ${warning}`);
+  const lock = lockDataFolder(folder);
+  undo.push(() => lock.release());
+  removeStartState(folder);
+  await requireFreePort(http.host, http.port, 'ROOFTALLY_PORT');
+  if (http.metricsPort !== undefined)
+    await requireFreePort(http.host, http.metricsPort, 'ROOFTALLY_METRICS_PORT');
+  await buildConsole();
+  const stack = await startServers(folder);
+  undo.push(() => stack?.stop());
+  const config = readSettings(stack === null ? null : { stack, folder });
+  const logTo = destination({ dest: join(folder, LOG_FILE), sync: true, mode: 0o600 });
+  const running = await startRooftally({ config, roles: ['api', 'worker', 'scheduler'], logTo });
+  undo.push(() => running.stop());
+  writeStartState(folder, {
+    pid: process.pid,
+    url: localAddress(running),
+    databaseUrl: config.databaseUrl,
+    databaseTls: config.databaseTls,
+    adminToken: config.http.adminToken ?? null,
+  });
+  undo.push(() => removeStartState(folder));
+  return { config, running, stack };
+}
+
+/** @param embedded null while the embedded servers have no addresses yet, or if none is needed */
+function readSettings(embedded: { readonly stack: Stack; readonly folder: string } | null): Config {
+  const defaults = {
+    ...DEFAULTS,
+    DATABASE_URL: embedded?.stack.databaseUrl ?? 'mysql://127.0.0.1/rooftally',
+    REDIS_URL: embedded?.stack.redisUrl ?? 'redis://127.0.0.1',
+  };
+  // Other processes may use a given database, and they could not read what a key in this folder has encrypted.
+  if (embedded === null || embedded.stack.origin === 'given')
+    return readLocalConfig({ defaults, overrides: {} });
+  const keys = withFolderSecretKey(embedded.folder, givenSecretKeys());
+  return readLocalConfig({ defaults, overrides: { ROOFTALLY_SECRET_KEYS: keys } });
+}
+
+function lockDataFolder(folder: string): FolderLock {
+  const file = join(folder, 'start.lock');
+  let lock: FolderLock | null;
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    lock = tryLock(file);
+  } catch (error) {
+    throw new Failure('DATA_FOLDER', {
+      en: `The data folder ${folder} cannot be used (${textOf(error)}); choose another one with --data.`,
+      zh: `无法使用数据目录 ${folder}（${textOf(error)}），请用 --data 指定其他目录。`,
+    });
+  }
+  if (lock !== null) return lock;
+  const url = findStartState(folder)?.url;
+  const pid = lockOwner(file);
+  throw new Failure('ALREADY_RUNNING', {
+    en: `Rooftally is already ${url === undefined ? 'starting' : `running at ${url}`} with the data in ${folder} (process ${pid}).`,
+    zh: `Rooftally ${url === undefined ? '正在启动' : `已在 ${url} 运行`}，使用的正是 ${folder} 中的数据（进程 ${pid}）。`,
+  });
+}
+
+async function requireFreePort(host: string, port: number, variable: string): Promise<void> {
+  const error = await new Promise<NodeJS.ErrnoException | null>((resolve) => {
+    const probe = createServer().once('error', resolve);
+    probe.listen(port, host, () => probe.close(() => resolve(null)));
+  });
+  if (error === null) return;
+  if (error.code === 'EADDRINUSE')
+    throw new Failure('PORT', {
+      en: `Port ${port} is in use; stop the program that uses it, or choose another port with ${variable}.`,
+      zh: `端口 ${port} 已被占用；请停止占用它的程序，或用 ${variable} 指定其他端口。`,
+    });
+  throw new Failure('PORT', {
+    en: `Rooftally cannot listen on port ${port} of ${host} (${error.code}); check ROOFTALLY_HOST and ${variable}.`,
+    zh: `Rooftally 无法监听 ${host} 的端口 ${port}（${error.code}）；请检查 ROOFTALLY_HOST 和 ${variable}。`,
+  });
+}
+
+/** An installation without the build tools, such as the package or the container image, brings the built console with it. */
+async function buildConsole(): Promise<void> {
+  const script = join(PROJECT_FOLDER, 'bin/build-console.mjs');
+  if (![script, join(PROJECT_FOLDER, 'node_modules/vite')].every((path) => existsSync(path))) return;
+  const building = promisify(execFile)(process.execPath, [script], { cwd: PROJECT_FOLDER });
+  // The script prints nothing if the console is up to date.
+  building.child.stdout?.once('data', () =>
+    print(say({ en: 'Building the console…', zh: '正在构建控制台…' })),
+  );
+  const endBuild = () => building.child.kill();
+  process.once('exit', endBuild);
+  try {
+    await building;
+  } catch (error) {
+    const { stderr } = error as { stderr?: string };
+    throw new Failure('CONSOLE_NOT_BUILT', {
+      en: `The console could not be built:\n${stderr}`,
+      zh: `控制台构建失败：\n${stderr}`,
+    });
+  } finally {
+    process.off('exit', endBuild);
+  }
+}
+
+async function startServers(folder: string): Promise<Stack | null> {
+  const given = givenServers();
+  if (given.databaseUrl !== undefined && given.redisUrl !== undefined) return null;
+  print(
+    say({
+      en: 'Starting the database… The first start may download it, which takes a minute or two.',
+      zh: '正在启动数据库…首次启动可能需要下载，约一两分钟。',
+    }),
+  );
+  return startStack({ ...given, purpose: 'start', fresh: false, root: STACK_FOLDER, folder });
+}
+
+/** Without its servers Rooftally could only answer with errors. A service manager starts a process again that fails. */
+async function failWhenServerEnds(stack: Stack | null): Promise<never> {
+  // A given server has no log file here, and never a process id.
+  const servers = stack === null ? [] : [stack.mysql, stack.redis].filter(({ logFile }) => logFile !== '');
+  for (;;) {
+    await pause(SERVER_CHECK_MS, undefined, { ref: false });
+    const ended = servers.find(({ pid }) => pid === null);
+    if (ended === undefined) continue;
+    const name = ended === stack?.mysql ? 'MySQL' : 'Redis';
+    throw new Failure('SERVER_ENDED', {
+      en: `${name} has ended unexpectedly, so Rooftally has stopped; see ${ended.logFile}, then start it again.`,
+      zh: `${name} 意外退出，Rooftally 因此停止；请查看 ${ended.logFile}，然后重新启动。`,
+    });
+  }
+}
+
+function welcome(folder: string, { config, running, stack }: Started): string[] {
+  const address = browserAddress(config, running);
+  const log = join(folder, LOG_FILE);
+  const firstAccount = firstAccountLines(config, running);
+  return [
+    '',
+    say({ en: `Rooftally is running at ${address}`, zh: `Rooftally 已启动：${address}` }),
+    stack === null || stack.origin === 'given'
+      ? say({ en: '  data: in the database of DATABASE_URL', zh: '  数据：在 DATABASE_URL 指定的数据库中' })
+      : say({ en: `  data: ${folder}`, zh: `  数据：${folder}` }),
+    say({ en: `  log:  ${log}`, zh: `  日志：${log}` }),
+    '',
+    ...(firstAccount.length > 0
+      ? firstAccount
+      : [say({ en: 'Open this address in a browser and sign in.', zh: '请在浏览器中打开该地址并登录。' })]),
+    '',
+    say({ en: 'Ctrl-C stops Rooftally and keeps the data.', zh: '按 Ctrl-C 停止 Rooftally，数据会保留。' }),
+  ];
+}

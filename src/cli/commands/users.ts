@@ -1,0 +1,189 @@
+/** `rooftally users`: manages the users of the console. It needs the database, but no admin token. */
+import { Command, InvalidArgumentError } from 'commander';
+import { changePassword, changeUser, createUser, getUserId } from '../../actions/users/user-accounts.ts';
+import { isBlank } from '../../domain/blank-text.ts';
+import { REASON_LENGTH_MAX } from '../../domain/text-lengths.ts';
+import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
+import type { Store } from '../../store/transaction.ts';
+import { listUsers } from '../../store/users/users.ts';
+import { type DataOptions, dataOption } from '../data-folder.ts';
+import { chooseDatabase, withStore } from '../database.ts';
+import { print } from '../output/print.ts';
+import { say } from '../output/say.ts';
+import { table } from '../output/table.ts';
+import { readPassword } from '../read-password.ts';
+
+/** Only one page of users is listed. Every name sorts after the empty text. */
+const FIRST_PAGE = { afterKey: '', limit: 1_000 };
+
+export function usersCommand(): Command {
+  return new Command('users')
+    .description(
+      say({
+        en: 'Manage the users of the console (DATABASE_URL, or the running Rooftally or demo)',
+        zh: '管理控制台用户（DATABASE_URL 或正在运行的 Rooftally、演示环境）',
+      }),
+    )
+    .addOption(dataOption())
+    .option(
+      '--reason <reason>',
+      say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }),
+      parseReason,
+    )
+    .addCommand(addCommand())
+    .addCommand(listCommand())
+    .addCommand(rolesCommand())
+    .addCommand(passwordCommand())
+    .addCommand(accessCommand('disable'))
+    .addCommand(accessCommand('enable'));
+}
+
+function addCommand(): Command {
+  return new Command('add')
+    .description(
+      say({ en: 'Add a user; the first one must be an admin', zh: '添加用户；第一个用户必须是管理员' }),
+    )
+    .argument('<name>', say({ en: 'the name to sign in with', zh: '登录用户名' }))
+    .option(
+      '--roles <roles>',
+      say({
+        en: `separated by commas: ${USER_ROLES.join(', ')}`,
+        zh: `以逗号分隔：${USER_ROLES.join(', ')}`,
+      }),
+      parseRoles,
+      ['admin'],
+    )
+    .addHelpText('after', passwordHelp('add li --roles admin,operator'))
+    .action(async (name: string, { roles }: { roles: readonly UserRole[] }, command: Command) => {
+      const password = await readPassword();
+      await withDatabase(command, (store) => createUser(store, { name, password, roles }, authorOf(command)));
+      print(
+        say({
+          en: `${name} can sign in now, as ${roles.join(', ')}`,
+          zh: `${name} 现在可以登录，角色：${roles.join(', ')}`,
+        }),
+      );
+    });
+}
+
+function passwordHelp(exampleArguments: string): string {
+  const advice = say({
+    en: '\nType the password when asked, or send it to standard input:',
+    zh: '\n密码会在终端询问，也可从标准输入读取：',
+  });
+  return `${advice}\n  npx rooftally users ${exampleArguments} < password.txt`;
+}
+
+function listCommand(): Command {
+  return new Command('list')
+    .description(say({ en: 'List the users', zh: '列出用户' }))
+    .action(async (_options, command: Command) => {
+      const users = await withDatabase(command, (store) => listUsers(store, FIRST_PAGE));
+      const rows = users.map(({ name, roles, disabledTime, lastSignInTime }) => [
+        name,
+        roles.join(', '),
+        disabledTime === null ? say({ en: 'active', zh: '可以登录' }) : say({ en: 'disabled', zh: '已停用' }),
+        lastSignInTime === null
+          ? say({ en: 'never', zh: '从未登录' })
+          : `${lastSignInTime.slice(0, 'YYYY-MM-DD hh:mm'.length)} UTC`,
+      ]);
+      // The third column has no title.
+      const head = say({ en: 'name,roles,,last sign-in', zh: '用户名,角色,,最近登录' }).split(',');
+      for (const line of table(head, rows)) print(line);
+    });
+}
+
+function rolesCommand(): Command {
+  return new Command('roles')
+    .description(
+      say({
+        en: 'Change the roles of a user, at once also where the user is signed in',
+        zh: '更改用户角色，立即生效',
+      }),
+    )
+    .argument('<name>')
+    .argument(
+      '<roles>',
+      say({
+        en: `separated by commas: ${USER_ROLES.join(', ')}`,
+        zh: `以逗号分隔：${USER_ROLES.join(', ')}`,
+      }),
+      parseRoles,
+    )
+    .action(async (name: string, roles: readonly UserRole[], _options, command: Command) => {
+      await withDatabase(command, async (store) =>
+        changeUser(store, await getUserId(store, name), { roles }, authorOf(command)),
+      );
+      print(say({ en: `${name} is ${roles.join(', ')} now`, zh: `${name} 现在的角色：${roles.join(', ')}` }));
+    });
+}
+
+function passwordCommand(): Command {
+  return new Command('password')
+    .description(
+      say({
+        en: 'Give a user a new password, and sign the user out everywhere',
+        zh: '为用户设置新密码，并使其在所有浏览器中退出',
+      }),
+    )
+    .argument('<name>')
+    .addHelpText('after', passwordHelp('password li'))
+    .action(async (name: string, _options, command: Command) => {
+      const password = await readPassword();
+      await withDatabase(command, async (store) =>
+        changePassword(store, await getUserId(store, name), password, authorOf(command)),
+      );
+      print(say({ en: `${name} has a new password`, zh: `${name} 的密码已更新` }));
+    });
+}
+
+function accessCommand(verb: 'disable' | 'enable'): Command {
+  const disabled = verb === 'disable';
+  return new Command(verb)
+    .description(
+      disabled
+        ? say({ en: 'Sign a user out and refuse further sign-ins', zh: '使用户退出，并拒绝再次登录' })
+        : say({ en: 'Let a disabled user sign in again', zh: '允许已停用的用户重新登录' }),
+    )
+    .argument('<name>')
+    .action(async (name: string, _options, command: Command) => {
+      await withDatabase(command, async (store) =>
+        changeUser(store, await getUserId(store, name), { disabled }, authorOf(command)),
+      );
+      print(
+        say({
+          en: `${name} is ${disabled ? 'disabled' : 'enabled'}`,
+          zh: `${name} 已${disabled ? '停用' : '启用'}`,
+        }),
+      );
+    });
+}
+
+/** `--data` is an option of `users` itself, so that it applies to all its commands. */
+function withDatabase<T>(command: Command, work: (store: Store) => Promise<T>): Promise<T> {
+  return withStore(chooseDatabase(command.optsWithGlobals<DataOptions>()), work);
+}
+
+function parseRoles(text: string): UserRole[] {
+  const given = text.split(',').map((role) => role.trim());
+  const unknown = given.filter((role) => !USER_ROLES.includes(role as UserRole));
+  if (unknown.length === 0) return given as UserRole[];
+  throw new InvalidArgumentError(
+    say({ en: `The roles are ${USER_ROLES.join(', ')}.`, zh: `可用角色：${USER_ROLES.join(', ')}。` }),
+  );
+}
+
+/** The audit log shows the same actor for all changes that this command makes. */
+function authorOf(command: Command) {
+  return { actor: 'command-line', reason: command.optsWithGlobals<{ reason?: string }>().reason ?? null };
+}
+
+function parseReason(text: string): string {
+  if (!isBlank(text) && text.length <= REASON_LENGTH_MAX) return text.trim();
+  throw new InvalidArgumentError(
+    say({
+      en: `A reason has 1 to ${REASON_LENGTH_MAX} characters.`,
+      zh: `原因为 1 至 ${REASON_LENGTH_MAX} 个字符。`,
+    }),
+  );
+}

@@ -1,0 +1,73 @@
+/** `rooftally watch [pushId]`: shows the progress of a push until it is complete, then what became of its bills. */
+import { Command, InvalidArgumentError } from 'commander';
+import type { ApiClient } from '../client/api-client.ts';
+import {
+  findLatestPush,
+  findNamedPush,
+  type PartnerOptions,
+  type PushNames,
+  withPartnerOptions,
+} from '../client/choose-client.ts';
+import { readNotes } from '../client/read-notes.ts';
+import { areAllComplete, watchPushes } from '../client/watch-pushes.ts';
+import { coverageText } from '../output/coverage-text.ts';
+import { LiveLines } from '../output/live-lines.ts';
+import { print } from '../output/print.ts';
+import { say } from '../output/say.ts';
+
+const DEADLINE_DEFAULT_S = 600;
+
+interface WatchOptions extends PartnerOptions {
+  /** In seconds. */
+  readonly deadline: number;
+}
+
+export function watchCommand(): Command {
+  const command = new Command('watch')
+    .description(
+      say({
+        en: 'Show the progress of a push until it is complete. Uses the running demo unless --url is given',
+        zh: '显示推送的处理进度，直到完成。未指定 --url 时使用正在运行的演示环境',
+      }),
+    )
+    .argument(
+      '[pushId]',
+      say({ en: 'its number or id; default: the latest push', zh: '推送的序号或编号；默认：最近的推送' }),
+    );
+  return withPartnerOptions(command)
+    .option(
+      '--deadline <seconds>',
+      say({ en: 'stop waiting after this time', zh: '最长等待时间（秒）' }),
+      parseSeconds,
+      DEADLINE_DEFAULT_S,
+    )
+    .action(async (givenPushId: string | undefined, options: WatchOptions) => {
+      const { client, ...push } =
+        givenPushId === undefined ? await findLatestPush(options) : await findNamedPush(options, givenPushId);
+      await watchToTheEnd(client, push, options.deadline * 1000);
+    });
+}
+
+function parseSeconds(text: string): number {
+  if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
+  throw new InvalidArgumentError(
+    say({ en: 'It must be a number of seconds, such as 600.', zh: '必须是秒数，例如 600。' }),
+  );
+}
+
+export async function watchToTheEnd(
+  client: ApiClient,
+  { pushId, pushNo = pushId }: PushNames,
+  deadlineMs = DEADLINE_DEFAULT_S * 1000,
+): Promise<void> {
+  const push = { label: say({ en: `push ${pushNo}`, zh: `推送 ${pushNo}` }), client, pushId };
+  const [report] = await watchPushes({
+    pushes: [push],
+    until: areAllComplete,
+    what: say({ en: 'the push to complete', zh: '推送处理完成' }),
+    deadlineMs,
+    lines: new LiveLines(process.stdout),
+  });
+  // The notes say why bills were refused, failed, skipped or replaced. They are not the notes that users write.
+  for (const line of coverageText(report!, await readNotes(push, report!))) print(line);
+}

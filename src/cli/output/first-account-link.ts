@@ -1,0 +1,25 @@
+/** The notice that `start` and `serve` print while there is no user (USR-11). */
+import type { Config } from '../../../config/config.ts';
+import type { Running } from '../../main.ts';
+import { say } from './say.ts';
+
+/** A server may listen on "all addresses", which is not an address that a browser can open. */
+export function localAddress({ address }: Running): string {
+  return address.replace(/^http:\/\/(0\.0\.0\.0|\[::\]):/, 'http://127.0.0.1:');
+}
+
+export function browserAddress(config: Config, running: Running): string {
+  return config.messages.publicUrl ?? localAddress(running);
+}
+
+/** Empty if there is a user, or if the process serves no console. */
+export function firstAccountLines(config: Config, running: Running): string[] {
+  if (running.firstAccountPath === null) return [];
+  return [
+    say({
+      en: 'There is no user yet. Open this link to create the first account, which gets all roles. The link works once:',
+      zh: '目前还没有用户。请打开以下链接创建第一个账户，该账户拥有全部角色。链接只能使用一次：',
+    }),
+    `  ${browserAddress(config, running)}${running.firstAccountPath}`,
+  ];
+}
