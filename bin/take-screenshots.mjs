@@ -24,7 +24,7 @@ const { listAll, openSession, submit, listBills, showSession, waitFor, ADMIN_API
   '../examples/demo/payment-api.ts'
 );
 const { LiveLines } = await import('../src/cli/output/live-lines.ts');
-const { findBrowser } = await import('../src/stack/browser.ts');
+const { findBrowser } = await import('../test/support/browser/find-browser.ts');
 const { chromium } = await import('playwright-core');
 
 const world = await bringUpWorld({ fresh: true, say: (text) => console.log(text.en ?? text) });

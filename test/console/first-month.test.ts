@@ -6,11 +6,11 @@ import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'chai';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { findBrowser } from '../../src/stack/browser.ts';
 import { csvOf, encode, type TestRows, xlsxOf } from '../files/write-files.ts';
 import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
+import { findBrowser } from '../support/browser/find-browser.ts';
 import { until } from '../support/system/rooftally.ts';
 import { type StartedRooftally, startAsCompany } from '../support/system/started-rooftally.ts';
 

@@ -14,7 +14,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { mock } from 'node:test';
 import { expect } from 'chai';
-import { findBrowser } from '../../src/stack/browser.ts';
 import {
   DEBIAN_SID,
   MACHINE_SUITE,
@@ -26,7 +25,8 @@ import { locatePrograms } from '../../src/stack/locate.ts';
 import { mysqlArguments } from '../../src/stack/mysql-arguments.ts';
 import { copyTemplate, prepareTemplate } from '../../src/stack/mysql-template.ts';
 import type { DatabaseProgram } from '../../src/stack/programs.ts';
-import { findPrometheus } from '../../src/stack/prometheus.ts';
+import { findBrowser } from '../support/browser/find-browser.ts';
+import { findPrometheus } from '../support/servers/prometheus-server.ts';
 
 const LIBRARIES = 'usr/lib/x86_64-linux-gnu';
 const LOADER = `${LIBRARIES}/ld-linux-x86-64.so.2`;

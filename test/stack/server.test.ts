@@ -10,8 +10,8 @@ import { startGuarded, stopGuarded } from '../../src/stack/guarded-process.ts';
 import { pollUntil } from '../../src/stack/poll.ts';
 import { LOOPBACK } from '../../src/stack/ports.ts';
 import { findCommandLine, isAlive } from '../../src/stack/process-table.ts';
-import { startPrometheus } from '../../src/stack/prometheus.ts';
 import { startOnFreePort } from '../../src/stack/server.ts';
+import { startPrometheus } from '../support/servers/prometheus-server.ts';
 
 const RUN_FOREVER = 'exec tail -f /dev/null';
 const POLL = { everyMs: 5, timeoutMs: 20_000, timeoutText: () => 'not ready' };

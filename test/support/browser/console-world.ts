@@ -12,7 +12,6 @@ import { sendExample } from '../../../examples/demo/send-example.ts';
 import { ApiClient } from '../../../src/cli/client/api-client.ts';
 import { userNameKey } from '../../../src/domain/users/user-name.ts';
 import { completeRoles, USER_ROLES, type UserRole } from '../../../src/domain/users/user-role.ts';
-import { findBrowser } from '../../../src/stack/browser.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
 import { findUserByName } from '../../../src/store/users/users.ts';
@@ -22,6 +21,7 @@ import { makeTasksDue } from '../engine/tasks.ts';
 import { FULL_RUN } from '../run/full-run.ts';
 import { ADMIN_TOKEN, coverageOf, startTestSystem, type TestSystem, until } from '../system/rooftally.ts';
 import { startWorkerProcess } from '../system/worker-process.ts';
+import { findBrowser } from './find-browser.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
 const PUSHES_DEADLINE_MS = 90_000;

@@ -3,9 +3,9 @@ import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { findPrometheus, type PrometheusPrograms, startPrometheus } from '../../../src/stack/prometheus.ts';
 import type { Server } from '../../../src/stack/server.ts';
 import { until } from '../system/rooftally.ts';
+import { findPrometheus, type PrometheusPrograms, startPrometheus } from './prometheus-server.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
 export const RULES_FILE = join(PROJECT_FOLDER, 'deploy/prometheus/alerts.yml');

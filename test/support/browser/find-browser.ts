@@ -3,10 +3,10 @@
 
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { MACHINE_SUITE, unpackPackages } from './debian-packages.ts';
-import { waitForLock } from './folder-lock.ts';
-import { findOnPath } from './locate.ts';
-import { libraryFoldersIn } from './unpacked-root.ts';
+import { MACHINE_SUITE, unpackPackages } from '../../../src/stack/debian-packages.ts';
+import { waitForLock } from '../../../src/stack/folder-lock.ts';
+import { findOnPath } from '../../../src/stack/locate.ts';
+import { libraryFoldersIn } from '../../../src/stack/unpacked-root.ts';
 
 const CHROMIUM_PACKAGE = {
   name: 'chromium',

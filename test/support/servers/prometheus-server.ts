@@ -3,15 +3,15 @@
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { MACHINE_SUITE, type PackageSet, unpackPackages } from './debian-packages.ts';
-import { endFormerServer } from './former-server.ts';
-import { findOnPath } from './locate.ts';
-import { pollUntil } from './poll.ts';
-import { LOOPBACK } from './ports.ts';
-import type { Invocation } from './programs.ts';
-import { type Server, startOnFreePort } from './server.ts';
-import { StackError } from './stack-error.ts';
-import { findInRoot } from './unpacked-root.ts';
+import { MACHINE_SUITE, type PackageSet, unpackPackages } from '../../../src/stack/debian-packages.ts';
+import { endFormerServer } from '../../../src/stack/former-server.ts';
+import { findOnPath } from '../../../src/stack/locate.ts';
+import { pollUntil } from '../../../src/stack/poll.ts';
+import { LOOPBACK } from '../../../src/stack/ports.ts';
+import type { Invocation } from '../../../src/stack/programs.ts';
+import { type Server, startOnFreePort } from '../../../src/stack/server.ts';
+import { StackError } from '../../../src/stack/stack-error.ts';
+import { findInRoot } from '../../../src/stack/unpacked-root.ts';
 
 const PACKAGE: PackageSet = {
   name: 'prometheus',
