@@ -41,3 +41,8 @@ export function memberText(column: Statement, member: string): Statement {
 export function jsonOrNull(value: object | null): string | null {
   return value === null ? null : JSON.stringify(value);
 }
+
+/** `2026-06-01T08:00:00.000Z` becomes `2026-06-01 08:00:00.000`. */
+export function toDatetime(iso: string): string {
+  return iso.replace('T', ' ').replace('Z', '');
+}

@@ -5,17 +5,14 @@
  */
 
 import { expect } from 'chai';
+import { requirePublishedVersion } from '../../src/actions/payments/orders/lock-order.ts';
 import { requireApproved, requireSecondPerson } from '../../src/actions/payments/orders/second-person.ts';
-import {
-  findAnswers,
-  type IncomingEvent,
-  requirePublishedVersion,
-  storeAnswers,
-} from '../../src/actions/payments/results/events.ts';
+import { findAnswers, type IncomingEvent, storeAnswers } from '../../src/actions/payments/results/events.ts';
 import { findWorkUnderWay } from '../../src/actions/payments/selection/find-work-under-way.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { RefusedError } from '../../src/errors/errors.ts';
+import { listDifferencesOfBills } from '../../src/store/ledger/difference-of-bill.ts';
 import { countMissingSnapshots } from '../../src/store/ledger/missing-snapshots.ts';
 import {
   listJudgedBills,
@@ -27,16 +24,11 @@ import { listVerifiableBills, writeVerdicts } from '../../src/store/ledger/verif
 import { listLocksOf } from '../../src/store/payments/locks/bill-locks.ts';
 import { listHeldOrderBills } from '../../src/store/payments/locks/lock-activation.ts';
 import { readAuditEvidence, readPaymentEvidence } from '../../src/store/payments/locks/release-evidence.ts';
+import { listExcludedOrderBills, listLockedOrderBills } from '../../src/store/payments/orders/order-bills.ts';
 import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
 import { findOrder, findVersion } from '../../src/store/payments/orders/payment-orders.ts';
 import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/orders/reservations.ts';
-import {
-  hasAnyPayment,
-  listDifferencesOfBills,
-  listExcludedOrderBills,
-  listLockedOrderBills,
-  sumPaidByOrderBill,
-} from '../../src/store/payments/results/payment-facts.ts';
+import { hasAnyPayment, sumPaidByOrderBill } from '../../src/store/payments/results/payment-facts.ts';
 import {
   findBillToApprove,
   isHeldOrPaid,

@@ -2,8 +2,9 @@
  * Records verdicts: that bills are verified or unqualified. This changes what is payable, so it also refreshes the
  * bills' accounts (DEC-8).
  */
+
+import type { DifferenceOfBill } from '../../store/ledger/difference-of-bill.ts';
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
-import type { DifferenceOfBill } from '../../store/payments/results/payment-facts.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { announceRejections } from '../events/announce.ts';
 import { refreshAccounts } from './refresh-accounts.ts';

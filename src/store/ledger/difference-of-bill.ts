@@ -1,13 +1,14 @@
 /**
- * Parts of statements that lead from a partner's bill (SQL alias `b`) to its difference (`d`). No index finds a
+ * Statements, and parts of them, that lead from a partner's bill (SQL alias `b`) to its difference (`d`). No index finds a
  * difference by its bill, so the way leads through account and mapping, by unique keys.
  */
 
 import { type ComparisonFilter, statusesOf } from '../../domain/ledger/verification.ts';
+import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { alias, type Columns, type Statement, sql } from '../statement.ts';
+import { alias, type Columns, type Picked, pick, type Statement, sql } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'compared_account');
 const bill = alias(PartnerBill, 'b');
@@ -46,4 +47,28 @@ export function joinBillOf({ partnerBillId, acceptNo }: Columns<'partnerBillId' 
 export function hasComparison(wanted: ComparisonFilter): Statement {
   return sql`(SELECT ${difference.status} FROM ${account} ${FROM_ACCOUNT_TO_DIFFERENCE}
      WHERE ${account.id} = ${bill.customerAccountId}) IN (${statusesOf(wanted)})`;
+}
+
+/** The difference of a partner's station and month, which must be refreshed after a payment. */
+export interface DifferenceOfBill extends Picked<typeof difference, 'stationId' | 'shareMonth'> {
+  readonly diffId: string;
+}
+
+/** The stations and months are sent as JSON, which `JSON_TABLE` turns into the table `v`. */
+export async function listDifferencesOfBills(
+  db: Db,
+  partnerOrgId: string,
+  bills: readonly { readonly platformStationId: string; readonly billYearMonth: string }[],
+): Promise<DifferenceOfBill[]> {
+  if (bills.length === 0) return [];
+  const json = JSON.stringify(bills.map((bill) => [bill.platformStationId, bill.billYearMonth]));
+  return db.many(
+    sql`SELECT ${difference.id.as('diffId')}, ${pick(difference, 'stationId', 'shareMonth')}
+       FROM JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
+              shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
+       STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+         ON ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = v.stationId
+        AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
+      ORDER BY ${difference.stationId}, ${difference.id}`,
+  );
 }

@@ -16,9 +16,9 @@
 
 import { expect } from 'chai';
 import { lockContext } from '../../../actors/lock-release/context.ts';
+import { lockVersionAndOrder } from '../../../src/actions/payments/orders/lock-order.ts';
 import { submitSession } from '../../../src/actions/payments/orders/start-submit.ts';
 import { lockSubmit } from '../../../src/actions/payments/orders/submit-context.ts';
-import { lockVersionAndOrder } from '../../../src/actions/payments/results/events.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { RefusedError } from '../../../src/errors/errors.ts';
 import { releaseRange } from '../../../src/store/payments/locks/lock-releases.ts';

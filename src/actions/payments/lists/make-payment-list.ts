@@ -27,15 +27,15 @@ import {
   type ListCursor,
 } from '../../../store/payments/lists/sent-orders.ts';
 import { countUnfinishedReleases } from '../../../store/payments/locks/order-releases.ts';
+import { listExcludedOrderBills } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
-import { listExcludedOrderBills } from '../../../store/payments/results/payment-facts.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import { findOpenRevision } from '../../../store/payments/selection/sessions.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
+import { lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
-import { lockVersionAndOrder, requirePublishedVersion } from '../results/events.ts';
 import { listWithdrawn } from './sent-to-bank.ts';
 
 const BILLS_PER_STEP = 1_000;

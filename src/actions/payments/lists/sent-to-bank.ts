@@ -11,8 +11,8 @@ import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { findPaymentList, insertWithdrawal } from '../../../store/payments/lists/sent-orders.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
+import { lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
-import { lockVersionAndOrder, requirePublishedVersion } from '../results/events.ts';
 
 /**
  * @param askers who asks, and in whose name

@@ -10,24 +10,15 @@ import type { AuditDecision } from '../../../domain/payments/orders/payment-subm
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
+import { type DifferenceOfBill, listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
+import type { BillOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
-import {
-  type BillOfOrder,
-  type DifferenceOfBill,
-  listDifferencesOfBills,
-} from '../../../store/payments/results/payment-facts.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { recordVerdicts } from '../../ledger/record-verdicts.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import { refuse } from '../refusals.ts';
-import {
-  findAnswers,
-  lockVersionAndOrder,
-  requireLocked,
-  requirePublishedVersion,
-  storeAnswers,
-} from '../results/events.ts';
-import { lockOrderBills } from '../results/lock-result-bills.ts';
+import { findAnswers, storeAnswers } from '../results/events.ts';
+import { lockOrderBills, lockVersionAndOrder, requireLocked, requirePublishedVersion } from './lock-order.ts';
 import { type Requester, requireSecondPerson } from './second-person.ts';
 
 export interface AuditResult {

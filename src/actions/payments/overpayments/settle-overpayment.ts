@@ -21,6 +21,7 @@ import {
 import { isSamePerson } from '../../../domain/users/user-name.ts';
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
 import {
   decideIfPending,
   findSettlement,
@@ -32,7 +33,6 @@ import {
   type StoredSettlement,
 } from '../../../store/payments/overpayments/settlements.ts';
 import { findBillOfMonth, findSettlingBill } from '../../../store/payments/overpayments/settling-bills.ts';
-import { listDifferencesOfBills } from '../../../store/payments/results/payment-facts.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceOffset } from '../../events/announce.ts';

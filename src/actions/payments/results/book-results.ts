@@ -6,14 +6,14 @@
 import type { LockReleaseReason } from '../../../domain/payments/locks/lock-release.ts';
 import { PAYMENT_REASONS, reversalOf } from '../../../domain/payments/results/payment-result.ts';
 import type { BookedPayment } from '../../../domain/payments/results/result-history.ts';
+import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
+import type { BillOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import { advancePaidSum } from '../../../store/payments/orders/order-figures.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import {
-  type BillOfOrder,
   insertFailures,
   insertPayments,
-  listDifferencesOfBills,
   type NewFailure,
   type NewPayment,
 } from '../../../store/payments/results/payment-facts.ts';

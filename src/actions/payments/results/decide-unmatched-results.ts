@@ -17,13 +17,9 @@ import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
+import { type BillOfOrder, listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
-import {
-  type BillOfOrder,
-  insertEventsIfNew,
-  listBillsOfOrder,
-  listEvents,
-} from '../../../store/payments/results/payment-facts.ts';
+import { insertEventsIfNew, listEvents } from '../../../store/payments/results/payment-events.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import {
   decideIfOpen,
@@ -32,6 +28,7 @@ import {
   type StoredResult,
 } from '../../../store/payments/results/unmatched-results.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
+import { lockGuardsOfBills, lockVersionAndOrder } from '../orders/lock-order.ts';
 import { type Requester, requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import {
@@ -43,8 +40,7 @@ import {
   type OrderContext,
   writeBookings,
 } from './book-results.ts';
-import { eventConflict, lockVersionAndOrder } from './events.ts';
-import { lockGuardsOfBills } from './keep-results.ts';
+import { eventConflict } from './events.ts';
 
 const RESULTS_PER_STEP = 100;
 

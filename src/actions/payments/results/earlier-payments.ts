@@ -15,6 +15,7 @@ import {
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
+import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import {
   findEarlierPayment,
@@ -25,7 +26,6 @@ import {
   type StoredEarlierPayment,
 } from '../../../store/payments/results/earlier-payments.ts';
 import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.ts';
-import { listDifferencesOfBills } from '../../../store/payments/results/payment-facts.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceBills } from '../../events/announce.ts';

@@ -1,22 +1,18 @@
 /**
  * Shared steps for recording audit results and payment results. Each result is an event with an id that its sender
  * chooses. Its answer is stored with a hash of its content, so a repeated event gets the first answer and changes
- * nothing (PAY-6, DEC-26). The second half checks that the order's version can take a result.
+ * nothing (PAY-6, DEC-26).
  */
 
-import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
 import { assert } from '../../../errors/errors.ts';
-import { type PaymentOrder, PaymentOrderVersion } from '../../../store/entities/payment.ts';
-import { lockOrder, type OrderRow, type VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import {
   type EventRow,
   insertEventsIfNew,
   listEvents,
-  listLockedOrderBills,
-} from '../../../store/payments/results/payment-facts.ts';
+} from '../../../store/payments/results/payment-events.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { noSuchOrder, refuse, requireOpenOrder } from '../refusals.ts';
+import { refuse } from '../refusals.ts';
 
 export interface IncomingEvent {
   readonly eventId: string;
@@ -80,49 +76,4 @@ export function eventConflict(eventId: string) {
 
 export function digestOf({ content }: IncomingEvent): string {
   return sha256Hex(JSON.stringify(content));
-}
-
-/** Locks the version before its order (ENG-17). @throws RefusedError */
-export async function lockVersionAndOrder(
-  tx: Transaction,
-  orderId: string,
-  versionId: string,
-): Promise<{ version: PaymentOrderVersion; order: PaymentOrder }> {
-  const version = await tx.lock(PaymentOrderVersion, versionId);
-  const order = await lockOrder(tx, orderId);
-  if (order === null) throw noSuchOrder(orderId);
-  if (version === null || version.paymentOrderId !== orderId)
-    throw refuse('OTHER_VERSION', {
-      en: `Payment order ${order.orderNo} has no version ${versionId}.`,
-      zh: `付款单 ${order.orderNo} 没有版本 ${versionId}。`,
-    });
-  return { version, order };
-}
-
-/** The version must be the published one of an open order (DEC-13, DEC-26). @throws RefusedError */
-export function requirePublishedVersion(version: VersionRow, order: OrderRow): void {
-  requireOpenOrder(order);
-  if (version.versionBuildStatus !== 'PUBLISHED' || !isCurrentVersion(order, version))
-    throw refuse('OTHER_VERSION', {
-      en: `Version ${version.id} is not the published version of payment order ${order.orderNo}.`,
-      zh: `版本 ${version.id} 不是付款单 ${order.orderNo} 的已发布版本。`,
-    });
-}
-
-/** The version must still hold a lock on each of these bills (DEC-26). @throws RefusedError `BILL_NOT_LOCKED` */
-export async function requireLocked(
-  tx: Transaction,
-  version: VersionRow,
-  ids: readonly string[],
-): Promise<void> {
-  const locked = await listLockedOrderBills(tx, version, ids);
-  const unlockedId = ids.find((id) => !locked.has(id));
-  if (unlockedId !== undefined) throw billNotLocked(version, unlockedId);
-}
-
-export function billNotLocked(version: VersionRow, orderBillId: string) {
-  return refuse('BILL_NOT_LOCKED', {
-    en: `Version ${version.id} has no lock on order bill ${orderBillId}, or no longer.`,
-    zh: `付款版本 ${version.id} 未锁定明细 ${orderBillId}，或锁已释放。`,
-  });
 }

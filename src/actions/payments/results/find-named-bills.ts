@@ -3,6 +3,7 @@
 import { type NamedBill, nameBill, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import type { Db } from '../../../store/db.ts';
+import { listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import {
   type FoundOrderBill,
   listOrderBillsById,
@@ -10,7 +11,6 @@ import {
   listOrderBillsByStation,
   listOrdersOfBills,
 } from '../../../store/payments/results/named-order-bills.ts';
-import { listBillsOfOrder } from '../../../store/payments/results/payment-facts.ts';
 import type { PublishedOrder } from './published-order.ts';
 
 /** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */

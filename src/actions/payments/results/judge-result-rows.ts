@@ -24,8 +24,8 @@ import { findKept, isBooked, type ResultHistory } from '../../../domain/payments
 import * as why from '../../../domain/payments/results/result-refusals.ts';
 import { assert } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
+import { listExcludedOrderBills } from '../../../store/payments/orders/order-bills.ts';
 import type { FoundOrderBill } from '../../../store/payments/results/named-order-bills.ts';
-import { listExcludedOrderBills } from '../../../store/payments/results/payment-facts.ts';
 import { listResultsOfBills } from '../../../store/payments/results/result-files.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import { listKeptOfNames, type StoredResult } from '../../../store/payments/results/unmatched-results.ts';

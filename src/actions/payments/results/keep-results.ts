@@ -4,6 +4,7 @@
  *
  * Protected by: the order, which the caller has locked, and the guards of the platform stations.
  */
+
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import {
   findEarlyReturn,
@@ -15,14 +16,14 @@ import {
   movedAmount,
   type ReportedResult,
 } from '../../../domain/payments/results/result-history.ts';
-import { listVersions, type OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import {
   type BillOfOrder,
   listBillsOfOrder,
   listExcludedOrderBills,
   listLockedOrderBills,
-  listPaymentsAndReversals,
-} from '../../../store/payments/results/payment-facts.ts';
+} from '../../../store/payments/orders/order-bills.ts';
+import { listVersions, type OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import { listPaymentsAndReversals } from '../../../store/payments/results/payment-facts.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import {
   insertUnmatchedResults,
@@ -31,9 +32,9 @@ import {
   type NewUnmatchedResult,
   savePartnerReason,
 } from '../../../store/payments/results/unmatched-results.ts';
-import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceUnmatchedResults } from '../../events/announce.ts';
+import { lockGuardsOfBills } from '../orders/lock-order.ts';
 import { attachEarlyReversals } from './book-results.ts';
 
 export interface RefusedResult extends ReportedResult {
@@ -126,13 +127,6 @@ export async function keepResults(
     ),
   );
   return waits;
-}
-
-export function lockGuardsOfBills(tx: Transaction, bills: readonly BillOfOrder[]): Promise<void> {
-  return lockGuards(
-    tx,
-    bills.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
-  );
 }
 
 /** Gives each reversal the bill and amount of its payment, whether that is booked or kept. */

@@ -5,16 +5,14 @@
 import type { ResultHistory } from '../../../domain/payments/results/result-history.ts';
 import {
   type BillOfOrder,
-  listBillsOfOrder,
   listExcludedOrderBills,
   listLockedOrderBills,
-  lockBillsOfOrder,
-  sumPaidByOrderBill,
-} from '../../../store/payments/results/payment-facts.ts';
+} from '../../../store/payments/orders/order-bills.ts';
+import { sumPaidByOrderBill } from '../../../store/payments/results/payment-facts.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { lockOrderBills } from '../orders/lock-order.ts';
 import type { OrderContext } from './book-results.ts';
-import { lockGuardsOfBills } from './keep-results.ts';
 
 export interface ResultBill {
   readonly bill: BillOfOrder;
@@ -48,14 +46,4 @@ export async function lockResultBills(
       return [id, { bill, history: histories.get(id)!, ...standing }];
     }),
   );
-}
-
-/** The first read only finds the stations, whose guards must be locked before the rows (ENG-17). */
-export async function lockOrderBills(
-  tx: Transaction,
-  orderId: string,
-  ids: readonly string[],
-): Promise<BillOfOrder[]> {
-  await lockGuardsOfBills(tx, await listBillsOfOrder(tx, orderId, ids));
-  return lockBillsOfOrder(tx, orderId, ids);
 }

@@ -12,13 +12,14 @@ import {
 } from '../../../domain/payments/results/payment-result.ts';
 import { findReturnedPayment, isBooked } from '../../../domain/payments/results/result-history.ts';
 import { RefusedError } from '../../../errors/errors.ts';
+import type { BillOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import {
-  type BillOfOrder,
   listPaymentsAndReversals,
   type StoredPayment,
 } from '../../../store/payments/results/payment-facts.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { billNotLocked, requirePublishedVersion } from '../orders/lock-order.ts';
 import { requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import {
@@ -29,7 +30,6 @@ import {
   bookReversal,
   type OrderContext,
 } from './book-results.ts';
-import { billNotLocked, requirePublishedVersion } from './events.ts';
 import { lockResultBills, type ResultBill } from './lock-result-bills.ts';
 
 /** A new result, with its bill as it is under the locks. */

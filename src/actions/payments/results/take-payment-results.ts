@@ -12,13 +12,14 @@ import { isFinalRefusal, RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import { listOrderBillsById, listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
-import { listEvents } from '../../../store/payments/results/payment-facts.ts';
+import { listEvents } from '../../../store/payments/results/payment-events.ts';
 import { decideIfOpen, listKeptOfEvents } from '../../../store/payments/results/unmatched-results.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { saveReturnReasons } from '../../events/announce.ts';
+import { lockVersionAndOrder } from '../orders/lock-order.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { type OrderContext, type PaymentAnswer, writeBookings } from './book-results.ts';
-import { digestOf, findAnswers, type IncomingEvent, lockVersionAndOrder, storeAnswers } from './events.ts';
+import { digestOf, findAnswers, type IncomingEvent, storeAnswers } from './events.ts';
 import { keepResults } from './keep-results.ts';
 import { lockBillsOfResults, planResults, type ResultWithBill } from './plan-results.ts';
 

@@ -9,8 +9,9 @@ import { BillLock, PaymentOrderTable } from '../../entities/payment.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { AS, alias, insertInto, joined, pick, type Statement, sql } from '../../statement.ts';
+import { toDatetime } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
-import { type BillOfOrder, toDatetime } from './payment-facts.ts';
+import type { BillOfOrder } from '../orders/order-bills.ts';
 
 const lock = alias(BillLock, 'l');
 const order = alias(PaymentOrderTable, 'o');

@@ -1,0 +1,79 @@
+/**
+ * Locks the rows of a payment order, in this sequence (ENG-17): the version, the order, the guards of its stations, its
+ * bills. Also checks that the locked version can still be audited, listed or paid.
+ */
+
+import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
+import { type PaymentOrder, PaymentOrderVersion } from '../../../store/entities/payment.ts';
+import {
+  type BillOfOrder,
+  listBillsOfOrder,
+  listLockedOrderBills,
+  lockBillsOfOrder,
+} from '../../../store/payments/orders/order-bills.ts';
+import { lockOrder, type OrderRow, type VersionRow } from '../../../store/payments/orders/payment-orders.ts';
+import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import { noSuchOrder, refuse, requireOpenOrder } from '../refusals.ts';
+
+/** Locks the version before its order (ENG-17). @throws RefusedError */
+export async function lockVersionAndOrder(
+  tx: Transaction,
+  orderId: string,
+  versionId: string,
+): Promise<{ version: PaymentOrderVersion; order: PaymentOrder }> {
+  const version = await tx.lock(PaymentOrderVersion, versionId);
+  const order = await lockOrder(tx, orderId);
+  if (order === null) throw noSuchOrder(orderId);
+  if (version === null || version.paymentOrderId !== orderId)
+    throw refuse('OTHER_VERSION', {
+      en: `Payment order ${order.orderNo} has no version ${versionId}.`,
+      zh: `付款单 ${order.orderNo} 没有版本 ${versionId}。`,
+    });
+  return { version, order };
+}
+
+export function lockGuardsOfBills(tx: Transaction, bills: readonly BillOfOrder[]): Promise<void> {
+  return lockGuards(
+    tx,
+    bills.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
+  );
+}
+
+/** The first read only finds the stations, whose guards must be locked before the rows (ENG-17). */
+export async function lockOrderBills(
+  tx: Transaction,
+  orderId: string,
+  ids: readonly string[],
+): Promise<BillOfOrder[]> {
+  await lockGuardsOfBills(tx, await listBillsOfOrder(tx, orderId, ids));
+  return lockBillsOfOrder(tx, orderId, ids);
+}
+
+/** The version must be the published one of an open order (DEC-13, DEC-26). @throws RefusedError */
+export function requirePublishedVersion(version: VersionRow, order: OrderRow): void {
+  requireOpenOrder(order);
+  if (version.versionBuildStatus !== 'PUBLISHED' || !isCurrentVersion(order, version))
+    throw refuse('OTHER_VERSION', {
+      en: `Version ${version.id} is not the published version of payment order ${order.orderNo}.`,
+      zh: `版本 ${version.id} 不是付款单 ${order.orderNo} 的已发布版本。`,
+    });
+}
+
+/** The version must still hold a lock on each of these bills (DEC-26). @throws RefusedError `BILL_NOT_LOCKED` */
+export async function requireLocked(
+  tx: Transaction,
+  version: VersionRow,
+  ids: readonly string[],
+): Promise<void> {
+  const locked = await listLockedOrderBills(tx, version, ids);
+  const unlockedId = ids.find((id) => !locked.has(id));
+  if (unlockedId !== undefined) throw billNotLocked(version, unlockedId);
+}
+
+export function billNotLocked(version: VersionRow, orderBillId: string) {
+  return refuse('BILL_NOT_LOCKED', {
+    en: `Version ${version.id} has no lock on order bill ${orderBillId}, or no longer.`,
+    zh: `付款版本 ${version.id} 未锁定明细 ${orderBillId}，或锁已释放。`,
+  });
+}

@@ -1,0 +1,43 @@
+/** Stores the reports of payment and audit results (events), each with the answer that it got (DEC-26). */
+
+import type { Db } from '../../db.ts';
+import { hitsUniqueKey } from '../../duplicate-key.ts';
+import { PaymentEvent } from '../../entities/payment-result.ts';
+import { alias, insertInto, type Picked, pick, sql } from '../../statement.ts';
+
+const paymentEvent = alias(PaymentEvent, 'e');
+
+export interface EventRow
+  extends Picked<typeof paymentEvent, 'eventId' | 'paymentOrderId' | 'contentDigest'> {
+  readonly kind: 'AUDIT_RESULT' | 'PAYMENT_RESULT';
+  readonly answer: Record<string, unknown>;
+}
+
+export async function listEvents(db: Db, ids: readonly string[]): Promise<Map<string, EventRow>> {
+  if (ids.length === 0) return new Map();
+  const rows = await db.many<EventRow>(
+    sql`SELECT ${pick(paymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
+       FROM ${paymentEvent} FORCE INDEX (PRIMARY) WHERE ${paymentEvent.eventId} IN (${ids})`,
+  );
+  return new Map(rows.map((row) => [row.eventId, row]));
+}
+
+/** Returns false if one of the events was stored for another order in the meantime. */
+export async function insertEventsIfNew(db: Db, events: readonly EventRow[]): Promise<boolean> {
+  if (events.length === 0) return true;
+  const isDuplicate = await hitsUniqueKey(() =>
+    db.change(
+      insertInto(
+        PaymentEvent,
+        events.map((event) => ({
+          eventId: event.eventId,
+          kind: event.kind,
+          paymentOrderId: event.paymentOrderId,
+          contentDigest: event.contentDigest,
+          answer: JSON.stringify(event.answer),
+        })),
+      ),
+    ),
+  );
+  return !isDuplicate;
+}
