@@ -1,13 +1,13 @@
-// `bin/rules-table.mjs` writes test/rules.md from the headings of the rules and the titles of their tests. With
-// `--check`, it writes nothing and fails if the table is out of date. Each test runs it on a small example folder.
+// `bin/check-rules.mjs` compares the headings of the rules with the titles of the tests. Each test runs it on a small
+// example folder.
 
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { expect } from 'chai';
 
-const PROGRAM = resolve(import.meta.dirname, '../../bin/rules-table.mjs');
+const PROGRAM = resolve(import.meta.dirname, '../../bin/check-rules.mjs');
 const RULES = '# Engine\n\n### ENG-1: A row has columns, or not\n\nWhy it is so.\n';
 const ENG_1 = `describe('tasks', () => { it('ENG-1 a row has columns', () => {}); });`;
 
@@ -16,7 +16,7 @@ interface Ended {
   readonly said: string;
 }
 
-describe('architecture: the table of rules', () => {
+describe('architecture: every rule has a test', () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'rooftally-rules-'));
@@ -30,21 +30,15 @@ describe('architecture: the table of rules', () => {
     writeFileSync(join(folder, file), text);
   }
 
-  const table = () => readFileSync(join(folder, 'test/rules.md'), 'utf8');
-  const run = (...args: string[]): Promise<Ended> =>
+  const run = (): Promise<Ended> =>
     new Promise((done) => {
-      execFile(process.execPath, [PROGRAM, folder, ...args], (error, _out, said) => {
+      execFile(process.execPath, [PROGRAM, folder], (error, _out, said) => {
         done({ code: error === null ? 0 : Number(error.code), said });
       });
     });
 
-  it('the table links each rule to its text and its tests, and is then accepted', async () => {
-    expect((await run()).code).to.equal(0);
-    expect(table()).to.include(
-      '| [ENG-1](../docs/development/rules/engine.md#eng-1-a-row-has-columns-or-not) | A row has columns, or not | ' +
-        '[one.test.ts](../test/one.test.ts): a row has columns |',
-    );
-    expect(await run('--check')).to.deep.equal({ code: 0, said: '' });
+  it('a rule that a test names is accepted', async () => {
+    expect(await run()).to.deep.equal({ code: 0, said: '' });
   });
 
   it('ids are found in groups, in templates and after "only", but SHA-256 is not taken for one', async () => {
@@ -52,14 +46,12 @@ describe('architecture: the table of rules', () => {
     put('docs/development/rules/pushes.md', '### DIF-3: Three\n');
     const group = "describe('ENG-2 in a group', () => { it('inherits a SHA-256 digest', () => {}); });";
     put('test/two.test.ts', `${group} it.only(\`DIF-3 a month of \${month} is\`, () => {});`);
-    expect((await run()).code).to.equal(0);
-    expect(table()).to.include('inherits').and.to.include('a month of … is');
+    expect(await run()).to.deep.equal({ code: 0, said: '' });
   });
 
   it('a test that names an unknown rule is refused', async () => {
     put('test/two.test.ts', "it('ENG-9 no such rule', () => {});");
-    expect((await run()).code).to.equal(1);
-    const { code, said } = await run('--check');
+    const { code, said } = await run();
     expect(code).to.equal(1);
     expect(said).to.equal(
       'test/two.test.ts: "no such rule" names ENG-9, which has no heading in docs/development/rules/\n',
@@ -68,27 +60,15 @@ describe('architecture: the table of rules', () => {
 
   it('a rule without a test is refused', async () => {
     put('docs/development/rules/pushes.md', '### ENG-3: Three\n');
-    await run();
-    const { code, said } = await run('--check');
+    const { code, said } = await run();
     expect(code).to.equal(1);
     expect(said).to.match(/^ENG-3 has no test/);
   });
 
   it('a rule that is described twice is refused', async () => {
     put('docs/development/rules/pushes.md', '### ENG-1: One again\n');
-    await run();
-    const { code, said } = await run('--check');
+    const { code, said } = await run();
     expect(code).to.equal(1);
     expect(said).to.match(/^ENG-1 stands in docs\/development\/rules\/ twice/);
-  });
-
-  it('a table that is older than the titles is refused, and the error names the command that renews it', async () => {
-    await run();
-    put('test/one.test.ts', ENG_1.replace('columns', 'all its columns'));
-    const { code, said } = await run('--check');
-    expect(code).to.equal(1);
-    expect(said).to.equal(
-      'test/rules.md is not what the titles of the rules and tests say: run npm run rules\n',
-    );
   });
 });

@@ -1,63 +1,37 @@
-// Writes test/rules.md, the table of rules and the tests that prove them. The rules are the headings of
-// docs/development/rules/*.md, such as "### ENG-1: A task row has …". The tests name the rules in their titles.
-//
-// `npm run rules` writes the table. `npm run rules:check` (a step of `npm test`) changes nothing and fails if the
-// table is out of date, a test names an unknown rule, a rule has no test, or two rules have the same id.
+// `npm run rules:check`, a step of `npm test`: fails if a rule has no test, a test names an unknown rule, or two rules
+// have the same id. The rules are the headings of docs/development/rules/*.md, such as "### ENG-1: A task row has …".
+// The tests name the rules in their titles.
 
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from '@typescript/typescript6';
 import { PROJECT_FOLDER } from './launch.mjs';
 
-const TABLE = 'test/rules.md';
-const HEADING = /^### ([A-Z]{3}-\d+): (.+)$/gm;
+const HEADING = /^### ([A-Z]{3}-\d+): /gm;
 const ID = /\b[A-Z]{3}-\d+\b/g;
 const SUITE_FUNCTIONS = new Set(['describe', 'context', 'suite']);
 const TEST_FUNCTIONS = new Set(['it', 'specify', 'test']);
 
-function main(args) {
-  const folder = args.find((arg) => !arg.startsWith('--')) ?? PROJECT_FOLDER;
+function main([folder = PROJECT_FOLDER]) {
   const rules = readRules(folder);
   const tests = readTests(folder, new Set(rules.map(({ id }) => prefixOf(id))));
-  const byRule = Map.groupBy(
-    tests.flatMap((test) => test.rules.map((rule) => ({ rule, test }))),
-    ({ rule }) => rule,
-  );
-  const table = tableOf(rules, byRule);
-  const faults = [...repeatedRules(rules), ...unknownRules(rules, tests), ...untestedRules(rules, byRule)];
-  if (!args.includes('--check')) writeFileSync(join(folder, TABLE), table);
-  else if (readIfExists(join(folder, TABLE)) !== table)
-    faults.push(`${TABLE} is not what the titles of the rules and tests say: run npm run rules`);
+  const faults = [...repeatedRules(rules), ...unknownRules(rules, tests), ...untestedRules(rules, tests)];
   for (const fault of faults) console.error(fault);
   return faults.length === 0 ? 0 : 1;
 }
 
-/** Reads the rules from the headings in docs/development/rules/, in the order in which they stand there. */
 function readRules(folder) {
   return globSync('docs/development/rules/*.md', { cwd: folder })
     .sort()
-    .flatMap((file) => {
-      const text = readFileSync(join(folder, file), 'utf8');
-      return [...text.matchAll(HEADING)].map(([, id, title]) => ({
-        id,
-        title,
-        link: `../${file.replaceAll('\\', '/')}#${anchorOf(`${id}: ${title}`)}`,
-      }));
-    });
-}
-
-/** Returns the anchor that GitHub gives to a heading. */
-function anchorOf(heading) {
-  return heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}_ -]/gu, '')
-    .replaceAll(' ', '-');
+    .flatMap((file) =>
+      [...readFileSync(join(folder, file), 'utf8').matchAll(HEADING)].map(([, id]) => ({ id, file })),
+    );
 }
 
 function repeatedRules(rules) {
   return rules
     .filter(({ id }, at) => rules.findIndex((rule) => rule.id === id) < at)
-    .map(({ id, link }) => `${id} stands in docs/development/rules/ twice, the second time at ${link}`);
+    .map(({ id, file }) => `${id} stands in docs/development/rules/ twice, the second time in ${file}`);
 }
 
 function unknownRules(rules, tests) {
@@ -69,45 +43,11 @@ function unknownRules(rules, tests) {
   );
 }
 
-function untestedRules(rules, byRule) {
+function untestedRules(rules, tests) {
+  const tested = new Set(tests.flatMap((test) => test.rules));
   return rules
-    .filter(({ id }) => !byRule.has(id))
+    .filter(({ id }) => !tested.has(id))
     .map(({ id }) => `${id} has no test: name it in the title of one`);
-}
-
-function tableOf(rules, byRule) {
-  const lines = rules.map(
-    ({ id, title, link }) => `| [${id}](${link}) | ${title} | ${testsOf(byRule.get(id))} |`,
-  );
-  return [
-    '# Rules and their tests',
-    '',
-    'Each rule has a text in [docs/development/rules/](../docs/development/rules/), which the first column leads to. Tests name the rules that they prove.',
-    'This table is made from both by `npm run rules`; do not edit it by hand.',
-    '',
-    '| rule | in short | proved by |',
-    '|---|---|---|',
-    ...lines,
-    '',
-  ].join('\n');
-}
-
-function testsOf(entries) {
-  if (entries === undefined) return '';
-  const byFile = Map.groupBy(entries, ({ test }) => test.file);
-  return [...byFile]
-    .map(([file, group]) =>
-      fileCell(
-        file,
-        group.map(({ test }) => test.title),
-      ),
-    )
-    .join('<br>');
-}
-
-function fileCell(file, titles) {
-  const link = `[${file.replace(/^test\//, '')}](../${file})`;
-  return `${link}: ${titles.map((title) => title.replaceAll('|', '\\|').replaceAll('<', '&lt;')).join(' · ')}`;
 }
 
 /**
@@ -164,14 +104,6 @@ function titleOf(node) {
   if (ts.isStringLiteralLike(node)) return node.text;
   if (!ts.isTemplateExpression(node)) return null;
   return node.head.text + node.templateSpans.map((span) => `…${span.literal.text}`).join('');
-}
-
-function readIfExists(file) {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return null;
-  }
 }
 
 process.exitCode = main(process.argv.slice(2));
