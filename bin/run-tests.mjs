@@ -22,7 +22,7 @@ const CHECKS = [
   [
     { heading: 'Web console', script: 'build:console' },
     { heading: 'Rules and their tests', script: 'rules:check' },
-    { heading: 'Grafana dashboards', script: 'dashboards:check' },
+    { heading: 'Generated files', script: 'generate:check' },
   ],
   [
     TYPES,

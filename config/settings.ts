@@ -1,5 +1,5 @@
 /**
- * Every variable of the environment, with its check, its default and its meaning. `npm run settings` makes
+ * Every variable of the environment, with its check, its default and its meaning. `npm run generate` makes
  * docs/operations/settings.md from them, so the meanings are Markdown.
  */
 import { createSecretKey } from 'node:crypto';

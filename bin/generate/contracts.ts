@@ -1,9 +1,7 @@
 /**
  * Describes what other programs rely on as compact text: both APIs, and the columns of downloaded lists. A test compares
- * the texts with their copies in `test/contracts/`, so that no contract changes by accident. `npm run contracts` runs
- * this file, which writes the copies.
+ * the texts with their copies in `test/contracts/`, so that no contract changes by accident.
  */
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dispositionOf } from '../../src/api/serve-list.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
@@ -141,7 +139,3 @@ function keywordsOf(part: Part): string[] {
     ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
   );
 }
-
-if (process.argv[1] === import.meta.filename)
-  for (const [name, textOf] of Object.entries(CONTRACTS))
-    writeFileSync(join(CONTRACTS_FOLDER, name), textOf());

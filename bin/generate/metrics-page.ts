@@ -1,12 +1,11 @@
-/** Makes docs/operations/metrics.md from the metrics that a process registers. `npm run metrics` runs this file. */
-import { writeFileSync } from 'node:fs';
+/** Makes docs/operations/metrics.md from the metrics that a process registers. */
 import { join } from 'node:path';
 import { createMonitoring, type MonitoringDependencies } from '../../src/actions/monitoring/monitoring.ts';
 import { CLUSTER_GAUGES } from '../../src/telemetry/metrics/cluster-gauges.ts';
 
 export const METRICS_PAGE = join(import.meta.dirname, '../../docs/operations/metrics.md');
 
-const INTRODUCTION = `<!-- Made by "npm run metrics" from src/telemetry/metrics/. -->
+const INTRODUCTION = `<!-- Made by "npm run generate" from src/telemetry/metrics/. -->
 # Metrics
 
 Every process serves its metrics at \`/metrics\`, in the format of Prometheus. They contain figures of all partners, so give them a port that only Prometheus can reach (\`ROOFTALLY_METRICS_PORT\`). The [alerts](runbooks/README.md) and dashboards expect the job name \`rooftally\`.
@@ -53,5 +52,3 @@ function section(title: string, text: string, metrics: readonly Metric[]): strin
   });
   return `## ${title}\n\n${text}\n\n| metric | type | labels | meaning |\n|---|---|---|---|\n${rows.join('')}`;
 }
-
-if (import.meta.main) writeFileSync(METRICS_PAGE, renderMetricsPage());

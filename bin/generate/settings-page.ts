@@ -1,12 +1,11 @@
-/** Makes docs/operations/settings.md from `config/settings.ts`. `npm run settings` runs this file. */
-import { writeFileSync } from 'node:fs';
+/** Makes docs/operations/settings.md from `config/settings.ts`. */
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { SETTING_GROUPS } from '../../config/settings.ts';
 
 export const SETTINGS_PAGE = join(import.meta.dirname, '../../docs/operations/settings.md');
 
-const INTRODUCTION = `<!-- Made by "npm run settings" from config/settings.ts. -->
+const INTRODUCTION = `<!-- Made by "npm run generate" from config/settings.ts. -->
 # Settings
 
 Settings are environment variables. An empty one counts as not set. Names that end in \`_MS\` are milliseconds; a switch is \`true\`, \`false\`, \`1\` or \`0\`.
@@ -42,5 +41,3 @@ function defaultOf(name: string, schema: z.ZodType): string {
   if (!success) return 'required';
   return data === undefined ? '–' : `\`${data}\``;
 }
-
-if (import.meta.main) writeFileSync(SETTINGS_PAGE, renderSettingsPage());

@@ -1,18 +1,19 @@
 /** Writes test/words.md: the English and Chinese words for all codes, audit fields and the texts of tasks. */
-import { globSync, writeFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
 import { AUDIT_FIELDS } from '../../src/domain/audit/operation-changes.ts';
 import { TASK_TEXTS } from '../../src/domain/tasks/task-error-words.ts';
 import { isText } from '../../src/domain/text.ts';
 import type { Words } from '../../src/domain/words.ts';
 
-export const WORDS_PAGE = new URL('../../test/words.md', import.meta.url);
+export const WORDS_PAGE = join(import.meta.dirname, '../../test/words.md');
 const DOMAIN_FOLDER = new URL('../../src/domain/', import.meta.url);
 
 const INTRODUCTION = `# Words for codes
 
 The API returns codes; the console and exported files show words. Use this page to find the code behind a word that a user reports, or to review the translations. The terms are explained in the [glossary](../docs/glossary.md).
 
-\`npm run words\` writes this page from the source. A test fails if the two differ, so that no word changes unnoticed.
+\`npm run generate\` writes this page from the source. A test fails if the two differ, so that no word changes unnoticed.
 `;
 
 export async function renderWordsPage(): Promise<string> {
@@ -56,5 +57,3 @@ function section(title: string, header: readonly string[], rows: readonly (reado
   const lines = [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
   return `## ${title}\n\n${lines.join('\n')}\n`;
 }
-
-if (import.meta.main) writeFileSync(WORDS_PAGE, await renderWordsPage());

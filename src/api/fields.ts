@@ -2,7 +2,7 @@
  * Schemas that many answers of the operators' API share, and the registry of schemas with a name.
  *
  * The schemas of answers check nothing at run time. The OpenAPI document and the console's types are made from them;
- * the compiler compares the handlers with them, and the tests real answers. After a change, run `npm run contracts`.
+ * the compiler compares the handlers with them, and the tests real answers. After a change, run `npm run generate`.
  */
 
 import { z } from 'zod';

@@ -58,7 +58,7 @@ describe('words for clerks', () => {
     expect(new Set(seen).size).to.equal(seen.length);
   });
 
-  it('all words are those in test/words.md; after an intended change, run `npm run words`', async () => {
+  it('all words are those in test/words.md; after an intended change, run `npm run generate`', async () => {
     expect(await renderWordsPage()).to.equal(readFileSync(WORDS_PAGE, 'utf8'));
   });
 

@@ -7,7 +7,7 @@ import { CONTRACTS, CONTRACTS_FOLDER } from '../../bin/generate/contracts.ts';
 describe('the published contracts', () => {
   for (const [name, textOf] of Object.entries(CONTRACTS)) {
     it(`ING-10 test/contracts/${name} is what the server publishes`, () => {
-      expect(textOf(), 'if the change is intended, run `npm run contracts`').to.equal(
+      expect(textOf(), 'if the change is intended, run `npm run generate`').to.equal(
         readFileSync(join(CONTRACTS_FOLDER, name), 'utf8'),
       );
     });

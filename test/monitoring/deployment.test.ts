@@ -169,7 +169,7 @@ describe('deployment of the monitoring', () => {
   });
 
   it('MON-8 docs/operations/metrics.md is up to date', () => {
-    expect(readFileSync(METRICS_PAGE, 'utf8'), 'run "npm run metrics"').to.equal(renderMetricsPage());
+    expect(readFileSync(METRICS_PAGE, 'utf8'), 'run "npm run generate"').to.equal(renderMetricsPage());
   });
 
   it('MON-7 services are reached where they listen, and Grafana can be read but not changed without a login', () => {

@@ -30,6 +30,6 @@ describe('docs/operations/settings.md', () => {
   });
 
   it('RUN-3 the page is up to date', () => {
-    expect(readFileSync(SETTINGS_PAGE, 'utf8'), 'run "npm run settings"').to.equal(renderSettingsPage());
+    expect(readFileSync(SETTINGS_PAGE, 'utf8'), 'run "npm run generate"').to.equal(renderSettingsPage());
   });
 });
