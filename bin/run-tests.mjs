@@ -1,20 +1,22 @@
 // Runs the steps of `npm test` group by group, and stops after the first group in which one fails. The steps of a
 // group run at the same time.
 //
-// Arguments are passed to mocha, and the checks before the tests are left out: `npm test -- --grep ENG-9` is for
-// working on one thing. Without arguments everything runs.
+// With files or folders as arguments, only their tests run, without the checks before them. Other arguments are passed
+// to mocha, which then runs without lanes: `npm test -- --grep ENG-9` is for working on one thing.
 //
 // With `--full` (`npm run test:full`), it runs the tests whose size can be set, at their full size, which takes too
 // long for `npm test`. Their measurements are written to test/test-full.md.
 //
-// With `--quick` (`npm run test:quick`), it checks the types and runs the tests that find most mistakes soonest: the
-// decisions, the engine's tasks, and each stage on a real database. This takes less than a minute.
+// With `--quick` (`npm run test:quick`), it checks the types and runs every cheap file (`test-times.mjs`).
+//
+// With `--record-times`, it runs all of `npm test`, and writes the seconds of each file to test/times.json.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
 import { launch, PROJECT_FOLDER } from './launch.mjs';
-import { filesOf, runInLanes, shareFiles } from './test-lanes.mjs';
+import { printSum, runInLanes } from './test-lanes.mjs';
 import { reportOf } from './test-report.mjs';
+import { cheapFiles, readTimes, slowestFirst, writeTimes } from './test-times.mjs';
 
 const TYPES = { heading: 'Types', script: 'types' };
 /** Scripts of package.json, so that each check can also be run alone. The second group reads the console's build. */
@@ -31,9 +33,6 @@ const CHECKS = [
     { heading: 'Who imports whom', script: 'lint:imports' },
   ],
 ];
-const TESTS = { heading: 'Tests', script: 'mocha' };
-/** This pattern is not in .mocharc.json, because mocha would then run all tests even if files are named. */
-const ALL_TESTS = 'test/**/*.test.ts';
 /** These need much data or time, so `npm test` leaves them to the full run. */
 const ONLY_IN_FULL_RUN = [
   'test/examples/data-folder.test.ts',
@@ -43,7 +42,6 @@ const ONLY_IN_FULL_RUN = [
 ];
 /** Three lanes keep two cores busy. A fourth only makes each test slower, and waiting tests then poll for longer. */
 const LANES = 3;
-const FULL = '--full';
 /** The slowest come first, so that the lanes end together. */
 const FULL_IN_LANES = [
   'test/imports/large.test.ts',
@@ -74,58 +72,54 @@ const FULL_ALONE = [
   'test/pushes/{large-push,ndjson-station-source}.test.ts',
   'test/payments/locks/large.test.ts',
 ];
-const QUICK = '--quick';
-const QUICK_LANES = 2;
-const QUICK_TESTS = [
-  'test/errors/*.test.ts',
-  'test/**/domain/*.test.ts',
-  'test/queues/wake.test.ts',
-  'test/tasks/{accept-tasks,claim-tasks,take-slot,steer-task}.test.ts',
-  'test/pushes/station{,-order,-handovers}.test.ts',
-  'test/ledger/{difference,difference-inputs,account,account-tasks,snapshot}.test.ts',
-  'test/payments/orders/normal-submit.test.ts',
-];
 const FULL_REPORT = 'test/test-full.md';
 /** The tests start many processes of the same code. This cache saves a third of the processor time of each start. */
 const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
 
 async function main(args) {
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
-  if (args[0] === FULL) return runFull(args.slice(1));
-  if (args[0] === QUICK) return runQuick(args.slice(1));
-  return runAll(args);
+  const [mode, ...rest] = args;
+  if (mode === '--full') return runFull(rest);
+  if (mode === '--quick') return runQuick(rest);
+  if (mode === undefined || mode === '--record-times')
+    return (await runChecks(CHECKS)) || runTests(usualFilesIn('test'), [], mode && writeTimes);
+  const { paths, mochaArgs } = splitArguments(args, ['test']);
+  return runTests(paths.flatMap(usualFilesIn), mochaArgs);
 }
 
-async function runQuick(mochaArgs) {
-  const files = filesOf(QUICK_TESTS);
-  if (mochaArgs.length > 0 || areServersGiven()) return runSteps([[TYPES, TESTS]], [...files, ...mochaArgs]);
-  const [typesCode, tests] = await Promise.all([
-    runSteps([[TYPES]], []),
-    runInLanes({ lanes: shareFiles(files, QUICK_LANES) }),
-  ]);
-  return typesCode || tests.code;
+async function runQuick(args) {
+  const { paths, mochaArgs } = splitArguments(args, ['test']);
+  const files = cheapFiles(paths.flatMap(usualFilesIn), readTimes());
+  return (await runChecks([[TYPES]])) || runTests(files, mochaArgs);
 }
 
-async function runFull(mochaArgs) {
+async function runFull(args) {
   process.env.ROOFTALLY_TEST_FULL = '1';
+  const { paths, mochaArgs } = splitArguments(args, []);
+  const [inLanes, alone] = [FULL_IN_LANES, FULL_ALONE].map((patterns) => patterns.flatMap(filesOf));
   // A run of only some tests, or on other servers, must not replace the report.
-  if (namesFiles(mochaArgs)) return runAll(mochaArgs);
-  if (mochaArgs.length > 0 || areServersGiven())
-    return runAll([...filesOf([...FULL_IN_LANES, ...FULL_ALONE]), ...mochaArgs]);
+  const isWhole = args.length === 0 && !areServersGiven();
+  const files = paths.length > 0 ? paths.flatMap(filesIn) : [...inLanes, ...alone];
+  if (mochaArgs.length > 0 || areServersGiven() || files.length < 2) return runTests(files, mochaArgs);
   const startedMs = Date.now();
-  const lanes = Array(LANES).fill(FULL_IN_LANES.flatMap((pattern) => filesOf(pattern)));
-  const run = await runInLanes({ lanes, alone: filesOf(FULL_ALONE) });
-  writeFileSync(join(PROJECT_FOLDER, FULL_REPORT), reportOf(run, Date.now() - startedMs));
-  return run.code;
+  const isAlone = (file) => alone.includes(file);
+  const runs = [
+    await runInLanes(
+      files.filter((file) => !isAlone(file)),
+      { lanes: LANES },
+    ),
+    await runInLanes(files.filter(isAlone), { lanes: 1, measuresMemory: true }),
+  ];
+  const sum = printSum(runs.flatMap(({ results }) => results));
+  const output = runs.flatMap((run) => run.output).join('\n');
+  if (isWhole)
+    writeFileSync(join(PROJECT_FOLDER, FULL_REPORT), reportOf({ ...sum, output }, Date.now() - startedMs));
+  return sum.code;
 }
 
-function runAll(mochaArgs) {
-  return runSteps(mochaArgs.length > 0 ? [[TESTS]] : [...CHECKS, [TESTS]], mochaArgs);
-}
-
-async function runSteps(groups, mochaArgs) {
+async function runChecks(groups) {
   for (const steps of groups) {
-    const codes = await Promise.all(steps.map((step) => runStep(step, mochaArgs)));
+    const codes = await Promise.all(steps.map(runCheck));
     const failed = steps.filter((_, at) => codes[at] !== 0).map(({ heading }) => heading);
     if (failed.length > 0) {
       console.error(`\n── FAILED: ${failed.join(', ')}. Later steps were not run.`);
@@ -135,30 +129,61 @@ async function runSteps(groups, mochaArgs) {
   return 0;
 }
 
-async function runStep({ heading, script }, mochaArgs) {
+function runCheck({ heading, script }) {
   const { scripts } = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
   console.log(`\n── ${heading} (npm run ${script})`);
   const [program, ...args] = scripts[script].split(' ');
-  return script === TESTS.script
-    ? runTests(program, mochaArgs)
-    : launch(program, args, { folder: PROJECT_FOLDER });
+  return launch(program, args, { folder: PROJECT_FOLDER });
 }
 
-/** If addresses of running servers are given, all tests use those servers, one test after the other. */
-async function runTests(mocha, mochaArgs) {
-  const all = filesOf(ALL_TESTS).filter((file) => !ONLY_IN_FULL_RUN.includes(file));
-  if (mochaArgs.length === 0 && !areServersGiven())
-    return (await runInLanes({ lanes: shareFiles(all, LANES) })).code;
-  const files = namesFiles(mochaArgs) ? [] : all;
-  return launch(mocha, [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
+/**
+ * Mocha itself runs a single file, and shows each of its tests. It also runs the tests on servers whose addresses are
+ * given, one after the other.
+ * @param onPassed gets the results of a run in lanes in which no test failed
+ */
+async function runTests(named, mochaArgs, onPassed) {
+  const files = [...new Set(named)];
+  if (files.length === 0) {
+    console.error('No test file was found.');
+    return 1;
+  }
+  console.log(`\n── Tests (${files.length} ${files.length === 1 ? 'file' : 'files'})`);
+  if (files.length === 1 || mochaArgs.length > 0 || areServersGiven())
+    return launch('mocha', [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
+  const { results } = await runInLanes(slowestFirst(files, readTimes()), { lanes: LANES });
+  const { code } = printSum(results);
+  if (code === 0) onPassed?.(results);
+  return code;
 }
 
 function areServersGiven() {
   return Boolean(process.env.DATABASE_URL || process.env.REDIS_URL);
 }
 
-function namesFiles(mochaArgs) {
-  return mochaArgs.some((arg) => arg.endsWith('.test.ts') || existsSync(join(PROJECT_FOLDER, arg)));
+/** Paths are the arguments that lie in `test/`. A misspelled one must not be passed on, or all tests would run. */
+function splitArguments(args, defaultPaths) {
+  const inProject = (arg) => relative(PROJECT_FOLDER, resolve(PROJECT_FOLDER, arg)).replaceAll('\\', '/');
+  const isPath = (arg) => /^test(\/|$)/.test(inProject(arg));
+  const paths = args.filter(isPath).map(inProject);
+  return { paths: paths.length > 0 ? paths : defaultPaths, mochaArgs: args.filter((arg) => !isPath(arg)) };
+}
+
+/** A file of the full run is left out of its folder, but runs if it is named. */
+function usualFilesIn(path) {
+  return filesIn(path).filter((file) => file === path || !ONLY_IN_FULL_RUN.includes(file));
+}
+
+function filesIn(path) {
+  const isFolder = statSync(join(PROJECT_FOLDER, path), { throwIfNoEntry: false })?.isDirectory();
+  return filesOf(isFolder ? `${path}/**/*.test.ts` : path);
+}
+
+/** The files that match this pattern, sorted. There must be one. */
+function filesOf(pattern) {
+  const files = globSync(pattern, { cwd: PROJECT_FOLDER }).map((file) => file.replaceAll('\\', '/'));
+  if (files.length > 0) return files.sort();
+  console.error(`No test file matches ${pattern}.`);
+  process.exit(1);
 }
 
 process.exitCode = await main(process.argv.slice(2));

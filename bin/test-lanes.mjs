@@ -1,11 +1,13 @@
 // Runs test files in lanes: several mocha processes at the same time, each with its own MySQL and Redis. This saves
-// time because tests often wait, for example for a lease to expire or a process to start. In the full run, tests that
-// measure time or memory run afterwards, alone.
+// time because tests often wait, for example for a lease to expire or a process to start. A lane that is free takes the
+// next file.
 
-import { spawn } from 'node:child_process';
-import { globSync, mkdtempSync, rmSync } from 'node:fs';
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { forwardSignals, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
 
 const LANE = join(PROJECT_FOLDER, 'test', 'support', 'run', 'lane.ts');
@@ -20,122 +22,28 @@ const FEWER_COLLECTIONS = [
   '--no-flush-bytecode',
 ];
 
-/** The files that take more than half a minute, the slowest first. Each lane prints its slowest files at its end. */
-const SLOW_FILES = [
-  'test/console/console.test.ts',
-  'test/console/first-month.test.ts',
-  'test/faults/outages.test.ts',
-  'test/imports/first-month.test.ts',
-  'test/console/payments.test.ts',
-  'test/growth/rows-read.test.ts',
-  'test/payments/results/bank.property.test.ts',
-  'test/console/viewer.test.ts',
-  'test/payments/overpayments/overpayments-in-console.test.ts',
-  'test/payments/lists/payment-list-console.test.ts',
-  'test/console/operations.test.ts',
-  'test/telemetry/traces.test.ts',
-  'test/console/partners.test.ts',
-  'test/examples/story.test.ts',
-  'test/start/log-secrets.test.ts',
-  'test/stations/large-imports.test.ts',
-  'test/faults/kill-points.test.ts',
-  'test/faults/operator-kill-points.test.ts',
-  'test/bulk/large.test.ts',
-  'test/start/start.test.ts',
-  'test/start/start-command.test.ts',
-  'test/faults/payment-kill-points.test.ts',
-  'test/faults/scheduler-kill-points.test.ts',
-  'test/cli/commands.test.ts',
-  'test/start/tls.test.ts',
-  'test/faults/restored-backup.test.ts',
-  'test/console/people.test.ts',
-  'test/ledger/console.test.ts',
-  'test/statements/console.test.ts',
-  'test/ledger/rent-console.test.ts',
-  'test/payments/results/payment-results.test.ts',
-  'test/payments/results/unmatched-results-console.test.ts',
-  'test/chain/any-order.test.ts',
-  'test/console/bulk.test.ts',
-  'test/faults/kill-and-flush.test.ts',
-  'test/users/users.test.ts',
-  'test/inspection/rules.test.ts',
-  'test/inspection/payment-rules.test.ts',
-  'test/monitoring/alerts.test.ts',
-  'test/chain/combined-stages.test.ts',
-  'test/queues/wake.test.ts',
-  'test/messages/whole-way.test.ts',
-];
 /**
- * Text that a lane prints when its servers run. By then their programs are unpacked, and the next lane can use them.
+ * @param files in the order in which they begin
+ * @param measuresMemory the lanes run with Node's usual garbage collection
+ * @returns the result of each file (`test/support/run/lane.ts`), and all that the lanes printed
  */
-const STARTED = 'Tests run on';
-const FAILED = /^Failed in \S+$/gm;
-const COUNTS = /^(\d+) passed, (\d+) failed$/m;
-
-/** The files that match these patterns, sorted. */
-export function filesOf(patterns) {
-  return globSync(patterns, { cwd: PROJECT_FOLDER }).toSorted();
+export async function runInLanes(files, { lanes, measuresMemory = false }) {
+  const folder = mkdtempSync(join(tmpdir(), 'rooftally-run-'));
+  const run = { folder, waiting: [...files], total: files.length, results: [], output: [] };
+  const nodeOptions = measuresMemory ? [] : FEWER_COLLECTIONS;
+  const count = Math.min(lanes, files.length);
+  await Promise.all(Array.from({ length: count }, (_, at) => runLane(run, at + 1, nodeOptions)));
+  rmSync(folder, { recursive: true });
+  // Files are left if all lanes have crashed, or were interrupted.
+  const notRun = run.waiting.map((file) => failureOf(file));
+  return { results: [...run.results, ...notRun], output: run.output };
 }
 
-/**
- * @param lanes the files of each lane; a file that several lanes have runs in the first one that reaches it
- * @param alone the files that run after the lanes
- * @returns the exit code of the first run that failed or else 0, the numbers of tests, and all output
- */
-export async function runInLanes({ lanes, alone = [] }) {
-  const results = await withClaims((claims) => runTogether(lanes, claims));
-  if (alone.length > 0) {
-    console.log('\n── Tests that measure time or memory, run alone');
-    results.push(await runAlone(alone));
-  }
-  return {
-    code: results.find(({ code }) => code !== 0)?.code ?? 0,
-    ...printSum(results),
-    output: results.map(({ output }) => output).join('\n'),
-  };
-}
-
-async function runTogether(lanes, claims) {
-  const first = startLane(lanes[0], { lane: 1, claims, quiet: false });
-  await first.started;
-  const others = lanes.slice(1).map((files, at) => startLane(files, { lane: at + 2, claims, quiet: true }));
-  const results = [await first.result];
-  for (const { result } of others) {
-    results.push(await result);
-    console.log(`\n── Lane ${results.length}\n${results.at(-1).output}`);
-  }
-  return results;
-}
-
-/**
- * Offers all files to each lane, so that the lanes end together. Every second one begins with the slow files, which
- * often wait, and the others with the rest, which keep the processor busy.
- */
-export function shareFiles(files, count) {
-  const slow = SLOW_FILES.filter((file) => files.includes(file));
-  const rest = files.filter((file) => !slow.includes(file));
-  return Array.from({ length: count }, (_, at) => (at % 2 === 0 ? [...rest, ...slow] : [...slow, ...rest]));
-}
-
-/** @param work gets an empty folder, in which lanes note the files that they take */
-async function withClaims(work) {
-  const folder = mkdtempSync(join(tmpdir(), 'rooftally-claims-'));
-  try {
-    return await work(folder);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-}
-
-/** These files measure memory, so they run with Node's usual garbage collection. */
-function runAlone(files) {
-  return withClaims((claims) => startLane(files, { lane: 1, claims, quiet: false, nodeOptions: [] }).result);
-}
-
-function startLane(files, { lane, claims, quiet, nodeOptions = FEWER_COLLECTIONS }) {
-  const child = spawn(process.execPath, [...nodeOptions, LANE, claims, ...files], {
+async function runLane(run, lane, execArgv) {
+  const child = fork(LANE, [run.folder], {
     cwd: PROJECT_FOLDER,
-    stdio: ['ignore', 'pipe', 'pipe'],
+    execArgv,
+    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     env: {
       ...process.env,
       PATH: [PROGRAMS_FOLDER, process.env.PATH].filter(Boolean).join(delimiter),
@@ -144,36 +52,44 @@ function startLane(files, { lane, claims, quiet, nodeOptions = FEWER_COLLECTIONS
     },
   });
   const stopForwarding = forwardSignals(child);
-  let output = '';
-  let resolveStarted = () => {};
-  const started = new Promise((resolve) => {
-    resolveStarted = resolve;
+  const lines = createInterface(child.stdout).on('line', (line) => {
+    run.output.push(line);
+    console.log(line);
   });
-  const listen = (target) => (chunk) => {
-    output += chunk;
-    if (output.includes(STARTED)) resolveStarted();
-    if (!quiet) target.write(chunk);
-  };
-  child.stdout.on('data', listen(process.stdout));
-  child.stderr.on('data', listen(process.stderr));
-  const result = new Promise((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', (code) => {
-      stopForwarding();
-      resolveStarted();
-      resolve({ code: code ?? 1, output });
-    });
+  let file;
+  child.on('message', (result) => {
+    if (file !== undefined) noteResult(run, { file, ...result });
+    file = run.waiting.shift();
+    if (file === undefined) child.disconnect();
+    else child.send(file);
   });
-  return { started, result };
+  const [[code, signal]] = await Promise.all([once(child, 'exit'), once(lines, 'close')]);
+  stopForwarding();
+  if (code === 0 && file === undefined) return;
+  console.log(`✘ Lane ${lane} ended with ${signal ?? `exit code ${code}`}`);
+  run.results.push(failureOf(file ?? `lane ${lane}`));
 }
 
-/** Prints the failed files and the sum of all lanes. A lane that crashed before its sum counts as one failure. */
-function printSum(results) {
-  const counts = results.map(({ output }) => COUNTS.exec(output));
-  const passed = counts.reduce((total, match) => total + Number(match?.[1] ?? 0), 0);
-  const failed = counts.reduce((total, match) => total + Number(match?.[2] ?? 1), 0);
-  for (const line of results.flatMap(({ output }) => output.match(FAILED) ?? [])) console.log(line);
-  console.log(`\nTotal: ${passed} passing, ${failed} failing`);
+function failureOf(file) {
+  return { file, passed: 0, failed: 1, setUpS: 0, testsS: 0 };
+}
+
+function noteResult(run, result) {
+  const { file, passed, failed, setUpS, testsS } = result;
+  run.results.push(result);
+  const counts = `${passed} of ${passed + failed} tests`;
+  const seconds = `set-up ${setUpS.toFixed(1)} s, tests ${testsS.toFixed(1)} s`;
+  console.log(
+    `${failed === 0 ? '✔' : '✘'} ${run.results.length}/${run.total} ${file}: ${counts}, ${seconds}`,
+  );
+}
+
+/** Prints the failed files and the sum of all. @returns the exit code and the numbers of tests */
+export function printSum(results) {
+  const passed = results.reduce((total, result) => total + result.passed, 0);
+  const failed = results.reduce((total, result) => total + result.failed, 0);
+  console.log();
+  for (const result of results) if (result.failed > 0) console.log(`Failed in ${result.file}`);
   console.log(`${passed} passed, ${failed} failed`);
-  return { passed, failed };
+  return { code: failed === 0 && passed > 0 ? 0 : 1, passed, failed };
 }

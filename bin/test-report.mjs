@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 
 /** Lines that test/support/run/figures.ts and test/support/run/stack.ts print. */
 const FIGURE = /^Measured: (.+) → (.+)$/gm;
-const SERVERS = /^Tests ran on (.+)$/m;
+const SERVERS = /^ +Tests run on (.+)$/m;
 
 export function reportOf({ passed, failed, output }, durationMs) {
   const when = new Date().toISOString().slice(0, 16).replace('T', ', ');

@@ -89,7 +89,7 @@ describe('control: lists of a large company', function () {
   let world: LargeWorld;
 
   before(async () => {
-    testStore = await openTestStore();
+    testStore = await openTestStore({}, { isNew: true });
     world = await makeLargeWorld(testStore.store, BILLS);
     await insertRow(testStore.store, ProjectCompanies, { id: 1, name: 'Project company 1' });
     const inspectByHand = () => inspect(testStore.store, [], { trigger: 'HAND' });

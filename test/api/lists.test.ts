@@ -3,6 +3,7 @@
  * before each test. The local `make…` functions create a row, by default of partner 7, a new station and 2024-01, and
  * return its id.
  */
+
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { listAccountsRoute } from '../../src/api/ledger/accounts.ts';
@@ -52,7 +53,6 @@ import {
   type Snapshots,
   Versions,
 } from '../support/database/tables.ts';
-import { requireRedisUrl } from '../support/engine/bull.ts';
 import { makeEngine, makeSlots, openToyStore } from '../support/engine/engine.ts';
 import {
   type Columns,
@@ -64,6 +64,7 @@ import {
   makeSnapshot,
   releaseBillLock,
 } from '../support/rows/factory.ts';
+import { getStack } from '../support/run/servers.ts';
 
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 /** Too large for a JavaScript number, so it only survives as text. */
@@ -80,7 +81,7 @@ describe('control: lists', () => {
 
   before(async () => {
     testStore = await openToyStore();
-    redis = new Redis(requireRedisUrl());
+    redis = new Redis(getStack().redisUrl);
     plane = await startControlPlane({
       engine: makeEngine(testStore.store).engine,
       leases: { redis, prefix: leasePrefix },

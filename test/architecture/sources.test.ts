@@ -41,6 +41,12 @@ describe('architecture: source files', () => {
     expect(filesThatSay(/\bprocess\.env\b|\benv\b.*from 'node:process'/, PRODUCTION)).to.deep.equal([]);
   });
 
+  it('tests get the servers of the run from `servers.ts`, whose import starts them', () => {
+    expect(filesThatSay(/process\.env\.(DATABASE|REDIS)_URL/, ['test/**/*.ts'])).to.deep.equal([
+      'test/support/run/stack.ts',
+    ]);
+  });
+
   it('no route begins a transaction', () => {
     const routes = ['src/api/**/*.ts', 'src/partner-api/**/*.ts', 'src/control/**/*.ts'];
     expect(filesThatSay(/\.transaction\(/, routes)).to.deep.equal([]);

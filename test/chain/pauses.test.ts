@@ -2,10 +2,12 @@
  * Pauses of partners and stages while workers are running: new work waits, shows this, and is completed after the
  * pause.
  */
+
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import {
   askControlOrThrow,
   coverageOf,
@@ -37,7 +39,7 @@ describe('pauses while workers are running', () => {
 
   /** As if Redis had been restarted without its data. */
   async function emptyRedis(): Promise<void> {
-    const redis = new Redis(process.env.REDIS_URL!);
+    const redis = new Redis(getStack().redisUrl);
     for await (const keys of redis.scanStream({ match: `*${system.environment.ROOFTALLY_REDIS_PREFIX}*` }))
       if (keys.length > 0) await redis.del(...keys);
     redis.disconnect();

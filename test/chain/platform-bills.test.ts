@@ -21,6 +21,7 @@ import { setStagePaused } from '../support/engine/stage-pauses.ts';
 import { countTasks, UNFINISHED } from '../support/engine/tasks.ts';
 import { makeBillLock, makeSnapshot, releaseBillLock } from '../support/rows/factory.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import {
   askControl,
   assertConsistent,
@@ -272,7 +273,7 @@ describe('our own bills in the complete system', () => {
 
   /** Deletes only the keys of this system, not those of other tests. */
   async function emptyRedis(): Promise<void> {
-    const redis = new Redis(process.env.REDIS_URL!);
+    const redis = new Redis(getStack().redisUrl);
     const keys = await redis.keys(`*${system.environment.ROOFTALLY_REDIS_PREFIX}*`);
     expect(keys).to.not.be.empty;
     await redis.del(...keys);

@@ -18,6 +18,7 @@ import { findInstallation } from '../../src/store/installation/installations.ts'
 import { sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { eventually } from '../support/engine/engine.ts';
+import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
@@ -48,7 +49,7 @@ describe('the commands renumber, migrate, doctor and serve', () => {
     expect(await findInstallation(testStore.store)).to.include({ number: 999 });
   });
 
-  const servers = () => ({ DATABASE_URL: testStore.databaseUrl, REDIS_URL: process.env.REDIS_URL });
+  const servers = () => ({ DATABASE_URL: testStore.databaseUrl, REDIS_URL: getStack().redisUrl });
 
   it('doctor names a missing migration and continues; migrate runs it, and numbers an empty database', async () => {
     const { name } = (await testStore.store.orm.migrator.getExecuted()).at(-1)!;

@@ -2,15 +2,15 @@
  * A company starts Rooftally on an empty folder and pays two months, in Chinese and in a real browser. The clerks have
  * only the printed link and their spreadsheets: no SQL, and no admin token.
  */
-import { join, resolve } from 'node:path';
+
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'chai';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { csvOf, encode, type TestRows, xlsxOf } from '../files/write-files.ts';
 import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
-import { findBrowser } from '../support/browser/find-browser.ts';
+import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { until } from '../support/system/rooftally.ts';
 import { type StartedRooftally, startAsCompany } from '../support/system/started-rooftally.ts';
 
@@ -91,14 +91,13 @@ describe('console: the first months of a new company', () => {
   before(async function () {
     this.timeout(START_TIMEOUT_MS);
     rooftally = await startAsCompany();
-    const root = join(resolve(import.meta.dirname, '../..'), '.stack');
-    browser = await chromium.launch(await findBrowser({ root, environment: process.env, log: () => {} }));
+    browser = await getBrowser();
     page = await openWindow();
     auditor = await openWindow();
   });
   after(async function () {
     this.timeout(START_TIMEOUT_MS);
-    await browser?.close();
+    await closeContexts();
     await rooftally?.stop();
   });
 

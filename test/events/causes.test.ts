@@ -31,7 +31,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
   let api: PartnerApi;
 
   before(async () => {
-    world = await openPayments();
+    world = await openPayments({ isNew: true });
     api = await startPartnerApi(world.store);
   });
   after(async () => {

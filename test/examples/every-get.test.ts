@@ -16,6 +16,7 @@ import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { BulkActionItems, BulkActions, Pushes } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import { insertRow } from '../support/rows/factory.ts';
+import { getStack } from '../support/run/servers.ts';
 
 const PUSHES = sql`SELECT ${Pushes.pushId} id FROM ${Pushes}`;
 /** The loader imports the stations first, and then the mappings. */
@@ -33,7 +34,7 @@ describe('the operators’ API on the example data', () => {
   before(async () => {
     database = await openTestStore();
     await loadExample(database.store);
-    redis = new Redis(process.env.REDIS_URL!);
+    redis = new Redis(getStack().redisUrl);
     const inspectByHand = () => inspect(database.store, rules, { trigger: 'HAND' });
     await inspectByHand();
     dependencies = {

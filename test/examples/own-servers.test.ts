@@ -1,4 +1,5 @@
 /** An operator follows the manual with the company's own MySQL: creates the database, serves, backs up and restores. */
+
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +13,7 @@ import { findOnPath } from '../../src/stack/locate.ts';
 import { findInRoot } from '../../src/stack/unpacked-root.ts';
 import { getBlock } from '../support/checks/pages.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
-import { getStack } from '../support/run/stack.ts';
+import { getStack } from '../support/run/servers.ts';
 import { runShell, writeProgram } from '../support/servers/shell.ts';
 import { push, untilDone } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/system/served.ts';
@@ -64,7 +65,7 @@ describe("the manual's commands for a company's own MySQL", function () {
 
   before(async () => {
     home = mkdtempSync(join(tmpdir(), 'rooftally-own-servers-'));
-    const server = new URL(process.env.DATABASE_URL!);
+    const server = new URL(getStack().databaseUrl);
     const [user, password] = [server.username, server.password].map(decodeURIComponent);
     const options = `[client]\nprotocol=tcp\nhost=${server.hostname}\nport=${server.port || 3306}\nuser=${user}\npassword="${password}"\n`;
     writeFileSync(join(home, '.my.cnf'), options, { mode: 0o600 });
@@ -83,7 +84,7 @@ describe("the manual's commands for a company's own MySQL", function () {
   });
 
   function serve(): Promise<string> {
-    const addresses = { 'mysql://…': `'${databaseUrl}'`, 'redis://…': `'${process.env.REDIS_URL}'` };
+    const addresses = { 'mysql://…': `'${databaseUrl}'`, 'redis://…': `'${getStack().redisUrl}'` };
     const line = getBlock('docs/operations/running.md', 'serve --role', addresses);
     const env = {
       ...BARE_ENVIRONMENT,

@@ -6,6 +6,7 @@
  *
  * The large push is called the flood. The scenario runs once, before the tests; each test checks one of its results.
  */
+
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import { routeOf } from '../../queues/route.ts';
@@ -24,6 +25,7 @@ import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/engin
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { noteFigure } from '../support/run/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
+import { getStack } from '../support/run/servers.ts';
 import {
   assertConsistent,
   FINAL_STATE_PAUSE_MS,
@@ -81,7 +83,7 @@ describe('a large push of one partner', function () {
       environment: { ROOFTALLY_PUSH_STATIONS_MAX: '50000' },
     });
     await watchSlots(system.store);
-    jobs = watchJobs(process.env.REDIS_URL!, system.environment.ROOFTALLY_REDIS_PREFIX!);
+    jobs = watchJobs(getStack().redisUrl, system.environment.ROOFTALLY_REDIS_PREFIX!);
     workers = await Promise.all(['worker-a', 'worker-b'].map((name) => startWorkerProcess(system, name)));
     measured = await runScenario();
     slotUsage = await listSlotUsage(system.store);

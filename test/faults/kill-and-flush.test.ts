@@ -1,4 +1,5 @@
 /** Real workers are killed and Redis is emptied while pushes are being processed. Nothing is lost or done twice. */
+
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { Place } from '../../src/domain/pushes/place.ts';
@@ -8,6 +9,7 @@ import { type HeldRows, holdRows } from '../support/engine/engine.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { noteFigure } from '../support/run/figures.ts';
 import { sizeOf } from '../support/run/full-run.ts';
+import { getStack } from '../support/run/servers.ts';
 import {
   assertConsistent,
   placesOf,
@@ -43,7 +45,7 @@ describe('kill -9 and FLUSHALL during a push', function () {
   let held: HeldRows | undefined;
   before(async () => {
     system = await startTestSystem({ roles: ['api', 'scheduler'] });
-    redis = new Redis(process.env.REDIS_URL!);
+    redis = new Redis(getStack().redisUrl);
   });
   after(async () => {
     await held?.release();

@@ -3,6 +3,7 @@
  * folder that cannot be written. Every request is answered with 503 and Retry-After, nothing is written partially,
  * and the same request succeeds afterwards. The test has its own server, because it changes the settings.
  */
+
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, sql } from '../../src/store/statement.ts';
@@ -15,6 +16,7 @@ import {
   whileSet,
 } from '../support/faults/server-faults.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 import { ADMIN_TOKEN, askControl, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
 
@@ -30,7 +32,7 @@ describe('temporary states of the platform', () => {
 
   before(async () => {
     stack = await startSmallStack(INSTANCE, {
-      redisUrl: process.env.REDIS_URL,
+      redisUrl: getStack().redisUrl,
       mysqlOptions: SMALL_TABLE_SPACE,
     });
     system = await startTestSystem({ roles: ['api'], stack });

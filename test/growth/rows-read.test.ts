@@ -86,7 +86,7 @@ function listGrown(base: Reads, reads: Reads, factorMax: number, morePerRoof = 0
 
 async function measureCompany(roofs: number, months: number): Promise<MonthReads[]> {
   // The figures are read every few seconds. `listRareWork` has their statements.
-  const system = await startTestSystem({ skippedJobs: [...RARE_JOBS, 'read figures'] });
+  const system = await startTestSystem({ isNew: true, skippedJobs: [...RARE_JOBS, 'read figures'] });
   try {
     const { store } = system;
     for (const table of entities)

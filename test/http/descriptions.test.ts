@@ -1,4 +1,5 @@
 /** The OpenAPI descriptions match the registered routes, for partners and for operators (ING-10). */
+
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { expect } from 'chai';
 import type { Router } from 'express';
@@ -16,6 +17,7 @@ import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Audits, Pushes, Tasks } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import { type MadePartner, makePartner } from '../support/rows/factory.ts';
+import { getStack } from '../support/run/servers.ts';
 
 /** Pages for people, and the descriptions themselves. */
 const NOT_API = /^\w+ (\/docs.*|\/openapi\.json|\/admin|\/admin\/(login|logout|board|openapi\.json).*)$/;
@@ -46,7 +48,7 @@ describe('the OpenAPI descriptions', () => {
   before(async () => {
     database = await openTestStore();
     partner = await makePartner(database.store);
-    redis = new Redis(process.env.REDIS_URL!);
+    redis = new Redis(getStack().redisUrl);
     const admin = createControlRouter({
       engine: makeEngine(database.store).engine,
       adminToken: ADMIN_TOKEN,

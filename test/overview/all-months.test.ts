@@ -34,7 +34,7 @@ describe('control: all months', () => {
   let plane: ControlPlane;
   let mappings: ReadonlyMap<string, MadeMapping>;
   before(async () => {
-    test = await openTestStore();
+    test = await openTestStore({}, { isNew: true });
     const { store } = test;
     plane = await startControlPlane({ engine: makeEngine(store).engine });
     mappings = await makeVariedMonth(store);

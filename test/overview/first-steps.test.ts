@@ -22,7 +22,7 @@ describe('overview: the first steps', () => {
   let plane: ControlPlane;
 
   beforeEach(async () => {
-    database = await openTestStore();
+    database = await openTestStore({}, { isNew: true });
     plane = await startControlPlane({ engine: makeEngine(database.store).engine });
   });
   afterEach(async () => {

@@ -10,6 +10,7 @@
  * a result from it, the task succeeds. `wakeSlotAtFence` is the wake of the scheduler's scan, which a stuck job of the
  * same slot cannot block.
  */
+
 import { MikroORM } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
@@ -17,7 +18,7 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
-import { type Bull, openBull, requireRedisUrl } from '../support/engine/bull.ts';
+import { type Bull, openBull } from '../support/engine/bull.ts';
 import {
   clearTasks,
   eventually,
@@ -35,6 +36,7 @@ import {
 } from '../support/engine/engine.ts';
 import { effectKeys } from '../support/engine/toy-handler.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
+import { getStack } from '../support/run/servers.ts';
 
 describe('queues: while Redis or the database is unavailable', () => {
   let testStore: TestStore;
@@ -66,7 +68,7 @@ describe('queues: while Redis or the database is unavailable', () => {
     eventually(`${code} has status ${status}`, async () => (await readTask(store, code)).status === status);
 
   it('ENG-7 while Redis is unavailable, the current turn is finished, and wake-ups fail immediately; afterwards the workers continue', async () => {
-    proxy = await startTcpProxy(requireRedisUrl());
+    proxy = await startTcpProxy(getStack().redisUrl);
     bull = await openBull(proxy.url);
     const testEngine = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
     await makeTask(store, 'during');
@@ -106,7 +108,7 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-11 a process can stop gracefully while Redis is unavailable', async () => {
-    proxy = await startTcpProxy(requireRedisUrl());
+    proxy = await startTcpProxy(getStack().redisUrl);
     bull = await openBull(proxy.url);
     const testEngine = makeEngine(store, { wake: bull.waker });
     await makeTask(store, 'during');
@@ -184,8 +186,8 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-6 workers notice a half-open connection and connect again', async () => {
-    proxy = await startTcpProxy(requireRedisUrl());
-    bull = await openBull(requireRedisUrl(), proxy.url);
+    proxy = await startTcpProxy(getStack().redisUrl);
+    bull = await openBull(getStack().redisUrl, proxy.url);
     const testEngine = makeEngine(store, { wake: bull.waker });
     bull.run(testEngine, { jobLockMs: 500 });
     await makeTask(store, 'before');
@@ -230,8 +232,8 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-7 wake-ups work again automatically after their connection was half-open', async () => {
-    proxy = await startTcpProxy(requireRedisUrl());
-    bull = await openBull(proxy.url, requireRedisUrl());
+    proxy = await startTcpProxy(getStack().redisUrl);
+    bull = await openBull(proxy.url, getStack().redisUrl);
     proxy.silence();
     await eventually(
       'a wake is sent',

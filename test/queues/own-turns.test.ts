@@ -1,9 +1,10 @@
 /** Real BullMQ workers with a toy stage, which no wake reaches. No scan runs in these tests. */
+
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
-import { type Bull, openBull, requireRedisUrl } from '../support/engine/bull.ts';
+import { type Bull, openBull } from '../support/engine/bull.ts';
 import {
   clearTasks,
   eventually,
@@ -22,6 +23,7 @@ import { countTasks } from '../support/engine/tasks.ts';
 import { effectKeys } from '../support/engine/toy-handler.ts';
 import { startTcpProxy } from '../support/faults/tcp-proxy.ts';
 import { makePartner } from '../support/rows/factory.ts';
+import { getStack } from '../support/run/servers.ts';
 
 const quietMs = 50;
 
@@ -63,7 +65,7 @@ describe('queues: a worker that gets no wake', () => {
   }
 
   it('ENG-7 without Redis it finds due work itself, and partners take turns', async () => {
-    const proxy = await startTcpProxy(requireRedisUrl());
+    const proxy = await startTcpProxy(getStack().redisUrl);
     await bull.close();
     bull = await openBull(proxy.url);
     await proxy.close();

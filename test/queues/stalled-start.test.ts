@@ -1,19 +1,20 @@
 /** Redis stops answering while a process makes its queues and workers. Afterwards all of them must work. */
+
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect } from 'chai';
 import { route } from '../../queues/route.ts';
 import { Waker } from '../../queues/wake.ts';
 import { openRedis } from '../../src/engine/leases/redis.ts';
-import { requireRedisUrl } from '../support/engine/bull.ts';
 import { eventually, PARTNER, randomName } from '../support/engine/engine.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
+import { getStack } from '../support/run/servers.ts';
 
 describe('queues: Redis stalls while a process starts', () => {
   let proxy: TcpProxy;
   beforeEach(async () => {
-    proxy = await startTcpProxy(requireRedisUrl());
+    proxy = await startTcpProxy(getStack().redisUrl);
   });
   afterEach(() => proxy.close());
 
@@ -49,7 +50,7 @@ describe('queues: Redis stalls while a process starts', () => {
       const connection = openRedis({ redisUrl: proxy.url }, () => {}, 'blocking');
       try {
         await once(mute, 'connection');
-        proxy.redirectTo(requireRedisUrl());
+        proxy.redirectTo(getStack().redisUrl);
         await eventually('it is ready', () => connection.status === 'ready', { deadlineMs: 30_000 });
       } finally {
         connection.disconnect();

@@ -11,6 +11,7 @@
  * `wakeStage` does this for slot 1 without waiting, as a commit does. `wakeSlotAtFence` has the fence in the job's id,
  * so that an ordinary job of the slot cannot block it.
  */
+
 import { expect } from 'chai';
 import { Waker } from '../../queues/wake.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -39,6 +40,7 @@ import {
 } from '../support/engine/engine.ts';
 import { countTasks } from '../support/engine/tasks.ts';
 import { effectKeys } from '../support/engine/toy-handler.ts';
+import { getStack } from '../support/run/servers.ts';
 
 describe('queues: waking workers', () => {
   let testStore: TestStore;
@@ -434,6 +436,6 @@ describe('queues: waking workers', () => {
 });
 
 function connectionOf() {
-  const { hostname, port, password } = new URL(process.env.REDIS_URL ?? '');
+  const { hostname, port, password } = new URL(getStack().redisUrl);
   return { host: hostname, port: Number(port), password };
 }

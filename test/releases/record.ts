@@ -3,6 +3,7 @@
  * lists what the release offers, starts more work, and dumps the database in a state in which a task is running. The
  * dump is what a power cut would leave.
  */
+
 import { execFile, execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -11,9 +12,10 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
-import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
+import { type Connection, createConnection } from 'mysql2/promise';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
+import { EXACT_VALUES, listInserts, rowsOf } from '../support/database/copied-rows.ts';
 import { Tasks } from '../support/database/tables.ts';
 import { until } from '../support/system/rooftally.ts';
 import { offersOfAnswer, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
@@ -21,7 +23,6 @@ import { ADMIN_PATH, DUMP, folderOf, OFFERS } from './releases.ts';
 
 const PROJECT = join(import.meta.dirname, '../..');
 const ENVIRONMENT = { PATH: process.env.PATH, LANG: 'C', ROOFTALLY_PORT: '0' };
-const ROWS_PER_INSERT = 500;
 
 const commit = process.argv[2]!;
 const checkout = mkdtempSync(join(tmpdir(), 'rooftally-release-'));
@@ -128,8 +129,7 @@ async function leaveSubmitWaiting(): Promise<void> {
 
 /** Pushes an example file again, and takes snapshots of the database until one has a running task. */
 async function dumpWhileTaskRuns(): Promise<string[]> {
-  const options = { dateStrings: true, jsonStrings: true, supportBigNumbers: true, bigNumberStrings: true };
-  const database = await createConnection({ uri: state.databaseUrl, ...options });
+  const database = await createConnection({ uri: state.databaseUrl, ...EXACT_VALUES });
   try {
     // Not the partner of the submit: its push would replace the submitted bill.
     const file = '2-heguang.json';
@@ -152,18 +152,7 @@ async function dump(database: Connection): Promise<string[]> {
   const statements: string[] = [];
   for (const table of (await rowsOf(database, 'SHOW TABLES')).flatMap(Object.values)) {
     statements.push((await rowsOf(database, 'SHOW CREATE TABLE ??', [table]))[0]!['Create Table']);
-    const columns = (await rowsOf(database, 'SHOW COLUMNS FROM ??', [table]))
-      .filter(({ Extra }) => !/(STORED|VIRTUAL) GENERATED/.test(Extra))
-      .map(({ Field }) => Field);
-    const rows = (await rowsOf(database, 'SELECT ?? FROM ??', [columns, table])).map(Object.values);
-    while (rows.length > 0)
-      statements.push(
-        database.format('INSERT INTO ?? (??) VALUES ?', [table, columns, rows.splice(0, ROWS_PER_INSERT)]),
-      );
+    statements.push(...(await listInserts(database, table)));
   }
   return statements;
-}
-
-async function rowsOf(database: Connection, text: string, values: unknown[] = []): Promise<RowDataPacket[]> {
-  return (await database.query<RowDataPacket[]>(text, values))[0];
 }

@@ -1,4 +1,5 @@
 /** Today's code keeps both promises to the users of each release: their data opens whole, and their programs work. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { createConnection } from 'mysql2/promise';
@@ -15,6 +16,7 @@ import { closeStore, openStore } from '../../src/store/open-store.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
 import { listTasks } from '../support/engine/tasks.ts';
+import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { spawnRooftally } from '../support/system/served.ts';
 import { missingOffers, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
@@ -121,7 +123,7 @@ for (const commit of RELEASES)
 /** Loads the release's dump into a new database. */
 async function restore(commit: string) {
   const name = `rooftally_test_${randomBytes(6).toString('hex')}`;
-  const url = new URL(process.env.DATABASE_URL!);
+  const url = new URL(getStack().databaseUrl);
   const connection = await createConnection({
     uri: url.href,
     dateStrings: true,
@@ -137,7 +139,7 @@ async function restore(commit: string) {
       (await connection.query(text, values))[0] as Row[],
     environment: {
       DATABASE_URL: url.href,
-      REDIS_URL: process.env.REDIS_URL!,
+      REDIS_URL: getStack().redisUrl,
       ROOFTALLY_REDIS_PREFIX: name.replaceAll('_', '-'),
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',

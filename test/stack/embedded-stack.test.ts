@@ -2,6 +2,7 @@
  * The MySQL and Redis that Rooftally starts itself (the "stack"). The tests share one extra stack and depend on their
  * order: later ones use the data of earlier ones, or begin with stopped servers.
  */
+
 import { globSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MikroORM } from '@mikro-orm/mysql';
@@ -11,7 +12,7 @@ import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { findCommandLine, isAlive } from '../../src/stack/process-table.ts';
 import { askRedis } from '../../src/stack/redis-protocol.ts';
 import { eventually } from '../support/engine/engine.ts';
-import { getStack } from '../support/run/stack.ts';
+import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 
 const INSTANCE = 'embedded';

@@ -3,6 +3,7 @@
  * before any login. `packet(kind, text)` builds one: kind 10 is the usual protocol version, and 0xff is an error, whose
  * text begins with a two-byte error number. The replies of Redis are explained in `src/stack/redis-protocol.ts`.
  */
+
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { expect } from 'chai';
@@ -10,7 +11,7 @@ import { connectGivenDatabase, connectGivenRedis } from '../../src/stack/given-s
 import { parseGreeting, readGreeting } from '../../src/stack/mysql-greeting.ts';
 import { LOOPBACK } from '../../src/stack/ports.ts';
 import { askRedis, readRedisVersion } from '../../src/stack/redis-protocol.ts';
-import { getStack } from '../support/run/stack.ts';
+import { getStack } from '../support/run/servers.ts';
 
 describe('stack: detecting the type of a server', () => {
   it('MySQL is recognised by its greeting', () => {

@@ -2,6 +2,7 @@
  * Finds the programs of the database and of Redis: first in the PATH, then in unpacked packages. No real server is
  * started: `plant` puts a script into the searched folder that only prints a version line.
  */
+
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -11,6 +12,7 @@ import { type LocateRequest, locatePrograms } from '../../src/stack/locate.ts';
 import { readOrMakePassword } from '../../src/stack/password.ts';
 import { isSupported, parseVersion } from '../../src/stack/programs.ts';
 import { tailOf } from '../../src/stack/server.ts';
+import { getStack } from '../support/run/servers.ts';
 
 const VERSION_LINES: [line: string, means: object | null][] = [
   ['/usr/sbin/mysqld  Ver 9.7.4-2 for Linux on x86_64 ((Debian))', { flavour: 'mysql', version: '9.7.4' }],
@@ -155,7 +157,7 @@ describe('stack: finding the servers', () => {
       root: folder,
       fresh: true,
       searchPath: bin,
-      redisUrl: process.env.REDIS_URL,
+      redisUrl: getStack().redisUrl,
     } as const;
     expect(await refusalOf(startStack({ ...options, mayDownload: false }))).to.include(
       'MySQL 8.4.1 could not',

@@ -1,10 +1,12 @@
 /** The settings and the metric of the first release that have changed since. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import { push, untilDone } from '../support/system/rooftally.ts';
 
 const DATABASE_URL = 'mysql://user:secret@db.example/rooftally';
@@ -53,7 +55,7 @@ describe('settings of earlier releases', () => {
     const logged: string[] = [];
     const config = read({
       DATABASE_URL: `${testStore.databaseUrl}?charset=utf8mb4`,
-      REDIS_URL: process.env.REDIS_URL!,
+      REDIS_URL: getStack().redisUrl,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',

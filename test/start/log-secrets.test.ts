@@ -1,4 +1,5 @@
 /** Errors in the output and in the database contain no passwords and no data of households. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
@@ -9,6 +10,7 @@ import { plain } from '../support/database/plain-sql.ts';
 import { PartnerAccounts, PushedRows } from '../support/database/tables.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 import { push, until } from '../support/system/rooftally.ts';
 import { type Served, serve, untilStarted } from '../support/system/served.ts';
@@ -36,15 +38,16 @@ describe('no secrets in the log and in stored errors', function () {
   };
 
   before(async () => {
-    stack = await startSmallStack(INSTANCE);
+    stack = await startSmallStack(INSTANCE, { databaseUrl: getStack().databaseUrl });
     passwords.push(new URL(stack.redisUrl).password);
     redis = new Redis(stack.redisUrl);
-    testStore = await openTestStore({}, { serverUrl: stack.databaseUrl });
+    testStore = await openTestStore();
     await testStore.store.change(plain(`CREATE USER ${USER} IDENTIFIED BY '${makePassword()}'`));
     await testStore.store.change(plain(`GRANT ALL PRIVILEGES ON *.* TO ${USER}`));
   });
   after(async () => {
     redis.disconnect();
+    await testStore.store.change(plain(`DROP USER ${USER}`));
     await testStore.drop();
     await stack.stop();
     removeSmallStack(INSTANCE);

@@ -2,6 +2,7 @@
  * Installs the package with npm, from a tarball and from a git URL, and uses it as a company would. Both are made from
  * the last commit. It needs the npm registry and takes minutes, so only the full run has it.
  */
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
@@ -25,6 +26,7 @@ import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { getBlock } from '../support/checks/pages.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
+import { getStack } from '../support/run/servers.ts';
 import { runShell } from '../support/servers/shell.ts';
 import { ADMIN_TOKEN, until } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
@@ -144,7 +146,7 @@ for (const [way, makeSource] of FULL_RUN ? Object.entries(WAYS) : [])
       const testStore = await openTestStore();
       const settings = {
         DATABASE_URL: testStore.databaseUrl,
-        REDIS_URL: process.env.REDIS_URL,
+        REDIS_URL: getStack().redisUrl,
         ROOFTALLY_REDIS_PREFIX: `test-package-${Date.now()}`,
         ROOFTALLY_DRAIN_MS: '0',
       };

@@ -8,6 +8,7 @@ import { nearestName } from '../../config/nearest-name.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import { push, untilDone } from '../support/system/rooftally.ts';
 
 const SERVERS = {
@@ -314,7 +315,7 @@ describe('settings', () => {
     try {
       const config = readConfig({
         DATABASE_URL: testStore.databaseUrl,
-        REDIS_URL: process.env.REDIS_URL,
+        REDIS_URL: getStack().redisUrl,
         ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
         ROOFTALLY_PORT: '0',
         ROOFTALLY_DRAIN_MS: '0',

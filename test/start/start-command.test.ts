@@ -1,4 +1,5 @@
 /** `rooftally start` as a company uses it: a first start without any setting, then a second one on the same data. */
+
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { verifyCommand } from '../../src/cli/commands/verify.ts';
 import { isAlive } from '../../src/stack/process-table.ts';
 import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { openTestStore } from '../support/database/database.ts';
+import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
 import { ADMIN_TOKEN } from '../support/system/rooftally.ts';
 import { spawnRooftally } from '../support/system/served.ts';
@@ -106,7 +108,7 @@ describe('rooftally start', function () {
       started = await startAsCompany({
         environment: {
           DATABASE_URL: testStore.databaseUrl,
-          REDIS_URL: process.env.REDIS_URL!,
+          REDIS_URL: getStack().redisUrl,
           ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
           ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
         },

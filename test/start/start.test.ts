@@ -1,6 +1,7 @@
 /**
  * Starts and stops Rooftally with real servers: what it refuses, what each role serves, and what a stop leaves open.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -24,6 +25,7 @@ import { eventually } from '../support/engine/engine.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { insertRow, makePartner } from '../support/rows/factory.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
+import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 import {
   askControl,
@@ -42,7 +44,7 @@ describe('starting and stopping', () => {
   let redis: Redis;
   let testStore: TestStore;
   before(async () => {
-    stack = await startSmallStack('start', { databaseUrl: process.env.DATABASE_URL });
+    stack = await startSmallStack('start', { databaseUrl: getStack().databaseUrl });
     redis = new Redis(stack.redisUrl);
     testStore = await openTestStore();
   });

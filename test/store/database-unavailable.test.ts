@@ -2,6 +2,7 @@
  * Distinguishes outages of a real MySQL server from errors in a statement. The errors pass through the ORM, as in
  * production. The test has its own server, because it changes the settings.
  */
+
 import { ConnectionException } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
@@ -18,6 +19,7 @@ import {
   whileFullOfConnections,
   whileSet,
 } from '../support/faults/server-faults.ts';
+import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 
 const INSTANCE = 'away';
@@ -29,7 +31,7 @@ describe('store: errors that mean an outage of the database', () => {
 
   before(async () => {
     stack = await startSmallStack(INSTANCE, {
-      redisUrl: process.env.REDIS_URL,
+      redisUrl: getStack().redisUrl,
       mysqlOptions: { ...SMALL_TABLE_SPACE },
     });
     testStore = await openTestStore({}, { serverUrl: stack.databaseUrl });

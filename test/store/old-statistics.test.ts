@@ -31,7 +31,7 @@ describe('store: table statistics from a time when the tables were small', funct
   let roofs: Roofs;
   let unpushed: Roofs['stations'][number][];
   before(async () => {
-    stages = await openStages();
+    stages = await openStages({ isNew: true });
     for (const table of await listTables(stages.store))
       await stages.store.change(plain(`ALTER TABLE ${table} STATS_AUTO_RECALC = 0`));
     const stations = STATIONS_BEFORE + 2 * OLD_STATISTICS.length * STATIONS;

@@ -10,8 +10,9 @@ import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
+import { getStack } from '../support/run/servers.ts';
 
-const given = () => new URL(process.env.DATABASE_URL!);
+const given = () => new URL(getStack().databaseUrl);
 const open = (url: URL, retryForMs = 0) =>
   openStore(mikroOrmOptions({ databaseUrl: url.href, poolMax: 2 }), {}, { retryForMs });
 const refusalOf = (url: URL): Promise<Failure> =>
@@ -44,7 +45,7 @@ describe('store: connecting', () => {
   });
 
   it('a database that starts a moment later is waited for', async () => {
-    proxy = await startTcpProxy(process.env.DATABASE_URL!);
+    proxy = await startTcpProxy(getStack().databaseUrl);
     proxy.cut();
     const opening = open(new URL(proxy.url), 10_000);
     setTimeout(() => proxy!.restore(), 700);

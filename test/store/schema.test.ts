@@ -41,7 +41,7 @@ describe('store: schema', () => {
   let emptyDatabase: string;
 
   before(async () => {
-    testStore = await openTestStore();
+    testStore = await openTestStore({}, { isNew: true });
     store = testStore.store;
     emptyDatabase = await makeDatabase();
     allMigrations = await listPendingMigrations(await open(emptyDatabase));

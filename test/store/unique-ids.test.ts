@@ -29,7 +29,7 @@ describe('store: unique ids', () => {
   let testStore: TestStore;
   let store: Store;
   beforeEach(async () => {
-    testStore = await openTestStore();
+    testStore = await openTestStore({}, { isNew: true });
     store = testStore.store;
   });
   afterEach(() => testStore.drop());

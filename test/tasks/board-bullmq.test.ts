@@ -1,11 +1,13 @@
 /** Bull Board and BullMQ: its own queues beside the tasks, and the routes that Bull Board only has for them. */
+
 import { expect } from 'chai';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
 import { ADMIN_TOKEN, type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import type { TestStore } from '../support/database/database.ts';
-import { type Bull, openBull, requireRedisUrl } from '../support/engine/bull.ts';
+import { type Bull, openBull } from '../support/engine/bull.ts';
 import { makeEngine, makeTask, openToyStore } from '../support/engine/engine.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
+import { getStack } from '../support/run/servers.ts';
 import { until } from '../support/system/rooftally.ts';
 
 interface ShownQueue {
@@ -27,7 +29,7 @@ describe('control: BullMQ in Bull Board', () => {
 
   before(async () => {
     testStore = await openToyStore();
-    proxy = await startTcpProxy(requireRedisUrl());
+    proxy = await startTcpProxy(getStack().redisUrl);
     bull = await openBull(proxy.url);
     const { engine } = makeEngine(testStore.store);
     plane = await startControlPlane({ engine, wakeQueues: bull.waker.queues });

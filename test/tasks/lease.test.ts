@@ -5,6 +5,7 @@
  * `fenceOf` is undefined if another holder has the lease. A lease is renewed after each third of its length. Its holder
  * trusts it until a margin before its end: one second, or a quarter of the length if that is less.
  */
+
 import { randomBytes } from 'node:crypto';
 import { mock } from 'node:test';
 import { expect } from 'chai';
@@ -13,6 +14,7 @@ import { acquireLeases, type HeldLeases, type LeaseOptions } from '../../src/eng
 import { openRedis } from '../../src/engine/leases/redis.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
 import { eventually } from '../support/engine/engine.ts';
+import { getStack } from '../support/run/servers.ts';
 
 /** A separate Redis database, so that emptying it does not affect other tests. */
 const OWN_DATABASE = 9;
@@ -24,7 +26,7 @@ describe('leases', () => {
   const held: HeldLeases[] = [];
 
   before(async () => {
-    redis = new Redis(process.env.REDIS_URL!, { db: OWN_DATABASE });
+    redis = new Redis(getStack().redisUrl, { db: OWN_DATABASE });
     await redis.ping();
   });
   after(() => redis.disconnect());
@@ -198,7 +200,7 @@ describe('leases', () => {
   });
 
   it('ENG-19 if Redis is unavailable, a lease counts as lost before it actually expires', async () => {
-    const own = new Redis(process.env.REDIS_URL!, { db: OWN_DATABASE });
+    const own = new Redis(getStack().redisUrl, { db: OWN_DATABASE });
     const leases = await acquire(['a'], { redis: own, leaseMs: 1_600 });
     own.disconnect();
     expect(leases.areTrusted()).to.equal(true);
@@ -237,7 +239,7 @@ describe('leases', () => {
   });
 
   it('STA-4 if Redis is unavailable, requesting leases fails immediately, and releasing them causes no error', async () => {
-    const own = openRedis({ redisUrl: process.env.REDIS_URL! }, () => {});
+    const own = openRedis({ redisUrl: getStack().redisUrl }, () => {});
     await eventually('the connection', () => own.status === 'ready');
     const leases = await acquire(['a'], { redis: own });
     own.disconnect();

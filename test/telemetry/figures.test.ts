@@ -46,7 +46,7 @@ describe('metrics: queries', () => {
   let testStore: TestStore;
   let store: Store;
   before(async () => {
-    testStore = await openTestStore();
+    testStore = await openTestStore({}, { isNew: true });
     store = testStore.store;
   });
   after(() => testStore.drop());

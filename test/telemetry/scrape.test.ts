@@ -2,6 +2,7 @@
  * `/metrics` of three running instances that share one database. By their index in `addresses()`: 0 has all roles and
  * is the elected scheduler at first, 1 is a worker, and 2 is another scheduler. The first test passes the lead to 2.
  */
+
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { LEADER_NAME } from '../../src/engine/scheduler/scheduler.ts';
@@ -10,7 +11,7 @@ import { sql } from '../../src/store/statement.ts';
 import { stepDown } from '../../src/store/tasks/leaders.ts';
 import { Leaders } from '../support/database/tables.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
-import { getStack } from '../support/run/stack.ts';
+import { getStack } from '../support/run/servers.ts';
 import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/system/rooftally.ts';
 
 const DEADLINE_MS = 30_000;

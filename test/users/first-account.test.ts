@@ -1,4 +1,5 @@
 /** Two API processes without an admin token share an empty database. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
@@ -8,6 +9,7 @@ import { listAudit } from '../support/api/control-plane.ts';
 import { addUser, PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { ConsoleSessions, Users } from '../support/database/tables.ts';
+import { getStack } from '../support/run/servers.ts';
 import { until } from '../support/system/rooftally.ts';
 import { serve } from '../support/system/served.ts';
 
@@ -19,7 +21,7 @@ describe('the first account', () => {
   const prefix = `test-${randomBytes(6).toString('hex')}`;
   const environment = () => ({
     DATABASE_URL: testStore.databaseUrl,
-    REDIS_URL: process.env.REDIS_URL!,
+    REDIS_URL: getStack().redisUrl,
     ROOFTALLY_REDIS_PREFIX: prefix,
     ROOFTALLY_PORT: '0',
     ROOFTALLY_DRAIN_MS: '0',

@@ -25,6 +25,7 @@ import { type ListableRouter, walkRoutes } from '../support/api/routes.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { makeEngine, openToyStore } from '../support/engine/engine.ts';
+import { getStack } from '../support/run/servers.ts';
 
 /** Pages for everybody, or for every signed-in user. Bull Board has its own test below. */
 const PAGES = ['GET /', 'GET /login', 'POST /login', 'GET /logout', 'POST /logout', 'GET /openapi.json'];
@@ -38,7 +39,7 @@ describe('control: roles', () => {
 
   before(async () => {
     testStore = await openToyStore();
-    redis = new Redis(process.env.REDIS_URL!);
+    redis = new Redis(getStack().redisUrl);
     const needs = {
       engine: makeEngine(testStore.store).engine,
       adminToken: ADMIN_TOKEN,

@@ -34,7 +34,7 @@ describe('lock release: many locks of one submit', function () {
   this.timeout(240_000);
   let testStore: TestStore;
   before(async () => {
-    testStore = await openTestStore();
+    testStore = await openTestStore({}, { isNew: true });
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());

@@ -30,7 +30,7 @@ const BANK = { name: 'bank', isAdminToken: true };
 describe('payments: the list and the results of a large order', () => {
   let world: Payments;
   before(async () => {
-    world = await openPayments();
+    world = await openPayments({ isNew: true });
   });
   after(() => world.close());
 

@@ -49,7 +49,7 @@ describe('payment: a large selection', function () {
   let bills: PushedBill[];
   let path: `/payment-sessions/${string}`;
   before(async () => {
-    world = await openPayments();
+    world = await openPayments({ isNew: true });
     const tables = await world.store.many(
       sql`SELECT table_name ${AS.text('name')} FROM information_schema.tables WHERE table_schema = DATABASE()`,
     );

@@ -1,11 +1,6 @@
-/**
- * A complete Rooftally with the example's pushes, and a browser for its console. All tests of the console can share
- * them. The browser can also reach the server as `HOST_NAME`, as a colleague in the same network would.
- */
-import { execFile } from 'node:child_process';
-import { join, resolve } from 'node:path';
-import { promisify } from 'node:util';
-import { type Browser, type BrowserContext, type Cookie, chromium, type Page } from 'playwright-core';
+/** A complete Rooftally with the example's pushes, and a browser for its console. */
+
+import type { Browser, BrowserContext, Cookie, Page } from 'playwright-core';
 import { readExpectation } from '../../../examples/demo/expectation.ts';
 import { loadExample } from '../../../examples/demo/load-example.ts';
 import { sendExample } from '../../../examples/demo/send-example.ts';
@@ -16,17 +11,17 @@ import type { Db } from '../../../src/store/db.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
 import { findUserByName } from '../../../src/store/users/users.ts';
 import { addUser, PASSWORD } from '../api/users.ts';
+import { fillOnce } from '../database/copied-rows.ts';
+import { openTestStore } from '../database/database.ts';
 import { Tasks } from '../database/tables.ts';
 import { makeTasksDue } from '../engine/tasks.ts';
 import { FULL_RUN } from '../run/full-run.ts';
 import { ADMIN_TOKEN, coverageOf, startTestSystem, type TestSystem, until } from '../system/rooftally.ts';
 import { startWorkerProcess } from '../system/worker-process.ts';
-import { findBrowser } from './find-browser.ts';
+import { closeContexts, getBrowser, HOST_NAME } from './shared-browser.ts';
 
-const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
 const PUSHES_DEADLINE_MS = 90_000;
 const ACTION_TIMEOUT_MS = 20_000;
-const HOST_NAME = 'rooftally.example';
 
 export interface VisitOptions {
   /** `zh-CN` or `en-GB`. */
@@ -64,36 +59,37 @@ export interface ConsoleWorld {
   stop(): Promise<void>;
 }
 
-/** @param withPushes false: load only the example's stations, partners and own bills, which takes a few seconds */
+/** @param withPushes false: load only the example's stations, partners and own bills */
 export async function startConsoleWorld({ withPushes = true, environment = {} } = {}): Promise<ConsoleWorld> {
-  await promisify(execFile)(process.execPath, [join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
-  const program = await findBrowser({
-    root: join(PROJECT_FOLDER, '.stack'),
-    environment: process.env,
-    log: (line) => console.log(`  ${line}`),
-  });
+  const browser = await getBrowser();
+  const database = await openTestStore();
+  const pushIds = await fillOnce(
+    withPushes ? 'example-with-pushes' : 'example',
+    database.databaseUrl,
+    async () => {
+      const loader = await startTestSystem({ database });
+      return [...(await pushExample(loader, withPushes).finally(() => loader.stop()))];
+    },
+  );
   // Most of the time this system is idle. Scanning for due work less often saves the processor for the browser.
   const system = await startTestSystem({
+    database,
     environment: { ...(FULL_RUN ? {} : { ROOFTALLY_SCAN_INTERVAL_MS: '1000' }), ...environment },
   });
-  const pushIds = await pushExample(system, withPushes);
   // In the full run, a second process shares the work that people start.
   const worker = FULL_RUN ? await startWorkerProcess(system, 'second-worker') : null;
-  const browser = await chromium.launch({
-    ...program,
-    args: [`--host-resolver-rules=MAP ${HOST_NAME} 127.0.0.1`],
-  });
   const signIns = new Map<string, Cookie[]>();
   return {
     system,
     browser,
-    pushIds,
+    pushIds: new Map(pushIds),
     visit: (options) => visit(browser, system, options, signIns),
     stop: async () => {
-      await browser.close();
+      await closeContexts();
       worker?.kill('SIGTERM');
       await worker?.exited;
       await system.stop();
+      await database.drop();
     },
   };
 }

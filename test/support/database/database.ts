@@ -1,18 +1,15 @@
 /**
- * Creates a separate database for each test file, on the server of the test run, with the tables that the migrations make.
- * It is dropped at the end. So no test file sees data of another.
+ * Gives a test a database of its own, which is as the migrations leave it. So no test file sees data of another.
  */
-import { randomBytes } from 'node:crypto';
+
 import { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../../config/mikro-orm.config.ts';
 import { claimInstallation } from '../../../src/store/installation/claim-installation.ts';
-import { AS, sql } from '../../../src/store/statement.ts';
 import { Store, type StoreHooks, type Transaction } from '../../../src/store/transaction.ts';
-import { plain } from './plain-sql.ts';
+import { getStack } from '../run/servers.ts';
+import { createDatabase, onServer, returnDatabase, takeDatabase } from './kept-databases.ts';
 
 const TEST_POOL_MAX = 12;
-/** The tables in which migrations write rows. */
-const FILLED_TABLES = ['schema_migration', 'installation'];
 /** The ids of this installation begin with 1. */
 const FIRST_INSTALLATION = 0;
 
@@ -22,7 +19,7 @@ export interface TestStore {
   readonly databaseUrl: string;
   /** Opens a second store on the same database, with its own connections and, if given, another address. */
   openAnother(hooks?: StoreHooks, url?: string): Promise<Store>;
-  /** Closes every store and drops the database (but see `leaveDatabasesOn`). */
+  /** Closes every store, and gives the database up. */
   drop(): Promise<void>;
 }
 
@@ -32,18 +29,21 @@ export interface TestStoreOptions {
    * two seconds: if the machine stops for a moment, the wait must not end.
    */
   readonly lockWaitTimeoutS?: number;
+  /** The test needs tables that were never used, for example because it depends on their statistics. */
+  readonly isNew?: boolean;
   /** Another server than that of the test run. */
   readonly serverUrl?: string;
 }
 
-/** @throws Error if DATABASE_URL is not set. Mocha's fixture sets it (`test/support/run/stack.ts`). */
 export async function openTestStore(
   hooks: StoreHooks = {},
   options: TestStoreOptions = {},
 ): Promise<TestStore> {
-  const serverUrl = options.serverUrl ?? requireServerUrl();
-  const name = `rooftally_test_${randomBytes(6).toString('hex')}`;
-  await onServer(serverUrl, `CREATE DATABASE ${name} DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+  const isShared = options.serverUrl === undefined;
+  const serverUrl = options.serverUrl ?? getStack().databaseUrl;
+  const name = isShared
+    ? await takeDatabase(options.isNew ?? false, (first) => migrate(withDatabase(serverUrl, first)))
+    : await onServer(serverUrl, createDatabase);
   const databaseUrl = withDatabase(serverUrl, name);
   const opened: MikroORM[] = [];
   const open = async (storeHooks: StoreHooks, url = databaseUrl): Promise<Store> => {
@@ -52,16 +52,19 @@ export async function openTestStore(
     return new Store(orm, storeHooks);
   };
   const store = await open(hooks);
-  if (options.serverUrl === undefined) await copyTables(store, await migratedOnce(serverUrl));
-  else await store.orm.migrator.up();
+  if (!isShared) await store.orm.migrator.up();
   await claimInstallation(store, FIRST_INSTALLATION);
+  let isDropped = false;
   return {
     store,
     databaseUrl,
     openAnother: (anotherHooks = {}, url = databaseUrl) => open(anotherHooks, url),
     drop: async () => {
+      if (isDropped) return;
+      isDropped = true;
       await Promise.all(opened.map((orm) => orm.close(true)));
-      if (serverUrl !== disposableServerUrl) await onServer(serverUrl, `DROP DATABASE ${name}`);
+      if (isShared) returnDatabase(name);
+      else await onServer(serverUrl, (server) => server.query(`DROP DATABASE ${name}`));
     },
   };
 }
@@ -79,47 +82,13 @@ export async function withRollback(store: Store, work: (tx: Transaction) => Prom
   }
 }
 
-let template: Promise<string> | null = null;
-
-/**
- * Migrates one database for the whole run. The others are copies of its tables, which takes a fraction of the time.
- * @returns its name
- */
-function migratedOnce(serverUrl: string): Promise<string> {
-  template ??= (async () => {
-    const name = `rooftally_template_${randomBytes(6).toString('hex')}`;
-    await onServer(serverUrl, `CREATE DATABASE ${name} DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
-    const orm = await connect(withDatabase(serverUrl, name), 1);
-    try {
-      await orm.migrator.up();
-    } finally {
-      await orm.close(true);
-    }
-    return name;
-  })();
-  return template;
-}
-
-let disposableServerUrl: string | null = null;
-
-/** Saves the time of dropping each database on this server, because the next run deletes all its data anyway. */
-export function leaveDatabasesOn(serverUrl: string): void {
-  disposableServerUrl = serverUrl;
-}
-
-/** Called at the end of the run. */
-export async function dropTemplate(): Promise<void> {
-  if (template !== null) await onServer(requireServerUrl(), `DROP DATABASE ${await template}`);
-  template = null;
-}
-
-async function copyTables(store: Store, from: string): Promise<void> {
-  const tables = await store.many(
-    sql`SELECT table_name ${AS.text('name')} FROM information_schema.tables WHERE table_schema = ${from}`,
-  );
-  for (const { name } of tables) await store.change(plain(`CREATE TABLE ${name} LIKE ${from}.${name}`));
-  for (const name of FILLED_TABLES)
-    await store.change(plain(`INSERT INTO ${name} SELECT * FROM ${from}.${name}`));
+async function migrate(databaseUrl: string): Promise<void> {
+  const orm = await connect(databaseUrl, 1);
+  try {
+    await orm.migrator.up();
+  } finally {
+    await orm.close(true);
+  }
 }
 
 /** Connects as in production, but the migrator prints nothing. */
@@ -127,26 +96,8 @@ function connect(databaseUrl: string, poolMax: number, options: TestStoreOptions
   return MikroORM.init({ ...mikroOrmOptions({ databaseUrl, poolMax, ...options }), logger: () => {} });
 }
 
-function requireServerUrl(): string {
-  const url = process.env.DATABASE_URL;
-  if (url === undefined || url === '') throw new Error('DATABASE_URL is not set: run the tests with mocha');
-  return url;
-}
-
 function withDatabase(serverUrl: string, name: string): string {
   const url = new URL(serverUrl);
   url.pathname = `/${name}`;
   return url.href;
-}
-
-/** Runs one statement on a separate connection, in the database that the address names, or else in `mysql`. */
-async function onServer(serverUrl: string, statement: string): Promise<void> {
-  const path = new URL(serverUrl).pathname;
-  const databaseUrl = path.length > 1 ? serverUrl : withDatabase(serverUrl, 'mysql');
-  const orm = await MikroORM.init(mikroOrmOptions({ databaseUrl, poolMax: 1, entities: [] }));
-  try {
-    await orm.em.fork().execute(statement);
-  } finally {
-    await orm.close(true);
-  }
 }

@@ -1,4 +1,5 @@
 /** Real BullMQ queues and workers for tests of the engine, with a separate prefix in the test run's Redis. */
+
 import { once } from 'node:events';
 import { type Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -6,6 +7,7 @@ import { type RunningActors, runActors } from '../../../actors/run.ts';
 import { type WakeJob, Waker } from '../../../queues/wake.ts';
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { openRedis } from '../../../src/engine/leases/redis.ts';
+import { getStack } from '../run/servers.ts';
 import { randomName, STAGE, type TestEngine } from './engine.ts';
 
 export interface Bull {
@@ -29,7 +31,7 @@ export interface Bull {
 
 /** The default stage is `bill-station`. `workersUrl` is for workers that need another address than the waker. */
 export async function openBull(
-  redisUrl = requireRedisUrl(),
+  redisUrl = getStack().redisUrl,
   workersUrl = redisUrl,
   stage = STAGE,
 ): Promise<Bull> {
@@ -55,7 +57,7 @@ export async function openBull(
   const queue = waker.queues.find(({ name }) => name === stage) as Queue<WakeJob>;
   const deleteKeys = async () => {
     // Connect to Redis directly, because a test may have cut its proxy, and wait until the connection works.
-    const redis = openRedis({ redisUrl: requireRedisUrl() }, () => {}, 'blocking');
+    const redis = openRedis({ redisUrl: getStack().redisUrl }, () => {}, 'blocking');
     const keys: string[] = [];
     for await (const found of redis.scanStream({ match: `${prefix}*`, count: 1_000 }))
       keys.push(...(found as string[]));
@@ -103,10 +105,4 @@ export async function openBull(
       await deleteKeys();
     },
   };
-}
-
-export function requireRedisUrl(): string {
-  const url = process.env.REDIS_URL;
-  if (url === undefined || url === '') throw new Error('REDIS_URL is not set: run the tests with mocha');
-  return url;
 }

@@ -1,37 +1,76 @@
 /**
- * One lane of a test run (`bin/test-lanes.mjs`): `node lane.ts <claims folder> <test files…>`. It starts its servers, and
- * then runs each of the files that no other lane has claimed yet.
+ * One lane of a test run: `lane.ts <folder of the run>`. `bin/test-lanes.mjs` sends it the name of a test file, and gets a `FileResult` back. After the
+ * last file it disconnects. A failure is printed when it happens.
  */
-import { closeSync, openSync } from 'node:fs';
-import { join } from 'node:path';
+import { on } from 'node:events';
+import { inspect } from 'node:util';
 import Mocha from 'mocha';
 import options from '../../../.mocharc.json' with { type: 'json' };
-import { startServers, stopServers, watchRun } from './stack.ts';
+import { mochaGlobalTeardown, shared, startServersIfWanted } from './stack.ts';
 
-const [claimsFolder, ...files] = process.argv.slice(2);
-
-await startServers();
-let failures = 0;
-for (const file of files) if (claim(file)) failures += await runFile(file);
-await stopServers();
-process.exitCode = failures === 0 ? 0 : 1;
-
-/** Only one process can create the file that marks the claim. */
-function claim(file: string): boolean {
-  try {
-    closeSync(openSync(join(claimsFolder!, encodeURIComponent(file)), 'wx'));
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw error;
-  }
+interface FileResult {
+  passed: number;
+  failed: number;
+  /** Loading the file, and its hooks. */
+  setUpS: number;
+  testsS: number;
 }
 
-/** @returns the number of failures */
-async function runFile(file: string): Promise<number> {
-  const mocha = new Mocha(options).addFile(file);
-  await mocha.loadFilesAsync();
-  const failures = await new Promise<number>((resolve) => watchRun(mocha.run(resolve)));
+shared.folder = process.argv[2]!;
+let previousFile: string | null = null;
+
+const messages = on(process, 'message', { close: ['disconnect'] });
+process.send!('ready');
+for await (const [file] of messages) {
+  const result = await runFile(file);
+  if (process.connected) process.send!(result);
+  previousFile = file;
+}
+await mochaGlobalTeardown();
+
+async function runFile(file: string): Promise<FileResult> {
+  const result: FileResult = { passed: 0, failed: 0, setUpS: 0, testsS: 0 };
+  // The base reporter prints nothing.
+  const mocha = new Mocha({ ...options, reporter: Mocha.reporters.Base }).addFile(file);
+  const loadingS = await secondsOf(() => mocha.loadFilesAsync());
+  await startServersIfWanted();
+  const runningS = await secondsOf(
+    () =>
+      new Promise((resolve) => {
+        mocha
+          .run(resolve)
+          .on('pass', () => result.passed++)
+          .on('test end', (test) => {
+            result.testsS += (test.duration ?? 0) / 1_000;
+          })
+          .on('fail', (failed, error) => {
+            result.failed++;
+            printFailure(file, failed, error);
+          });
+      }),
+  );
   mocha.dispose();
-  return failures;
+  return { ...result, setUpS: loadingS + runningS - result.testsS };
+}
+
+async function secondsOf(work: () => Promise<unknown>): Promise<number> {
+  const startedMs = performance.now();
+  await work();
+  return (performance.now() - startedMs) / 1_000;
+}
+
+/** One write, so that the failures of two lanes do not mix. */
+function printFailure(file: string, failed: Mocha.Runnable, error: Error & Record<string, unknown>): void {
+  const { actual, expected, showDiff, uncaught, cause } = error;
+  const hasDiff = showDiff !== false && typeof actual === 'string' && typeof expected === 'string';
+  const parts = [
+    `✘ ${file}: ${failed.fullTitle()}`,
+    error.stack ?? String(error),
+    hasDiff ? Mocha.reporters.Base.generateDiff(actual, expected) : null,
+    cause === undefined ? null : `Caused by ${inspect(cause)}`,
+    uncaught && previousFile !== null
+      ? `An uncaught error may come from work that ${previousFile} left behind.`
+      : null,
+  ];
+  console.log(`\n${parts.filter((part) => part !== null).join('\n')}\n`);
 }

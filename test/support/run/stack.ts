@@ -1,26 +1,41 @@
-// The servers of every test run: a new MySQL and Redis, started before the first test and stopped after the last. If
-// DATABASE_URL and REDIS_URL are set, those servers are used instead.
+// Mocha loads this file first (.mocharc.json). If a test file has imported `servers.ts`, a new MySQL and Redis start
+// before its first test, and stop after the last test of the run. If DATABASE_URL and REDIS_URL are set, those servers
+// are used instead.
 //
 // ROOFTALLY_TEST_DATABASE=mariadb (or mysql) requires one kind of database.
 
-import { relative, resolve } from 'node:path';
-import type { Runnable, Runner, Suite } from 'mocha';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Context, RootHookObject } from 'mocha';
 import { type Stack, startStack } from '../../../src/stack/embedded-stack.ts';
 import type { MysqlOptions } from '../../../src/stack/mysql.ts';
 import type { DatabaseFlavour } from '../../../src/stack/programs.ts';
-import { dropTemplate, leaveDatabasesOn } from '../database/database.ts';
 import { printFigures } from './figures.ts';
 import { FULL_RUN } from './full-run.ts';
 import { exitIfStillOpen } from './still-open.ts';
 
-const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
+export const shared: { isWanted: boolean; stack: Stack | null; folder: string | null } = {
+  isWanted: false,
+  stack: null,
+  folder: null,
+};
 
-let running: Stack | null = null;
+const cleanups: (() => Promise<void>)[] = [];
 
-/** The stack of the test run, for tests that stop and start its servers. */
-export function getStack(): Stack {
-  if (!running) throw new Error('the stack is started by mocha, see .mocharc.json');
-  return running;
+/** For something that several test files share. The cleanup runs after the last test, before the servers stop. */
+export function atEndOfRun(cleanup: () => Promise<void>): void {
+  cleanups.unshift(cleanup);
+}
+
+/** A temporary folder that all lanes of the run share. */
+export function getRunFolder(): string {
+  if (shared.folder !== null) return shared.folder;
+  const folder = mkdtempSync(join(tmpdir(), 'rooftally-run-'));
+  atEndOfRun(() => rm(folder, { recursive: true }));
+  shared.folder = folder;
+  return folder;
 }
 
 // An unhandled rejection ends a process in production, but mocha ignores it. Thrown again, it fails the running test.
@@ -60,54 +75,27 @@ export const QUICK_MYSQL: MysqlOptions = FULL_RUN
       'performance-schema-instrument': 'memory/%=OFF',
     };
 
-/** Each test file creates and drops all tables. That is a third cheaper without a binary log and a file for each table. */
+/** Creating and emptying tables is a third cheaper without a binary log and a file for each table. */
 const CHEAP_TABLES: MysqlOptions = { 'skip-log-bin': '1', 'innodb-file-per-table': 'OFF' };
 
-/** Test files in which a test or a hook has failed. */
-const failedFiles = new Set<string>();
+export const mochaHooks = {
+  async beforeAll(this: Context) {
+    // The first start on a machine downloads the servers.
+    this.timeout(0);
+    await startServersIfWanted();
+  },
+} satisfies RootHookObject;
 
-const SLOWEST_FILES = 10;
-/** Seconds that each file took, with its hooks, in the order in which the files began. */
-const fileTimes = new Map<string, number>();
-
-const counts = { passed: 0, failed: 0 };
-
-/** Counts the results and measures the files, for the summary that `stopServers` prints. */
-export function watchRun(runner: Runner): void {
-  let startedMs = performance.now();
-  const isTopLevel = ({ parent, file }: Suite) => parent?.root === true && file !== undefined;
-  runner.on('suite', (suite) => {
-    if (!isTopLevel(suite)) return;
-    startedMs = performance.now();
-    const file = relative(PROJECT_FOLDER, suite.file!);
-    fileTimes.set(file, fileTimes.get(file) ?? 0);
-  });
-  runner.on('suite end', (suite) => {
-    if (!isTopLevel(suite)) return;
-    const file = relative(PROJECT_FOLDER, suite.file!);
-    fileTimes.set(file, fileTimes.get(file)! + (performance.now() - startedMs) / 1_000);
-  });
-  runner.on('pass', () => {
-    counts.passed += 1;
-  });
-  runner.on('fail', (failed: Runnable, error: { uncaught?: boolean }) => {
-    counts.failed += 1;
-    // An uncaught error may come from work that the previous file has left behind.
-    if (error.uncaught) for (const file of [...fileTimes.keys()].slice(-2)) failedFiles.add(file);
-    const file = failed.file ?? failed.parent?.file;
-    if (file !== undefined) failedFiles.add(relative(PROJECT_FOLDER, file));
-  });
+export async function mochaGlobalTeardown(): Promise<void> {
+  for (const cleanup of cleanups.splice(0)) await cleanup();
+  await shared.stack?.stop();
+  printFigures();
+  exitIfStillOpen();
 }
 
-/** Mocha's command calls these two. A lane (`lane.ts`) calls the functions behind them. */
-export function mochaGlobalSetup(this: Runner): Promise<void> {
-  watchRun(this);
-  return startServers();
-}
-export const mochaGlobalTeardown = stopServers;
-
-export async function startServers(): Promise<void> {
-  running = await startStack({
+export async function startServersIfWanted(): Promise<void> {
+  if (!shared.isWanted || shared.stack !== null) return;
+  const stack = await startStack({
     purpose: 'test',
     ...(lane === '1' ? {} : { instance: `lane-${lane}` }),
     fresh: true,
@@ -118,28 +106,6 @@ export async function startServers(): Promise<void> {
     mysqlOptions: FULL_RUN ? {} : { ...QUICK_MYSQL, ...CHEAP_TABLES },
     log: (line) => console.log(`  ${line}`),
   });
-  // Unless DATABASE_URL gave the server, the next run deletes all its data. So tests need not drop their databases.
-  if (!FULL_RUN && running.origin !== 'given') leaveDatabasesOn(running.databaseUrl);
-  process.env.DATABASE_URL = running.databaseUrl;
-  process.env.REDIS_URL = running.redisUrl;
-  console.log(`  Tests run on ${describe(running)}`);
-}
-
-export async function stopServers(): Promise<void> {
-  const ranOn = running ? describe(running) : 'nothing';
-  // The template is the database from which the tables of the test databases are copied.
-  await dropTemplate();
-  await running?.stop();
-  running = null;
-  printFigures();
-  const slowest = [...fileTimes].toSorted(([, one], [, other]) => other - one).slice(0, SLOWEST_FILES);
-  for (const [file, seconds] of slowest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
-  console.log(`Tests ran on ${ranOn}`);
-  for (const file of failedFiles) console.log(`Failed in ${file}`);
-  console.log(`${counts.passed} passed, ${counts.failed} failed`);
-  exitIfStillOpen();
-}
-
-function describe(stack: Stack): string {
-  return `${stack.databaseVersion} (${stack.origin}) and ${stack.redisVersion}`;
+  shared.stack = stack;
+  console.log(`  Tests run on ${stack.databaseVersion} (${stack.origin}) and ${stack.redisVersion}`);
 }

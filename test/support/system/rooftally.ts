@@ -1,6 +1,7 @@
 /**
  * A complete Rooftally for chain tests: real HTTP, workers and scheduler, with a separate database and Redis prefix.
  */
+
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Config, readConfig } from '../../../config/config.ts';
@@ -10,9 +11,10 @@ import type { Store } from '../../../src/store/transaction.ts';
 import type { BodyOf, OrRefusal, UnknownBody } from '../api/answer-types.ts';
 import { checkPlaces } from '../checks/recompute-places.ts';
 import { assertNoFindings } from '../checks/verify.ts';
-import { openTestStore, type TestStore } from '../database/database.ts';
+import { openTestStore, type TestStore, type TestStoreOptions } from '../database/database.ts';
 import { Places } from '../database/tables.ts';
 import { sizeOf } from '../run/full-run.ts';
+import { getStack } from '../run/servers.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
 /** The shortest pause between two polls. */
@@ -33,7 +35,7 @@ export interface TestSystem {
   stop(): Promise<void>;
 }
 
-export interface TestSystemOptions {
+export interface TestSystemOptions extends Pick<TestStoreOptions, 'isNew'> {
   readonly roles?: readonly Role[];
   /** Names of scheduler jobs that do not run. */
   readonly skippedJobs?: readonly string[];
@@ -41,14 +43,18 @@ export interface TestSystemOptions {
   readonly stack?: { readonly databaseUrl: string; readonly redisUrl: string };
   /** Environment variables of config/config.ts. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** A database that the caller has opened. Stopping the system then leaves it open. */
+  readonly database?: TestStore;
 }
 
 export async function startTestSystem(options: TestSystemOptions = {}): Promise<TestSystem> {
-  const { stack, skippedJobs = [] } = options;
-  const database = await openTestStore({}, stack === undefined ? {} : { serverUrl: stack.databaseUrl });
+  const { stack, skippedJobs = [], isNew = false } = options;
+  const database =
+    options.database ??
+    (await openTestStore({}, stack === undefined ? { isNew } : { serverUrl: stack.databaseUrl }));
   const environment = {
     DATABASE_URL: database.databaseUrl,
-    REDIS_URL: stack?.redisUrl ?? process.env.REDIS_URL!,
+    REDIS_URL: stack?.redisUrl ?? getStack().redisUrl,
     ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
     ROOFTALLY_PORT: '0',
     ROOFTALLY_DRAIN_MS: '0',
@@ -77,7 +83,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
     },
     stop: async () => {
       await running.stop();
-      await database.drop();
+      if (options.database === undefined) await database.drop();
     },
   };
 }

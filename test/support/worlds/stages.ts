@@ -52,6 +52,7 @@ import {
   makePlatformAccount,
   makePlatformBill,
 } from '../rows/factory.ts';
+import { getStack } from '../run/servers.ts';
 
 const p = alias(Push, 'p');
 const w = alias(PushedRowPlace, 'w');
@@ -86,7 +87,7 @@ export interface StagesOptions extends TestStoreOptions {
 export async function openStages(options: StagesOptions = {}): Promise<Stages> {
   const testStore = await openTestStore({}, options);
   const { store } = testStore;
-  const redis = new Redis(process.env.REDIS_URL!);
+  const redis = new Redis(getStack().redisUrl);
   const leases = { redis, prefix: `{test-${randomBytes(6).toString('hex')}}`, leaseMs: LEASE_MS };
   const wake = new RecordingWake();
   store.waker = wake;

@@ -1,0 +1,50 @@
+/** One Chromium for all test files of a lane. Each file uses contexts of its own, which share nothing. */
+import { execFile } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { type Browser, chromium } from 'playwright-core';
+import { waitForLock } from '../../../src/stack/folder-lock.ts';
+import { atEndOfRun } from '../run/stack.ts';
+import { findBrowser } from './find-browser.ts';
+
+const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
+const BUILD_TIMEOUT_MS = 10 * 60_000;
+
+/** The browser reaches this machine under this name too, as a colleague in the same network would. */
+export const HOST_NAME = 'rooftally.example';
+
+let browser: Promise<Browser> | null = null;
+
+/** The first call also builds the console, if its sources have changed. */
+export function getBrowser(): Promise<Browser> {
+  browser ??= launch();
+  return browser;
+}
+
+export async function closeContexts(): Promise<void> {
+  for (const context of (await browser)?.contexts() ?? []) await context.close();
+}
+
+async function launch(): Promise<Browser> {
+  const root = join(PROJECT_FOLDER, '.stack');
+  const lock = await waitForLock(join(root, 'console-build.lock'), {
+    timeoutMs: BUILD_TIMEOUT_MS,
+    onWait: () => {},
+  });
+  try {
+    await promisify(execFile)(process.execPath, [join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
+  } finally {
+    lock.release();
+  }
+  const program = await findBrowser({
+    root,
+    environment: process.env,
+    log: (line) => console.log(`  ${line}`),
+  });
+  const launched = await chromium.launch({
+    ...program,
+    args: [`--host-resolver-rules=MAP ${HOST_NAME} 127.0.0.1`],
+  });
+  atEndOfRun(() => launched.close());
+  return launched;
+}
