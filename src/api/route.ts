@@ -28,6 +28,7 @@ import type { UserRole } from '../domain/users/user-role.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { setLanguage } from '../http/language.ts';
+import type { Answer, DeepReadonly, ParameterNames } from '../http/route-parts.ts';
 import type { SecretKey } from '../store/secret-box.ts';
 import { getOperator } from './access/authenticate.ts';
 import type { SessionKeys } from './access/session.ts';
@@ -37,6 +38,8 @@ import { type Filters, type FilterValues, readFilters, readQuery } from './filte
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { type ListFile, type PageQuery, type PageSizes, serveList } from './serve-list.ts';
+
+export type { Answer };
 
 /** The parts of the process that only some routes use. */
 export interface Services {
@@ -59,11 +62,6 @@ export interface Context extends Engine, Services {
 
 type Service = 'leases' | 'inspection';
 type ContextWith<Needed extends Service> = Context & Required<Pick<Context, Needed>>;
-
-/** The names in braces: `id` for `GET /imports/{id}/rows`. */
-type ParameterNames<Address> = Address extends `${string}{${infer Name}}${infer Rest}`
-  ? Name | ParameterNames<Rest>
-  : never;
 
 interface Described<Address extends string, Needed extends Service> {
   /** OpenAPI's `operationId`. The console's generated client has a function of this name. */
@@ -119,13 +117,6 @@ export interface Call<Address extends string = string> {
   readonly request: Request;
   readonly response: Response;
 }
-
-type DeepReadonly<Value> = Value extends object
-  ? { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> }
-  : Value;
-
-/** A value that fits the schema. */
-export type Answer<Schema extends z.ZodType> = DeepReadonly<z.output<Schema>>;
 
 type Read = `GET /${string}`;
 type Change = `${'POST' | 'PUT' | 'DELETE'} /${string}`;

@@ -10,14 +10,15 @@ import { type Route, rolesOf } from '../api/route.ts';
 import { ROUTES } from '../api/routes.ts';
 import { EXPORT_TYPES } from '../files/write/formats.ts';
 import { type Json, jsonSchema, paging, pathParameter, query, ref } from '../http/openapi-parts.ts';
+import { parseAddress } from '../http/route-parts.ts';
 import { problemSchema } from '../partner-api/reply-schemas.ts';
 
 export function adminOpenApiDocument(): Json {
   const paths: Record<string, Json> = {};
   for (const route of ROUTES) {
-    const [method, path] = route.address.split(' ') as [string, string];
+    const { method, path } = parseAddress(route.address);
     paths[`/admin/api/v1${path}`] ??= {};
-    paths[`/admin/api/v1${path}`]![method.toLowerCase()] = describe(path, route);
+    paths[`/admin/api/v1${path}`]![method] = describe(path, route);
   }
   return {
     openapi: '3.1.0',
@@ -53,7 +54,7 @@ function answerSchemas(): Json {
 
 function describe(path: string, route: Route): Json {
   const { needsReason = false, id, summary, status = 200, body, answer, file } = route;
-  const parameters = parametersOf(path, route);
+  const parameters = parametersOf(route);
   return {
     operationId: id,
     summary,
@@ -91,8 +92,8 @@ const FILE_CONTENT: Json = Object.fromEntries(
   Object.values(EXPORT_TYPES).map((type) => [type, { schema: { type: 'string', format: 'binary' } }]),
 );
 
-function parametersOf(path: string, { filters = {}, paged = false, file }: Route): Json[] {
-  const inPath = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => pathParameter(name!));
+function parametersOf({ address, filters = {}, paged = false, file }: Route): Json[] {
+  const inPath = parseAddress(address).parameterNames.map(pathParameter);
   const inQuery = Object.entries(filters).map(([name, filter]) => {
     const { description = '', ...schema } = jsonSchema(filter);
     return query(name, String(description), schema);

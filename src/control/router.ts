@@ -15,6 +15,7 @@ import { type Context, type Route, rolesOf, type Services } from '../api/route.t
 import { ROUTES } from '../api/routes.ts';
 import type { Engine } from '../engine/engine.ts';
 import { answerUnknownRoutes } from '../http/answer-errors.ts';
+import { parseAddress } from '../http/route-parts.ts';
 import { WrongTokens } from '../http/wrong-tokens.ts';
 import { serveOpenApi } from '../partner-api/openapi.ts';
 import { type BoardDependencies, boardRouter } from './board/router.ts';
@@ -73,10 +74,9 @@ export function apiRouter(routes: readonly Route[], context: Context): Router {
   const parametersIn = ({ address }: Route) => address.split('{').length;
   for (const route of routes.toSorted((one, other) => parametersIn(one) - parametersIn(other))) {
     if (route.needs !== undefined && context[route.needs] === undefined) continue;
-    const [method, path] = route.address.split(' ') as [string, string];
-    // The router's functions for all HTTP methods have the type of `get`.
-    router[method.toLowerCase() as 'get'](
-      path.replaceAll(/\{(\w+)\}/g, ':$1'),
+    const { method, routerPath } = parseAddress(route.address);
+    router[method](
+      routerPath,
       requireRole(...rolesOf(route)),
       ...(route.takesFile === true ? [] : [parseBodies()]),
       ...(route.needsReason === true ? [requireReason] : []),
