@@ -3,6 +3,9 @@ import { z } from 'zod';
 
 export type Json = Record<string, unknown>;
 
+/** A parameter of an operation. */
+export type Parameter = Json & { readonly name: string };
+
 /** Describes a value as the client sends it. Transforms and refinements of the schema are left out. */
 export function jsonSchema(schema: z.ZodType): Json {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' });
@@ -26,7 +29,7 @@ export const header = (name: string, description: string): Json => ({
 });
 
 /** An optional query parameter. */
-export const query = (name: string, description: string, schema: Json = { type: 'string' }): Json => ({
+export const query = (name: string, description: string, schema: Json = { type: 'string' }): Parameter => ({
   name,
   in: 'query',
   description,
@@ -40,7 +43,7 @@ export const pathParameter = (name: string): Json => ({
   schema: { type: 'string' },
 });
 
-export const paging = (): Json[] => [
+export const paging = (): Parameter[] => [
   query('cursor', 'The nextCursor of the previous page.'),
   query('limit', 'Maximum number of items.', { type: 'integer', minimum: 1 }),
 ];

@@ -1,24 +1,30 @@
 /**
- * GET /api/v1/pushes/{pushId}: shows a partner what became of its push (COV-0 to COV-4, STA-18).
+ * Shows a partner what became of its push (COV-0 to COV-4, STA-18).
  *
  * The answer has the push's *coverage* (how many bills have reached each step), and since when a pause of the partner
  * or of a stage delays it.
  */
-import type { RequestHandler } from 'express';
 import { readPushCoverage } from '../actions/pushes/push-coverage.ts';
-import { refuseOtherParameters } from '../http/query.ts';
-import type { Db } from '../store/db.ts';
 import { listPushPauses, pausedSince } from '../store/pushes/push-pauses.ts';
-import { partnerOf } from './authenticate.ts';
 import { getOwnPush } from './own-push.ts';
+import { coverageSchema } from './reply-schemas.ts';
+import { show } from './route.ts';
 
-export function getPush(db: Db): RequestHandler {
-  return async (request, response) => {
-    refuseOtherParameters(request, []);
-    const { partnerOrgId } = partnerOf(request);
-    const push = await getOwnPush(db, partnerOrgId, request.params.pushId);
-    const coverage = await readPushCoverage(db, push);
-    const pauses = await listPushPauses(db, partnerOrgId, coverage.places);
-    response.json({ ...coverage, pausedSince: pausedSince(pauses) });
-  };
-}
+export const getPush = show('GET /pushes/{pushId}', {
+  id: 'getPush',
+  tag: 'pushes',
+  summary: 'Show the state of a push in rows and amounts',
+  query: [],
+  answer: {
+    name: 'Coverage',
+    description: 'The state of the push at the time `asOf`.',
+    schema: coverageSchema,
+  },
+  problems: { 400: 'This route takes no query parameters.', 404: 'You have no push with this id.' },
+  async read(store, { partner, path }) {
+    const push = await getOwnPush(store, partner.partnerOrgId, path.pushId);
+    const coverage = await readPushCoverage(store, push);
+    const pauses = await listPushPauses(store, partner.partnerOrgId, coverage.places);
+    return { ...coverage, pausedSince: pausedSince(pauses) };
+  },
+});

@@ -1,22 +1,17 @@
-/** GET /api/v1/statement and /api/v1/statement/bills: the partner's own monthly statement, and its bills (STM-8). */
-import type { Request, RequestHandler } from 'express';
+/** Shows the partner's own monthly statement, and its bills (STM-8). */
+import type { Request } from 'express';
 import { z } from 'zod';
 import { openStatementMonth, parseBillCursor, readBillPage } from '../actions/statements/read-statements.ts';
 import { isMonth, MONTH_PATTERN } from '../domain/month.ts';
 import { addFigures, FIGURES, figuresFrom } from '../domain/statements/figures.ts';
 import { FIGURE_WORDS } from '../domain/statements/statement-words.ts';
 import { RefusedError } from '../errors/errors.ts';
-import {
-  AS_RETURNED,
-  asOneOf,
-  malformed,
-  readLimit,
-  readText,
-  refuseOtherParameters,
-} from '../http/query.ts';
+import { paging, query } from '../http/openapi-parts.ts';
+import { AS_RETURNED, asOneOf, malformed, readLimit, readText } from '../http/query.ts';
 import { sumEntries } from '../store/statements/statement-lists.ts';
 import type { Store } from '../store/transaction.ts';
 import { partnerOf } from './authenticate.ts';
+import { show } from './route.ts';
 
 const PAGE_SIZE = 100;
 const PAGE_SIZE_MAX = 1_000;
@@ -43,18 +38,35 @@ export const statementBillsSchema = z.strictObject({
   nextCursor: z.string().nullable(),
 });
 
-export function getStatement(store: Store): RequestHandler {
-  return async (request, response) => {
-    refuseOtherParameters(request, ['month']);
+const STATEMENT_MONTH = query('month', 'The month of booking, YYYY-MM. Default: the current month.');
+const STATEMENT_PROBLEMS = { 404: 'The month is before the first statement, or in the future.' };
+
+export const getStatement = show('GET /statement', {
+  id: 'getStatement',
+  tag: 'statements',
+  summary: 'Show your statement of a month',
+  query: [STATEMENT_MONTH],
+  answer: { name: 'Statement', description: 'The figures of the month.', schema: statementSchema },
+  problems: STATEMENT_PROBLEMS,
+  async read(store, { request }) {
     const { isFinal, ...scope } = await readScope(store, request);
     const sums = await sumEntries(store, scope);
-    response.json({ month: scope.month, isFinal, ...addFigures(sums.map(({ figures }) => figures)) });
-  };
-}
+    return { month: scope.month, isFinal, ...addFigures(sums.map(({ figures }) => figures)) };
+  },
+});
 
-export function listBillsOfStatement(store: Store): RequestHandler {
-  return async (request, response) => {
-    refuseOtherParameters(request, ['month', 'figure', 'cursor', 'limit']);
+export const listBillsOfStatement = show('GET /statement/bills', {
+  id: 'listBillsOfStatement',
+  tag: 'statements',
+  summary: 'List the bills behind the figures of your statement',
+  query: [
+    STATEMENT_MONTH,
+    query('figure', 'Only bills for which this figure is not 0.', { type: 'string', enum: FIGURES }),
+    ...paging(),
+  ],
+  answer: { name: 'StatementBills', description: 'A page of bills.', schema: statementBillsSchema },
+  problems: STATEMENT_PROBLEMS,
+  async read(store, { request }) {
     const askedFigure = readText(request, 'figure');
     const figure = FIGURES.find((name) => name === askedFigure) ?? null;
     if (askedFigure !== null && figure === null) throw malformed('figure', asOneOf(FIGURES));
@@ -69,9 +81,9 @@ export function listBillsOfStatement(store: Store): RequestHandler {
       billYearMonth: bill.billYearMonth,
       ...figuresFrom((name) => bill[name]),
     }));
-    response.json({ month: scope.month, items, nextCursor: page.nextCursor });
-  };
-}
+    return { month: scope.month, items, nextCursor: page.nextCursor };
+  },
+});
 
 /** @throws RefusedError `NO_SUCH_STATEMENT` */
 async function readScope(store: Store, request: Request) {

@@ -1,36 +1,77 @@
-/** GET /api/v1/bills: shows a partner what became of its bills: verdict, paid amount and returned payments (EVT-9). */
-import type { Request, RequestHandler } from 'express';
+/** Shows a partner what became of its bills: verdict, paid amount and returned payments (EVT-9). */
+import type { Request } from 'express';
+import { z } from 'zod';
 import { VERIFICATIONS } from '../domain/ledger/verification.ts';
 import { isMonth } from '../domain/month.ts';
 import { RefusedError } from '../errors/errors.ts';
-import {
-  asOneOf,
-  malformed,
-  readFlag,
-  readId,
-  readLimit,
-  readText,
-  refuseOtherParameters,
-} from '../http/query.ts';
+import { paging, query } from '../http/openapi-parts.ts';
+import { asOneOf, malformed, readFlag, readId, readLimit, readText } from '../http/query.ts';
 import type { Db } from '../store/db.ts';
 import { findEvent } from '../store/events/events.ts';
 import { listBillResults } from '../store/ledger/bill-results.ts';
-import { partnerOf } from './authenticate.ts';
+import { cursor, id, instant, money, nullableText } from './reply-schemas.ts';
+import { show } from './route.ts';
 
 const PAGE_SIZE = 100;
 const PAGE_SIZE_MAX = 1_000;
-const PARAMETERS = ['month', 'partnerStationNo', 'eventId', 'verdict', 'returned', 'cursor', 'limit'];
 
-export function listOwnBillResults(db: Db): RequestHandler {
-  return async (request, response) => {
-    refuseOtherParameters(request, PARAMETERS);
-    const { partnerOrgId } = partnerOf(request);
+const partnerReason = nullableText.meta({ description: 'Null: no reason was written for you.' });
+
+export const billResultsSchema = z.strictObject({
+  items: z.array(
+    z.strictObject({
+      billId: id,
+      partnerStationNo: z.string(),
+      billYearMonth: z.string(),
+      pushId: id.meta({ description: 'The push whose values the bill has now.' }),
+      rent: money,
+      verdict: z
+        .enum(VERIFICATIONS)
+        .meta({ description: 'UNQUALIFIED: rejected; correct it and push it again.' }),
+      rejection: z.strictObject({ time: instant.nullable(), reason: partnerReason }).nullable(),
+      paidAmount: z
+        .string()
+        .regex(/^-?[0-9]+\.[0-9]{2}$/)
+        .meta({ description: 'CNY, after returns, reversals, refunds and offsets.' }),
+      paidTime: instant
+        .nullable()
+        .meta({ description: 'Of the last payment or offset that was not taken back.' }),
+      returns: z.array(
+        z.strictObject({
+          amount: money.nullable().meta({ description: 'Null: the payment itself was never recorded.' }),
+          time: instant,
+          reason: partnerReason,
+        }),
+      ),
+    }),
+  ),
+  nextCursor: cursor,
+});
+
+export const listOwnBillResults = show('GET /bills', {
+  id: 'listBillResults',
+  tag: 'results',
+  summary: 'List your bills with verdict, paid amount and returned payments',
+  query: [
+    query('month', 'YYYY-MM. Required with `returned`, and without `partnerStationNo` and `eventId`.'),
+    query('partnerStationNo', 'Only bills of this station.'),
+    query('eventId', 'Only the bills that this event names.'),
+    query('verdict', 'Only bills with this verdict.', { type: 'string', enum: VERIFICATIONS }),
+    query('returned', 'True: only bills with a returned payment.', { type: 'boolean', default: false }),
+    ...paging(),
+  ],
+  answer: { name: 'BillResults', description: 'A page of bills, newest first.', schema: billResultsSchema },
+  problems: {
+    400: 'A query parameter is missing, invalid or unknown.',
+    404: 'You have no event with this id that names bills.',
+  },
+  async read(store, { partner: { partnerOrgId }, request }) {
     const { eventId, ...filter } = readFilter(request);
     const page = { beforeId: readId(request, 'cursor'), limit: readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX) };
-    const billIds = eventId === null ? null : await listBillsOfEvent(db, partnerOrgId, eventId);
-    response.json(await listBillResults(db, { ...filter, partnerOrgId, billIds }, page));
-  };
-}
+    const billIds = eventId === null ? null : await listBillsOfEvent(store, partnerOrgId, eventId);
+    return listBillResults(store, { ...filter, partnerOrgId, billIds }, page);
+  },
+});
 
 function readFilter(request: Request) {
   const partnerStationNo = readText(request, 'partnerStationNo');

@@ -1,34 +1,39 @@
-/** GET /api/v1/pushes/{pushId}/bills?place=&cursor=&limit=: lists a push's bills and what became of each (COV-3). */
-import type { RequestHandler } from 'express';
+/** Lists a push's bills and what became of each (COV-3). */
 import { refuseIfRetired } from '../actions/pushes/push-coverage.ts';
 import { Place } from '../domain/pushes/place.ts';
 import { type RowTrace, traceOf } from '../domain/pushes/row-trace.ts';
 import type { Language, Text } from '../domain/text.ts';
 import { setLanguage } from '../http/language.ts';
-import {
-  asOneOf,
-  malformed,
-  readLimit,
-  readRowCursor,
-  readText,
-  refuseOtherParameters,
-} from '../http/query.ts';
-import type { Db } from '../store/db.ts';
+import { paging, query } from '../http/openapi-parts.ts';
+import { asOneOf, malformed, readLimit, readRowCursor, readText } from '../http/query.ts';
 import { listTracedRows } from '../store/pushes/row-traces.ts';
-import { partnerOf } from './authenticate.ts';
 import { getOwnPush } from './own-push.ts';
+import { rowTracesSchema } from './reply-schemas.ts';
+import { show } from './route.ts';
 
 const PAGE_SIZE = 100;
 const PAGE_SIZE_MAX = 500;
 
-export function listBills(db: Db): RequestHandler {
-  return async (request, response) => {
-    refuseOtherParameters(request, ['place', 'cursor', 'limit']);
+export const listBills = show('GET /pushes/{pushId}/bills', {
+  id: 'listBills',
+  tag: 'pushes',
+  summary: 'List the bills of a push with their state',
+  query: [query('place', 'Only bills in this state.'), ...paging()],
+  answer: {
+    name: 'RowTraces',
+    description: 'A page of bills. Their order can differ from that of the request.',
+    schema: rowTracesSchema,
+  },
+  problems: {
+    404: 'You have no push with this id.',
+    410: 'The bills of this push were deleted after the retention time. The summary is kept.',
+  },
+  async read(store, { partner, path, request, response }) {
     const places = readPlace(readText(request, 'place'));
     const afterRowNo = readRowCursor(readText(request, 'cursor'));
     const limit = readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX);
-    const push = await getOwnPush(db, partnerOf(request).partnerOrgId, request.params.pushId);
-    const rows = await listTracedRows(db, push.pushId, {
+    const push = await getOwnPush(store, partner.partnerOrgId, path.pushId);
+    const rows = await listTracedRows(store, push.pushId, {
       places,
       // Null means no filter. Partners can filter only by place.
       reason: null,
@@ -38,14 +43,14 @@ export function listBills(db: Db): RequestHandler {
       limit,
     });
     // This check comes after reading the rows. If some of them were deleted meanwhile, no incomplete page is returned.
-    await refuseIfRetired(db, push.pushId);
+    await refuseIfRetired(store, push.pushId);
     const language = setLanguage(response);
-    response.json({
+    return {
       items: rows.map((row) => forPartner(traceOf(row, language), language)),
       nextCursor: rows.length === limit ? String(rows.at(-1)!.rowNo) : null,
-    });
-  };
-}
+    };
+  },
+});
 
 const CANCELLED: Text = {
   en: 'The work on this bill was cancelled. Ask us for the reason.',

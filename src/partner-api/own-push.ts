@@ -6,11 +6,7 @@ import type { Db } from '../store/db.ts';
 import { findPush, type PushRow } from '../store/pushes/pushes.ts';
 
 /** @throws RefusedError 404 */
-export async function getOwnPush(
-  db: Db,
-  partnerOrgId: string,
-  pushId: string | string[] | undefined,
-): Promise<PushRow> {
+export async function getOwnPush(db: Db, partnerOrgId: string, pushId: string): Promise<PushRow> {
   const push = isPositiveId(pushId) ? await findPush(db, partnerOrgId, pushId) : null;
   if (push === null)
     throw new RefusedError('not-found', 'NO_SUCH_PUSH', {

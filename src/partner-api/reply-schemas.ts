@@ -1,11 +1,9 @@
 /**
- * Schemas of the partner API's answers, for its OpenAPI description. A test checks real answers against them (ING-10).
- * A row is one bill of a push. After a change, run `npm run contracts`.
+ * The schemas of the partner API's answers that several files use, and their fields. The others stand with their
+ * routes. A row is one bill of a push. After a change, run `npm run contracts`.
  */
 import { z } from 'zod';
-import { partnerEventSchema } from '../domain/events/event.ts';
 import { POSITIVE_ID_PATTERN } from '../domain/ids.ts';
-import { VERIFICATIONS } from '../domain/ledger/verification.ts';
 import { COMPLETED_STATES, PUSH_STATES } from '../domain/pushes/funnel.ts';
 import { FUNNEL_STAGES, Place, type PlaceName } from '../domain/pushes/place.ts';
 import { PUSH_CODES } from '../domain/pushes/push-outcome.ts';
@@ -13,27 +11,34 @@ import { RECEIPT_KINDS } from '../domain/pushes/receipt.ts';
 import { REFUSAL_REASONS } from '../domain/pushes/refusal.ts';
 import { STATION_OUTCOMES } from '../domain/pushes/station-outcome.ts';
 
-const id = z.string().regex(POSITIVE_ID_PATTERN).meta({ description: 'A 64-bit id, as a decimal string.' });
-const pushNo = id.meta({ description: 'A short, ascending number for people. Programs use `pushId`.' });
-const money = z
+export const id = z
+  .string()
+  .regex(POSITIVE_ID_PATTERN)
+  .meta({ description: 'A 64-bit id, as a decimal string.' });
+export const pushNo = id.meta({
+  description: 'A short, ascending number for people. Programs use `pushId`.',
+});
+export const money = z
   .string()
   .regex(/^[0-9]+\.[0-9]{2}$/)
   .meta({ description: 'CNY, two decimals.' });
-const instant = z.iso.datetime({ precision: 3 }).meta({ description: 'UTC, by the database’s clock.' });
-const count = z.int().min(0);
-const traceId = z.string().regex(/^[0-9a-f]{32}$/);
-const nullableText = z.string().nullable();
+export const instant = z.iso
+  .datetime({ precision: 3 })
+  .meta({ description: 'UTC, by the database’s clock.' });
+export const count = z.int().min(0);
+export const traceId = z.string().regex(/^[0-9a-f]{32}$/);
+export const nullableText = z.string().nullable();
 const place = z.enum(Object.keys(Place) as [PlaceName, ...PlaceName[]]);
 /** A step of the funnel, not the stage of a task. */
 const stage = z.enum(FUNNEL_STAGES);
 const rowsAndAmount = { rows: count, amount: money };
-const cursor = z
+export const cursor = z
   .string()
   .nullable()
   .meta({ description: 'Send it as `cursor` to get the next page. Null on the last page.' });
 
-const counts = z.strictObject({ requested: count, accepted: count, refused: count });
-const amounts = z
+export const counts = z.strictObject({ requested: count, accepted: count, refused: count });
+export const amounts = z
   .strictObject({ requested: money, accepted: money, refused: money })
   .meta({ description: 'Sums of rent. A rent that is not a valid amount counts as 0.' });
 const pausedSince = instant.nullable().meta({
@@ -41,7 +46,7 @@ const pausedSince = instant.nullable().meta({
     'Processing is paused since this time: accepted bills are stored and wait until it is resumed. Null: it is not paused.',
 });
 /** The paths of related routes, by name. */
-const links = z.record(z.string(), z.string());
+export const links = z.record(z.string(), z.string());
 
 export const receiptSchema = z.strictObject({
   index: count.meta({ description: 'Position of the bill in the request, from 0.' }),
@@ -174,84 +179,6 @@ export const rowTracesSchema = z.strictObject({
       /** The push whose amounts the stored bill has now, if it is not this one. */
       replacedByPushId: id.nullable(),
       replacedByPushNo: id.nullable(),
-    }),
-  ),
-  nextCursor: cursor,
-});
-
-export const pushListSchema = z.strictObject({
-  items: z.array(
-    z.strictObject({
-      pushId: id,
-      pushNo,
-      idempotencyKey: z.string(),
-      identity: z.string(),
-      traceId,
-      acceptNo: id.nullable(),
-      code: z.string(),
-      stationCount: count,
-      counts,
-      amounts,
-      ignoredFieldCount: count,
-      acceptedAt: instant,
-      expiresAt: instant,
-      links,
-    }),
-  ),
-  nextCursor: cursor,
-});
-
-const stations = z.strictObject({ stations: count });
-
-/** Which stations have sent their bill for a month. */
-const partnerReason = nullableText.meta({ description: 'Null: no reason was written for you.' });
-
-export const billResultsSchema = z.strictObject({
-  items: z.array(
-    z.strictObject({
-      billId: id,
-      partnerStationNo: z.string(),
-      billYearMonth: z.string(),
-      pushId: id.meta({ description: 'The push whose values the bill has now.' }),
-      rent: money,
-      verdict: z
-        .enum(VERIFICATIONS)
-        .meta({ description: 'UNQUALIFIED: rejected; correct it and push it again.' }),
-      rejection: z.strictObject({ time: instant.nullable(), reason: partnerReason }).nullable(),
-      paidAmount: z
-        .string()
-        .regex(/^-?[0-9]+\.[0-9]{2}$/)
-        .meta({ description: 'CNY, after returns, reversals, refunds and offsets.' }),
-      paidTime: instant
-        .nullable()
-        .meta({ description: 'Of the last payment or offset that was not taken back.' }),
-      returns: z.array(
-        z.strictObject({
-          amount: money.nullable().meta({ description: 'Null: the payment itself was never recorded.' }),
-          time: instant,
-          reason: partnerReason,
-        }),
-      ),
-    }),
-  ),
-  nextCursor: cursor,
-});
-
-export const eventListSchema = z.strictObject({ items: z.array(partnerEventSchema), nextCursor: cursor });
-
-export const completenessSchema = z.strictObject({
-  month: z.string(),
-  asOf: instant,
-  expected: stations,
-  received: z.strictObject({ stations: count, amount: money }),
-  missing: stations,
-  items: z.array(
-    z.strictObject({
-      partnerStationNo: z.string(),
-      partnerStationId: z.string(),
-      platformStationId: id.nullable(),
-      rent: money.nullable(),
-      received: z.boolean(),
     }),
   ),
   nextCursor: cursor,

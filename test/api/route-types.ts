@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { filter } from '../../src/api/filters.ts';
 import { type Answer, command, list, show } from '../../src/api/route.ts';
 import type { DeclaredRoute } from '../../src/api/routes.ts';
+import { show as showToPartner } from '../../src/partner-api/route.ts';
+import type { PartnerBodyOf } from '../support/api/answer-types.ts';
 
 const named = { id: 'test', summary: 'Test' };
 const answer = z.strictObject({ amount: z.string(), side: z.enum(['PARTNER', 'PLATFORM']) });
@@ -41,3 +43,25 @@ type Users = Answer<Extract<DeclaredRoute, { address: 'GET /users' }>['answer']>
 export const nameOf = (users: Users): string | undefined => users.items[0]?.name;
 // @ts-expect-error the list of routes keeps the type of each answer
 export const passwordOf = (users: Users) => users.items[0]?.password;
+
+const partner = {
+  ...named,
+  tag: 'pushes',
+  query: [],
+  answer: { name: 'A', description: '', schema: answer },
+} as const;
+
+showToPartner('GET /a/{id}', { ...partner, read: async (_, { path }) => ({ ...right, amount: path.id }) });
+// @ts-expect-error a field is missing
+showToPartner('GET /a', { ...partner, read: async () => ({ amount: '1.00' }) });
+// @ts-expect-error an amount is no number
+showToPartner('GET /a', { ...partner, read: async () => ({ ...right, amount: 1 }) });
+// @ts-expect-error the code is not in the schema
+showToPartner('GET /a', { ...partner, read: async () => ({ ...right, side: 'OTHER' as const }) });
+// @ts-expect-error the path has no such part
+showToPartner('GET /a/{id}', { ...partner, read: async (_, { path }) => ({ ...right, amount: path.code }) });
+
+type Bills = PartnerBodyOf<`/api/v1/pushes/${string}/bills${string}`>;
+export const rentOf = (bills: Bills): string | undefined => bills.items[0]?.rent;
+// @ts-expect-error the list of the partners' routes keeps the type of each answer
+export const noteOf = (bills: Bills) => bills.items[0]?.note;

@@ -1,7 +1,8 @@
 /** The events of a month from verdict to return, and what its partner can read about the bills (EVT-1, EVT-3, EVT-9). */
 import { expect } from 'chai';
 import { publishNewEvents } from '../../src/actions/events/jobs/publish-events.ts';
-import { billResultsSchema, eventListSchema } from '../../src/partner-api/reply-schemas.ts';
+import { billResultsSchema } from '../../src/partner-api/list-bill-results.ts';
+import { eventListSchema } from '../../src/partner-api/list-events.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi } from '../support/api/partner-api.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { PartnerBills } from '../support/database/tables.ts';

@@ -1,13 +1,13 @@
 import { expect } from 'chai';
 import type { z } from 'zod';
 import { BILL_FIELDS, STATION_FIELDS } from '../../src/domain/pushes/pushed-fields.ts';
+import { completenessSchema } from '../../src/partner-api/get-completeness.ts';
+import { pushListSchema } from '../../src/partner-api/list-pushes.ts';
 import {
   acceptedPushSchema,
-  completenessSchema,
   coverageSchema,
   dryRunSchema,
   problemSchema,
-  pushListSchema,
   receiptSchema,
   rowTracesSchema,
 } from '../../src/partner-api/reply-schemas.ts';

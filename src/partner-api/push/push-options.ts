@@ -4,14 +4,35 @@
  */
 import type { Request } from 'express';
 import type { ControlTotals } from '../../domain/pushes/push-outcome.ts';
+import { TOTAL_FIELDS } from '../../domain/pushes/pushed-fields.ts';
 import { readIdentity } from '../../domain/pushes/request-identity.ts';
 import { RefusedError } from '../../errors/errors.ts';
+import { jsonSchema, query } from '../../http/openapi-parts.ts';
 import { readFlag, refuseOtherParameters } from '../../http/query.ts';
 import type { BodyEncoding } from './body-sink.ts';
 import { type PushFormat, readEncoding, readFormat } from './push-format.ts';
 import { readQueryTotals } from './query-totals.ts';
 
-const PARAMETERS = ['dryRun', 'strict', 'totalCount', 'totalAmount'];
+export const PUSH_QUERY = [
+  query('dryRun', 'Check the push and return receipts without saving anything.', {
+    type: 'boolean',
+    default: false,
+  }),
+  query('strict', 'False: ignore and count unknown fields instead of refusing the bill.', {
+    type: 'boolean',
+    default: true,
+  }),
+  query(
+    'totalCount',
+    'Control total: number of bills. A JSON push may have it in the body instead.',
+    jsonSchema(TOTAL_FIELDS.totalCount.schema),
+  ),
+  query('totalAmount', 'Control total: sum of rent. A JSON push may have it in the body instead.', {
+    ...jsonSchema(TOTAL_FIELDS.totalAmount.schema),
+    type: 'string',
+  }),
+];
+const PARAMETERS = PUSH_QUERY.map(({ name }) => name);
 
 export interface PushOptions {
   /** The idempotency key. */

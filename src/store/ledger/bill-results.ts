@@ -63,7 +63,7 @@ export async function listBillResults(db: Db, filter: BillResultFilter, page: Id
     billYearMonth: bill.billYearMonth,
     pushId: bill.pushId,
     rent: bill.rent,
-    verdict: bill.partnerQueryStatus ?? 'NOT_VERIFIED',
+    verdict: bill.partnerQueryStatus ?? ('NOT_VERIFIED' as const),
     rejection:
       bill.partnerQueryStatus === 'UNQUALIFIED'
         ? { time: instantOrNull(bill.lastUnqualifiedTime), reason: bill.partnerReason }

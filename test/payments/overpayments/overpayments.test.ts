@@ -7,7 +7,8 @@ import { publishNewEvents } from '../../../src/actions/events/jobs/publish-event
 import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
 import { verifyText } from '../../../src/cli/commands/verify.ts';
-import { billResultsSchema, eventListSchema } from '../../../src/partner-api/reply-schemas.ts';
+import { billResultsSchema } from '../../../src/partner-api/list-bill-results.ts';
+import { eventListSchema } from '../../../src/partner-api/list-events.ts';
 import { nameFindings } from '../../../src/store/inspection/finding-subjects.ts';
 import { verifyUntouchedBills } from '../../../src/store/ledger/rule-verifications.ts';
 import { sql } from '../../../src/store/statement.ts';

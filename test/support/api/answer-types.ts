@@ -4,15 +4,8 @@
  */
 import type { z } from 'zod';
 import type { DeclaredRoute } from '../../../src/api/routes.ts';
-import type {
-  acceptedPushSchema,
-  billResultsSchema,
-  completenessSchema,
-  coverageSchema,
-  eventListSchema,
-  pushListSchema,
-  rowTracesSchema,
-} from '../../../src/partner-api/reply-schemas.ts';
+import type { acceptedPushSchema } from '../../../src/partner-api/reply-schemas.ts';
+import type { PARTNER_API_ROUTES } from '../../../src/partner-api/routes.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the JSON of an answer whose route the compiler cannot know
 export type UnknownBody = any;
@@ -78,21 +71,19 @@ export type AskOrThrow = <Method extends string, Path extends string>(
 ) => Promise<BodyOf<Method, Path>>;
 
 /** The successful answer to a GET request of the partners' API. */
-export type PartnerBodyOf<Path extends string> = PartnerAnswerAt<WithoutQuery<Path>>;
+export type PartnerBodyOf<Path extends string> = OutputOf<PartnerSchemaAt<WithoutQuery<Path>>>;
 
-type PartnerAnswerAt<Path> = Path extends '/api/v1/pushes'
-  ? z.output<typeof pushListSchema>
-  : Path extends '/api/v1/bills'
-    ? z.output<typeof billResultsSchema>
-    : Path extends '/api/v1/events'
-      ? z.output<typeof eventListSchema>
-      : Path extends '/api/v1/completeness'
-        ? z.output<typeof completenessSchema>
-        : Path extends `/api/v1/pushes/${string}/bills${string}`
-          ? z.output<typeof rowTracesSchema>
-          : Path extends `/api/v1/pushes/${string}`
-            ? z.output<typeof coverageSchema>
-            : UnknownBody;
+type OutputOf<Schema> = [Schema] extends [never] ? UnknownBody : z.output<Schema>;
+
+/** The path may end with a text that the compiler does not know, such as a query. */
+type PartnerSchemaAt<Path, Route = (typeof PARTNER_API_ROUTES)[number]> = Route extends {
+  address: `GET ${infer Own}`;
+  answer: { schema: infer Schema };
+}
+  ? [Path, Slashes<Path>] extends [`/api/v1${Pattern<Own>}${string}`, Slashes<`/api/v1${Own}`>]
+    ? Schema
+    : never
+  : never;
 
 /** The answer to a push, or to its dry run. */
 export type AcceptedBody = z.output<typeof acceptedPushSchema> & { readonly dryRun?: true };
