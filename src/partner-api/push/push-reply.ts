@@ -3,16 +3,21 @@ import type { Request, Response } from 'express';
 import { type AcceptanceResults, summaryOf } from '../../actions/pushes/accept/acceptance-results.ts';
 import type { ReadPush } from '../../actions/pushes/accept/check-rows.ts';
 import { judgedReceipts } from '../../actions/pushes/accept/receipts.ts';
-import type { PushCode } from '../../domain/pushes/push-outcome.ts';
+import type { StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { Receipt } from '../../domain/pushes/receipt.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { languageOf } from '../../http/language.ts';
 import { PROBLEM_TYPE, problemHead, toProblem } from '../../http/problem.ts';
+import type { Answer } from '../../http/route-parts.ts';
 import { traceIdOf } from '../../http/trace.ts';
 import type { PushRow } from '../../store/pushes/pushes.ts';
+import type { acceptedPushSchema, dryRunSchema } from '../reply-schemas.ts';
 import { sendWithReceipts } from './send-receipts.ts';
 
 const JSON_TYPE = 'application/json; charset=utf-8';
+
+/** The members of an answer that are sent before its receipts. */
+type Head<Body> = Omit<Body, 'receipts' | 'links'>;
 
 export function pushLinks(pushId: string): { readonly self: string; readonly bills: string } {
   return { self: `/api/v1/pushes/${pushId}`, bills: `/api/v1/pushes/${pushId}/bills` };
@@ -27,7 +32,7 @@ export function replyAccepted(
   details: {
     /** The partner's code and the idempotency key, as one text. */
     readonly identity: string;
-    readonly code: PushCode | 'IDEMPOTENCY';
+    readonly code: StoredPushCode | 'IDEMPOTENCY';
     /** Since when a pause delays the push; null if none does. */
     readonly pausedSince: string | null;
     readonly receipts: AsyncIterable<readonly Receipt[]>;
@@ -51,7 +56,7 @@ export function replyAccepted(
       ignoredFieldCount,
       expiresAt,
       pausedSince,
-    },
+    } satisfies Head<Answer<typeof acceptedPushSchema>>,
     receipts,
     links: { ...links },
   });
@@ -72,7 +77,7 @@ export function replyDryRun(
       dryRun: true,
       ignoredFieldCount: push.ignoredFieldCount,
       ...summaryOf(push, rowResults),
-    },
+    } satisfies Head<Answer<typeof dryRunSchema>>,
     receipts: judgedReceipts(push, rowResults, languageOf(request)),
     links: {},
   });

@@ -89,13 +89,13 @@ export interface PushRow
     | 'idempotencyKey'
     | 'traceId'
     | 'acceptNo'
+    | 'code'
     | 'stationCount'
     | 'ignoredFieldCount'
     | 'acceptedAt'
     | 'expiresAt'
   > {
   readonly pushNo: string;
-  readonly code: PushCode;
   readonly counts: PushCounts;
   readonly amounts: PushAmounts;
 }
