@@ -1,6 +1,6 @@
 /**
  * `/openapi.json` describes the partner API, from the same declarations as the router (ING-10). The operators' API is
- * described in `src/control/openapi.ts`. After a change, run `npm run contracts`.
+ * described in `src/control/openapi.ts`. After a change, run `npm run generate`.
  */
 import type { RequestHandler } from 'express';
 import type { z } from 'zod';

@@ -1,6 +1,6 @@
 /**
  * The schemas of the partner API's answers that several files use, and their fields. The others stand with their
- * routes. A row is one bill of a push. After a change, run `npm run contracts`.
+ * routes. A row is one bill of a push. After a change, run `npm run generate`.
  */
 import { z } from 'zod';
 import { POSITIVE_ID_PATTERN } from '../domain/ids.ts';

@@ -1,7 +1,7 @@
 /**
  * Declares a route of the partner API in one value: address, parameters, answer, problems and handler. The router and
  * the OpenAPI description both read this value. `list-events.ts` is a small example. A new route needs a line in
- * `routes.ts`, and `npm run contracts`.
+ * `routes.ts`, and `npm run generate`.
  */
 import type { Request, RequestHandler, Response } from 'express';
 import type { z } from 'zod';
