@@ -1,8 +1,11 @@
 /** The parts of `src/main.ts` that need no servers: the scheduler's jobs, and the order and time limits of a stop. */
+import { globSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
+import { environmentSchema } from '../../config/settings.ts';
 import type { HttpServer } from '../../src/http/server.ts';
 import { buildJobs, type Role, stopAll, stopInOrder } from '../../src/main.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
@@ -10,42 +13,60 @@ import { withStoppedClock } from '../support/engine/clock.ts';
 const configOf = (settings: Record<string, string>) =>
   readConfig({ DATABASE_URL: 'mysql://a@b/c', REDIS_URL: 'redis://a', ...settings });
 
-describe('the jobs of a scheduler process', () => {
-  function intervalsOf(settings: Record<string, string>) {
-    const parts = { monitoring: { jobs: [{ name: 'figures', everyMs: 1 }] } };
-    const jobs = buildJobs(configOf(settings), parts as never, {} as never);
-    return Object.fromEntries(jobs.map(({ name, everyMs }) => [name, everyMs]));
-  }
+const SOURCES = join(import.meta.dirname, '../../src');
+/** A function that returns a job. One that is given the job's name only helps to build jobs. */
+const JOB_FUNCTION = /function \w+\((?!\s*name: string)[^{]*\): (Scheduler|Background)Job \{/;
 
-  it('MON-3 MSG-1 INV-1 RET-1 ENG-7 ENG-19 every job is scheduled, at its own interval', () => {
-    expect(
-      intervalsOf({
-        ROOFTALLY_SCAN_INTERVAL_MS: '101',
-        ROOFTALLY_INSPECT_INTERVAL_MS: '102',
-        ROOFTALLY_RETENTION_INTERVAL_MS: '103',
-        ROOFTALLY_WEBHOOKS: 'finance=json:https://example.com/hook',
-      }),
-    ).to.deep.equal({
-      'keep-slots': 5_000,
-      'scan-due-work': 101,
-      'mend-due-times': 5_000,
-      'find-forgotten-pushes': 5_000,
-      // Uses the interval of the scan.
-      'number-completions': 101,
-      'publish-events': 101,
-      'send-callbacks': 101,
-      'find-invalid-sessions': 10_000,
-      'forget-nonces': 60_000,
-      'forget-wrong-passwords': 60_000,
-      'ask-pre-rent-checks': 5_000,
-      'close-statement-months': 60_000,
-      'count-months': 5_000,
-      inspect: 102,
-      'remove-old-rows': 103,
-      'forget-events': 60_000,
-      'send-messages': 2_000,
-      'forget-messages': 600_000,
-      figures: 1,
+/** A job has the name of its file. `everyMs` is null if the file declares no interval. */
+function listJobsInSources(): { name: string; everyMs: number | null }[] {
+  return globSync('**/*.ts', { cwd: SOURCES }).flatMap((file) => {
+    const text = readFileSync(join(SOURCES, file), 'utf8');
+    if (!file.includes('/jobs/') && !JOB_FUNCTION.test(text)) return [];
+    const digits = /^const (?:RUN|FORGET)_EVERY_MS = ([\d_]+);/m.exec(text)?.[1]?.replaceAll('_', '');
+    return { name: basename(file, '.ts'), everyMs: digits === undefined ? null : Number(digits) };
+  });
+}
+
+describe('the jobs of a scheduler process', () => {
+  function jobsOf(settings: Record<string, string>) {
+    const parts = { monitoring: { jobs: [{ name: 'figures', everyMs: 1 }] } };
+    return buildJobs(configOf(settings), parts as never, {} as never);
+  }
+  const intervalsOf = (settings: Record<string, string>) =>
+    Object.fromEntries(jobsOf(settings).map(({ name, everyMs }) => [name, everyMs]));
+
+  /** Each setting of an interval has a value of its own. */
+  const intervals = Object.fromEntries(
+    Object.keys(environmentSchema.shape)
+      .filter((name) => name.endsWith('_INTERVAL_MS'))
+      .map((name, index) => [name, String(60_001 + index)]),
+  );
+  const allTurnedOn = { ...intervals, ROOFTALLY_WEBHOOKS: 'finance=json:https://example.com/hook' };
+
+  it('MON-3 MSG-1 INV-1 RET-1 ENG-7 ENG-19 every job in the sources is scheduled once, and so are those of the monitoring', () => {
+    expect(jobsOf(allTurnedOn).map(({ name }) => name)).to.have.members([
+      ...listJobsInSources().map(({ name }) => name),
+      'figures',
+    ]);
+  });
+
+  it('MSG-1 ENG-19 every job runs at the interval that its file declares, or else at that of a setting', () => {
+    const scheduled = intervalsOf(allTurnedOn);
+    for (const { name, everyMs } of listJobsInSources())
+      expect(scheduled[name], name).to.be.oneOf(
+        everyMs === null ? Object.values(intervals).map(Number) : [everyMs],
+      );
+  });
+
+  it('INV-1 RET-1 ENG-7 inspection and retention have their own settings; completions and events follow the scan', () => {
+    const scanMs = Number(intervals.ROOFTALLY_SCAN_INTERVAL_MS);
+    expect(intervalsOf(allTurnedOn)).to.include({
+      'scan-due-work': scanMs,
+      'number-completions': scanMs,
+      'publish-events': scanMs,
+      'send-callbacks': scanMs,
+      inspect: Number(intervals.ROOFTALLY_INSPECT_INTERVAL_MS),
+      'remove-old-rows': Number(intervals.ROOFTALLY_RETENTION_INTERVAL_MS),
     });
   });
 
