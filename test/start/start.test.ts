@@ -5,6 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { Server } from 'node:http';
 import { mock } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -12,6 +13,7 @@ import { Worker } from 'bullmq';
 import { expect } from 'chai';
 import type { Express } from 'express';
 import { Redis } from 'ioredis';
+import { METRICS_PAGE } from '../../bin/generate/metrics-page.ts';
 import { ConfigError, readConfig } from '../../config/config.ts';
 import { STAGES } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -495,16 +497,11 @@ describe('starting and stopping', () => {
       ).to.equal(true);
       expect(series.get('rooftally_scan_seconds_count')).to.be.at.least(1);
       expect(series.get('rooftally_event_loop_lag_seconds')).to.be.at.least(0);
-      for (const name of [
-        'slot_claims_lost_total',
-        'fenced_writes_total',
-        'task_rescues_total',
-        'batches_halved_total',
-        'transaction_conflicts_total',
-        'scan_finds_total',
-        'scan_dead_slots_total',
-      ])
-        expect(text, name).to.include(`# TYPE rooftally_${name} counter`);
+      const documented = [...readFileSync(METRICS_PAGE, 'utf8').matchAll(/^\| `(\w+)` \| (\w+) \|/gm)];
+      expect(documented).to.not.have.length(0);
+      expect(text.match(/^# TYPE rooftally_.*/gm)).to.have.members(
+        documented.map(([, name, type]) => `# TYPE ${name} ${type}`),
+      );
     });
 
     it('ENG-11 after it has stopped, no slot, role or connection is left, and a second stop has no effect', async () => {

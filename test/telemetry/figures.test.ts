@@ -39,6 +39,7 @@ import { makeEngine, makeSlots, makeTask, makeTasks } from '../support/engine/en
 import { setStagePaused } from '../support/engine/stage-pauses.ts';
 import { removeTasks } from '../support/engine/tasks.ts';
 import { type Columns, changeRow, insertRow, insertRows, makePartner } from '../support/rows/factory.ts';
+import { listExportedFigures } from './exported-figures.ts';
 
 const HOUR_S = 3_600;
 
@@ -176,21 +177,15 @@ describe('metrics: queries', () => {
     }));
 
   it('MON-1 a stage without work has its task type, and 0 for every figure', async () => {
+    const exported = listExportedFigures().filter(({ path }) => path[0] === 'stages');
     expect(await stageOf('bulk-action')).to.deep.equal({
       stage: 'bulk-action',
       taskType: 'BULK_ACTION',
-      waiting: 0,
-      running: 0,
-      failed: 0,
-      oldestS: 0,
-      pausedOldestS: 0,
-      pausedS: 0,
-      outageTasks: 0,
-      outageS: 0,
+      ...Object.fromEntries(exported.map(({ path }) => [path[1], 0])),
     });
   });
 
-  it('MON-3 MON-6 every figure is read: those of the servers at every third interval, the month at every twelfth', () =>
+  it('MON-3 MON-6 every figure of a gauge is read, and no other: those of the servers at every third interval, the month at every twelfth', () =>
     withStoppedClock(async (setMs) => {
       const { jobs, figures } = monitor(store, { info: async () => '' } as never);
       const { engine } = makeEngine(store);
@@ -203,14 +198,10 @@ describe('metrics: queries', () => {
         };
         for (const job of jobs) await job.runOnce(engine).then(job.settled);
       }
+      // The retention job reports the pushes that it keeps (RET-1).
+      const exported = listExportedFigures().filter(({ path }) => path[0] !== 'keptPushes');
       expect(readAt).to.deep.equal({
-        stages: intervals,
-        pausedPartners: intervals,
-        largestBacklogs: intervals,
-        inspection: intervals,
-        messages: intervals,
-        deliveries: intervals,
-        unmatchedResults: intervals,
+        ...Object.fromEntries(exported.map(({ path }) => [path[0], intervals])),
         // Read when at least three intervals have passed since the last reading, so not at 12.
         redisMemory: [0, 3, 11],
         historyLength: [0, 3, 11],

@@ -15,15 +15,47 @@ import type { Leadership } from '../../src/telemetry/metrics/cluster-figures.ts'
 import type { StageFigures } from '../../src/telemetry/metrics/cluster-gauges.ts';
 import { createRequestCounter } from '../../src/telemetry/metrics/http.ts';
 import { createMetrics, type Metrics } from '../../src/telemetry/metrics/metrics.ts';
+import type { Observer } from '../../src/telemetry/metrics/observer.ts';
 import { registerPlatform } from '../../src/telemetry/metrics/platform.ts';
 import { type CountedPush, countPushes } from '../../src/telemetry/metrics/pushes.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
+import { listExportedFigures } from './exported-figures.ts';
 
 /** Scrapes, and returns the lines that begin with `rooftally_` and the regular expression `name`. */
 const linesOf = async (metrics: Metrics, name: string) =>
   (await metrics.registry.metrics())
     .split('\n')
     .filter((line) => new RegExp(`^rooftally_${name}`).test(line));
+
+/** The names of all events that are meant for metrics. */
+const eventsOf = (observer: Observer) =>
+  (Object.keys(observer) as (keyof Observer)[]).filter((event) => event !== 'warn');
+
+/**
+ * Reports an event in which every number is `value`. The types of its parameters are not known at run time, so each
+ * combination of a number, a list and a map is tried.
+ */
+function reportEvent(observer: Observer, event: keyof Observer, value: number): void {
+  const choices = [value, [value], new Map([['key', value]])];
+  let calls: unknown[][] = [[]];
+  while (calls[0]!.length < observer[event].length)
+    calls = calls.flatMap((call) => choices.map((choice) => [...call, choice]));
+  const accepted = calls.filter((call) => {
+    try {
+      Reflect.apply(observer[event], observer, call);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+  expect(accepted, `arguments that ${event} accepts`).to.not.have.length(0);
+}
+
+/** Rooftally's own counters and histograms, with the values of their series. */
+async function readCounted({ registry }: Metrics) {
+  const all = await registry.getMetricsAsJSON();
+  return all.filter(({ name, type }) => name.startsWith('rooftally_') && String(type) !== 'gauge');
+}
 
 describe('metrics: figures of the whole installation', () => {
   const stage: StageFigures = {
@@ -81,6 +113,13 @@ describe('metrics: figures of the whole installation', () => {
     expect(await linesOf(metrics, 'tasks')).to.have.length(3);
   });
 
+  it('MON-1 no figure is exported twice', () => {
+    const exported = listExportedFigures();
+    expect(exported).to.not.have.length(0);
+    for (const [figure, series] of Map.groupBy(exported, ({ path }) => path.join('.')))
+      expect(series, `${figure} in ${series.map(({ gauge }) => gauge)}`).to.have.length(1);
+  });
+
   it('MON-1 each figure is exported under its own name', async () => {
     metrics.figures.update({
       stages: [{ ...stage, pausedOldestS: 11, pausedS: 12 }],
@@ -98,9 +137,7 @@ describe('metrics: figures of the whole installation', () => {
         stuck: [{ code: 'MISSING', bills: 21, rent: 22.5 }],
       },
     });
-    expect(
-      await linesOf(metrics, '(paused|stage|partner|webhook|callback|redis|month|unmatched)'),
-    ).to.have.members([
+    expect(await linesOf(metrics, '')).to.include.members([
       'rooftally_unmatched_results 23',
       'rooftally_paused_partner_oldest_waiting_seconds{stage="bill-station"} 11',
       'rooftally_stage_paused_seconds{stage="bill-station"} 12',
@@ -172,25 +209,42 @@ describe('metrics: figures of the whole installation', () => {
 });
 
 describe('metrics: durations', () => {
+  const TOOK_MS = 1_500;
+  let metrics: Metrics;
+  beforeEach(() => {
+    metrics = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
+  });
+
   it('MON-4 every duration is exported in seconds', async () => {
-    const metrics = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
     const { observer, registry } = metrics;
-    const tookMs = 1_500;
+    for (const event of eventsOf(observer)) reportEvent(observer, event, TOOK_MS);
+    const endRequest = createRequestCounter(registry)({ method: 'GET', baseUrl: '/page' } as Request);
+    endRequest({ writableFinished: true, statusCode: 200 } as Response, TOOK_MS);
+    const totalOf = async (series: string) =>
+      (await linesOf(metrics, `${series}[{ ]`)).reduce(
+        (sum, line) => sum + Number(line.split(' ').at(-1)),
+        0,
+      );
+    const durations = (await readCounted(metrics)).filter(({ name }) => name.endsWith('_seconds'));
+    expect(durations).to.not.have.length(0);
+    for (const duration of durations) {
+      const name = duration.name.replace('rooftally_', '');
+      expect((await totalOf(`${name}_sum`)) / (await totalOf(`${name}_count`)), name).to.equal(1.5);
+    }
+  });
+
+  it('MON-4 the durations of each stage begin at 0, and no count of an event is taken for its duration', async () => {
+    const { observer } = metrics;
     const atStart = await linesOf(metrics, 'task_(wait|run)_seconds_sum');
     expect(atStart, 'series that begin at 0').to.have.length(2 * STAGES.length);
     for (const stage of STAGES) {
-      observer.claimed(stage, 1, [tookMs]);
-      observer.ended(stage, 'succeeded', 1, tookMs);
+      observer.claimed(stage, 1, [TOOK_MS]);
+      observer.ended(stage, 'succeeded', 1, TOOK_MS);
     }
-    observer.scanned(1, 0, tookMs);
-    observer.removed({}, tookMs);
-    const endRequest = createRequestCounter(registry)({ method: 'GET', baseUrl: '/page' } as Request);
-    endRequest({ writableFinished: true, statusCode: 200 } as Response, tookMs);
-    const own = registry.getMetricsAsArray().filter(({ name }) => /^rooftally_.*_seconds$/.test(name));
-    const histograms = own.filter((metric) => String(metric.type) === 'histogram');
-    const sums = (await linesOf(metrics, '.*_seconds_sum')).map((line) => line.split(/[{ ]/)[0]);
-    expect([...new Set(sums)].sort()).to.deep.equal(histograms.map(({ name }) => `${name}_sum`).sort());
-    for (const line of await linesOf(metrics, '.*_seconds_sum')) expect(line).to.match(/ 1\.5$/);
+    observer.scanned(1, 0, TOOK_MS);
+    observer.removed({}, TOOK_MS);
+    for (const line of await linesOf(metrics, '(task_wait|task_run|scan|retention_piece)_seconds_sum'))
+      expect(line).to.match(/ 1\.5$/);
   });
 });
 
@@ -232,6 +286,20 @@ describe('metrics: figures of one process', () => {
   const nonZeroLinesOf = async (name: string) =>
     (await linesOf(metrics, name)).filter((line) => !line.endsWith(' 0'));
 
+  it('every event changes a metric, and every counter and histogram is changed by exactly one event', async () => {
+    const readValues = async () =>
+      new Map((await readCounted(metrics)).map(({ name, values }) => [name, JSON.stringify(values)]));
+    const changedByAll: string[] = [];
+    for (const event of eventsOf(metrics.observer)) {
+      const before = await readValues();
+      reportEvent(metrics.observer, event, 1);
+      const changed = [...(await readValues())].filter(([name, values]) => values !== before.get(name));
+      expect(changed, `metrics that ${event} changes`).to.not.have.length(0);
+      changedByAll.push(...changed.map(([name]) => name));
+    }
+    expect(changedByAll.sort()).to.deep.equal([...(await readValues()).keys()].sort());
+  });
+
   it('each event of the engine is added to its own counter', async () => {
     const { observer } = metrics;
     // The counts differ, so that each is recognised below. Each 1 is a duration in ms.
@@ -247,7 +315,7 @@ describe('metrics: figures of one process', () => {
     observer.messageSent('finance', 'refused');
     observer.callbackSent('7', 'FAILED');
     observer.removalSkipped('nonces');
-    expect(await nonZeroLinesOf('.*_total')).to.have.members([
+    expect(await nonZeroLinesOf('.*_total')).to.include.members([
       'rooftally_task_claims_total{stage="bill-station"} 2',
       'rooftally_task_ends_total{stage="bill-station",end="failed"} 3',
       'rooftally_task_rescues_total{stage="bill-station"} 4',
