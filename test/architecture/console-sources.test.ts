@@ -1,6 +1,7 @@
 /** Rules that hold on every page of the console. They are checked in its sources, so that no page is left out. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import ts from '@typescript/typescript6';
 import { expect } from 'chai';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
@@ -35,6 +36,10 @@ function listButtons() {
   return buttons;
 }
 
+/** Computes the value of an attribute from its source text, `"…"` or `{…}`, with these variables. */
+const evaluate = (attribute: string | undefined, variables: object): unknown =>
+  runInNewContext(`(${attribute?.replace(/^\{(.*)\}$/s, '$1')})`, { ...variables });
+
 describe('architecture: the sources of the console', () => {
   it('USR-4 USR-5 a page shows its buttons to the roles that its operations need', () => {
     const withButtons = sources.filter(
@@ -44,10 +49,11 @@ describe('architecture: the sources of the console', () => {
     for (const { file, text } of withButtons) {
       // The role of an import depends on its kind, and the API names it.
       if (changesIn(text).every(({ orRole }) => orRole !== undefined)) {
-        const roles = listButtons().flatMap((button) =>
-          button.file === file ? [button.attributes.role] : [],
-        );
-        expect(new Set(roles), file).to.deep.equal(new Set(['{kind.role}']));
+        const buttons = listButtons().filter((button) => button.file === file);
+        expect(buttons, file).to.not.have.length(0);
+        for (const { attributes } of buttons)
+          for (const kind of Object.values(KINDS))
+            expect(evaluate(attributes.role, { kind }), `${file}, ${kind.name}`).to.equal(kind.role);
         continue;
       }
       const shownTo = text.match(/(?<=role="|role: '|useHasRole\(')(viewer|clerk|operator|admin)/g);
@@ -55,22 +61,36 @@ describe('architecture: the sources of the console', () => {
     }
   });
 
-  it('USR-9 CON-41 CON-42 a dialog requires a reason if the API does, and for terms, revoked keys and imports', () => {
-    const needingReason = listButtons().filter(
-      ({ file, attributes }) =>
-        file === 'partners/terms.tsx' ||
-        changesIn(attributes.run!).some(
-          ({ id, needsReason }) => needsReason || /^(revokeCredential|start\w*Import)$/.test(id),
-        ),
-    );
-    expect(needingReason).to.have.length.of.at.least(10);
-    for (const { file, attributes } of needingReason)
-      expect(attributes.reason, file).to.equal(
-        // One dialog starts all kinds of import, and the API says which of them need a reason.
-        file === 'imports/summary.tsx'
-          ? "{kind.needsReason || (kind.needsReasonToChange && rows.CHANGED > 0) ? 'required' : 'none'}"
-          : '"required"',
-      );
+  it('USR-9 CON-41 a dialog requires a reason if the API does, and for terms and revoked keys', () => {
+    const buttons = listButtons();
+    const groups = {
+      'required by the API': buttons.filter(({ attributes }) =>
+        changesIn(attributes.run!).some(({ needsReason }) => needsReason),
+      ),
+      terms: buttons.filter(({ file }) => file === 'partners/terms.tsx'),
+      'revoked keys': buttons.filter(({ attributes }) => /\brevokeCredential\b/.test(attributes.run!)),
+    };
+    expect(new Set(Object.values(groups).flat()).size).to.be.at.least(10);
+    for (const [name, group] of Object.entries(groups)) {
+      expect(group, name).to.not.have.length(0);
+      for (const { file, attributes } of group)
+        expect(evaluate(attributes.reason, {}), file).to.equal('required');
+    }
+  });
+
+  it('CON-42 the dialog that starts an import requires a reason if its kind needs one, always or for changed rows', () => {
+    const starting = listButtons().filter(({ attributes }) => /\bstart\w*Import\b/.test(attributes.run!));
+    expect(starting).to.not.have.length(0);
+    for (const { file, attributes } of starting)
+      for (const kind of Object.values(KINDS))
+        for (const [rows, isNeeded] of [
+          [{ CREATED: 1, CHANGED: 0 }, kind.needsReason],
+          [{ CREATED: 0, CHANGED: 1 }, kind.needsReason || kind.needsReasonToChange],
+        ] as const)
+          expect(
+            evaluate(attributes.reason, { kind, rows }),
+            `${file}, ${kind.name}, ${rows.CHANGED} changed`,
+          ).to.equal(isNeeded ? 'required' : 'none');
     expect(KINDS.mappings.needsReason).to.equal(true);
   });
 
