@@ -26,6 +26,7 @@ const PARTNERS = 2;
 /** A third crash could end a task as CRASHED (ENG-11), which the model does not know. */
 const KILLS_MAX = 2;
 const RUNS = { short: 15, full: 1_000 };
+const RUNS_MIN = { short: 10, full: 150 };
 const LIMIT_MS = { short: 20_000, full: 300_000 };
 
 type Action = (world: ChainWorld) => Promise<void>;
@@ -176,7 +177,7 @@ for (const combineStages of [false, true])
     it('STA-1 STA-11 STA-16 DIF-5 DIF-7 ACC-8 COV-2 ENG-11 ENG-15 ENG-20 bills, differences, payable amounts, totals and places are the same as in the model', async () => {
       await assertProperty(
         'pushes, deaths, locks and verdicts, against the model',
-        { runs: RUNS, limitMs: LIMIT_MS, unbiased: true },
+        { runs: RUNS, runsMin: RUNS_MIN, limitMs: LIMIT_MS, unbiased: true },
         fc.record({
           plans: fc.array(plan, { minLength: PARTNERS, maxLength: PARTNERS }),
           steps: fc.array(anyStep, { minLength: 3, maxLength: 24, size: 'max' }),

@@ -634,7 +634,12 @@ describe('the chain: stages in one transaction have the same result as separate 
   it('ENG-15 ENG-20 ACC-17 after random pushes, verdicts, pauses, crashes and failures both databases contain the same rows', async () => {
     await assertProperty(
       'stages in one transaction, against each by itself',
-      { runs: { short: 25, full: 500 }, limitMs: { short: 20_000, full: 300_000 }, unbiased: true },
+      {
+        runs: { short: 25, full: 500 },
+        runsMin: { short: 10, full: 150 },
+        limitMs: { short: 20_000, full: 300_000 },
+        unbiased: true,
+      },
       fc.record({
         isPaymentEnabled: fc.constantFrom(true, true, true, false),
         autoVerifyUpTo: fc.constantFrom(null, '120.00'),
@@ -698,7 +703,12 @@ describe('the chain: stages in one transaction have the same result as separate 
   it('ACC-17 DEC-13 after random payments, failures, returns and pauses both databases contain the same rows', async () => {
     await assertProperty(
       'payment results that refresh at once, against tasks',
-      { runs: { short: 5, full: 200 }, limitMs: { short: 6_000, full: 200_000 }, unbiased: true },
+      {
+        runs: { short: 5, full: 200 },
+        runsMin: { short: 3, full: 40 },
+        limitMs: { short: 6_000, full: 200_000 },
+        unbiased: true,
+      },
       fc.array(bankRequest, { minLength: 2, maxLength: 6 }),
       async (requests) => {
         const { worlds, orders } = await makeWorldsWithOrder();

@@ -18,9 +18,19 @@ import {
 } from './write-files.ts';
 
 const NAMES = ['station', 'month', 'amount', 'remark', 'time'] as const;
-const MANY = { runs: { short: 300, full: 10_000 }, limitMs: { short: 3_000, full: 60_000 } };
+const MANY = {
+  runs: { short: 300, full: 10_000 },
+  runsMin: { short: 150, full: 5_000 },
+  limitMs: { short: 3_000, full: 60_000 },
+};
 /** For files that need a thread. */
-const FEW = { runs: { short: 3, full: 100 }, limitMs: { short: 2_000, full: 60_000 }, unbiased: true };
+const FEW = {
+  runs: { short: 3, full: 100 },
+  runsMin: { short: 2, full: 50 },
+  limitMs: { short: 2_000, full: 60_000 },
+  unbiased: true,
+};
+const TIMEOUT_MS = 600_000;
 
 const bill = fc.record({
   number: fc.integer({ min: 1, max: 999_999 }),
@@ -115,7 +125,9 @@ async function expectBills(file: Buffer, { bills }: RandomTable): Promise<void> 
   );
 }
 
-describe('files: random tables', () => {
+describe('files: random tables', function () {
+  this.timeout(TIMEOUT_MS);
+
   it('FIL-2 FIL-5 CSV in any encoding, delimiter, quoting and line ends is read back', async () => {
     const form = fc.tuple(
       fc.constantFrom(',', ';', '\t', '|'),
@@ -145,7 +157,9 @@ describe('files: random tables', () => {
     });
 });
 
-describe('files: random damage', () => {
+describe('files: random damage', function () {
+  this.timeout(TIMEOUT_MS);
+
   /** Each change replaces some bytes by others, at a share of the file's length. */
   const changes = fc.array(
     fc.record({

@@ -190,7 +190,11 @@ describe('a push in all formats', () => {
     let acceptedCount = 0;
     await assertProperty(
       name,
-      { runs: { short: 120, full: 3_000 }, limitMs: { short: 3_000, full: 90_000 } },
+      {
+        runs: { short: 120, full: 3_000 },
+        runsMin: { short: 20, full: 1_500 },
+        limitMs: { short: 3_000, full: 90_000 },
+      },
       fc.record({ push: fc.array(stations, { maxLength: 5 }), inJson: manner, inOther: manner }),
       async ({ push, inJson, inOther }) => {
         const json = await readAs(jsonStations, jsonText(push, inJson), inJson);
@@ -203,14 +207,14 @@ describe('a push in all formats', () => {
   }
 
   it('ING-2 ING-3 ING-7 digest and receipts are the same in JSON and NDJSON, for any rows, notation and pieces', async function () {
-    this.timeout(240_000);
+    this.timeout(600_000);
     await compareWithJson('pushes in NDJSON, against JSON', station, async (json, stations, manner) => {
       expect(await readAs(ndjsonStations, ndjsonText(stations, manner), manner)).to.deep.equal(json);
     });
   });
 
   it('ING-2 ING-3 ING-12 digest and receipts are the same in JSON and CSV, for any order of columns and notation', async function () {
-    this.timeout(240_000);
+    this.timeout(600_000);
     const options = {
       charset: undefined,
       strict: true,

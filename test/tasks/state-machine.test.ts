@@ -15,10 +15,11 @@ import { assertProperty } from '../support/run/properties.ts';
 /** Events in one sequence. Many are skipped, because they are not possible in the current state. */
 const STEPS_MAX = 120;
 const RUNS = { short: 40, full: 2_000 };
+const RUNS_MIN = { short: 25, full: 500 };
 const LIMIT_MS = { short: 12_000, full: 300_000 };
 
 describe('tasks: random sequences of events', function () {
-  this.timeout(900_000);
+  this.timeout(1_200_000);
   let testStore: TestStore;
   before(async () => {
     testStore = await openToyStore();
@@ -38,7 +39,7 @@ describe('tasks: random sequences of events', function () {
   it('ENG-1 ENG-3 ENG-4 ENG-8 ENG-9 ENG-10 ENG-11 ENG-13 ENG-14 tasks, slots, effects and notifications are the same as in the model', async () => {
     await assertProperty(
       'events in the life of tasks, against the model',
-      { runs: RUNS, limitMs: LIMIT_MS, unbiased: true },
+      { runs: RUNS, runsMin: RUNS_MIN, limitMs: LIMIT_MS, unbiased: true },
       fc.commands(taskSteps, { maxCommands: STEPS_MAX, size: 'max' }),
       (steps) => fc.asyncModelRun(begin, steps),
     );

@@ -258,11 +258,17 @@ describe('payments: the bank and the books', () => {
 
   it('BNK-1 BNK-2 BNK-3 what the bank has paid is booked or waits for a person, and no list pays a month twice', async function () {
     const limitMs = { short: 240_000, full: 1_500_000 };
-    this.timeout(sizeOf(limitMs) + 120_000);
+    this.timeout(4 * sizeOf(limitMs));
     const counts = new Map(KINDS.map((kind) => [kind, 0]));
     const missing = () => KINDS.filter((kind) => counts.get(kind) === 0);
     let played = 0;
-    const size = { runs: { short: 40, full: CASES }, limitMs, unbiased: true };
+    // The short run skips its remaining cases once every kind has happened, so the time limit must not end it before.
+    const size = {
+      runs: { short: 40, full: CASES },
+      runsMin: { short: 40, full: 60 },
+      limitMs,
+      unbiased: true,
+    };
     await assertProperty('the bank and the books', size, cases, async ({ steps, numbers }) => {
       if (played >= CASES && missing().length === 0) return;
       if (played++ % CASES_PER_DATABASE === 0) await openDatabase();

@@ -3,15 +3,18 @@
  * path and the smallest counterexample. `ROOFTALLY_TEST_SEED=…` (and `ROOFTALLY_TEST_PATH=…`) repeats the same cases,
  * for every property.
  */
-import fc, { type Parameters } from 'fast-check';
+import fc, { type Parameters, type RunDetails } from 'fast-check';
 import { noteFigure } from './figures.ts';
 import { sizeOf } from './full-run.ts';
 
 export interface PropertySize {
   readonly runs: { readonly short: number; readonly full: number };
+  /** These cases are tested however long they take. The test's timeout must allow them on a busy machine. */
+  readonly runsMin: { readonly short: number; readonly full: number };
   /**
-   * No case begins after this time. So a busy machine tests fewer cases, and the run stays short. fast-check's own
-   * limit would abandon the current case, which would then continue in a database that the test has dropped.
+   * After this time no case begins, once `runsMin` cases were tested. So a busy machine tests fewer cases, and the run
+   * stays short. fast-check's own limit would abandon the current case, which would then continue in a database that
+   * the test has dropped.
    */
   readonly limitMs: { readonly short: number; readonly full: number };
   /** Begin with long cases, because the short ones are too simple to find anything. */
@@ -28,12 +31,26 @@ export async function assertProperty<T>(
   cases: fc.Arbitrary<T>,
   holdsFor: (one: T) => Promise<void>,
 ): Promise<void> {
+  const { run, tried } = await checkProperty(size, cases, holdsFor);
+  noteFigure(what, `${tried} cases from seed ${run.seed}`);
+  if (run.failed)
+    throw new Error((await fc.asyncDefaultReportMessage(run)) ?? what, { cause: run.errorInstance });
+}
+
+/** @returns fast-check's result, and the number of cases that were really tested */
+export async function checkProperty<T>(
+  size: PropertySize,
+  cases: fc.Arbitrary<T>,
+  holdsFor: (one: T) => Promise<void>,
+): Promise<{ run: RunDetails<[T]>; tried: number }> {
+  const [numRuns, runsMin] = [sizeOf(size.runs), sizeOf(size.runsMin)];
+  if (runsMin < 1 || runsMin > numRuns) throw new RangeError(`runsMin must be from 1 to ${numRuns}`);
   const endMs = performance.now() + sizeOf(size.limitMs);
   let tried = 0;
   let failed = false;
   const property = fc.asyncProperty(cases, async (one) => {
     // After a failure, further cases are still tested to find the smallest counterexample.
-    if (!failed && performance.now() > endMs) return;
+    if (!failed && tried >= runsMin && performance.now() > endMs) return;
     tried++;
     try {
       await holdsFor(one);
@@ -42,10 +59,8 @@ export async function assertProperty<T>(
       throw error;
     }
   });
-  const run = await fc.check(property, { numRuns: sizeOf(size.runs), ...parametersOf<T>(size) });
-  noteFigure(what, `${tried} cases from seed ${run.seed}`);
-  if (run.failed)
-    throw new Error((await fc.asyncDefaultReportMessage(run)) ?? what, { cause: run.errorInstance });
+  const run = await fc.check(property, { numRuns, ...parametersOf<T>(size) });
+  return { run, tried };
 }
 
 function parametersOf<T>({ unbiased }: PropertySize): Parameters<[T]> {
