@@ -31,7 +31,7 @@ import {
   NO_REQUEST,
 } from '../../src/store/ledger/diff-handovers.ts';
 import { type PushOrder, readPushOrder } from '../../src/store/pushes/push-order.ts';
-import { lockSlotIfHeld, type SlotRight } from '../../src/store/tasks/slots.ts';
+import { lockHeldSlot, type SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 
 export const SEGMENT_BILLS_MAX = 500;
@@ -87,12 +87,14 @@ export async function closeSegments(store: Store, slot: SlotRight): Promise<void
  * Closes a segment and creates its request, in one transaction. A segment that is not full is closed once every station
  * of the push had its first attempt, or once its oldest station has waited ten seconds. So a stopped or waiting station
  * does not hold up the others.
- * @returns false if the push has nothing to close now
+ * @returns false if the push has nothing to close now, or the work is paused
  */
 async function closeOneSegment(store: Store, slot: SlotRight, pushId: string): Promise<boolean> {
   return store.transaction('close segment', async (tx) => {
-    if (!(await lockSlotIfHeld(tx, slot)))
-      throw new FencedOutError(`slot at ${slot.stage}, on closing a segment`);
+    const held = await lockHeldSlot(tx, slot);
+    if (held === null) throw new FencedOutError(`slot at ${slot.stage}, on closing a segment`);
+    // A worker is woken during a pause too, by a station that was being written when the pause began (ENG-14).
+    if (held.paused) return false;
     // This is read before the hand-overs. If a station commits in between, it is then either among them or still
     // expected.
     const moreWillCome = await isAnyStationInFirstAttempt(tx, pushId);

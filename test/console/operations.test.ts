@@ -9,7 +9,7 @@ import { workload } from '../../src/api/tasks/workload.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Db } from '../../src/store/db.ts';
 import { beginInspection, saveInspectionResults } from '../../src/store/inspection/inspections.ts';
-import { AS, sql } from '../../src/store/statement.ts';
+import { AS, pick, sql } from '../../src/store/statement.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -17,7 +17,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
-import { Mappings } from '../support/database/tables.ts';
+import { Mappings, Slots } from '../support/database/tables.ts';
 import { countTasks } from '../support/engine/tasks.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { noteFigure } from '../support/run/figures.ts';
@@ -401,6 +401,14 @@ describe('console: operations', function () {
         (await countTasks(store, { partnerOrgId, status: TaskStatus.RUNNING })) === 0 ? true : null,
       );
       const tookMs = performance.now() - fromMs;
+      // A step that began before the pause may create a task although none is running. The lock waits for its commit.
+      await until('all slots to be free', 30_000, async () => {
+        const slots = await store.many(
+          sql`SELECT ${pick(Slots, 'holder', 'fence')} FROM ${Slots}
+               WHERE ${Slots.partnerOrgId} = ${partnerOrgId} FOR SHARE`,
+        );
+        return slots.every(({ holder }) => holder === null) ? true : null;
+      });
       const waiting = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
       await open(`/pushes/${pushId}`);
       const waitingLater = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });

@@ -20,10 +20,11 @@ import {
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { Handovers, Places, PushedRows, Pushes, Tasks } from '../support/database/tables.ts';
+import { Handovers, Partners, Places, PushedRows, Pushes, Tasks } from '../support/database/tables.ts';
 import { WatchedStore } from '../support/database/watched-store.ts';
 import { withProcessClock } from '../support/engine/clock.ts';
 import { holdRows, makeTask } from '../support/engine/engine.ts';
+import { setStagePaused } from '../support/engine/stage-pauses.ts';
 import { changeTasks, listTasks } from '../support/engine/tasks.ts';
 import { type Columns, changeRow, insertNumberedRow, insertRows } from '../support/rows/factory.ts';
 import {
@@ -459,6 +460,27 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(await countWaitingHandovers(handed)).to.equal(1);
     await unclaim(store, held);
   });
+
+  for (const [what, setPaused] of [
+    ['the stage', (_partnerOrgId: string, paused: boolean) => setStagePaused(store, STAGE, paused, 'test')],
+    [
+      'the partner',
+      (partnerOrgId: string, paused: boolean) =>
+        changeRow(store, Partners, { partner_org_id: partnerOrgId }, { paused: Number(paused) }),
+    ],
+  ] as const)
+    it(`ENG-14 STA-17 while ${what} is paused, a turn creates no message; after the pause it does`, async () => {
+      const handed = await handOver(await newPartner(), [400, 400]);
+      await setPaused(handed.partnerOrgId, true);
+      try {
+        expect(await stages.turn(STAGE, handed.partnerOrgId)).to.equal('IDLE');
+      } finally {
+        await setPaused(handed.partnerOrgId, false);
+      }
+      expect(await sizesOf(handed)).to.deep.equal([]);
+      await close(handed);
+      expect(await sizesOf(handed)).to.deep.equal([400, 400]);
+    });
 
   it('STA-17 a turn first creates the messages and then processes them', async () => {
     const handed = await handOver(await newPartner(), [1]);

@@ -34,7 +34,6 @@ import {
   extendSlotIfHeld,
   lockHeldSlot,
   lockOwnSlot,
-  lockSlotIfHeld,
   lockSlotWithTask,
   releaseSlotIfHeld,
   takeLockedSlot,
@@ -149,7 +148,8 @@ describe('tasks: the fence', () => {
     const first = (await takeSlot(old.engine, slotOf()))!.right;
     await endLease(store, slotOf());
     const second = (await takeSlot(old.engine, slotOf()))!.right;
-    const holds = (right: typeof first) => store.transaction('test', (tx) => lockSlotIfHeld(tx, right));
+    const holds = (right: typeof first) =>
+      store.transaction('test', async (tx) => (await lockHeldSlot(tx, right)) !== null);
     expect([await holds(first), await holds(second)]).to.deep.equal([false, true]);
     expect(await holds({ ...second, holder: 'worker-new' })).to.equal(false);
     expect(await holds({ ...second, slotNo: 2 })).to.equal(false);

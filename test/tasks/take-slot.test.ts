@@ -13,7 +13,7 @@ import { releaseSlot } from '../../src/engine/release-slot.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
-import { lockSlotIfHeld, setSlotCount } from '../../src/store/tasks/slots.ts';
+import { lockHeldSlot, setSlotCount } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots } from '../support/database/tables.ts';
@@ -225,7 +225,7 @@ describe('tasks: taking a slot', () => {
     const anew = (await takeSlot(makeEngine(store).engine, slotOf(2)))!.right;
     expect(anew.holder).to.equal(old.holder);
     expect(BigInt(anew.fence) > BigInt(old.fence)).to.equal(true);
-    const fits = await store.transaction('test', (tx) => lockSlotIfHeld(tx, old));
+    const fits = await store.transaction('test', async (tx) => (await lockHeldSlot(tx, old)) !== null);
     expect(fits).to.equal(false);
   });
 

@@ -154,11 +154,6 @@ export async function lockSlotWithTask(db: Db, right: SlotRight, taskId: string)
   return slot !== null;
 }
 
-/** Like `lockHeldSlot`, for work that does not need the slot's content. */
-export async function lockSlotIfHeld(db: Db, right: SlotRight): Promise<boolean> {
-  return (await lockHeldSlot(db, right)) !== null;
-}
-
 /**
  * Use this only to give a slot back. An expired lease does not matter here: no other process has taken the slot, and
  * its holder is clearly alive. Returns null if another process has the slot or it no longer exists.
