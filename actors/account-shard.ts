@@ -1,6 +1,6 @@
 /**
- * Account stage: works out what is payable (ACC rules). For a verified bill this is rent − deduction − frozen amount −
- * paid, but not below 0. Nothing is payable before the verification, or while the pre-rent check holds a deduction.
+ * Account stage: works out what is payable (ACC rules). For a verified bill this is its worth less what is paid, but
+ * not below 0. Nothing is payable before the verification, while a check holds the bill, or before it is due.
  * The formula is `project` in `src/domain/ledger/projection.ts`. The stage writes the result to both bills, the difference
  * and the account totals, and requests new snapshots. Read `#refreshAccounts` first. After a push, it normally runs once,
  * for all stations of the task.
@@ -11,6 +11,7 @@
  * Protected by: slot, task row, guards of the platform stations.
  */
 
+import { applyTerms } from '../src/actions/ledger/apply-terms.ts';
 import type { AccountToRefresh } from '../src/actions/ledger/read-accounts.ts';
 import {
   planSnapshotRequests,
@@ -127,15 +128,15 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const nonEmpty = steps.filter(({ accounts }) => accounts.length > 0);
     if (nonEmpty.length === 0) return [];
 
-    // 1. Lock the guards of the stations, and read their differences with the amounts of the bills.
+    // 1. Lock the guards of the stations, read their differences, and make the check of proposals.
     const { terms, loadedSteps } = await this.#lockAndRead(tx, nonEmpty);
     const accounts = loadedSteps.flatMap((step) => step.loaded);
 
-    // 2. Plan the snapshot requests. This may refuse a request, so it comes before the first write.
+    // 2. Plan the snapshot requests. This may refuse a request, so it comes before the payable amounts are written.
     const requests = loadedSteps.flatMap((step) => snapshotRequestsOf(step.task, step.loaded));
     const planned = await planSnapshotRequests(tx, requests);
 
-    // 3. Write what is payable (rent − deduction − frozen − paid, if verified) to both bills and the difference.
+    // 3. Write what is payable (worth − paid, if verified) to both bills and the difference.
     const written = await writePayable(tx, accounts, terms);
     // Special case: the partner pays its households itself.
     await this.#strategy.clearUnusedChecks(tx, accounts, terms);
@@ -166,7 +167,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     for (const group of groups.values()) {
       const accounts = group.flatMap((step) => step.accounts);
       const named = await this.#strategy.read(tx, group[0]!.task, accounts);
-      const loaded = await withOutdatedChecks(tx, terms.partnerOrgId, named);
+      const loaded = await withOutdatedChecks(tx, terms.partnerOrgId, await applyTerms(tx, terms, named));
       for (const step of group) loadedSteps.push({ ...step, loaded: loaded.splice(0, step.accounts.length) });
     }
     return { terms, loadedSteps };

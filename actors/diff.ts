@@ -343,7 +343,7 @@ function scopesOf(sides: readonly StationSides[], comparisons: readonly Comparis
 /** Nothing is payable any more; what was paid before stays paid (DEC-13). */
 function notApplicable({ difference, bill }: Comparison, paid: string) {
   const { id: diffId, partnerBillId, platformBillId } = difference;
-  const basis = bill === null ? null : { ...bill, preRentCheckResult: null };
+  const basis = bill === null ? null : { ...bill, preRentCheckResult: null, proposalCheck: null };
   const paymentEnabled = false;
   return { diffId, partnerBillId, platformBillId, ...projectMonth(basis, paid, paymentEnabled) };
 }

@@ -4,6 +4,7 @@
  *
  * Each started part adds its clean-up step to a list. So a start that fails halfway closes exactly what it has opened.
  */
+
 import type { Redis } from 'ioredis';
 import type { DestinationStream, Logger } from 'pino';
 import { accountActor, fullRefreshActor } from '../actors/account-shard.ts';
@@ -28,6 +29,7 @@ import { rules } from './actions/inspection/all.ts';
 import { chooseScheduledScope, inspect } from './actions/inspection/inspect.ts';
 import { inspectRegularly } from './actions/inspection/jobs/inspect.ts';
 import { askPreRentChecks } from './actions/ledger/jobs/ask-pre-rent-checks.ts';
+import { moveCutOffs } from './actions/ledger/jobs/move-cut-offs.ts';
 import { announceFindings, announcePush } from './actions/messages/announce.ts';
 import { forgetMessages } from './actions/messages/jobs/forget-messages.ts';
 import { sendMessages } from './actions/messages/jobs/send-messages.ts';
@@ -405,6 +407,7 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
   return [
     keepSlots(),
+    moveCutOffs(),
     scanDueWork(scanIntervalMs),
     mendDueTimes(),
     findForgottenPushes(),

@@ -19,7 +19,7 @@ export async function verifyByRule(
   const candidates = sides.flatMap(({ platformStationId, months, platformBills }) =>
     months.flatMap(({ billYearMonth, bill }) =>
       bill?.partnerQueryStatus === 'NOT_VERIFIED' &&
-      isWithinRule(bill, platformBills.get(billYearMonth) ?? null, autoVerifyUpTo)
+      isWithinRule(bill, platformBills.get(billYearMonth) ?? null, autoVerifyUpTo, bill.paymentBasis)
         ? [{ partnerOrgId, platformStationId, billYearMonth, partnerBillId: bill.billId }]
         : [],
     ),

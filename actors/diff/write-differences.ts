@@ -53,7 +53,7 @@ export async function writeDifferences(
 function differenceOf(terms: PartnerTerms, side: StationSides, month: ComparedMonth): DifferenceRow {
   const { billYearMonth, bill } = month;
   const platformBill = side.platformBills.get(billYearMonth) ?? null;
-  const comparison = compareSides(bill, platformBill, terms.tolerance);
+  const comparison = compareSides(bill, platformBill, terms.tolerance, bill?.paymentBasis);
   return {
     partnerOrgId: terms.partnerOrgId,
     stationId: side.platformStationId,

@@ -6,15 +6,17 @@
  * In `releaseNextBatch`, `afterBatch` and `batchSize`, a batch is instead the group of locks that one transaction
  * releases. `scope` says which locks belong to the release, and the cursor is the id of the last one that is done.
  */
+import { listStationsWithProposals, recheck } from '../../src/actions/ledger/recheck-stations.ts';
 import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
 import type { SubmitBatch } from '../../src/store/entities/payment.ts';
 import {
   isPublished,
   isRunUnderWay,
-  listNextLockIds,
+  listNextLocks,
   releaseRange,
 } from '../../src/store/payments/locks/lock-releases.ts';
+import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
@@ -43,9 +45,15 @@ export async function releaseNextBatch(
   // True if the reason is a failed or cancelled submit, such as BUILD_FAILED.
   const onlyIfUnpublished = stopsAtPublishBoundary(identity.lockReleaseReason);
   if (onlyIfUnpublished && (await isPublished(tx, version.id))) return { kind: 'published' };
-  const ids = await listNextLockIds(tx, scope, progress.cursor, batchSizeOf(batch));
-  const upTo = ids.at(-1);
+  const locks = await listNextLocks(tx, scope, progress.cursor, batchSizeOf(batch));
+  const upTo = locks.at(-1)?.id;
   if (upTo === undefined) return { kind: 'nothing-left' };
+  // A bill in an order claims its rest, so its release can free other bills of a station with proposals (AMT-4).
+  const withProposals = await listStationsWithProposals(tx, locks);
+  await lockGuards(
+    tx,
+    withProposals.map(({ stationId }) => ({ key: platformStationGuard(stationId) })),
+  );
   becomeBatchOwner(task, context, progress);
   const released = await releaseRange(
     tx,
@@ -53,6 +61,7 @@ export async function releaseNextBatch(
     { after: progress.cursor, upTo },
     { reason: identity.lockReleaseReason, onlyIfUnpublished },
   );
+  await recheck(tx, withProposals);
   const newProgress = afterBatch(progress, upTo, released);
   await recordProgressIfRunning(tx, task, newProgress);
   batch.advance(task, upTo, released);

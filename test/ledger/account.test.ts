@@ -10,15 +10,15 @@ import { upToCutOff } from '../../actors/account-shard/up-to-cut-off.ts';
 import { accountActor } from '../../actors/account-shard.ts';
 import { refreshAccounts } from '../../src/actions/ledger/refresh-accounts.ts';
 import { requestFullRefresh } from '../../src/actions/ledger/request-full-refresh.ts';
-import { remainderOf } from '../../src/domain/ledger/projection.ts';
+import { worthOf } from '../../src/domain/ledger/worth.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { type Failure, FencedOutError } from '../../src/errors/errors.ts';
 import { buildActors } from '../../src/main.ts';
 import type { Db } from '../../src/store/db.ts';
-import { payableValueOf } from '../../src/store/ledger/partner-bills.ts';
 import { recalculateAccounts } from '../../src/store/ledger/projections.ts';
+import { payableValueOf } from '../../src/store/ledger/worth.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { countLockedGuards } from '../support/database/locked-guards.ts';
@@ -679,14 +679,14 @@ describe('actors: account', () => {
     });
   });
 
-  it('ACC-8 in SQL too, a bill is worth its rent minus deduction and frozen amount, but at least 0', async () => {
+  it('ACC-8 AMT-1 in SQL too, a bill is worth its rent minus deduction and frozen amount, or its proposal', async () => {
     const readValue = async (db: Db) => {
       const stored = await db.one(
-        sql`SELECT ${payableValueOf(PartnerBills)} ${AS.text('worth')}, ${pick(PartnerBills, 'rent')},
-                   ${PartnerBills.deductionAmount.as('deduction')},
+        sql`SELECT ${payableValueOf(PartnerBills)} ${AS.text('worth')}, ${pick(PartnerBills, 'paymentBasis', 'rent', 'preRent')},
+                   ${PartnerBills.paidAmount.as('paid')}, ${PartnerBills.deductionAmount.as('deduction')},
                    ${PartnerBills.freezeAmount.as('freeze')} FROM ${PartnerBills}`,
       );
-      expect(remainderOf({ ...stored, paid: '0.00' }).toFixed(2)).to.equal(stored.worth);
+      expect(worthOf(stored).toFixed(2)).to.equal(stored.worth);
       return Number(stored.worth);
     };
     // Each case is [changes to the stored bill, its expected value].
@@ -694,6 +694,9 @@ describe('actors: account', () => {
       [{}, 10],
       [{ bill: { deduction_amount: 1, freeze_amount: 2 } }, 7],
       [{ bill: { freeze_amount: 11 } }, 0],
+      [{ bill: { payment_basis: 'PROPOSAL', deduction_amount: 1, freeze_amount: 2 } }, 4],
+      [{ bill: { payment_basis: 'PROPOSAL', pre_rent: null } }, 0],
+      [{ bill: { payment_basis: 'PROPOSAL', pre_rent: null, paid_amount: 3 } }, 3],
     ]);
   });
 

@@ -26,7 +26,8 @@ async function readBillWithCheck(db: Db, partnerBillId: string) {
   const [totals = { deduction: '0.00', preRent: '0.00' }] = (
     await sumStationAmounts(db, bill.platformStationId === null ? [] : [bill.platformStationId])
   ).values();
-  const { result } = hasDeduction(bill) ? checkPreRent(totals, bill.preRentApprovedExcess) : PASSED;
+  const isChecked = bill.paymentBasis === 'RENT' && hasDeduction(bill);
+  const { result } = isChecked ? checkPreRent(totals, bill.preRentApprovedExcess) : PASSED;
   const check = {
     partnerBillId,
     result: bill.preRentCheckResult === null ? null : result,

@@ -2,8 +2,10 @@
  * Makes the pre-rent checks when accounts are refreshed (ACC-16, VER-15). A check compares a station's present total
  * deduction with the rent that was paid in advance, so its result does not depend on the order of the refreshes.
  */
+
 import { checkPreRent, hasDeduction, PASSED, type PreRentCheck } from '../../domain/ledger/pre-rent-check.ts';
-import { remainderOf } from '../../domain/ledger/projection.ts';
+import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
+import { remainderOf } from '../../domain/ledger/worth.ts';
 import { amount } from '../../domain/money.ts';
 import type { Db } from '../../store/db.ts';
 import type { DifferenceWithBill } from '../../store/ledger/account-scopes.ts';
@@ -24,26 +26,39 @@ export async function makePreRentChecks(
   const due = accounts.flatMap((account) =>
     account.differences.filter((difference) => isCheckDue(account, difference, paid.get(difference.diffId)!)),
   );
+  const proposals = accounts.flatMap(({ differences }) =>
+    differences.filter(({ paymentBasis }) => paymentBasis === 'PROPOSAL'),
+  );
   const stationIds = new Set(due.filter(hasDeduction).map((difference) => difference.stationId));
   const totals = await sumStationAmounts(db, [...stationIds]);
-  return new Map(
-    due.map((difference) => [
-      difference.diffId,
-      hasDeduction(difference)
-        ? checkPreRent(totals.get(difference.stationId) ?? NO_TOTALS, difference.preRentApprovedExcess)
-        : PASSED,
-    ]),
-  );
+  const checkOf = (difference: DifferenceWithBill) =>
+    hasDeduction(difference)
+      ? checkPreRent(totals.get(difference.stationId) ?? NO_TOTALS, difference.preRentApprovedExcess)
+      : PASSED;
+  return new Map([
+    ...due.map((difference) => [difference.diffId, checkOf(difference)] as const),
+    ...proposals.map(
+      ({ diffId, proposalCheck }) => [diffId, AS_PRE_RENT_CHECK[proposalCheck ?? 'PASSED']] as const,
+    ),
+  ]);
 }
+
+/** For a bill with the basis PROPOSAL, the check of proposals takes the place of this check (AMT-4). */
+const AS_PRE_RENT_CHECK: Readonly<Record<ProposalResult, PreRentCheck>> = {
+  PASSED,
+  NOT_DUE: PASSED,
+  HELD: { result: 'FAIL', reason: 'The proposal exceeds what the station has earned by our own bills' },
+  APPROVED: { result: 'APPROVED', reason: null },
+};
 
 /**
  * The first check of a push is left to the refresh of that push. Afterwards every refresh repeats it, until the bill is
  * paid in full.
  */
 function isCheckDue({ push }: AccountToRefresh, difference: DifferenceWithBill, paid: string): boolean {
-  const { rent, preRentCheckResult } = difference;
-  if (rent === null) return false;
+  const { rent, paymentBasis, preRentCheckResult } = difference;
+  if (rent === null || paymentBasis !== 'RENT') return false;
   if (preRentCheckResult === null)
     return push === null ? hasDeduction(difference) : push.acceptNo === difference.acceptNo;
-  return amount(paid).isZero() || !remainderOf({ ...difference, rent, paid }).isZero();
+  return amount(paid).isZero() || !remainderOf({ ...difference, rent, paymentBasis, paid }).isZero();
 }

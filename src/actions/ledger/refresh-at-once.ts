@@ -6,6 +6,7 @@
  * Like `src/engine/go-on.ts`, this is only a shortcut. Anything unusual is left to tasks, so that pauses, failures and
  * retries are handled by the stages alone.
  */
+
 import type { AccountScope, RefreshSource } from '../../domain/ledger/account-refresh.ts';
 import { snapshotTaskCode } from '../../domain/tasks/task-codes.ts';
 import { Failure } from '../../errors/errors.ts';
@@ -15,6 +16,7 @@ import { refreshExistingSnapshots } from '../../store/ledger/snapshots.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import { isAnyPaused } from '../../store/tasks/pauses.ts';
 import { isConflict, type Transaction } from '../../store/transaction.ts';
+import { applyTerms } from './apply-terms.ts';
 import { readNamedDifferences } from './read-accounts.ts';
 import { writeAccountTotals, writePayable } from './write-payable.ts';
 
@@ -61,7 +63,7 @@ async function refresh(
   currentMonth: string,
 ): Promise<void> {
   const { partnerOrgId } = terms;
-  const accounts = await readNamedDifferences(tx, partnerOrgId, scopes, null);
+  const accounts = await applyTerms(tx, terms, await readNamedDifferences(tx, partnerOrgId, scopes, null));
   const written = await writePayable(tx, accounts, terms);
   await writeAccountTotals(tx, accounts, currentMonth, written);
   await refreshExistingSnapshots(

@@ -53,17 +53,9 @@ export async function writePayable(
 
 /** A projection is the payment status, the paid and the payable amount. It is based on the partner's bill. */
 function projectionOf(difference: DifferenceWithBill, paid: string, paymentEnabled: boolean) {
-  // `rent` is null if the partner has no bill for the month.
-  const basis =
-    difference.rent === null
-      ? null
-      : {
-          rent: difference.rent,
-          deduction: difference.deduction,
-          freeze: difference.freeze,
-          partnerQueryStatus: difference.partnerQueryStatus,
-          preRentCheckResult: difference.preRentCheckResult,
-        };
+  // Both are null if the partner has no bill for the month.
+  const { rent, paymentBasis } = difference;
+  const basis = rent === null || paymentBasis === null ? null : { ...difference, rent, paymentBasis };
   const { diffId, partnerBillId, platformBillId } = difference;
   return { diffId, partnerBillId, platformBillId, ...projectMonth(basis, paid, paymentEnabled) };
 }

@@ -6,24 +6,38 @@
  *
  * The payment flow says whether we pay the partner's bills. A new flow changes what is payable, so a refresh of all
  * accounts is requested in the same transaction (DIF-6). Resetting the flow to undecided (null) requests no refresh;
- * the next decision does.
+ * the next decision does. A new basis or cycle requests such a refresh too (AMT-2, AMT-3).
  */
 
+import {
+  type BasisChange,
+  basisTermsOf,
+  type PaymentBasis,
+  type PaymentCycle,
+  withBasisChange,
+} from '../../domain/ledger/payment-terms.ts';
+import { shanghaiMonth } from '../../domain/month.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { ensureSlots } from '../../engine/ensure-slots.ts';
 import { wakeDueWork } from '../../engine/wake-due-work.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import type { Db } from '../../store/db.ts';
 import { Partner } from '../../store/entities/partner.ts';
+import { findPartner } from '../../store/partners/partners.ts';
 import { changePause } from '../../store/tasks/pauses.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { requestFullRefresh } from '../ledger/request-full-refresh.ts';
+import { planBasisChange, type WantedBasis } from './change-basis.ts';
 
 /** Null resets a cap to the stage's default. */
 type GivenCaps = Readonly<Partial<Record<StageName, number | null>>>;
 
-export interface PartnerChange {
+export interface PartnerChange extends Omit<WantedBasis, 'paymentBasis'> {
+  readonly paymentBasis?: PaymentBasis | undefined;
+  readonly paymentCycle?: PaymentCycle | null | undefined;
   readonly paused?: boolean | undefined;
   readonly caps?: GivenCaps | undefined;
   readonly paymentFlow?: Partner['paymentFlow'] | undefined;
@@ -40,11 +54,29 @@ export async function changePartner(
   partnerOrgId: string,
   change: PartnerChange,
 ): Promise<void> {
-  await engine.store.transaction('change partner', (tx) => apply(tx, partnerOrgId, change));
+  // Planning reads all the partner's bills. Its pushes must not wait for that, so the row is not locked yet.
+  const basis = await planIfNew(engine.store, partnerOrgId, change);
+  await engine.store.transaction('change partner', (tx) => apply(tx, partnerOrgId, change, basis));
   if (change.paused === false) await wakeDueWork(engine, (slot) => slot.partnerOrgId === partnerOrgId);
 }
 
-async function apply(tx: Transaction, partnerOrgId: string, change: PartnerChange): Promise<void> {
+/** Null if the basis stays. So a program may send the present basis with each change. */
+async function planIfNew(db: Db, partnerOrgId: string, change: PartnerChange): Promise<BasisChange | null> {
+  const { paymentBasis, paymentBasisFrom } = change;
+  const partner = paymentBasis === undefined ? null : await findPartner(db, partnerOrgId);
+  if (paymentBasis === undefined || partner === null) return null;
+  const now = basisTermsOf(partner.basisChanges);
+  const isSame =
+    paymentBasis === now.paymentBasis && (paymentBasisFrom ?? now.paymentBasisFrom) === now.paymentBasisFrom;
+  return isSame ? null : planBasisChange(db, partnerOrgId, { ...change, paymentBasis });
+}
+
+async function apply(
+  tx: Transaction,
+  partnerOrgId: string,
+  change: PartnerChange,
+  basis: BasisChange | null,
+): Promise<void> {
   const partner = await tx.lock(Partner, partnerOrgId);
   if (partner === null) throw noSuchPartner(partnerOrgId);
   const before = settingsOf(partner);
@@ -53,13 +85,21 @@ async function apply(tx: Transaction, partnerOrgId: string, change: PartnerChang
   if (change.tolerance !== undefined) partner.tolerance = change.tolerance;
   if (change.keepsVerdicts !== undefined) partner.keepsVerdicts = change.keepsVerdicts ? 1 : 0;
   if (change.autoVerifyUpTo !== undefined) partner.autoVerifyUpTo = change.autoVerifyUpTo;
-  const { actor, reason } = change;
+  const { actor, reason, paymentCycle = partner.paymentCycle } = change;
+  const changesTerms = basis !== null || paymentCycle !== partner.paymentCycle;
+  if (changesTerms) {
+    const bases = basis === null ? partner.basisChanges : withBasisChange(partner.basisChanges, basis);
+    partner.changeTerms(bases, paymentCycle, shanghaiMonth(await readMonthTimeMs(tx)));
+  }
   if (change.paused !== undefined) changePause(partner, { paused: change.paused, actor, reason });
   const after = settingsOf(partner);
   if (change.caps !== undefined) await ensureSlots(tx, partnerOrgId, after.caps);
   await recordOperation(tx, { actor, action: 'PARTNER_CHANGE', target: partnerOrgId, before, after, reason });
-  if (after.paymentFlow === before.paymentFlow || after.paymentFlow === null) return;
-  const cause = `The payment flow is ${after.paymentFlow}, it was ${before.paymentFlow ?? 'not decided'}`;
+  const changesFlow = after.paymentFlow !== before.paymentFlow;
+  if (after.paymentFlow === null || !(changesFlow || changesTerms)) return;
+  const cause = changesFlow
+    ? `The payment flow is ${after.paymentFlow}, it was ${before.paymentFlow ?? 'not decided'}`
+    : 'The terms of payment have changed';
   await requestFullRefresh(tx, { partnerOrgId, cutOffMonth: null, actor, reason: cause });
 }
 
@@ -74,7 +114,8 @@ export function mergeCaps(before: Partial<Record<StageName, number>>, given: Giv
 }
 
 /** The settings as the audit stores them. */
-function settingsOf({ paused, caps, paymentFlow, tolerance, keepsVerdicts, autoVerifyUpTo }: Partner) {
+function settingsOf(partner: Partner) {
+  const { paused, caps, paymentFlow, tolerance, keepsVerdicts, autoVerifyUpTo, paymentCycle } = partner;
   return {
     paused: paused === 1,
     caps: caps ?? {},
@@ -82,5 +123,7 @@ function settingsOf({ paused, caps, paymentFlow, tolerance, keepsVerdicts, autoV
     tolerance,
     keepsVerdicts: keepsVerdicts === 1,
     autoVerifyUpTo,
+    ...basisTermsOf(partner.basisChanges),
+    paymentCycle,
   };
 }

@@ -1,8 +1,11 @@
 /** Creates a partner with its slots at every stage. API keys are created separately. */
 
+import { type PaymentBasis, type PaymentCycle, withBasisChange } from '../../domain/ledger/payment-terms.ts';
+import { FIRST_BILL_MONTH, shanghaiMonth } from '../../domain/month.ts';
 import { ensureSlots } from '../../engine/ensure-slots.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { Partner } from '../../store/entities/partner.ts';
 import { generatePartnerId } from '../../store/partners/partners.ts';
@@ -14,6 +17,8 @@ export interface NewPartner extends Pick<Partner, 'orgCode' | 'name' | 'paymentF
   readonly versioned: boolean;
   readonly keepsVerdicts?: boolean;
   readonly autoVerifyUpTo?: string | null;
+  readonly paymentBasis?: PaymentBasis;
+  readonly paymentCycle?: PaymentCycle | null;
   /** The number of slots, by stage. Stages that are left out have their default. */
   readonly caps: Parameters<typeof ensureSlots>[2];
 }
@@ -23,9 +28,10 @@ export interface NewPartner extends Pick<Partner, 'orgCode' | 'name' | 'paymentF
  * @throws RefusedError `PARTNER_EXISTS`
  */
 export async function createPartner(store: Store, partner: NewPartner, actor: string): Promise<string> {
-  const { caps, ...given } = partner;
+  const { caps, paymentBasis: basis = 'RENT', paymentCycle = null, ...given } = partner;
   return store.transaction('create partner', async (tx) => {
     const partnerOrgId = partner.partnerOrgId ?? (await generatePartnerId(tx));
+    const currentMonth = shanghaiMonth(await readMonthTimeMs(tx));
     const isTaken = await hitsUniqueKey(async () => {
       const created = await tx.add(Partner, {
         ...given,
@@ -35,6 +41,11 @@ export async function createPartner(store: Store, partner: NewPartner, actor: st
         autoVerifyUpTo: given.autoVerifyUpTo ?? null,
       });
       created.changeCaps(caps);
+      created.changeTerms(
+        withBasisChange(null, { basis, fromMonth: FIRST_BILL_MONTH }),
+        paymentCycle,
+        currentMonth,
+      );
     });
     if (isTaken) throw partnerExists(partner);
     await ensureSlots(tx, partnerOrgId, caps);

@@ -1,6 +1,7 @@
 /** The fields and exported columns with which people judge a partner's bill (VER-2 to VER-6). */
 
 import { z } from 'zod';
+import { readProposalChecks } from '../../actions/ledger/approve-proposals.ts';
 import { BILL_DETAILS, listPushChanges, TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
 import { FIELD_WORDS } from '../../domain/pushes/pushed-field-words.ts';
 import type { Db } from '../../store/db.ts';
@@ -9,7 +10,8 @@ import { type BillDetails, COMPARED } from '../../store/ledger/bills.ts';
 import { readVerifiedDespite } from '../../store/ledger/differing-verifications.ts';
 import { count, instant, money, namedSchema, text } from '../fields.ts';
 import { amountColumn, column } from '../headings.ts';
-import { differenceStatus } from './fields.ts';
+import { differenceStatus, paymentBasis } from './fields.ts';
+import { proposalCheck } from './proposal-checks.ts';
 
 const differenceFields = {
   status: differenceStatus,
@@ -74,6 +76,8 @@ export const billDetailFields = {
       })
       .meta({ description: 'Both sides. A bill has none until its last push is compared.' }),
   ).nullable(),
+  paymentBasis,
+  proposalCheck,
   verifiedDespite,
   partnerReason: text.nullable().meta({ description: 'The reason of a rejection, as the partner reads it.' }),
 };
@@ -107,8 +111,15 @@ export async function withBillDetails<
     db,
     rejected.map(({ id }) => id),
   );
+  const checked = bills.filter(
+    ({ proposalResult }) => proposalResult !== null && proposalResult !== 'PASSED',
+  );
+  const checks = await readProposalChecks(
+    db,
+    checked.map(({ id }) => id),
+  );
   return bills.map((row) => {
-    const { previousValues, comparedId, shown, isSupplement, ...others } = row;
+    const { previousValues, comparedId, shown, isSupplement, proposalResult: _stored, ...others } = row;
     const entries = Object.entries(others);
     const isCompared = ([name]: [string, unknown]) => (COMPARED as readonly string[]).includes(name);
     const compared = Object.fromEntries(entries.filter(isCompared)) as Pick<BillDetails, Compared>;
@@ -117,6 +128,7 @@ export async function withBillDetails<
       isSupplement: isSupplement === 1,
       lastPushChanges: previousValues === null ? null : listPushChanges(previousValues, row),
       comparison: comparedId === null ? null : { ...compared, shown },
+      proposalCheck: checks.get(row.id) ?? null,
       verifiedDespite: despite.get(row.id) ?? null,
       partnerReason: partnerReasons.get(row.id) ?? null,
     };

@@ -11,6 +11,7 @@
 import { z } from 'zod';
 import { DIFFERENCE_STATUSES } from '../../domain/ledger/difference.ts';
 import { PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
+import { PAYMENT_BASES, PAYMENT_CYCLES } from '../../domain/ledger/payment-terms.ts';
 import { REJECTERS, VERIFICATIONS } from '../../domain/ledger/verification.ts';
 import { LOCK_STATUSES } from '../../domain/payments/locks/lock-status.ts';
 import { id, instant, money, namedSchema, text } from '../fields.ts';
@@ -28,6 +29,14 @@ export const ofOurBill = (amount: Column): Column => ({ ...amount, emptyWithout:
 
 export const differenceStatus = namedSchema('DifferenceStatus', z.enum(DIFFERENCE_STATUSES));
 export const paymentStatus = namedSchema('PaymentStatus', z.enum(PAYMENT_STATUSES));
+export const paymentBasis = namedSchema(
+  'PaymentBasis',
+  z.enum(PAYMENT_BASES).meta({
+    description:
+      'RENT: a bill is worth its rent less deduction and frozen amount. PROPOSAL: it is worth its `preRent`.',
+  }),
+);
+export const paymentCycle = namedSchema('PaymentCycle', z.enum(PAYMENT_CYCLES));
 export const verification = namedSchema('Verification', z.enum(VERIFICATIONS));
 export const lockStatus = namedSchema('LockStatus', z.enum(LOCK_STATUSES));
 
@@ -44,6 +53,12 @@ export const verdictMarks = {
     .strictObject({ by: text, at: instant, reason: text })
     .nullable()
     .meta({ description: 'A clerk has approved the bill although deductions exceed the pre-rent.' }),
+  proposalApproval: z
+    .strictObject({ by: text, at: instant, reason: text, excess: money, keepsExcess: z.boolean() })
+    .nullable()
+    .meta({
+      description: 'A clerk has approved the bill although it was held or not due by the check of proposals.',
+    }),
 };
 export const VERDICT_MARK_COLUMNS = [
   column('verifiedByRule', 'Verified by the rule', '按规则自动校核'),
@@ -51,6 +66,12 @@ export const VERDICT_MARK_COLUMNS = [
   column('rejectedBefore.reason', 'Last rejected because', '最近不合格原因'),
   column('preRentApproval.by', 'Deduction approved by', '抵扣批准人'),
   column('preRentApproval.reason', 'Deduction approved because', '抵扣批准原因'),
+] as const;
+
+export const PROPOSAL_APPROVAL_COLUMNS = [
+  column('proposalApproval.by', 'Proposal approved by', '拟付租金批准人'),
+  amountColumn('proposalApproval.excess', 'Approved beyond our books', '批准超出账面的金额'),
+  column('proposalApproval.reason', 'Proposal approved because', '拟付租金批准原因'),
 ] as const;
 
 /** The payable and paid amounts of a bill. */

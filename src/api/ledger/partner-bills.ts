@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { verifyBills } from '../../actions/ledger/verify-bills.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../../domain/ledger/bill-words.ts';
+import { PAYMENT_BASIS_WORDS } from '../../domain/ledger/term-words.ts';
 import { LOST_VERIFICATIONS, VERDICTS } from '../../domain/ledger/verification.ts';
 import { isoInstant, isoTimes } from '../../store/instant.ts';
 import { sumUndecidedBills, type UndecidedKind } from '../../store/ledger/bill-comparisons.ts';
@@ -24,7 +25,7 @@ import {
   text,
   times,
 } from '../fields.ts';
-import { column, LAST_NOTE, STATION } from '../headings.ts';
+import { amountColumn, column, LAST_NOTE, STATION } from '../headings.ts';
 import { requireStationList } from '../refusals.ts';
 import { command, list, show } from '../route.ts';
 import { message } from '../schema-texts.ts';
@@ -35,6 +36,7 @@ import {
   amounts,
   PARTNER_QUERY_STATUS_COLUMN,
   PAYMENT,
+  PROPOSAL_APPROVAL_COLUMNS,
   paymentFields,
   VERDICT_MARK_COLUMNS,
   verdictMarks,
@@ -91,8 +93,12 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       ...VERDICT_MARK_COLUMNS,
       ...BILL_DETAIL_COLUMNS,
       'projectCompanyName',
+      column('paymentBasis', 'Basis of payment', '付款依据'),
+      amountColumn('proposalCheck.excess', 'Beyond our books', '超出我方账面'),
+      column('proposalCheck.dueMonth', 'Due in', '到期付款月份'),
+      ...PROPOSAL_APPROVAL_COLUMNS,
     ],
-    words: { 'comparison.status': DIFFERENCE_STATUS_WORDS },
+    words: { 'comparison.status': DIFFERENCE_STATUS_WORDS, paymentBasis: PAYMENT_BASIS_WORDS },
   },
   async read({ store }, given, page) {
     const { rows, next } = await listPartnerBills(store, billFilter(given), billPage(page));

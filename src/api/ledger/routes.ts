@@ -1,10 +1,12 @@
 /** The routes for bills, accounts, snapshots and bill locks. */
+
 import { listLockReleasesRoute, listLocksRoute, releaseLocksRoute } from '../payments/locks/bill-locks.ts';
 import { fullRefreshRoute, listAccountsRoute } from './accounts.ts';
 import { listDifferencesRoute } from './differences.ts';
 import { listPartnerBillsRoute, verificationTotalsRoute, verifyBillsRoute } from './partner-bills.ts';
 import { changePlatformBillsRoute, listPlatformBillsRoute } from './platform-bills.ts';
 import { approveDeductionRoute, showPreRentCheckRoute } from './pre-rent-checks.ts';
+import { approveProposalsRoute } from './proposal-checks.ts';
 import { createSnapshotsRoute, listSnapshotsRoute } from './snapshots.ts';
 
 export const LEDGER_ROUTES = [
@@ -23,4 +25,5 @@ export const LEDGER_ROUTES = [
   verifyBillsRoute,
   showPreRentCheckRoute,
   approveDeductionRoute,
+  approveProposalsRoute,
 ] as const;

@@ -9,9 +9,11 @@ import {
   differenceStatus,
   lockStatus,
   orderFields,
+  paymentBasis,
   paymentStatus,
   verification,
 } from '../ledger/fields.ts';
+import { proposalCheck } from '../ledger/proposal-checks.ts';
 import { earlierPayment } from '../payments/results/earlier-payments.ts';
 import { actor } from '../pushes/pushes.ts';
 
@@ -80,7 +82,8 @@ export const stationMonth = namedSchema(
     expected: z.boolean().meta({ description: 'Whether the station’s mapping is active in the month.' }),
     outcome,
     pushes: z.array(monthPush).meta({ description: 'Newest first.' }),
-    partnerBill: z.strictObject({ id, ...amounts, pushId: id, acceptNo: id }).nullable(),
+    partnerBill: z.strictObject({ id, ...amounts, paymentBasis, pushId: id, acceptNo: id }).nullable(),
+    proposalCheck,
     platformBill: z.strictObject({ id, ...amounts }).nullable(),
     difference: z.strictObject({ id, status: differenceStatus, diffRent: money }).nullable(),
     verification: z.strictObject({ status: verification, reason: text.nullable() }).nullable(),

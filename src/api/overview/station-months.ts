@@ -4,7 +4,9 @@
  * The station's records for all twelve months are read at once. `monthView` picks those of one month, and `outcomeOf`
  * decides from them where the rent is and who must act. `stationId` is the id of the station mapping.
  */
+
 import { z } from 'zod';
+import { readProposalChecks } from '../../actions/ledger/approve-proposals.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { type MonthFacts, outcomeOf } from '../../domain/overview/month-outcome.ts';
 import { placeName } from '../../domain/pushes/place.ts';
@@ -77,6 +79,13 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
         ? defaultMonths
         : monthsUpTo(including, MONTHS_SHOWN);
     const records = await readStationMonths(db, station, months);
+    const checked = records.partnerBills.filter(
+      ({ proposalCheck }) => proposalCheck !== null && proposalCheck !== 'PASSED',
+    );
+    const checks = await readProposalChecks(
+      db,
+      checked.map(({ id }) => id),
+    );
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
     );
@@ -85,7 +94,7 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
       station: shown,
       asOf: new Date(nowMs).toISOString(),
       months: months.map((month) =>
-        monthView({ station, records, currentMonth, pausedStages, language }, month),
+        monthView({ station, records, checks, currentMonth, pausedStages, language }, month),
       ),
     };
   },
@@ -102,6 +111,7 @@ async function readLastMonthToShow(db: Db, currentMonth: string): Promise<string
 interface StationContext {
   readonly station: ShownStation;
   readonly records: Awaited<ReturnType<typeof readStationMonths>>;
+  readonly checks: Awaited<ReturnType<typeof readProposalChecks>>;
   readonly currentMonth: string;
   readonly pausedStages: readonly StageName[];
   readonly language: Language;
@@ -118,6 +128,7 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
   const history = {
     // A bill is expected in the months for which the station mapping is valid.
     expected: isActive(station, month),
+    proposalCheck: context.checks.get(bill?.id ?? '') ?? null,
     pushes: records.pushes.filter(ofMonth).map((push) => pushView(push, bill, language)),
     lock: lock === null ? null : lockView(lock),
     payments: records.payments
@@ -141,7 +152,15 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
     month,
     ...history,
     outcome: outcomeOf(factsOf(context, month, { ...history, bill, difference })),
-    partnerBill: bill === null ? null : { ...amountsOf(bill), pushId: bill.pushId, acceptNo: bill.acceptNo },
+    partnerBill:
+      bill === null
+        ? null
+        : {
+            ...amountsOf(bill),
+            paymentBasis: bill.paymentBasis,
+            pushId: bill.pushId,
+            acceptNo: bill.acceptNo,
+          },
     platformBill: platformBill === null ? null : amountsOf(platformBill),
     difference:
       difference === null
@@ -171,7 +190,7 @@ type Bill = StationRecords['partnerBills'][number];
 function factsOf(
   { station, records, currentMonth, pausedStages }: StationContext,
   month: string,
-  ofMonth: Pick<MonthFacts, 'expected' | 'pushes' | 'payments'> & {
+  ofMonth: Pick<MonthFacts, 'expected' | 'proposalCheck' | 'pushes' | 'payments'> & {
     readonly earlierPayments: StationRecords['earlierPayments'];
     readonly failedPayments: readonly (NonNullable<MonthFacts['failedPayment']> & {
       readonly isLast: boolean;

@@ -3,9 +3,17 @@
 import { z } from 'zod';
 import { route as stageDefinitions } from '../../../queues/route.ts';
 import { noSuchPartner } from '../../actions/ledger/refusals.ts';
+import { previewBasisChange } from '../../actions/partners/change-basis.ts';
 import { changePartner, mergeCaps } from '../../actions/partners/change-partner.ts';
 import { createPartner } from '../../actions/partners/create-partner.ts';
 import { AMOUNT_PATTERN, toDecimals } from '../../domain/decimal-text.ts';
+import {
+  basisTermsOf,
+  PAYMENT_BASES,
+  PAYMENT_CYCLES,
+  type PaymentBasis,
+} from '../../domain/ledger/payment-terms.ts';
+import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
 import { CAP_MAX, PAYMENT_FLOWS } from '../../domain/partners/partner.ts';
 import { STAGES, type StageName } from '../../domain/tasks/stage.ts';
 import { PARTNER_NAME_LENGTH_MAX } from '../../domain/text-lengths.ts';
@@ -18,10 +26,22 @@ import { findPartner, type PartnerRow } from '../../store/partners/partners.ts';
 import type { PauseChange } from '../../store/tasks/pauses.ts';
 import { checkReason } from '../access/require-reason.ts';
 import { checkRole } from '../access/require-role.ts';
-import { id as positiveId } from '../body-fields.ts';
-import { count, id, instant, money, namedSchema, pause, text, times } from '../fields.ts';
+import { billMonth, id as positiveId } from '../body-fields.ts';
+import {
+  count,
+  id,
+  instant,
+  money,
+  month,
+  namedSchema,
+  pause,
+  stationFields,
+  text,
+  times,
+} from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column } from '../headings.ts';
+import { paymentBasis, paymentCycle } from '../ledger/fields.ts';
 import { pageOf, readIdCursor } from '../list-parameters.ts';
 import { authorOf, reasonBody, reasonForAudit } from '../reason-body.ts';
 import { ROUTED_STAGES, readPathId } from '../refusals.ts';
@@ -42,8 +62,14 @@ const partnerFields = {
     .boolean()
     .meta({ description: 'Whether a bill that is pushed again unchanged keeps its verdict.' }),
   autoVerifyUpTo: money.nullable().meta({
-    description: 'Bills that equal ours exactly are verified automatically up to this rent. Null: none is.',
+    description:
+      'Bills that equal ours exactly are verified automatically up to this rent or proposal. Null: none is.',
   }),
+  paymentBasis,
+  paymentBasisFrom: month
+    .nullable()
+    .meta({ description: 'Earlier bills keep the former basis. Null: all months.' }),
+  paymentCycle: paymentCycle.nullable(),
   paused: z.boolean(),
   pause: pause.nullable(),
   caps: z.partialRecord(z.enum(STAGES), count).meta({
@@ -121,7 +147,10 @@ const listAll = list('GET /partners', {
       'createTime',
       column('keepsVerdicts', 'Unchanged bills keep their verdict', '未变账单保留校核结果'),
       amountColumn('autoVerifyUpTo', 'Verified automatically up to', '自动校核上限'),
+      column('paymentBasis', 'Basis of payment', '付款依据'),
+      column('paymentCycle', 'Payment cycle', '付款周期'),
     ],
+    words: { paymentBasis: PAYMENT_BASIS_WORDS, paymentCycle: PAYMENT_CYCLE_WORDS },
   },
   async read({ store }, given, { cursor, limit }) {
     const partners = await listPartners(store, given, { afterId: readIdCursor(cursor), limit: limit + 1 });
@@ -150,6 +179,8 @@ const create = command('POST /partners', {
     tolerance: tolerance.default('0.00'),
     keepsVerdicts: z.boolean().default(false),
     autoVerifyUpTo: autoVerifyUpTo.default(null),
+    paymentBasis: z.enum(PAYMENT_BASES).default('RENT'),
+    paymentCycle: z.enum(PAYMENT_CYCLES).nullable().default(null),
     /** The number of slots, by stage. Stages that are left out have their default. */
     caps: caps.default({}),
   }),
@@ -187,22 +218,67 @@ const change = command('PUT /partners/{partnerOrgId}', {
       tolerance: tolerance.optional(),
       keepsVerdicts: z.boolean().optional(),
       autoVerifyUpTo: autoVerifyUpTo.optional(),
+      paymentBasis: z.enum(PAYMENT_BASES).optional(),
+      paymentBasisFrom: billMonth.nullable().optional().meta({
+        description: 'With `paymentBasis`. Default: the month after the last one with a payment or an order.',
+      }),
+      withheldRent: tolerance.optional().meta({
+        description:
+          'With `paymentBasis`: confirms `withheld.amount` of `previewBasisChange`, unless it is 0.',
+      }),
+      paymentCycle: z.enum(PAYMENT_CYCLES).nullable().optional(),
       reason: reasonForAudit.optional(),
     })
     .refine(
       (body) => Object.keys(body).some((field) => field !== 'reason'),
       message({ en: 'must name at least one field to change', zh: '请至少填写一个要修改的字段' }),
-    ),
+    )
+    .refine((body) => body.paymentBasisFrom == null || body.paymentBasis !== undefined, {
+      error: message({ en: 'needs paymentBasis', zh: '须同时填写 paymentBasis' }),
+      path: ['paymentBasisFrom'],
+    }),
   answer: partner,
   async run(engine, body, call) {
     // Pausing and resuming also need what their own routes need (USR-4, USR-9).
     if (body.paused !== undefined) checkRole(call.request, 'operator');
-    const changesTerms = [body.tolerance, body.keepsVerdicts, body.autoVerifyUpTo].some(
-      (one) => one !== undefined,
-    );
+    const changesTerms = [
+      body.tolerance,
+      body.keepsVerdicts,
+      body.autoVerifyUpTo,
+      body.paymentBasis,
+      body.paymentCycle,
+    ].some((one) => one !== undefined);
     if (body.paused === true || changesTerms) checkReason(call.request, body.reason);
     await changePartner(engine, call.path.partnerOrgId, { ...body, ...authorOf(call, body.reason) });
     return getPartner(engine.store, call.path.partnerOrgId);
+  },
+});
+
+const basisChange = show('GET /partners/{partnerOrgId}/basis-change', {
+  id: 'previewBasisChange',
+  summary: 'Show from when the other basis of payment can apply, and the withheld rent that it would leave',
+  ids: { partnerOrgId: noSuchPartner },
+  filters: { fromMonth: filter.month('The first month of the new basis. Default: the earliest.') },
+  answer: namedSchema(
+    'BasisChange',
+    z.strictObject({
+      paymentBasis,
+      earliestMonth: month
+        .nullable()
+        .meta({ description: 'Null: nothing is paid or ordered, so any month.' }),
+      fromMonth: month.nullable(),
+      withheld: z.strictObject({ stations: count, amount: money }).meta({
+        description:
+          'Our rent before `fromMonth` that is neither paid nor proposed. No later bill would pay it.',
+      }),
+      largest: z.array(z.strictObject({ ...stationFields, amount: money })),
+    }),
+  ),
+  async read({ store }, { path: { partnerOrgId } }, { fromMonth }) {
+    const other: PaymentBasis =
+      (await getPartner(store, partnerOrgId)).paymentBasis === 'RENT' ? 'PROPOSAL' : 'RENT';
+    const wanted = { paymentBasis: other, paymentBasisFrom: fromMonth };
+    return { paymentBasis: other, ...(await previewBasisChange(store, partnerOrgId, wanted)) };
   },
 });
 
@@ -227,7 +303,15 @@ const resumePartner = command('POST /partners/{partnerOrgId}/resume', {
     setPause(engine, call.path.partnerOrgId, { paused: false, ...authorOf(call, reason) }),
 });
 
-export const PARTNER_ROUTES = [listAll, create, showOne, change, pausePartner, resumePartner] as const;
+export const PARTNER_ROUTES = [
+  listAll,
+  create,
+  showOne,
+  change,
+  basisChange,
+  pausePartner,
+  resumePartner,
+] as const;
 
 async function setPause(engine: Engine, pathId: string, wanted: PauseChange) {
   const partnerOrgId = readPathId(pathId, noSuchPartner);
@@ -252,6 +336,8 @@ function partnerView(partner: PartnerRow) {
     tolerance: partner.tolerance,
     keepsVerdicts: partner.keepsVerdicts,
     autoVerifyUpTo: partner.autoVerifyUpTo,
+    ...basisTermsOf(partner.basisChanges),
+    paymentCycle: partner.paymentCycle,
     paused: partner.pause !== null,
     pause: partner.pause,
     caps: Object.fromEntries(

@@ -14,6 +14,7 @@ import {
   RELEASE_REASON_WORDS,
   VERIFICATION_WORDS,
 } from '../ledger/bill-words.ts';
+import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS, PROPOSAL_RESULT_WORDS } from '../ledger/term-words.ts';
 import { isMonth } from '../month.ts';
 import { OFFSET_WARNING_WORDS, SETTLEMENT_KIND_WORDS } from '../payments/overpayments/overpayment-words.ts';
 import {
@@ -125,6 +126,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   name: field('name', '名称'),
   offsetMonth: field('offset against', '抵减账期'),
   offsetWarnings: field('warnings', '提醒', OFFSET_WARNING_WORDS),
+  openingBalance: money('opening balance', '期初余额'),
   orderBills: field('bills of the order', '付款单原有账单'),
   orderStatus: field('status', '状态', ORDER_STATUS_WORDS),
   orgCode: field('code', '机构代码'),
@@ -136,12 +138,17 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   partnerRent: money('partner’s rent', '合作方租金'),
   partnerStationNo: field('partner’s station', '合作方电站'),
   paused: field('paused', '已暂停'),
+  paymentBasis: field('basis of payment', '付款依据', PAYMENT_BASIS_WORDS),
+  paymentBasisFrom: field('basis from', '付款依据起始账期'),
+  paymentCycle: field('payment cycle', '付款周期', PAYMENT_CYCLE_WORDS),
   paymentFlow: field('payment flow', '付款流程', PAYMENT_FLOW_WORDS),
   paymentStatus: field('payment', '付款状态', PAYMENT_STATUS_WORDS),
   platformRent: money('our rent', '我方租金'),
   platformStationId: field('our station', '平台电站'),
   preRent: money('pre-rent', '预付租金'),
   projectCompanyName: field('project company', '项目公司'),
+  proposalCheck: field('check of proposals', '拟付租金核对', PROPOSAL_RESULT_WORDS),
+  proposalExcess: money('beyond our books', '超出我方账面'),
   rent: money('rent', '租金'),
   resultsConfirmedBecause: field('results confirmed because', '确认付款结果的原因'),
   roles: field('roles', '角色', USER_ROLE_WORDS),

@@ -29,6 +29,7 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['PROJECT_COMPANY_', 'COMPANY'],
   ['BILL_VERIFICATION', 'BILL'],
   ['DEDUCTION_APPROVE', 'BILL'],
+  ['PROPOSAL_', 'BILL'],
   ['DOUBLE_PAYMENT_', 'BILL'],
   ['OVERPAYMENT_', 'BILL'],
   ['PAYMENT_SESSION_', 'SESSION'],

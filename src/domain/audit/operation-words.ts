@@ -14,6 +14,11 @@ const WORDS = {
   CREDENTIAL_REVOKE: { en: 'Revoke an API key', zh: '吊销密钥' },
   CREDENTIAL_SIGNING: { en: 'Change how a key’s requests are signed', zh: '更改密钥的签名要求' },
   DEDUCTION_APPROVE: { en: 'Approve a deduction beyond the pre-rent', zh: '批准超过预付租金的抵扣' },
+  PROPOSAL_APPROVE: { en: 'Approve a bill that was held or not due', zh: '批准暂缓或未到付款期的账单' },
+  PROPOSAL_APPROVAL_END: {
+    en: 'An approval has ended, because its figures grew',
+    zh: '金额增加，批准已失效',
+  },
   DOUBLE_PAYMENT_APPROVE: { en: 'Approve a second payment for a month', zh: '批准同一账期再次付款' },
   DOUBLE_PAYMENT_WITHDRAW: { en: 'Withdraw the approval of a second payment', zh: '撤回再次付款的批准' },
   EARLIER_PAYMENT_REVERSE: { en: 'Reverse an earlier payment', zh: '冲销历史付款' },

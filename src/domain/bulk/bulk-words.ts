@@ -50,5 +50,6 @@ export const OBSTACLE_WORDS: Words = {
 
 export const LOST_VERIFICATION_WORDS: Words<LostVerification> = {
   PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重推后失去校核' },
+  BASIS_CHANGED: { en: 'Verification lost: the basis of payment changed', zh: '付款依据变更后失去校核' },
   PLATFORM_BILL_CHANGED: { en: 'Verification lost: our bill changed', zh: '我方账单变更后失去校核' },
 };

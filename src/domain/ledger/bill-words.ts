@@ -29,7 +29,9 @@ export const PAYMENT_STATUS_WORDS: Words<PaymentStatus> = {
   PARTIALLY_PAID: { en: 'Partially paid', zh: '部分已付' },
   SETTLED: { en: 'Nothing due', zh: '无应付' },
   PRE_RENT_NOT_CHECKED: { en: 'Pre-rent not checked', zh: '等待核对预付租金' },
-  PRE_RENT_FAILED: { en: 'Held: deductions exceed the pre-rent', zh: '暂缓：抵扣超过预付租金' },
+  PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
+  NOT_DUE: { en: 'Not due', zh: '未到付款期' },
+  NO_PROPOSAL: { en: 'No proposal', zh: '无拟付租金' },
   PAYABLE: { en: 'Payable', zh: '应付' },
 };
 
@@ -41,7 +43,8 @@ export const RECEIVED_PART_WORDS: Words<ReceivedPart> = {
   PAYABLE: { en: 'Can be paid', zh: '可以付款' },
   NOT_VERIFIED: { en: 'Waits for verification', zh: '等待校核' },
   UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
-  WITHHELD: { en: 'Deducted or frozen', zh: '抵扣与冻结' },
+  WITHHELD: { en: 'Deducted, frozen or held', zh: '抵扣、冻结与暂缓' },
+  NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NOT_PAID_BY_US: { en: 'Paid by the partner', zh: '合作方自行付款' },
   PROCESSING: { en: 'In progress', zh: '正在处理' },
 };

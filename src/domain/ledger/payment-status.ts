@@ -12,8 +12,12 @@ export const PAYMENT_STATUSES = [
   'PAYABLE',
   /** The bill is verified, but has a deduction that was not yet compared with the station's pre-rent. */
   'PRE_RENT_NOT_CHECKED',
-  /** The bill is verified and has a deduction, but the station's deductions exceed its pre-rent. */
+  /** The bill is verified but held: the station's deductions exceed its pre-rent, or the proposal exceeds our books. */
   'PRE_RENT_FAILED',
+  /** The bill is verified, and waits for the cut-off of its payment cycle. */
+  'NOT_DUE',
+  /** The bill is verified and has the basis PROPOSAL, but the partner has proposed no amount. */
+  'NO_PROPOSAL',
 ] as const;
 export type PaymentStatus = (typeof PAYMENT_STATUSES)[number];
 

@@ -3,20 +3,21 @@
  * they are derived from the bill and can be computed again at any time. The first condition that matches decides
  * (ACC-8).
  */
-import { type Amount, amount, maxOfZeroAnd, moneyText } from '../money.ts';
+
+import { amount, moneyText } from '../money.ts';
 import type { PaymentStatus } from './payment-status.ts';
 import { failsPreRentCheck, lacksPreRentCheck } from './pre-rent-check.ts';
+import type { ProposalResult } from './proposal-check.ts';
+import { lacksProposal, remainderOf, type ValuedBill } from './worth.ts';
 
 /** The data of the partner's bill from which the payment status is computed. */
-export interface ProjectionBasis {
-  readonly rent: string;
-  readonly deduction: string | null;
-  readonly freeze: string | null;
-  readonly paid: string;
+export interface ProjectionBasis extends ValuedBill {
   /** The clerk's verification: `VERIFIED`, `UNQUALIFIED` or `NOT_VERIFIED`. Null counts as not verified. */
   readonly partnerQueryStatus: string | null;
   /** The result of `checkPreRent`; null if the check has not run. */
   readonly preRentCheckResult: string | null;
+  /** The result of `checkStation`; null if the bill has none. */
+  readonly proposalCheck: ProposalResult | null;
 }
 
 export interface Projection {
@@ -44,10 +45,15 @@ export function project(basis: ProjectionBasis | null, paymentEnabled: boolean):
   if (isPaid && remainder.isZero()) return nothingPayable('PAID');
   if (basis.partnerQueryStatus === 'UNQUALIFIED') return nothingPayable('UNQUALIFIED');
   if (basis.partnerQueryStatus !== 'VERIFIED') return nothingPayable('NOT_VERIFIED');
+  if (lacksProposal(basis)) return nothingPayable('NO_PROPOSAL');
   // SETTLED: nothing is due, although nothing was paid. For example, the deduction covers the whole rent.
   if (remainder.isZero()) return nothingPayable('SETTLED');
-  if (lacksPreRentCheck(basis)) return nothingPayable('PRE_RENT_NOT_CHECKED');
-  if (failsPreRentCheck(basis)) return nothingPayable('PRE_RENT_FAILED');
+  const isByRent = basis.paymentBasis === 'RENT';
+  if (isByRent ? lacksPreRentCheck(basis) : basis.proposalCheck === null)
+    return nothingPayable('PRE_RENT_NOT_CHECKED');
+  if ((isByRent && failsPreRentCheck(basis)) || basis.proposalCheck === 'HELD')
+    return nothingPayable('PRE_RENT_FAILED');
+  if (basis.proposalCheck === 'NOT_DUE') return nothingPayable('NOT_DUE');
   return {
     paymentStatus: isPaid ? 'PARTIALLY_PAID' : 'PAYABLE',
     paidAmount,
@@ -63,13 +69,4 @@ export function projectMonth(
 ): Projection {
   if (bill !== null) return project({ ...bill, paid }, paymentEnabled);
   return { ...project(null, paymentEnabled), paidAmount: moneyText(amount(paid)) };
-}
-
-/**
- * The amount of the bill that is not paid yet, whether it can be paid now or not. `payableValueOf` is the same rule for
- * statements, before any payment. `test/ledger/account.test.ts` compares both.
- */
-export function remainderOf(bill: Pick<ProjectionBasis, 'rent' | 'deduction' | 'freeze' | 'paid'>): Amount {
-  const due = amount(bill.rent).minus(amount(bill.deduction)).minus(amount(bill.freeze));
-  return maxOfZeroAnd(maxOfZeroAnd(due).minus(amount(bill.paid)));
 }

@@ -7,6 +7,7 @@ import { amount } from '../money.ts';
 import type { PaymentFlow } from '../partners/partner.ts';
 import type { RefusalKind } from '../refusal-kind.ts';
 import { compareSides, DIFFERING_STATUSES, type DifferenceStatus, type SideAmounts } from './difference.ts';
+import type { PaymentBasis } from './payment-terms.ts';
 import { TRACKED_FIELDS } from './push-changes.ts';
 
 /** A clerk's decision about a bill. */
@@ -18,7 +19,7 @@ export const VERIFICATIONS = ['NOT_VERIFIED', ...VERDICTS] as const;
 export type Verification = (typeof VERIFICATIONS)[number];
 
 /** Why a bill has lost its verification. */
-export const LOST_VERIFICATIONS = ['PUSHED_AGAIN', 'PLATFORM_BILL_CHANGED'] as const;
+export const LOST_VERIFICATIONS = ['PUSHED_AGAIN', 'PLATFORM_BILL_CHANGED', 'BASIS_CHANGED'] as const;
 export type LostVerification = (typeof LOST_VERIFICATIONS)[number];
 
 /** A push that repeats all these values leaves the bill unchanged (VER-12). */
@@ -91,9 +92,15 @@ export function faultOfVerdict(requested: VerdictRequest, bill: BillToVerify | n
 }
 
 /** Whether the amounts allow an automatic verification. The partner's tolerance does not apply (VER-13). */
-export function isWithinRule(theirs: SideAmounts, ours: SideAmounts | null, upTo: string): boolean {
+export function isWithinRule(
+  theirs: SideAmounts,
+  ours: SideAmounts | null,
+  upTo: string,
+  basis: PaymentBasis = 'RENT',
+): boolean {
+  const limited = basis === 'RENT' ? theirs.rent : theirs.preRent;
   return (
-    compareSides(theirs, ours, '0').status === 'MATCHED' &&
-    amount(theirs.rent).lessThanOrEqualTo(amount(upTo))
+    compareSides(theirs, ours, '0', basis).status === 'MATCHED' &&
+    amount(limited).lessThanOrEqualTo(amount(upTo))
   );
 }

@@ -27,6 +27,11 @@ export const OUTCOME_CODES = [
   'PAYMENT_RETURNED',
   /** A payment result for the month did not fit the books, and waits for a clerk. */
   'RESULT_UNMATCHED',
+  /** The proposal exceeds what the station has earned by our own books. */
+  'PROPOSAL_HELD',
+  /** The bill waits for the cut-off of its payment cycle. */
+  'BILL_NOT_DUE',
+  'NO_PROPOSAL',
 ] as const;
 export type OutcomeCode = (typeof OUTCOME_CODES)[number];
 

@@ -3,7 +3,7 @@
  * the sentence that people read. Payments come first: a paid bill counts as paid, whatever was pushed afterwards.
  */
 import type { DifferenceStatus } from '../ledger/difference.ts';
-import { remainderOf } from '../ledger/projection.ts';
+import { remainderOf, type ValuedBill } from '../ledger/worth.ts';
 import { type Amount, amount, moneyText, sumOf } from '../money.ts';
 import { PLACE_MEANINGS, type PlaceName, WAITS_FOR_STAGE } from '../pushes/place.ts';
 import type { ReceiptKind } from '../pushes/receipt.ts';
@@ -26,10 +26,7 @@ export interface MonthPush {
 }
 
 /** The partner's current bill, with the amount that can be paid. */
-export interface MonthBill {
-  readonly rent: string;
-  readonly deduction: string | null;
-  readonly freeze: string | null;
+export interface MonthBill extends Omit<ValuedBill, 'paid'> {
   readonly paymentStatus: string;
   readonly paidAmount: string;
   readonly currentPayable: string;
@@ -52,6 +49,12 @@ export interface MonthFacts {
   /** Newest push first. If a push has several rows for the month, the accepted one comes first. */
   readonly pushes: readonly MonthPush[];
   readonly bill: MonthBill | null;
+  /** Only if the bill is held, not due or approved. */
+  readonly proposalCheck?: {
+    readonly result: string;
+    readonly excess: string;
+    readonly dueMonth: string | null;
+  } | null;
   readonly difference: {
     readonly status: DifferenceStatus;
     readonly diffRent: string;
@@ -198,7 +201,7 @@ function outcomeWithoutBill(facts: MonthFacts): MonthOutcome {
 }
 
 function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
-  const { partnerName, difference } = facts;
+  const { partnerName, difference, proposalCheck } = facts;
   if (!facts.mapped) return outcome('MAPPING_INCOMPLETE', 'OPERATOR', { partnerName });
   switch (bill.paymentStatus) {
     case 'NOT_APPLICABLE':
@@ -213,7 +216,19 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
       });
     case 'PRE_RENT_NOT_CHECKED':
       return outcome('PRE_RENT_NOT_CHECKED', 'NOBODY', { amount: moneyText(unpaidOf(bill)) });
+    case 'NO_PROPOSAL':
+      return outcome('NO_PROPOSAL', 'PARTNER', { partnerName });
+    case 'NOT_DUE':
+      return outcome('BILL_NOT_DUE', 'NOBODY', {
+        amount: moneyText(unpaidOf(bill)),
+        month: proposalCheck?.dueMonth ?? undefined,
+      });
     case 'PRE_RENT_FAILED':
+      if (proposalCheck?.result === 'HELD')
+        return outcome('PROPOSAL_HELD', 'CLERK', {
+          amount: moneyText(unpaidOf(bill)),
+          difference: proposalCheck.excess,
+        });
       return outcome('PRE_RENT_CHECK_FAILED', 'CLERK', {
         reason: difference?.preRentCheckReason ?? undefined,
       });

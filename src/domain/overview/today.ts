@@ -14,6 +14,7 @@ export const BILL_PARTS = [
   /** Verified rent that is not payable: deducted, frozen, or held by the pre-rent check. */
   'WITHHELD',
   'NOT_PAID_BY_US',
+  'NOT_DUE',
 ] as const;
 export type BillPart = (typeof BILL_PARTS)[number];
 
@@ -80,6 +81,7 @@ export const NO_BILLS: Bills = { bills: 0, amount: '0.00' };
 export interface BillGroup {
   readonly paymentStatus: PaymentStatus;
   readonly bills: number;
+  /** A bill with the basis PROPOSAL counts with its proposal. */
   readonly rent: string;
   readonly paid: string;
   readonly payable: string;
@@ -110,6 +112,8 @@ const PART_OF_STATUS: Readonly<Record<PaymentStatus, BillPart>> = {
   SETTLED: 'WITHHELD',
   PRE_RENT_NOT_CHECKED: 'WITHHELD',
   PRE_RENT_FAILED: 'WITHHELD',
+  NO_PROPOSAL: 'WITHHELD',
+  NOT_DUE: 'NOT_DUE',
 };
 
 /** The conditions that select the bills of a part. */

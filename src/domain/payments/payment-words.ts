@@ -78,7 +78,9 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
   UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
   PRE_RENT_NOT_CHECKED: { en: 'Waits for the pre-rent check', zh: '等待核对预付租金' },
-  PRE_RENT_FAILED: { en: 'Deductions exceed the pre-rent', zh: '累计抵扣超过累计预付租金' },
+  PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
+  NOT_DUE: { en: 'Not due', zh: '未到付款期' },
+  NO_PROPOSAL: { en: 'The partner has proposed no amount', zh: '合作方未填写拟付租金' },
   PAID: { en: 'Paid', zh: '已付' },
   SETTLED: { en: 'Nothing to pay', zh: '无应付金额' },
   MONTH_PAID_TO_OTHER_PARTNER: {

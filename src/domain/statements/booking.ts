@@ -2,7 +2,10 @@
  * Works out what to book for a bill: the difference between what the bill and its payments say now, and what its entries
  * say (STM-2 to STM-4). So it does not matter which event has changed the bill, and booking twice changes nothing.
  */
+
 import type { PaymentStatus } from '../ledger/payment-status.ts';
+import type { PaymentBasis } from '../ledger/payment-terms.ts';
+import { worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, maxOfZeroAnd, moneyText } from '../money.ts';
 import {
   addFigures,
@@ -20,7 +23,9 @@ import {
 export interface BillFacts
   extends Pick<Figures, 'paid' | 'earlierPayments' | 'returned' | 'refunded' | 'offsets' | 'writtenOff'> {
   readonly projectCompanyId: string;
+  readonly paymentBasis: PaymentBasis;
   readonly rent: string;
+  readonly preRent: string | null;
   readonly deductionAmount: string | null;
   readonly freezeAmount: string | null;
   readonly partnerQueryStatus: string | null;
@@ -45,7 +50,9 @@ export function bookBill(facts: BillFacts, entries: readonly Entry[], bookedMont
   const changed: Entry[] = [];
   const due = figuresOf(facts);
   const countedBefore = entries.some((entry) => entry.wasCounted === 1);
-  const wasCounted = Number(countedBefore || (due.rent !== ZERO && due.rent === facts.rent));
+  const wasCounted = Number(
+    countedBefore || (due.rent !== ZERO && due.rent === moneyText(amountsOf(facts).rent)),
+  );
   let movedIn = ZERO;
   for (const entry of latest.values()) {
     const { projectCompanyId, figures } = entry;
@@ -83,14 +90,20 @@ function balancesOf({ closing, unverified, rejected, frozen, overpaid }: Figures
   return { closing, unverified, rejected, frozen, overpaid };
 }
 
+/** rent − deductions − frozen = worth. A proposal is booked as rent, without deductions or a frozen amount (AMT-1). */
+function amountsOf(facts: BillFacts) {
+  const { paid, earlierPayments, returned, refunded, offsets, deductionAmount, freezeAmount } = facts;
+  const paidNet = plus(minus(minus(plus(paid, earlierPayments), returned), refunded), offsets);
+  const worth = worthOf({ ...facts, deduction: deductionAmount, freeze: freezeAmount, paid: paidNet });
+  const rent = facts.paymentBasis === 'RENT' ? amount(facts.rent) : worth;
+  const deductions = smallerOf(amount(deductionAmount), rent.minus(worth));
+  return { rent, deductions, frozen: rent.minus(worth).minus(deductions), worth, paidNet: amount(paidNet) };
+}
+
 /** The figures that the bill would get if it were booked for the first time, without `closing`. */
 function figuresOf(facts: BillFacts): Figures {
   const { paid, earlierPayments, returned, refunded, offsets, partnerQueryStatus } = facts;
-  const rent = amount(facts.rent);
-  const deductions = smallerOf(amount(facts.deductionAmount), rent);
-  const frozen = smallerOf(amount(facts.freezeAmount), rent.minus(deductions));
-  const worth = rent.minus(deductions).minus(frozen);
-  const paidNet = amount(plus(minus(minus(plus(paid, earlierPayments), returned), refunded), offsets));
+  const { rent, deductions, frozen, worth, paidNet } = amountsOf(facts);
   const excess = maxOfZeroAnd(paidNet.minus(worth));
   // A correction upwards does not pay again what was written off, so it takes the write-off back (OVP-4).
   const writtenOff = smallerOf(amount(facts.writtenOff), excess);

@@ -23,6 +23,8 @@ const version = alias(PaymentOrderVersionTable, 'v');
 const CHANGES_OF_BILLS: readonly OperationAction[] = [
   'BILL_VERIFICATION',
   'DEDUCTION_APPROVE',
+  'PROPOSAL_APPROVE',
+  'PROPOSAL_APPROVAL_END',
   'DOUBLE_PAYMENT_APPROVE',
   'DOUBLE_PAYMENT_WITHDRAW',
 ];

@@ -8,6 +8,8 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import type { ProposalApproval, ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import type { LostVerification, Rejecter, Verification } from '../../domain/ledger/verification.ts';
 import { alias } from '../statement.ts';
 import {
@@ -111,14 +113,21 @@ export const PartnerBill = defineEntity({
     /** The amounts and details before the last push; see `PreviousValues`. Null after the first push. */
     previousValues: json().nullable(),
     ...paymentFigures(),
-    /** A generated column. 1: the paid amount exceeds rent minus deduction and frozen amount (OVP-1). */
+    /** The partner's basis for the bill's month (AMT-2). */
+    paymentBasis: text(8).$type<PaymentBasis>().default('RENT'),
+    /** The result of the check of proposals and of the cut-off. Null if the bill takes no part in it (AMT-4). */
+    proposalCheck: text(8).$type<ProposalResult>().nullable(),
+    /** Removed when it ends; the audit keeps it (AMT-5). */
+    proposalApproval: p.json<ProposalApproval>().nullable(),
+    /** A generated column. 1: the paid amount exceeds the bill's worth (OVP-1). */
     paidTooMuch: p
       .tinyint()
       .nullable()
       .generated((): string => {
-        const { paidAmount, rent, deductionAmount, freezeAmount } = alias(PartnerBill);
+        const { paidAmount, paymentBasis, rent, preRent, deductionAmount, freezeAmount } = alias(PartnerBill);
         const due = `((${rent.text} - coalesce(${deductionAmount.text},0)) - coalesce(${freezeAmount.text},0))`;
-        return `((${paidAmount.text} > greatest(0,${due}))) virtual`;
+        const proposed = `coalesce(${preRent.text},${paidAmount.text})`;
+        return `((${paidAmount.text} > if((${paymentBasis.text} = 'RENT'),greatest(0,${due}),${proposed}))) virtual`;
       }),
     partnerQueryStatus: text(16).$type<Verification>().nullable().default('NOT_VERIFIED'),
     unqualifiedFlag: flag(),

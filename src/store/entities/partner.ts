@@ -7,6 +7,7 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import type { BasisChanges, PaymentCycle } from '../../domain/ledger/payment-terms.ts';
 import type { PaymentFlow, Signing } from '../../domain/partners/partner.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { assert } from '../../errors/errors.ts';
@@ -33,7 +34,10 @@ export const PartnerTable = defineEntity({
   name: 'Partner',
   tableName: 'partner',
   uniques: [{ name: 'uk_partner_org_code', properties: ['orgCode'] }],
-  indexes: [{ name: 'idx_partner_paused', properties: ['paused'] }],
+  indexes: [
+    { name: 'idx_partner_paused', properties: ['paused'] },
+    { name: 'idx_partner_proposals', properties: ['hasProposals'] },
+  ],
   properties: {
     partnerOrgId: id().primary().autoincrement(false),
     orgCode: text(32),
@@ -48,6 +52,16 @@ export const PartnerTable = defineEntity({
     keepsVerdicts: flag(),
     /** In CNY: bills that equal ours are verified automatically up to this rent. Null: none is (VER-13). */
     autoVerifyUpTo: money().strictNullable(),
+    /** From which months its bills have which basis (AMT-2). */
+    basisChanges: p.json<NonNullable<BasisChanges>>().strictNullable(),
+    /** 1: its basis has been PROPOSAL at some time. */
+    hasProposals: flag(),
+    paymentCycle: text(16).$type<PaymentCycle>().strictNullable(),
+    /**
+     * The month whose cut-offs apply; the scheduler moves it (AMT-3). Null while neither the partner nor one of its
+     * mappings has ever had a cycle or proposals. Its stations then need no check.
+     */
+    cycleMonth: month().strictNullable(),
     /** The `accept_no` of the partner's last accepted push (ING-6). */
     acceptSeq: id().defaultRaw('0'),
     paused: flag(),
@@ -62,6 +76,14 @@ export const PartnerTable = defineEntity({
 
 export class Partner extends PartnerTable.class {
   declare lockedTime: Date;
+
+  /** @param currentMonth its cut-offs apply, if the partner has had none so far */
+  changeTerms(basisChanges: BasisChanges, paymentCycle: PaymentCycle | null, currentMonth: string): void {
+    this.basisChanges = basisChanges;
+    this.paymentCycle = paymentCycle;
+    if (basisChanges !== null) this.hasProposals = 1;
+    if (basisChanges !== null || paymentCycle !== null) this.cycleMonth ??= currentMonth;
+  }
 
   changeCaps(caps: Caps): void {
     this.caps = Object.keys(caps).length === 0 ? null : caps;
@@ -203,6 +225,10 @@ export const StationMappingTable = defineEntity({
     householdNameBackwards: backwards((): string => alias(StationMappingTable).householdName.text),
     /** Why the mapping may overlap another partner's mapping of the platform station (DEC-28). Null: it may not. */
     overlapReason: text(255).strictNullable(),
+    /** Null: that of the partner (AMT-3). */
+    paymentCycle: text(16).$type<PaymentCycle>().strictNullable(),
+    /** The station's rent, less payments and deductions, that is not stored here. It may be negative (AMT-4). */
+    openingBalance: money().default('0.00'),
     updateTime: createdAt(),
     stateVersion: stateVersion(),
   },

@@ -23,10 +23,14 @@ const platformAccounts = alias(PlatformAccount);
 export type DifferenceWithBill = RowOf<typeof WITH_BILLS>;
 
 const BILL_COLUMNS = sql`${pick(partnerBill, 'rent', 'partnerQueryStatus', 'preRentApprovedExcess')},
+  ${pick(partnerBill, 'paymentBasis', 'preRent', 'proposalCheck')},
   ${partnerBill.deductionAmount.as('deduction')},
   ${partnerBill.freezeAmount.as('freeze')}, ${partnerBill.pushId.as('billPushId')}`;
 const NO_BILL = {
   rent: null,
+  paymentBasis: null,
+  preRent: null,
+  proposalCheck: null,
   partnerQueryStatus: null,
   preRentApprovedExcess: null,
   deduction: null,

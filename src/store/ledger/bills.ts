@@ -129,7 +129,7 @@ export const COMPARED = [
 ] as const;
 
 /** The columns of the difference count only if `comparedId` is set: the last push may not be compared yet (VER-2). */
-const DETAILS = sql`${pick(partnerBill, ...BILL_DETAILS)},
+const DETAILS = sql`${pick(partnerBill, ...BILL_DETAILS, 'paymentBasis')}, ${partnerBill.proposalCheck.as('proposalResult')},
   ${narrowed<{ previousValues: PreviousValues | null }>(pick(partnerBill, 'previousValues'))},
   ${difference.id} ${AS.textOrNull('comparedId')}, ${pick(difference, ...COMPARED)}, ${STATE_HASH} ${AS.text('shown')}`;
 export type BillDetails = RowOf<typeof DETAILS>;

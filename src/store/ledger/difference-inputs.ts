@@ -21,7 +21,8 @@ const platformBills = alias(PlatformBill);
 /** A `paymentFlow` of null is not known. It must never be treated as DISABLED (DIF-6). */
 export type PartnerTerms = RowOf<typeof PARTNER_TERMS>;
 
-const PARTNER_TERMS = sql`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance', 'autoVerifyUpTo')}`;
+const PARTNER_TERMS = sql`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance', 'autoVerifyUpTo')},
+  ${pick(partners, 'basisChanges', 'paymentCycle', 'cycleMonth')}`;
 
 export async function findPartnerTerms(db: Db, partnerOrgId: string): Promise<PartnerTerms | null> {
   return db.maybeOne(sql`${PARTNER_TERMS} FROM ${partners}
@@ -38,7 +39,7 @@ const PARTNER_BILL_SIDE = sql`${partnerBill.id.as('billId')}, ${partnerAccount.i
     COALESCE(${partnerBill.preRent}, 0.00) ${AS.text('preRent')},
     COALESCE(${partnerBill.freezeAmount}, 0.00) ${AS.text('freeze')},
     COALESCE(${partnerBill.deductionAmount}, 0.00) ${AS.text('deduction')},
-    ${pick(partnerBill, 'partnerQueryStatus', 'pushId', 'acceptNo', 'dataVersion')}`;
+    ${pick(partnerBill, 'paymentBasis', 'partnerQueryStatus', 'pushId', 'acceptNo', 'dataVersion')}`;
 
 export async function listPartnerBillSides(db: Db, billIds: readonly string[]): Promise<PartnerBillSide[]> {
   if (billIds.length === 0) return [];

@@ -72,3 +72,19 @@ export async function listDifferencesOfBills(
       ORDER BY ${difference.stationId}, ${difference.id}`,
   );
 }
+
+/** Those of the bills that differ from ours by more than the tolerance in another amount than the rent. */
+export async function listBillsWithOtherDifferences(
+  db: Db,
+  partnerBillIds: readonly string[],
+  tolerance: string,
+): Promise<Set<string>> {
+  if (partnerBillIds.length === 0) return new Set();
+  const rows = await db.many(
+    sql`SELECT ${pick(bill, 'id')} FROM ${bill} FORCE INDEX (PRIMARY) ${joinDifferenceOfBill}
+         WHERE ${bill.id} IN (${partnerBillIds})
+           AND GREATEST(ABS(${difference.diffSettlement}), ABS(${difference.diffPreRent}), ABS(${difference.diffFreeze}),
+                        ABS(${difference.diffDeduction})) > CAST(${tolerance} AS DECIMAL(18, 2))`,
+  );
+  return new Set(rows.map(({ id }) => id));
+}

@@ -6,6 +6,7 @@
  * A range is a run of row numbers in one push. The imported fragments (`ROWS_WITH_PARTNER`, `ACCOUNT_OF_ROW`,
  * `BILL_OF_ROW`) join a pushed row with its push, partner, account and bill, under the same SQL aliases as below.
  */
+import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { StationTotals } from '../../domain/ledger/pre-rent-check.ts';
 import { TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
 import { BILL_CONTENT, type LostVerification } from '../../domain/ledger/verification.ts';
@@ -25,7 +26,6 @@ import { inRanges, type RowRange } from '../row-ranges.ts';
 import {
   AS,
   alias,
-  type Columns,
   columnNames,
   joined,
   pick,
@@ -70,10 +70,12 @@ const ASSIGNMENTS = WRITTEN.map(([name, source]) => sql`${partnerBill[name]} = $
  */
 export async function upsertPartnerBills(db: Db, ranges: readonly RowRange[]): Promise<void> {
   await db.withDeferred(KNOWN_TOTALS, async (known) => known.clear());
-  const updated = await updateExistingBills(db, ranges);
+  const pushIds = [...new Set(ranges.map((range) => range.pushId))];
+  const terms = await readTermsOfPushes(db, pushIds);
+  const updated = await updateExistingBills(db, ranges, pushIds, terms);
   const rows = ranges.reduce((sum, { firstRowNo, lastRowNo }) => sum + lastRowNo - firstRowNo + 1, 0);
   // If every row has updated a bill, none can be missing.
-  if (updated < rows) await insertMissingBills(db, ranges);
+  if (updated < rows) await insertMissingBills(db, ranges, terms.basisChanges);
 }
 
 /** The values that a push replaces (VER-6). They are texts, because a JSON number would not keep every decimal. */
@@ -101,18 +103,25 @@ const NEW_VALUES = sql`${partnerBill.previousValues} = ${PREVIOUS_VALUES},
       ${partnerBill.updateTime} = NOW(3),
       ${partnerBill.acceptNo} = ${push.acceptNo}`;
 
-/**
- * STRAIGHT_JOIN fixes the order of the joins. Otherwise the optimizer may begin with the partner's bills, and lock
- * bills that are not in these ranges. The partner is read before, so that its row is not locked.
- */
-async function updateExistingBills(db: Db, ranges: readonly RowRange[]): Promise<number> {
-  const pushIds = [...new Set(ranges.map((range) => range.pushId))];
-  // Whether the partner sends a `dataVersion` with its bills. If not, all its bills have the version 0.
-  const { versioned, keepsVerdicts } =
-    await db.one(sql`SELECT DISTINCT ${pick(partner, 'versioned', 'keepsVerdicts')}
+/** The partner is read before the bills are written, so that its row is not locked. */
+function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
+  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'basisChanges')}
       FROM ${push}
       JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
-      WHERE ${push.pushId} IN (${pushIds})`);
+      WHERE ${push.pushId} IN (${pushIds}) LIMIT 1`);
+}
+
+/**
+ * STRAIGHT_JOIN fixes the order of the joins. Otherwise the optimizer may begin with the partner's bills, and lock
+ * bills that are not in these ranges.
+ */
+async function updateExistingBills(
+  db: Db,
+  ranges: readonly RowRange[],
+  pushIds: readonly string[],
+  { versioned, keepsVerdicts }: Awaited<ReturnType<typeof readTermsOfPushes>>,
+): Promise<number> {
+  // If the partner sends no `dataVersion` with its bills, all have the version 0.
   const version = versioned === 1 ? sql`COALESCE(${pushedRow.dataVersion}, 0)` : sql`0`;
   // The flag tells `resetVerification` which verdicts end (VER-12). It comes first, because it reads the old values.
   const reverify = keepsVerdicts === 1 ? sql`IF(${IS_UNCHANGED}, ${partnerBill.reverifyFlag}, 1)` : sql`1`;
@@ -123,18 +132,36 @@ async function updateExistingBills(db: Db, ranges: readonly RowRange[]): Promise
   );
 }
 
-const INSERT = sql`INSERT INTO ${tableName(PartnerBill)}
-  (${columnNames(PartnerBill, 'customerAccountId', 'partnerOrgId', 'billYearMonth', 'acceptNo', 'dataVersion')},
-   ${columnNames(PartnerBill, ...WRITTEN.map(([name]) => name))})
-  SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
-         ${joined(SOURCES, ', ')}
-    FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}`;
-
-async function insertMissingBills(db: Db, ranges: readonly RowRange[]): Promise<void> {
+async function insertMissingBills(db: Db, ranges: readonly RowRange[], changes: BasisChanges): Promise<void> {
+  const basis = (changes ?? []).reduce(
+    (earlier, change) =>
+      sql`IF(${pushedRow.billYearMonth} >= ${change.fromMonth}, ${change.basis}, ${earlier})`,
+    sql`'RENT'` as Statement,
+  );
   await db.change(
-    sql`${INSERT}
-      WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1 AND ${partnerBill.id} IS NULL
-      ORDER BY ${account.id}, ${pushedRow.billYearMonth}`,
+    sql`INSERT INTO ${tableName(PartnerBill)}
+  (${columnNames(PartnerBill, 'customerAccountId', 'partnerOrgId', 'billYearMonth', 'acceptNo', 'dataVersion')},
+   ${columnNames(PartnerBill, 'paymentBasis', ...WRITTEN.map(([name]) => name))})
+  SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
+         ${basis}, ${joined(SOURCES, ', ')}
+    FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
+   WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1 AND ${partnerBill.id} IS NULL
+   ORDER BY ${account.id}, ${pushedRow.billYearMonth}`,
+  );
+}
+
+/** The caller holds the stations' guards. */
+export async function setPaymentBasis(
+  db: Db,
+  billIds: readonly string[],
+  basis: PaymentBasis,
+): Promise<void> {
+  await db.withDeferred(KNOWN_TOTALS, async (known) => known.clear());
+  await db.changeExactly(
+    billIds.length,
+    'changing the basis of bills',
+    sql`UPDATE ${bills} FORCE INDEX (PRIMARY) SET ${bills.paymentBasis} = ${basis}, ${bills.updateTime} = NOW(3)
+      WHERE ${bills.id} IN (${billIds})`,
   );
 }
 
@@ -161,12 +188,13 @@ export async function readBackBills(db: Db, ranges: readonly RowRange[]): Promis
 
 /**
  * A transaction that runs several stages needs a station's totals in each of them, and keeps them in memory (ENG-20).
- * Only `upsertPartnerBills` changes them there. They are stored nowhere, so there is nothing to write.
+ * Only `upsertPartnerBills` and `setPaymentBasis` change them. They are stored nowhere, so there is nothing to write.
  */
 const KNOWN_TOTALS: DeferredKind<StationTotals> = { changes: [], write: async () => {} };
 
 /**
- * Sums up deduction and pre-rent of each platform station over its bills of all partners and months (STA-13). The
+ * Sums up deduction and pre-rent of each platform station over its bills of all partners and months (STA-13). Bills
+ * with the basis PROPOSAL do not count: a proposal is no advance, and their own check covers their deductions. The
  * caller holds the stations' guards. A station without bills has no entry.
  */
 export function sumStationAmounts(
@@ -194,16 +222,9 @@ async function listStationTotals(db: Db, platformStationIds: readonly string[]) 
          AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
       STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
          ON ${partnerBill.customerAccountId} = ${account.id} AND ${partnerBill.delFlag} = 0
+        AND ${partnerBill.paymentBasis} = 'RENT'
       WHERE ${mapping.platformStationId} IN (${platformStationIds}) GROUP BY ${mapping.platformStationId}`,
   );
-}
-
-/**
- * The value of a partner bill, CNY: rent minus deduction and frozen amount, never below 0 (ACC-8). It is `remainderOf`
- * for statements, before any payment.
- */
-export function payableValueOf(bill: Columns<'rent' | 'deductionAmount' | 'freezeAmount'>): Statement {
-  return sql`GREATEST(0, ${bill.rent} - COALESCE(${bill.deductionAmount}, 0) - COALESCE(${bill.freezeAmount}, 0))`;
 }
 
 /**

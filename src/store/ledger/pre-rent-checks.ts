@@ -49,7 +49,7 @@ export async function listCheckedBills(
          AND NOT (${difference.preRentCheckResult} <=> ${except?.result ?? null}
                   AND ${difference.preRentCheckReason} <=> ${except?.reason ?? null})
          AND ${difference.acceptNo} = ${bill.acceptNo} AND ${bill.deductionAmount} > 0
-         AND ${bill.paymentStatus} <> 'PAID'`);
+         AND ${bill.paymentStatus} <> 'PAID' AND ${bill.paymentBasis} = 'RENT'`);
     return bills.filter(({ diffId }) => !changed.has(diffId));
   });
 }
@@ -60,7 +60,7 @@ const mapped = outerAlias(StationMappingTable, 'm');
 /** The values of the difference are null if the bill was not compared yet. */
 export function findBillForCheck(db: Db, partnerBillId: string) {
   return db.maybeOne(sql`SELECT ${pick(bill, 'partnerOrgId', 'billYearMonth', 'paymentStatus')},
-        ${pick(bill, 'preRentApprovedExcess')}, ${bill.deductionAmount.as('deduction')},
+        ${pick(bill, 'preRentApprovedExcess', 'paymentBasis')}, ${bill.deductionAmount.as('deduction')},
         ${pick(mapped, 'platformStationId')}, ${compared.id.as('diffId')}, ${pick(compared, 'preRentCheckResult')}
       FROM ${bill}
       JOIN ${account} ON ${account.id} = ${bill.customerAccountId}

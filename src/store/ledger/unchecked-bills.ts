@@ -42,6 +42,7 @@ const STATION_EXCESS = sql`(SELECT IF(MAX(${stationPlace.place} IN (${placesName
       AND ${stationAccount.partnerStationNo} = ${stationMapping.partnerStationNo}
     STRAIGHT_JOIN ${stationBill} FORCE INDEX (uk_partner_bill)
        ON ${stationBill.customerAccountId} = ${stationAccount.id} AND ${stationBill.delFlag} = 0
+      AND ${stationBill.paymentBasis} = 'RENT'
     LEFT JOIN ${placeOfBill(stationBill, stationPlace)}
    WHERE ${stationMapping.platformStationId} = ${difference.stationId})`;
 
@@ -51,7 +52,7 @@ const STATION_EXCESS = sql`(SELECT IF(MAX(${stationPlace.place} IN (${placesName
  */
 export const IS_CHECK_OUTDATED = sql`CASE
   WHEN ${difference.preRentCheckResult} IS NOT NULL AND ${bill.deductionAmount} > 0 AND ${bill.paymentStatus} <> 'PAID'
-       AND ${difference.acceptNo} = ${bill.acceptNo}
+       AND ${difference.acceptNo} = ${bill.acceptNo} AND ${bill.paymentBasis} = 'RENT'
   THEN (${STATION_EXCESS} > COALESCE(${bill.preRentApprovedExcess}, 0)) <> (${difference.preRentCheckResult} = 'FAIL')
   END`;
 

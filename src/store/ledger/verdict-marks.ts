@@ -1,8 +1,9 @@
 /**
  * Adds to the rows of a list what a clerk must know about a bill beside its verdict: an earlier rejection, an automatic
- * verification, and the approval of a failed pre-rent check. A list selects `verdictMarkColumns` and passes each row
+ * verification, and the approval of a held bill. A list selects `verdictMarkColumns` and passes each row
  * to `withVerdictMarks`.
  */
+import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/proposal-check.ts';
 import type { Rejecter } from '../../domain/ledger/verification.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { isoInstant } from '../instant.ts';
@@ -18,6 +19,7 @@ const NAMES = [
   'preRentApprovedBy',
   'preRentApprovedTime',
   'preRentApprovedReason',
+  'proposalApproval',
 ] as const;
 type MarkColumns = Picked<typeof bills, (typeof NAMES)[number]>;
 
@@ -33,13 +35,15 @@ export interface VerdictMarks {
     readonly reason: string | null;
   } | null;
   readonly preRentApproval: { readonly by: string; readonly at: string; readonly reason: string } | null;
+  readonly proposalApproval: Omit<ProposalApproval, keyof ApprovedFigures> | null;
 }
 
 export function withVerdictMarks<Row extends MarkColumns & { readonly paymentStatus: string }>(
   row: Row,
 ): Omit<Row, keyof MarkColumns> & VerdictMarks {
   const { verifiedByRule, rejectedBy, rejectedTime, rejectedReason, ...withApproval } = row;
-  const { preRentApprovedBy, preRentApprovedTime, preRentApprovedReason, ...rest } = withApproval;
+  const { preRentApprovedBy, preRentApprovedTime, preRentApprovedReason, proposalApproval, ...rest } =
+    withApproval;
   // A bill that is held again has an approval that no longer covers the station's totals (VER-16).
   const isApproved = preRentApprovedBy !== null && row.paymentStatus !== 'PRE_RENT_FAILED';
   return {
@@ -50,5 +54,10 @@ export function withVerdictMarks<Row extends MarkColumns & { readonly paymentSta
     preRentApproval: isApproved
       ? { by: preRentApprovedBy, at: isoInstant(preRentApprovedTime!), reason: preRentApprovedReason! }
       : null,
+    proposalApproval: proposalApproval ? withoutFigures(proposalApproval) : null,
   };
+}
+
+function withoutFigures({ by, at, reason, excess, keepsExcess }: ProposalApproval) {
+  return { by, at, reason, excess, keepsExcess };
 }

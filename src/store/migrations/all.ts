@@ -53,6 +53,7 @@ import { Migration20261228SelectionFigures } from './20261228-selection-figures.
 import { Migration20261228Statements } from './20261228-statements.ts';
 import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
 import { Migration20261229FormerCompanyNames } from './20261229-former-company-names.ts';
+import { Migration20261230PaymentTerms } from './20261230-payment-terms.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -108,4 +109,5 @@ export const migrations = [
   Migration20261228Statements,
   Migration20261228UnusedIndexes,
   Migration20261229FormerCompanyNames,
+  Migration20261230PaymentTerms,
 ];

@@ -71,7 +71,7 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
   const { partnerOrgId, partnerStationNo, platformStationId } = station;
   const partnerBills = await db.many(
     sql`SELECT ${pick(partnerBill, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId')},
-               ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus')},
+               ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus', 'paymentBasis', 'proposalCheck')},
                ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')}
           FROM ${partnerAccount} JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
          WHERE ${partnerAccount.partnerOrgId} = ${partnerOrgId}

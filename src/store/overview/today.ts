@@ -16,6 +16,7 @@ import { PaymentFailure } from '../entities/payment-result.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { SelectionSessionTable } from '../entities/selection.ts';
 import { hasFailedPayment, isHeld } from '../ledger/held-or-failed.ts';
+import { billedAmountOf } from '../ledger/worth.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
@@ -42,6 +43,8 @@ const failure = alias(PaymentFailure, 'x');
 const unbilled = picked(StationMappingTable, 'unbilled');
 const failedBills = picked(PaymentFailure, 'failed_bills');
 const ofStation = picked(Push);
+
+const BILLED = billedAmountOf(monthBill);
 
 interface Counted {
   readonly partnerOrgId: string;
@@ -111,8 +114,8 @@ export async function listBillGroups(
   const rows = await db.many(
     narrowed<Omit<BillGroup, 'bills'> & { bills: string; partnerOrgId: string }>(
       sql`SELECT ${pick(monthBill, 'partnerOrgId', 'paymentStatus')}, COUNT(*) ${AS.text('bills')},
-                 SUM(${monthBill.rent}) ${AS.text('rent')},
-                 SUM(GREATEST(0, ${monthBill.paidAmount} - ${monthBill.rent})) ${AS.text('paidBeyondRent')},
+                 SUM(${BILLED}) ${AS.text('rent')},
+                 SUM(GREATEST(0, ${monthBill.paidAmount} - ${BILLED})) ${AS.text('paidBeyondRent')},
                  SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
             FROM ${monthBill} FORCE INDEX (idx_partner_bill_list) WHERE ${monthBill.billYearMonth} = ${month}
            GROUP BY ${monthBill.partnerOrgId}, ${monthBill.paymentStatus}`,
@@ -207,7 +210,7 @@ export async function readBillsToCheck(
            WHERE ${difference.shareMonth} = ${month} AND ${difference.status} = 'MISMATCHED'`,
   );
   const pushedAgain = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.rent}) ${AS.textOrNull('amount')}
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${BILLED}) ${AS.textOrNull('amount')}
           FROM ${monthBill} FORCE INDEX (idx_partner_bill_list)
            WHERE ${monthBill.billYearMonth} = ${month} AND ${monthBill.partnerQueryStatus} = 'NOT_VERIFIED'
              AND ${monthBill.lostVerification} = 'PUSHED_AGAIN' AND ${monthBill.paymentStatus} <> 'PAID'`,

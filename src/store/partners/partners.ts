@@ -9,7 +9,17 @@ import type { Transaction } from '../transaction.ts';
 
 export interface PartnerRow
   extends Readonly<
-    Pick<Partner, 'partnerOrgId' | 'orgCode' | 'name' | 'paymentFlow' | 'tolerance' | 'autoVerifyUpTo'>
+    Pick<
+      Partner,
+      | 'partnerOrgId'
+      | 'orgCode'
+      | 'name'
+      | 'paymentFlow'
+      | 'tolerance'
+      | 'autoVerifyUpTo'
+      | 'basisChanges'
+      | 'paymentCycle'
+    >
   > {
   /** Null: the partner is not paused. */
   readonly pause: Pause | null;
@@ -36,6 +46,7 @@ const p = alias(PartnerTable, 'p');
 export async function findPartner(db: Db, partnerOrgId: string): Promise<PartnerRow | null> {
   const found = await db.maybeOne(
     sql`SELECT ${pick(p, 'partnerOrgId', 'orgCode', 'name', 'paymentFlow', 'versioned', 'tolerance', 'caps')},
+               ${pick(p, 'basisChanges', 'paymentCycle')},
                ${pick(p, 'keepsVerdicts', 'autoVerifyUpTo', 'createTime', 'updateTime')}, ${pauseColumns(p)}
           FROM ${p} WHERE ${p.partnerOrgId} = ${partnerOrgId}`,
   );

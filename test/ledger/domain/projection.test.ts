@@ -8,6 +8,9 @@ import { type ProjectionBasis, project } from '../../../src/domain/ledger/projec
  * pre-rent. The second argument of `project` says whether we pay the partner's bills.
  */
 const basis = (rest: Partial<ProjectionBasis> = {}): ProjectionBasis => ({
+  paymentBasis: 'RENT',
+  preRent: null,
+  proposalCheck: null,
   rent: '120.00',
   deduction: '10.00',
   freeze: '5.00',
@@ -160,7 +163,9 @@ describe('calculating what is payable', () => {
       ['0.00', null, '6.00'],
       [null, null, '6.00'],
     ] as const)
-      expect(project({ ...verified, deduction, preRentCheckResult }, true)).to.include({ currentPayable });
+      expect(project(basis({ ...verified, deduction, preRentCheckResult }), true)).to.include({
+        currentPayable,
+      });
   });
 
   it('ACC-8 DEC-20 the payable amount is never negative or more than is owed; payable and paid amount of a verified bill add up to the total', () => {

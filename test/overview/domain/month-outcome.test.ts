@@ -30,6 +30,8 @@ const push = (parts: Partial<MonthPush>): MonthPush => ({
 const refused = (reason: string, parts: Partial<MonthPush> = {}) =>
   push({ receipt: 'REFUSED', place: reason.startsWith('PAYMENT') ? 'LOCKED' : 'INVALID', reason, ...parts });
 const bill = (parts: Partial<MonthBill>): MonthBill => ({
+  paymentBasis: 'RENT',
+  preRent: null,
   rent: '120.00',
   deduction: null,
   freeze: null,

@@ -21,7 +21,7 @@ import {
   stopsAtPublishBoundary,
 } from '../../../src/domain/payments/locks/lock-release.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
-import { listNextLockIds, releaseRange } from '../../../src/store/payments/locks/lock-releases.ts';
+import { listNextLocks, releaseRange } from '../../../src/store/payments/locks/lock-releases.ts';
 import { sql } from '../../../src/store/statement.ts';
 import { lockRunningTasks } from '../../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../../src/store/tasks/tasks.ts';
@@ -206,7 +206,7 @@ describe('lock release: published versions', () => {
         const { submit, ids, code } = await makeRunningRelease();
         const released = await store.transaction('test', async (tx) => {
           const { context } = await contextOf(tx, code);
-          expect(await listNextLockIds(tx, context.scope, '0', 10)).to.deep.equal(ids);
+          expect((await listNextLocks(tx, context.scope, '0', 10)).map(({ id }) => id)).to.deep.equal(ids);
           await publishNow(tx, submit, how);
           const range = { after: '0', upTo: ids.at(-1)! };
           return releaseRange(tx, context.scope, range, { reason: 'BUILD_FAILED', onlyIfUnpublished: true });

@@ -14,6 +14,9 @@ const ORDER = { paymentOrderId: '5', publishedVersion: '2' };
 /** 110.00 are payable: rent − deduction − frozen − paid. */
 const payable: BillToReserve = {
   basis: {
+    paymentBasis: 'RENT',
+    preRent: null,
+    proposalCheck: null,
     rent: '120.00',
     deduction: '10.00',
     freeze: null,

@@ -8,7 +8,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { EARLIER_PAYMENTS_BY_STATION } from '../../../store/inspection/scan-keys.ts';
-import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
+import { payableValueOf } from '../../../store/ledger/worth.ts';
 import { isLive } from '../../../store/payments/locks/bill-locks.ts';
 import { settledForMonth } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, pick, sql } from '../../../store/statement.ts';

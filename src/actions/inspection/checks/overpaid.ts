@@ -18,7 +18,7 @@ import {
   PAID_BILLS,
   SETTLEMENT_ENTRIES_BY_STATION,
 } from '../../../store/inspection/scan-keys.ts';
-import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
+import { payableValueOf } from '../../../store/ledger/worth.ts';
 import {
   isValidFor,
   paidForMonth,

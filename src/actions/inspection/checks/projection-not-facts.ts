@@ -2,6 +2,7 @@
  * Inspection rule. A difference stores a payment status, a paid amount and a payable amount (the "projection"). This
  * rule computes them again from the bill and its payments (the "facts"), and compares.
  */
+
 import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import { IncomeDifference } from '../../../store/entities/difference.ts';
 import { PartnerBill } from '../../../store/entities/income.ts';
@@ -12,6 +13,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
+import { payableValueOf } from '../../../store/ledger/worth.ts';
 import { paidForMonth } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, sql } from '../../../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
@@ -68,9 +70,13 @@ const EXPECTED_STATUS = sql`CASE
     WHEN q.remainder = 0 AND q.paid > 0 THEN 'PAID'
     WHEN q.verification = 'UNQUALIFIED' THEN 'UNQUALIFIED'
     WHEN NOT (q.verification <=> 'VERIFIED') THEN 'NOT_VERIFIED'
+    WHEN q.basis = 'PROPOSAL' AND q.proposal IS NULL THEN 'NO_PROPOSAL'
     WHEN q.remainder = 0 THEN 'SETTLED'
-    WHEN q.deduction > 0 AND ${q.preRentCheckResult} IS NULL THEN 'PRE_RENT_NOT_CHECKED'
-    WHEN q.deduction > 0 AND ${q.preRentCheckResult} = 'FAIL' THEN 'PRE_RENT_FAILED'
+    WHEN IF(q.basis = 'RENT', q.deduction > 0 AND ${q.preRentCheckResult} IS NULL, q.proposalCheck IS NULL)
+      THEN 'PRE_RENT_NOT_CHECKED'
+    WHEN q.basis = 'RENT' AND q.deduction > 0 AND ${q.preRentCheckResult} = 'FAIL' THEN 'PRE_RENT_FAILED'
+    WHEN q.proposalCheck = 'HELD' THEN 'PRE_RENT_FAILED'
+    WHEN q.proposalCheck = 'NOT_DUE' THEN 'NOT_DUE'
     ELSE IF(q.paid > 0, 'PARTIALLY_PAID', 'PAYABLE') END`;
 
 /**
@@ -92,8 +98,8 @@ function listWrongPaymentStates(reader: Reader, range: KeyRange): Promise<FoundR
             ${partnerBill.id} billId,
             ${partnerBill.rent} rent, ${partnerBill.deductionAmount} deduction,
             ${partnerBill.partnerQueryStatus} verification, ${paid} paid,
-            GREATEST(0, GREATEST(0, ${partnerBill.rent} - COALESCE(${partnerBill.deductionAmount}, 0)
-                        - COALESCE(${partnerBill.freezeAmount}, 0)) - ${paid}) remainder
+            ${partnerBill.paymentBasis} basis, ${partnerBill.preRent} proposal, ${partnerBill.proposalCheck} proposalCheck,
+            GREATEST(0, ${payableValueOf(partnerBill)} - ${paid}) remainder
        FROM ${difference}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${difference.partnerOrgId}
        LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}

@@ -9,7 +9,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
-import { payableValueOf } from '../../../store/ledger/partner-bills.ts';
+import { billedAmountOf, payableValueOf } from '../../../store/ledger/worth.ts';
 import { paidForMonth, writtenOffForMonth } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, joined, type Statement, sql } from '../../../store/statement.ts';
 import { hasBalance } from '../../../store/statements/entries.ts';
@@ -72,13 +72,13 @@ const WORTH = payableValueOf(bill);
 const PAID = difference.paidAmount;
 const IS_BY_US = sql`${difference.paymentStatus} <> 'NOT_APPLICABLE'`;
 const IS_VERIFIED = sql`(${IS_BY_US} AND ${bill.partnerQueryStatus} <=> 'VERIFIED')`;
-const FROZEN = sql`IF(${IS_VERIFIED} OR ${PAID} > 0,
+const FROZEN = sql`IF(${bill.paymentBasis} = 'RENT' AND (${IS_VERIFIED} OR ${PAID} > 0),
   GREATEST(0, ${bill.rent} - ${orZero(bill.deductionAmount)}) - ${WORTH}, 0)`;
 const UNPAID = sql`GREATEST(0, ${WORTH} - ${PAID})`;
 const OVERPAID = sql`IF(${PAID} > ${WORTH}, GREATEST(0, ${PAID} - ${WORTH} - ${writtenOffForMonth(MONTH)}), 0)`;
 /** Independent of the booking: a bill owes what is payable or frozen, less an open overpayment. */
 const OWED = sql`IF(${IS_VERIFIED}, ${UNPAID}, GREATEST(0, -${PAID})) + ${FROZEN} - ${OVERPAID}`;
-const WAITING = sql`IF(${IS_VERIFIED} OR NOT ${IS_BY_US}, 0, IF(${PAID} > 0, ${UNPAID}, ${bill.rent}))`;
+const WAITING = sql`IF(${IS_VERIFIED} OR NOT ${IS_BY_US}, 0, IF(${PAID} > 0, ${UNPAID}, ${billedAmountOf(bill)}))`;
 const REJECTED = sql`IF(${bill.partnerQueryStatus} <=> 'UNQUALIFIED', ${WAITING}, 0)`;
 
 /**

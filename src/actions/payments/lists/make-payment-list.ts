@@ -8,11 +8,15 @@
  *
  * Protected by: version and order. Every result, submit and release of the order locks the order, too.
  */
+
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
+import { isStopped } from '../../../domain/ledger/proposal-check.ts';
+import { amount } from '../../../domain/money.ts';
 import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
 import { ORDER_BILL_IDS_MAX } from '../../../domain/payments/locks/lock-release.ts';
 import type { Language } from '../../../domain/text.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import {
   type BillToList,
   insertLines,
@@ -33,8 +37,9 @@ import { readHistories } from '../../../store/payments/results/result-history.ts
 import { findOpenRevision } from '../../../store/payments/selection/sessions.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
+import { checkStations } from '../../ledger/check-stations.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
-import { lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
+import { lockGuardsOfBills, lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
 import { listWithdrawn } from './sent-to-bank.ts';
 
@@ -117,13 +122,13 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
   await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
   if (!isLastStep) return { ...cursor, hasLines: true, leftOff: [] };
 
-  const { billCount: items, amount } = sumCompanies(await listCompaniesOfList(tx, version.id));
+  const { billCount: items, amount: total } = sumCompanies(await listCompaniesOfList(tx, version.id));
   await recordOperation(tx, {
     actor,
     action: 'PAYMENT_LIST_MAKE',
     target: order.id,
     before: null,
-    after: { paymentOrderVersionId, items, amount },
+    after: { paymentOrderVersionId, items, amount: total },
     reason: null,
   });
   await announceVersion(tx, 'payment_list.ready', order, { paymentOrderVersionId, bills: items });
@@ -155,9 +160,10 @@ async function sortBills(tx: Transaction, order: OrderRow, bills: readonly BillT
   const locked = bills.filter((bill) => Number(bill.isLocked) === 1);
   const ids = locked.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
+  const stopped = await findStoppedBills(tx, order, locked);
   const { toPay = [], others = [] } = Object.groupBy(
     locked.filter((bill) => !excluded.has(bill.orderBillId)),
-    (bill) => (Number(bill.isToPay) === 1 ? 'toPay' : 'others'),
+    (bill) => (Number(bill.isToPay) === 1 && !stopped.has(bill.partnerBillId) ? 'toPay' : 'others'),
   );
   const leftOffNow = [...(await readHistories(tx, others))]
     .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
@@ -165,9 +171,31 @@ async function sortBills(tx: Transaction, order: OrderRow, bills: readonly BillT
   return { toPay, leftOffNow };
 }
 
+/** The station's books may have changed since its bills were reserved, so they are judged once more (AMT-6). */
+async function findStoppedBills(
+  tx: Transaction,
+  order: OrderRow,
+  bills: readonly BillToList[],
+): Promise<Set<string>> {
+  const terms = await findPartnerTerms(tx, order.partnerOrgId);
+  if (terms?.cycleMonth == null) return new Set();
+  await lockGuardsOfBills(tx, bills);
+  const judged = await checkStations(
+    tx,
+    terms,
+    bills.map((bill) => bill.platformStationId),
+  );
+  const isToLeave = ({ partnerBillId, amount: ordered }: BillToList) => {
+    const judgement = judged.get(partnerBillId)?.judgement;
+    // The check has covered the bill's rest, so the order must not pay more than that.
+    return judgement == null || isStopped(judgement.result) || amount(ordered).greaterThan(judgement.rest);
+  };
+  return new Set(bills.filter(isToLeave).map(({ partnerBillId }) => partnerBillId));
+}
+
 function nothingToPay({ orderNo }: OrderRow) {
   return refuse('NOTHING_TO_PAY', {
-    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded or released, fail the pre-rent check, or have a reported result.`,
-    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放、抵扣超过预付租金，或已收到付款结果。`,
+    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, released, held or not due, or have a reported result.`,
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放、暂缓、未到付款期，或已收到付款结果。`,
   });
 }

@@ -17,6 +17,7 @@ import {
 } from '../../../domain/payments/selection/reservation.ts';
 import type { ClaimedTask, TaskResult } from '../../../engine/stage-handler.ts';
 import { BusyError, TaskFailure } from '../../../errors/errors.ts';
+import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { keepOrderDifferences } from '../../../store/payments/differing-bills.ts';
 import { keepNames } from '../../../store/payments/orders/order-bill-names.ts';
 import {
@@ -34,6 +35,8 @@ import { countSelection, dropBills } from '../../../store/payments/selection/ses
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../../store/tasks/running-tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { checkStations, type JudgedBill } from '../../ledger/check-stations.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { postponeWhileReleasing } from '../locks/unfinished-releases.ts';
 import { findWorkUnderWay } from '../selection/find-work-under-way.ts';
 import { addHeldLocks, changeChosenBills } from '../selection/session-figures.ts';
@@ -112,6 +115,9 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
     reserved.map((bill) => bill.partnerBillId),
   );
 
+  // Rare: another partner has proposals at one of the stations, and must now reckon with this order.
+  await recheckStations(tx, reserved, partnerOrgId);
+
   return reserved.length + kept.length;
 }
 
@@ -130,15 +136,22 @@ async function checkBills(
     tx,
     bills.map((bill) => ({ ...bill, partnerOrgId: submit.partnerOrgId })),
   );
+  // With proposals or a cycle, the whole station is judged as it is now (AMT-6).
+  const terms = await findPartnerTerms(tx, submit.partnerOrgId);
+  const judged = await checkStations(
+    tx,
+    terms,
+    bills.map((bill) => bill.platformStationId),
+  );
   const { id: paymentOrderId, currentPublishVersion: publishedVersion } = submit.order;
   return bills.map((bill, at) => {
     const decision = judgeReservation(
       {
-        basis: basisOf(bill, paid[at]!),
-        paymentEnabled: bill.paymentFlow === 'ENABLED',
+        basis: basisOf(bill, paid[at]!, judged.get(bill.partnerBillId)),
+        paymentEnabled: terms?.paymentFlow === 'ENABLED',
         paidToOther: Number(bill.paidToOther) === 1,
         hasOpenResult: Number(bill.openResult) === 1,
-        underWay: underWay.has(bill.partnerBillId),
+        underWay: underWay.has(bill.partnerBillId) || judged.get(bill.partnerBillId)?.hasOldBasis === true,
         lock: lockOf(bill),
       },
       { paymentOrderId, publishedVersion },
@@ -150,10 +163,10 @@ async function checkBills(
 }
 
 /** The values from which the payable amount follows. Null if the bill or its difference no longer exists. */
-function basisOf(bill: ReservableBill, paid: string) {
-  const { diffId, rent, deduction, freeze, partnerQueryStatus, preRentCheckResult } = bill;
-  if (diffId === null || rent === null) return null;
-  return { rent, deduction, freeze, partnerQueryStatus, preRentCheckResult, paid };
+function basisOf(bill: ReservableBill, paid: string, judged: JudgedBill | undefined) {
+  const { diffId, rent, paymentBasis } = bill;
+  if (diffId === null || rent === null || paymentBasis === null) return null;
+  return { ...bill, rent, paymentBasis, paid, proposalCheck: judged?.judgement?.result ?? null };
 }
 
 /**

@@ -33,7 +33,10 @@ export async function lockVersionAndOrder(
   return { version, order };
 }
 
-export function lockGuardsOfBills(tx: Transaction, bills: readonly BillOfOrder[]): Promise<void> {
+export function lockGuardsOfBills(
+  tx: Transaction,
+  bills: readonly { readonly platformStationId: string }[],
+): Promise<void> {
   return lockGuards(
     tx,
     bills.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),

@@ -4,6 +4,7 @@
  *
  * Protected by: the guard of the platform station. Pushes, submits and payment results hold it too.
  */
+
 import {
   entriesOf,
   type OffsetWarning,
@@ -36,6 +37,7 @@ import { findBillOfMonth, findSettlingBill } from '../../../store/payments/overp
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceOffset } from '../../events/announce.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
@@ -135,6 +137,7 @@ export function approveSettlement(
     if (target !== null) await announceOffset(tx, target, undoneId !== null);
     const bills = target === null ? [overpaid] : [overpaid, target];
     await refreshAccounts(tx, 'PAYMENT', partnerOrgId, await listDifferencesOfBills(tx, partnerOrgId, bills));
+    await recheckStations(tx, bills, partnerOrgId);
     return audit(tx, id, 'OVERPAYMENT_APPROVE', decidedBy, reason);
   });
 }

@@ -3,6 +3,7 @@
  * release of the bills, the refresh of their accounts, and the answers for their senders. The caller has decided that
  * they are to be booked, and has locked the version, the order and the guards.
  */
+
 import type { LockReleaseReason } from '../../../domain/payments/locks/lock-release.ts';
 import { PAYMENT_REASONS, reversalOf } from '../../../domain/payments/results/payment-result.ts';
 import type { BookedPayment } from '../../../domain/payments/results/result-history.ts';
@@ -20,6 +21,7 @@ import {
 import { attachBill, listKeptOfEvents } from '../../../store/payments/results/unmatched-results.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceBookings } from '../../events/announce.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import type { Requester } from '../orders/second-person.ts';
@@ -176,6 +178,7 @@ export async function writeBookings(
     });
   }
   await refreshAccounts(tx, 'PAYMENT', order.partnerOrgId, differences);
+  await recheckStations(tx, changed, order.partnerOrgId);
 }
 
 /** A reversal that came before its payment learns its bill and amount from the payment, and then holds the month. */

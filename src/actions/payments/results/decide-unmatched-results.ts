@@ -28,6 +28,7 @@ import {
   type StoredResult,
 } from '../../../store/payments/results/unmatched-results.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { lockGuardsOfBills, lockVersionAndOrder } from '../orders/lock-order.ts';
 import { type Requester, requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
@@ -124,6 +125,7 @@ async function dismiss(tx: Transaction, step: Step, decision: Decision): Promise
     open.map((result) => ({ ...result, bookedEventId: null })),
     decision,
   );
+  await recheckStations(tx, step.bills);
   return results.filter((one) => !open.includes(one)).map(({ id }) => undecidedOf(id, ALREADY_DECIDED));
 }
 
@@ -179,12 +181,13 @@ async function book(tx: Transaction, step: Step, decision: Decision): Promise<Un
     })),
   );
   if (!(await insertEventsIfNew(tx, events))) throw eventConflict(events[0]!.eventId);
+  // The decision comes first. Otherwise the refresh would count a payment both as booked and as unmatched (AMT-4).
+  await recordDecision(tx, step, booked, decision);
   await writeBookings(
     tx,
     context,
     booked.flatMap(({ bookings }) => bookings),
   );
-  await recordDecision(tx, step, booked, decision);
   return undecided;
 }
 

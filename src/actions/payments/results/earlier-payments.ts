@@ -29,6 +29,7 @@ import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceBills } from '../../events/announce.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import { reduceWriteOffs } from '../overpayments/reduce-write-offs.ts';
 
@@ -114,6 +115,7 @@ async function announceAndRefresh(
     const differences = await listDifferencesOfBills(tx, partnerOrgId, ofPartner);
     await refreshAccounts(tx, 'PAYMENT', partnerOrgId, differences);
   }
+  await recheckStations(tx, months);
 }
 
 async function getEarlierPayment(tx: Transaction, id: string): Promise<StoredEarlierPayment> {

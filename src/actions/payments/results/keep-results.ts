@@ -34,6 +34,7 @@ import {
 } from '../../../store/payments/results/unmatched-results.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceUnmatchedResults } from '../../events/announce.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { lockGuardsOfBills } from '../orders/lock-order.ts';
 import { attachEarlyReversals } from './book-results.ts';
 
@@ -125,6 +126,10 @@ export async function keepResults(
     fresh.flatMap(({ outcome, eventId, bill, amount }) =>
       outcome === 'PAID' && eventId !== null && bill !== null ? { eventId, bill, amount: amount! } : [],
     ),
+  );
+  await recheckStations(
+    tx,
+    fresh.flatMap(({ outcome, bill }) => (outcome === 'PAID' ? (bill ?? []) : [])),
   );
   return waits;
 }

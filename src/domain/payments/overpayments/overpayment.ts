@@ -2,7 +2,9 @@
  * Decides how an overpayment may be settled, and what a settlement books (OVP-2 to OVP-6). A month is overpaid if more
  * counts as paid for it than its bill is worth, and the excess was not written off.
  */
+
 import { isPayableStatus } from '../../ledger/payment-status.ts';
+import { isStopped, type ProposalResult } from '../../ledger/proposal-check.ts';
 import { type Amount, amount, maxOfZeroAnd, moneyText } from '../../money.ts';
 import type { Text } from '../../text.ts';
 
@@ -24,7 +26,8 @@ export interface SettlingBill {
   readonly billYearMonth: string;
   readonly paymentStatus: string;
   readonly partnerQueryStatus: string | null;
-  /** Rent minus deduction and frozen amount. */
+  /** The result of the check of proposals, if the bill has one. */
+  readonly proposalCheck: ProposalResult | null;
   readonly worth: string;
   readonly deduction: string | null;
   readonly paid: string;
@@ -91,11 +94,17 @@ export function refuseSettlement(
   );
 }
 
-/** An offset counts as a payment of its month, so the month must be one that an order could pay now. */
+/**
+ * An offset counts as a payment of its month, so the month must be one that an order could pay now. It may also be held
+ * or not due by the check of proposals: an offset pays nothing out, and the overpayment may be what holds it (AMT-4).
+ */
 export function obstacleToOffset(target: SettlingBill): SettlementRefusal | null {
   const month = target.billYearMonth;
   if (target.lockedBy !== null) return monthIsLocked(target);
-  if (target.partnerQueryStatus !== 'VERIFIED' || !isPayableStatus(target.paymentStatus))
+  if (
+    target.partnerQueryStatus !== 'VERIFIED' ||
+    !(isPayableStatus(target.paymentStatus) || isStopped(target.proposalCheck))
+  )
     return refusal(
       'MONTH_NOT_PAYABLE',
       `The bill for ${month} is not payable. Verify it first, or choose another month.`,

@@ -114,6 +114,8 @@ export const REASONS_AGAINST = [
   'MONTH_PAID_TO_OTHER_PARTNER',
   'LOCKED_BY_ORDER',
   'UNMATCHED_RESULT',
+  'NOT_DUE',
+  'NO_PROPOSAL',
 ] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 

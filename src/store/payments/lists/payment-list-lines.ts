@@ -42,7 +42,8 @@ const FAILS_PRE_RENT_CHECK = sql`(SELECT COUNT(*) > 0 FROM ${difference} FORCE I
   STRAIGHT_JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
   WHERE ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${bill.platformStationId}
     AND ${difference.shareMonth} = ${bill.billYearMonth}
-    AND ${difference.preRentCheckResult} = 'FAIL' AND ${partnerBill.deductionAmount} > 0)`;
+    AND ${difference.preRentCheckResult} = 'FAIL' AND ${partnerBill.deductionAmount} > 0
+    AND ${partnerBill.paymentBasis} = 'RENT')`;
 
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
   ${itsStationNumbers}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},

@@ -61,18 +61,12 @@ function locksOf({ version, statuses, orderBillIds }: ReleaseScope): Statement {
   return sql`${ofSubmit(version)} AND ${lock.lockStatus} IN (${statuses})${selected}`;
 }
 
-/** The first `limit` lock ids after the cursor (LCK-16). */
-export async function listNextLockIds(
-  db: Db,
-  scope: ReleaseScope,
-  cursor: string,
-  limit: number,
-): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT ${pick(lock, 'id')} FROM ${lock} ${indexHintOf(scope)}
+/** The first `limit` locks after the cursor (LCK-16). */
+export function listNextLocks(db: Db, scope: ReleaseScope, cursor: string, limit: number) {
+  return db.many(
+    sql`SELECT ${pick(lock, 'id', 'platformStationId')} FROM ${lock} ${indexHintOf(scope)}
       WHERE ${locksOf(scope)} AND ${lock.id} > ${cursor} ORDER BY ${lock.id} LIMIT ${limit}`,
   );
-  return rows.map((row) => row.id);
 }
 
 const UNPUBLISHED = sql`AND ${orderVersion.versionBuildStatus} <> 'PUBLISHED' AND ${order.deleted} = 0

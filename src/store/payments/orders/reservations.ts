@@ -9,7 +9,6 @@ import { liveLockKey } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../db.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
-import { PartnerTable } from '../../entities/partner.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
 import {
@@ -40,7 +39,6 @@ const selected = alias(SelectionSessionBill, 'c');
 const difference = outerAlias(IncomeDifference, 'd');
 const billLock = outerAlias(BillLock, 'l');
 const orderBill = alias(OrderBill, 'o');
-const partner = outerAlias(PartnerTable, 'p');
 /** The columns of the subquery `next_bills` in `listStationsToReserve`. */
 const nextBills = picked(SelectionSessionBill);
 
@@ -82,10 +80,10 @@ export async function listStationsToReserve(
 }
 
 const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
-  ${pick(account, 'partnerStationNo')}, ${difference.id.as('diffId')}, ${pick(partnerBill, 'rent')},
+  ${pick(account, 'partnerStationNo')}, ${difference.id.as('diffId')}, ${pick(partnerBill, 'paymentBasis', 'rent', 'preRent')},
   ${partnerBill.deductionAmount.as('deduction')},
   ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
-  ${pick(difference, 'preRentCheckResult')}, ${pick(partner, 'paymentFlow')}, ${billLock.id.as('lockId')},
+  ${pick(difference, 'preRentCheckResult')}, ${billLock.id.as('lockId')},
   ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
   ${hasOpenResult({ station: selected.platformStationId, month: selected.billYearMonth })} ${AS.numeric('openResult')},
   ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}`;
@@ -102,7 +100,6 @@ export async function listReservableBills(
        LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY)
          ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
        LEFT JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
-       LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${partnerBill.partnerOrgId}
        LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
          ON ${difference.partnerOrgId} = ${partnerBill.partnerOrgId}
         AND ${difference.stationId} = ${selected.platformStationId}

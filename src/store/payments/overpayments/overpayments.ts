@@ -7,7 +7,7 @@ import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
-import { payableValueOf } from '../../ledger/partner-bills.ts';
+import { payableValueOf } from '../../ledger/worth.ts';
 import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
 import { AS, alias, pick, type Statement, sql, where } from '../../statement.ts';
 import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';

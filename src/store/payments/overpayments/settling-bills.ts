@@ -1,4 +1,5 @@
 /** Reads bills with everything that decides about a settlement. This stays true while their station's guard is locked. */
+import { STOPPED_RESULTS } from '../../../domain/ledger/proposal-check.ts';
 import type { SettlingBill } from '../../../domain/payments/overpayments/overpayment.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
@@ -6,7 +7,7 @@ import { StationMappingTable } from '../../entities/partner.ts';
 import { OrderBillNames } from '../../entities/payment-list.ts';
 import { PaymentFact } from '../../entities/payment-result.ts';
 import { PushedRow } from '../../entities/push.ts';
-import { payableValueOf } from '../../ledger/partner-bills.ts';
+import { payableValueOf } from '../../ledger/worth.ts';
 import { householdNameOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { lockingOrderNo } from '../locks/bill-locks.ts';
@@ -50,9 +51,12 @@ export async function findBillOfMonth(
   return (await listWhere(db, condition))[0] ?? null;
 }
 
-/** The bills of the same partner and station that have a payable amount, oldest first. */
+/** The bills of the same partner and station that have a payable, held or not due amount, oldest first. */
 export function listPayableBillsBeside(db: Db, partnerBillId: string): Promise<SettlingBill[]> {
-  return listWhere(db, sql`${isOfSameAccount(partnerBillId)} AND ${bill.currentPayable} > 0`);
+  return listWhere(
+    db,
+    sql`${isOfSameAccount(partnerBillId)} AND (${bill.currentPayable} > 0 OR ${bill.proposalCheck} IN (${STOPPED_RESULTS}))`,
+  );
 }
 
 export async function listSettlingBills(db: Db, partnerBillIds: readonly string[]): Promise<SettlingBill[]> {
@@ -67,7 +71,7 @@ function isOfSameAccount(partnerBillId: string): Statement {
 async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> {
   const rows = await db.many(
     sql`SELECT ${bill.id.as('partnerBillId')}, ${mapping.platformStationId} ${AS.text('platformStationId')},
-               ${pick(bill, 'partnerOrgId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
+               ${pick(bill, 'partnerOrgId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus', 'proposalCheck')},
                ${payableValueOf(bill)} ${AS.text('worth')}, ${bill.deductionAmount.as('deduction')},
                ${paidForMonth(MONTH)} ${AS.text('paid')}, ${writtenOffForMonth(MONTH)} ${AS.text('writtenOff')},
                ${pendingSettlementsOf(MONTH, 'billYearMonth')} ${AS.text('pending')},

@@ -11,7 +11,7 @@ import { StationMappingTable } from '../../entities/partner.ts';
 import { EarlierPayment } from '../../entities/payment-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
-import { payableValueOf } from '../../ledger/partner-bills.ts';
+import { payableValueOf } from '../../ledger/worth.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
 import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';

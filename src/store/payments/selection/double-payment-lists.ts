@@ -4,7 +4,7 @@ import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../../entities/partner.ts';
-import { payableValueOf } from '../../ledger/partner-bills.ts';
+import { payableValueOf } from '../../ledger/worth.ts';
 import { householdNameOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, picked, type RowOf, sql } from '../../statement.ts';
 import { paidToOthers } from '../results/paid-amounts.ts';

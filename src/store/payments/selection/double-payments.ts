@@ -12,7 +12,7 @@ import { StationMappingTable } from '../../entities/partner.ts';
 import { BillLock } from '../../entities/payment.ts';
 import { DoublePaymentApproval, PaymentFact } from '../../entities/payment-result.ts';
 import { wanted } from '../../ledger/bill-page.ts';
-import { payableValueOf } from '../../ledger/partner-bills.ts';
+import { payableValueOf } from '../../ledger/worth.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
 import { loadRows } from '../../lists/load-rows.ts';
 import { joinByPlatformStation, stationNames } from '../../lists/names.ts';

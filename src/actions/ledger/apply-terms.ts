@@ -1,0 +1,121 @@
+/**
+ * The first step of each refresh: gives the bills of its stations their basis, and makes the check of proposals (AMT-2,
+ * AMT-4). One changed month can hold or free the others, so these join the refresh. For a partner that has never had a
+ * cycle or proposals, this reads nothing.
+ *
+ * Protected by: the guards of the platform stations, which the caller holds.
+ */
+import { randomUUID } from 'node:crypto';
+import { newTaskMainId } from '../../domain/ledger/difference-request.ts';
+import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
+import { recordOperation } from '../../store/audit/operation-audit.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import { listDifferencesWithBills } from '../../store/ledger/account-scopes.ts';
+import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import {
+  listBillsWithOtherDifferences,
+  listDifferencesOfBills,
+} from '../../store/ledger/difference-of-bill.ts';
+import { resetVerification, setPaymentBasis } from '../../store/ledger/partner-bills.ts';
+import { writeProposalApproval, writeProposalChecks } from '../../store/ledger/station-books.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import { acceptDifferenceRequest } from './accept-difference-request.ts';
+import { checkStations, isOutdated, type JudgedBill } from './check-stations.ts';
+import type { AccountToRefresh } from './read-accounts.ts';
+
+/** @returns the same accounts, with all differences whose bill has changed */
+export async function applyTerms(
+  tx: Transaction,
+  terms: PartnerTerms,
+  accounts: readonly AccountToRefresh[],
+): Promise<AccountToRefresh[]> {
+  const stationIds = accounts.map(({ platformStationId }) => platformStationId);
+  const check = async () => [...(await checkStations(tx, terms, stationIds)).values()];
+  let bills = await check();
+  const rebased = bills.filter(({ hasOldBasis }) => hasOldBasis);
+  if (rebased.length > 0) {
+    await changeBases(tx, terms, rebased);
+    bills = await check();
+  }
+  const outdated = bills.filter(isOutdated);
+  await writeProposalChecks(
+    tx,
+    outdated.map(({ partnerBillId, judgement }) => ({ partnerBillId, result: judgement?.result ?? null })),
+  );
+  for (const bill of outdated) if (bill.hasApprovalEnded) await endApproval(tx, bill);
+  return withChangedBills(tx, terms.partnerOrgId, accounts, [...rebased, ...outdated]);
+}
+
+/**
+ * The basis decides which amounts are compared, so the bills are compared again. A verification ends if the rule has
+ * made it, or if it did not cover a difference that counts now.
+ */
+async function changeBases(
+  tx: Transaction,
+  terms: PartnerTerms,
+  bills: readonly JudgedBill[],
+): Promise<void> {
+  const idsOf = (some: readonly JudgedBill[]) => some.map(({ partnerBillId }) => partnerBillId);
+  const byBasis = Map.groupBy(bills, ({ month }) => basisOfMonth(terms.basisChanges, month));
+  for (const [basis, group] of byBasis) await setPaymentBasis(tx, idsOf(group), basis);
+  const differing = await listBillsWithOtherDifferences(
+    tx,
+    idsOf(byBasis.get('RENT') ?? []),
+    terms.tolerance,
+  );
+  const unverified = bills.filter(
+    (bill) => bill.isVerified && (bill.isVerifiedByRule || differing.has(bill.partnerBillId)),
+  );
+  await resetVerification(tx, idsOf(unverified), 'BASIS_CHANGED');
+
+  const nowMs = await readMonthTimeMs(tx);
+  const stations = [...Map.groupBy(bills, (bill) => bill.platformStationId)].map(
+    ([platformStationId, group]) => ({
+      platformStationId,
+      bills: group.map(({ partnerBillId, billYearMonth }) => ({ billId: partnerBillId, billYearMonth })),
+    }),
+  );
+  await acceptDifferenceRequest(tx, terms.partnerOrgId, {
+    taskMainId: newTaskMainId(nowMs),
+    parentTraceId: `BASIS_CHANGE-${randomUUID()}`,
+    startTime: String(nowMs),
+    recordTimestamp: String(nowMs),
+    requestparams: { entry: 'PLATFORM_CHANGED', stations },
+  });
+}
+
+async function endApproval(tx: Transaction, { partnerBillId, judgement }: JudgedBill): Promise<void> {
+  await writeProposalApproval(tx, partnerBillId, null);
+  await recordOperation(tx, {
+    actor: 'system',
+    action: 'PROPOSAL_APPROVAL_END',
+    target: partnerBillId,
+    before: null,
+    after: { amount: judgement?.rest ?? null, proposalExcess: judgement?.excess ?? null },
+    reason: null,
+  });
+}
+
+async function withChangedBills(
+  tx: Transaction,
+  partnerOrgId: string,
+  accounts: readonly AccountToRefresh[],
+  changed: readonly JudgedBill[],
+): Promise<AccountToRefresh[]> {
+  if (changed.length === 0) return [...accounts];
+  const stationIds = new Set(changed.map(({ platformStationId }) => platformStationId));
+  const named = accounts
+    .filter((one) => stationIds.has(one.platformStationId))
+    .flatMap((one) => one.differences);
+  const namedBills = new Set(named.map(({ partnerBillId }) => partnerBillId));
+  const others = changed.filter(({ partnerBillId }) => !namedBills.has(partnerBillId));
+  const diffIds = [...named, ...(await listDifferencesOfBills(tx, partnerOrgId, others))].map(
+    ({ diffId }) => diffId,
+  );
+  const differences = await listDifferencesWithBills(tx, partnerOrgId, [...stationIds], diffIds);
+  const byStation = Map.groupBy(differences, ({ stationId }) => stationId);
+  return accounts.map((account) => ({
+    ...account,
+    differences: byStation.get(account.platformStationId) ?? account.differences,
+  }));
+}

@@ -1,0 +1,147 @@
+/** Shows the check of proposals for some bills, and lets a clerk approve those that are held or not due (AMT-5). */
+import { dueMonthOf } from '../../domain/ledger/payment-terms.ts';
+import {
+  type ApprovedFigures,
+  isStopped,
+  judgeBills,
+  type ProposalApproval,
+} from '../../domain/ledger/proposal-check.ts';
+import { amount, moneyText } from '../../domain/money.ts';
+import type { Text } from '../../domain/text.ts';
+import { RefusedError } from '../../errors/errors.ts';
+import { recordOperation } from '../../store/audit/operation-audit.ts';
+import { readClock } from '../../store/clock.ts';
+import type { Db } from '../../store/db.ts';
+import { isoInstant } from '../../store/instant.ts';
+import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import {
+  addToOpeningBalance,
+  listStationsOfBills,
+  writeProposalApproval,
+} from '../../store/ledger/station-books.ts';
+import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import { checkStations, type JudgedBill } from './check-stations.ts';
+import { recheck } from './recheck-stations.ts';
+import { noSuchBill } from './refusals.ts';
+
+/** The check by the present books, by bill id. A bill that takes no part in it has no entry. */
+export async function readProposalChecks(db: Db, partnerBillIds: readonly string[]) {
+  const checks = new Map<string, NonNullable<ReturnType<typeof checkOf>>>();
+  const stations = partnerBillIds.length === 0 ? [] : await listStationsOfBills(db, partnerBillIds);
+  for (const [partnerOrgId, wanted] of Map.groupBy(stations, (one) => one.partnerOrgId)) {
+    const terms = await findPartnerTerms(db, partnerOrgId);
+    const bills = await checkStations(
+      db,
+      terms,
+      wanted.map(({ stationId }) => stationId),
+    );
+    for (const { partnerBillId } of wanted) {
+      const check = checkOf(bills.get(partnerBillId));
+      if (check !== null) checks.set(partnerBillId, check);
+    }
+  }
+  return checks;
+}
+
+function checkOf(bill: JudgedBill | undefined) {
+  if (bill?.judgement == null) return null;
+  const { result, rest, sum, excess } = bill.judgement;
+  const dueMonth = result === 'NOT_DUE' ? dueMonthOf(bill.books.cycle, bill.month) : null;
+  return { result, rest, ...sum, excess, dueMonth };
+}
+
+export interface ProposalApprovals {
+  /** `excess` is the one that the clerk saw. */
+  readonly bills: readonly { readonly partnerBillId: string; readonly excess: string }[];
+  readonly keepsExcess: boolean;
+  readonly actor: string;
+  readonly reason: string;
+}
+
+export interface NotApproved {
+  readonly partnerBillId: string;
+  readonly code: string;
+  readonly message: Text;
+}
+
+/**
+ * Each bill is decided by itself, oldest first, because an approval changes the figures of the station's later bills.
+ * Approving a bill again changes nothing.
+ * @returns the bills that were not approved, and why
+ */
+export function approveProposals(store: Store, request: ProposalApprovals): Promise<NotApproved[]> {
+  return store.transaction('approve proposals', async (tx) => {
+    const shown = new Map(request.bills.map(({ partnerBillId, excess }) => [partnerBillId, excess]));
+    const stations = await listStationsOfBills(tx, [...shown.keys()]);
+    await lockGuards(
+      tx,
+      stations.map(({ stationId }) => ({ key: platformStationGuard(stationId) })),
+    );
+    const refusals = new Map([...shown.keys()].map((id) => [id, noSuchBill(id)]));
+    const approval = { ...request, at: isoInstant((await readClock(tx)).now) };
+    for (const { partnerBillId, partnerOrgId, stationId } of stations.toSorted((a, b) =>
+      a.month.localeCompare(b.month),
+    )) {
+      const terms = await findPartnerTerms(tx, partnerOrgId);
+      const bills = await checkStations(tx, terms?.paymentFlow === 'ENABLED' ? terms : null, [stationId]);
+      const bill = bills.get(partnerBillId);
+      refusals.delete(partnerBillId);
+      if (bill?.judgement?.result === 'APPROVED') continue;
+      const refusal = refuseApproval(bill, shown.get(partnerBillId)!);
+      if (refusal === null) await approve(tx, partnerOrgId, bill!, [...bills.values()], approval);
+      else refusals.set(partnerBillId, refusal);
+    }
+    await recheck(tx, stations);
+    return [...refusals].map(([partnerBillId, { code, detail }]) => ({
+      partnerBillId,
+      code,
+      message: detail,
+    }));
+  });
+}
+
+function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): RefusedError | null {
+  if (bill === undefined || !bill.isVerified || bill.hasOldBasis || !isStopped(bill.judgement?.result))
+    return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
+      en: 'Only a verified bill that is held or not due can be approved.',
+      zh: '只有已校核且暂缓或未到付款期的账单可以批准。',
+    });
+  const { excess } = bill.judgement!;
+  if (amount(excess).equals(shownExcess)) return null;
+  return new RefusedError('conflict', 'CHANGED_SINCE', {
+    en: `The bill for ${bill.month} now exceeds our books by ${excess}. Check it again.`,
+    zh: `${bill.month} 账期的账单现在超出我方账面 ${excess} 元，请重新核对。`,
+  });
+}
+
+/** Stores the figures of all the station's approvals, as they are with the new one in place. */
+async function approve(
+  tx: Transaction,
+  partnerOrgId: string,
+  bill: JudgedBill,
+  ofStation: readonly JudgedBill[],
+  { actor, reason, at, ...request }: ProposalApprovals & { readonly at: string },
+): Promise<void> {
+  const { excess, rest } = bill.judgement!;
+  const keepsExcess = request.keepsExcess && !amount(excess).isZero();
+  const opening = keepsExcess ? moneyText(amount(bill.books.opening).plus(excess)) : bill.books.opening;
+  if (keepsExcess) await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, excess);
+  const approved = ofStation.filter((one) => one === bill || one.judgement?.result === 'APPROVED');
+  const judgements = judgeBills({ ...bill.books, opening }, ({ month }) =>
+    approved.some((one) => one.month === month),
+  );
+  for (const one of approved) {
+    const given: Omit<ProposalApproval, keyof ApprovedFigures> =
+      one === bill ? { excess, keepsExcess, by: actor, at, reason } : one.approval!;
+    await writeProposalApproval(tx, one.partnerBillId, { ...given, ...judgements.get(one.month)!.figures });
+  }
+  await recordOperation(tx, {
+    actor,
+    action: 'PROPOSAL_APPROVE',
+    target: bill.partnerBillId,
+    before: { proposalCheck: bill.judgement!.result, openingBalance: bill.books.opening },
+    after: { proposalCheck: 'APPROVED', amount: rest, proposalExcess: excess, openingBalance: opening },
+    reason,
+  });
+}

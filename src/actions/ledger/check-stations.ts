@@ -1,0 +1,53 @@
+/** Makes the check of proposals for some stations, and says which bills it changes. It writes nothing (AMT-4). */
+import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
+import { checkStation, type Judgement } from '../../domain/ledger/proposal-check.ts';
+import { amount } from '../../domain/money.ts';
+import type { Db } from '../../store/db.ts';
+import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import { type BookedBill, type Books, readStationBooks } from '../../store/ledger/station-books.ts';
+
+export interface JudgedBill extends BookedBill {
+  readonly platformStationId: string;
+  readonly billYearMonth: string;
+  readonly books: Books;
+  readonly judgement: Judgement | null;
+  readonly hasApprovalEnded: boolean;
+  /** The partner's basis has changed, and the bill still has the old one (AMT-2). */
+  readonly hasOldBasis: boolean;
+}
+
+/** @returns all bills of these stations by their ids; none if the partner has never had a cycle or proposals */
+export async function checkStations(
+  db: Db,
+  terms: PartnerTerms | null,
+  stationIds: readonly string[],
+): Promise<Map<string, JudgedBill>> {
+  const judged = new Map<string, JudgedBill>();
+  if (terms === null || terms.cycleMonth === null) return judged;
+  const stations = await readStationBooks(db, { ...terms, cycleMonth: terms.cycleMonth }, [
+    ...new Set(stationIds),
+  ]);
+  for (const [platformStationId, books] of stations) {
+    const { judgements, endedApprovals } = checkStation(books);
+    for (const bill of books.bills)
+      judged.set(bill.partnerBillId, {
+        ...bill,
+        platformStationId,
+        billYearMonth: bill.month,
+        books,
+        judgement: judgements.get(bill.month) ?? null,
+        hasApprovalEnded: endedApprovals.has(bill.month),
+        // An order that was built during the change has fixed its amount, so its bills keep their basis.
+        hasOldBasis:
+          bill.paymentBasis !== basisOfMonth(terms.basisChanges, bill.month) &&
+          !bill.isInOrder &&
+          amount(bill.paid).isZero(),
+      });
+  }
+  return judged;
+}
+
+/** Whether a refresh would change the bill. */
+export function isOutdated(bill: JudgedBill): boolean {
+  return bill.hasOldBasis || bill.hasApprovalEnded || bill.proposalCheck !== (bill.judgement?.result ?? null);
+}

@@ -1,0 +1,78 @@
+/** The check of proposals, and the approval of bills that it stops (AMT-4, AMT-5). */
+import { z } from 'zod';
+import { approveProposals } from '../../actions/ledger/approve-proposals.ts';
+import { PROPOSAL_RESULTS } from '../../domain/ledger/proposal-check.ts';
+import * as fields from '../body-fields.ts';
+import { count, id, money, month, namedSchema, text } from '../fields.ts';
+import { command } from '../route.ts';
+import { AMOUNT_NEEDED } from '../schema-texts.ts';
+
+const APPROVALS_MAX = 200;
+
+export const proposalCheck = namedSchema(
+  'ProposalCheck',
+  z
+    .strictObject({
+      result: z.enum(PROPOSAL_RESULTS),
+      rest: money.meta({ description: 'What the bill is worth, less what is paid.' }),
+      upToMonth: month
+        .nullable()
+        .meta({ description: 'The last month of `ourRent`. Null: no month is due.' }),
+      opening: money,
+      ourRent: money,
+      deductions: money,
+      paid: money,
+      claimed: money.meta({ description: 'The rests of the station’s other bills that come first.' }),
+      available: money.meta({ description: 'opening + ourRent − deductions − paid − claimed' }),
+      excess: money.meta({
+        description: 'The part of `rest` that our books do not cover, even once the bill is due.',
+      }),
+      dueMonth: month.nullable().meta({
+        description:
+          'With NOT_DUE: the month in which the bill becomes due. Null if it waits for our own bill.',
+      }),
+    })
+    .meta({ description: 'By the present books. Only a bill that is held, not due or approved has one.' }),
+).nullable();
+
+export const approveProposalsRoute = command('POST /proposal-approvals', {
+  id: 'approveProposals',
+  summary: 'Approve bills that the check of proposals holds, or that are not due',
+  role: 'clerk',
+  body: z.strictObject({
+    bills: z
+      .array(
+        z.strictObject({
+          partnerBillId: fields.id,
+          excess: z
+            .string()
+            .regex(/^\d{1,28}(\.\d{1,2})?$/, AMOUNT_NEEDED)
+            .meta({
+              description:
+                'The `proposalCheck.excess` that was shown. If it has changed, the bill is left out.',
+            }),
+        }),
+      )
+      .min(1)
+      .max(APPROVALS_MAX),
+    keepsExcess: z.boolean().default(false).meta({
+      description:
+        'The household keeps the excess: it is added to the opening balance. Otherwise it lowers later months.',
+    }),
+    reason: fields.reason,
+  }),
+  answer: namedSchema(
+    'ApprovedProposals',
+    z.strictObject({
+      approved: count,
+      leftOut: z.array(z.strictObject({ partnerBillId: id, code: text, message: text })),
+    }),
+  ),
+  async run({ store }, body, { operator, language }) {
+    const leftOut = await approveProposals(store, { ...body, actor: operator.name });
+    return {
+      approved: new Set(body.bills.map(({ partnerBillId }) => partnerBillId)).size - leftOut.length,
+      leftOut: leftOut.map((one) => ({ ...one, message: one.message[language] })),
+    };
+  },
+});

@@ -1,0 +1,244 @@
+/**
+ * The check of proposals: a station with proposals is never paid more than our own books say it has earned, unless a
+ * person has approved the excess (AMT-4). It also finds the bills that are not due under a payment cycle (AMT-3).
+ *
+ * The check is made for one partner and one of our stations. It takes the bills with an unpaid rest, oldest first, and
+ * compares each rest with two sums: what the station had earned by the bill's month, and what it has earned by today.
+ */
+import { type Amount, amount, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
+import { laterMonth } from '../month.ts';
+import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
+import { lacksProposal, remainderOf, type ValuedBill, worthOf } from './worth.ts';
+
+export const PROPOSAL_RESULTS = ['PASSED', 'HELD', 'NOT_DUE', 'APPROVED'] as const;
+export type ProposalResult = (typeof PROPOSAL_RESULTS)[number];
+
+export const STOPPED_RESULTS: readonly ProposalResult[] = ['HELD', 'NOT_DUE'];
+
+/** Whether the bill needs an approval to be paid now. */
+export function isStopped(result: ProposalResult | null | undefined): boolean {
+  return STOPPED_RESULTS.some((stopped) => stopped === result);
+}
+
+/** The figures that an approval covers. It ends when one of them grows (AMT-5). */
+export interface ApprovedFigures {
+  readonly worth: string;
+  readonly overByMonth: string;
+  readonly overByToday: string;
+}
+
+export interface ProposalApproval extends ApprovedFigures {
+  /** The excess that the clerk saw. */
+  readonly excess: string;
+  /** Whether the excess was added to the opening balance. */
+  readonly keepsExcess: boolean;
+  readonly by: string;
+  /** ISO 8601. */
+  readonly at: string;
+  readonly reason: string;
+}
+
+export interface CheckedBill extends ValuedBill {
+  readonly month: string;
+  readonly isRejected: boolean;
+  readonly isInOrder: boolean;
+  readonly approval: ProposalApproval | null;
+}
+
+export interface MonthAmount {
+  readonly month: string;
+  readonly amount: string;
+}
+
+/** Everything that the books say about one partner at one of our stations. */
+export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
+  readonly cycle: PaymentCycle | null;
+  /** The month whose cut-off applies. */
+  readonly currentMonth: string;
+  readonly opening: string;
+  /** The rents of our own bills, oldest first. */
+  readonly ourRents: readonly MonthAmount[];
+  /** Oldest first. */
+  readonly bills: readonly Bill[];
+  /** What counts as paid (`countedAsPaid`). */
+  readonly payments: readonly MonthAmount[];
+}
+
+/** opening + ourRent − deductions − paid − claimed = available */
+export interface EarnedSum {
+  /** The last month of `ourRent`; null if no month is due. */
+  readonly upToMonth: string | null;
+  readonly opening: string;
+  readonly ourRent: string;
+  readonly deductions: string;
+  readonly paid: string;
+  /** The rests of other bills, which come first. */
+  readonly claimed: string;
+  readonly available: string;
+}
+
+export interface Judgement {
+  readonly result: ProposalResult;
+  readonly rest: string;
+  /** The sum that the rest exceeds, or else the one by today. */
+  readonly sum: EarnedSum;
+  /** By how much the rest exceeds our books for good: the part that no later cut-off will cover. */
+  readonly excess: string;
+  readonly figures: ApprovedFigures;
+}
+
+export interface StationVerdict {
+  /** By month. Rejected bills, and bills without a rest or a proposal, have none. */
+  readonly judgements: ReadonlyMap<string, Judgement>;
+  /** The months whose approval has ended. */
+  readonly endedApprovals: ReadonlySet<string>;
+}
+
+export function checkStation(books: StationBooks): StationVerdict {
+  const endedApprovals = new Set<string>();
+  // The end of an approval lets other bills pass, whose claims can end further approvals.
+  for (;;) {
+    const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
+    const judgements = judgeBills(books, isApproved);
+    const grown = books.bills.filter(
+      (bill) => isApproved(bill) && hasGrown(bill.approval!, judgements.get(bill.month)?.figures),
+    );
+    if (grown.length === 0) return { judgements, endedApprovals };
+    for (const { month } of grown) endedApprovals.add(month);
+  }
+}
+
+/** @param isApproved an approved bill passes, whatever its figures */
+export function judgeBills(
+  books: StationBooks,
+  isApproved: (bill: CheckedBill) => boolean,
+): Map<string, Judgement> {
+  const hasProposals = books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
+  const open = books.bills.filter(
+    (bill) => (!bill.isRejected || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero(),
+  );
+  const cutOff = cutOffIn(books, books.currentMonth);
+  const judgements = new Map<string, Judgement>();
+  let claimed = amount(null);
+  for (const bill of open) {
+    const rest = remainderOf(bill);
+    const reserved = open.filter(
+      (later) => later.month > bill.month && (later.isInOrder || isApproved(later)),
+    );
+    const byMonth = sumByMonth(books, bill.month, claimed);
+    const byToday = sumByToday(
+      books,
+      reserved.reduce((sum, later) => sum.plus(remainderOf(later)), claimed),
+    );
+    const overOf = (sum: EarnedSum) => maxOfZeroAnd(hasProposals ? rest.minus(sum.available) : amount(null));
+    const [overByMonth, overByToday] = [overOf(byMonth), overOf(byToday)];
+    const isAfterCutOff = !isUpTo(bill.month, cutOff);
+    const comingRent = sumWhere(books.ourRents, (month) => !isUpTo(month, cutOff) && month <= bill.month);
+
+    let result: ProposalResult = 'PASSED';
+    if (isApproved(bill)) result = 'APPROVED';
+    else if (!overByMonth.isZero()) result = 'HELD';
+    else if (!overByToday.isZero()) result = rest.lessThanOrEqualTo(comingRent) ? 'NOT_DUE' : 'HELD';
+    else if (bill.paymentBasis === 'RENT' && isAfterCutOff) result = 'NOT_DUE';
+
+    const overForGood = maxOfZeroAnd(overByToday.minus(comingRent));
+    const isTodayDecisive = overByMonth.isZero() || overForGood.greaterThan(overByMonth);
+    judgements.set(bill.month, {
+      result,
+      rest: moneyText(rest),
+      sum: isTodayDecisive ? byToday : byMonth,
+      excess: result === 'NOT_DUE' ? '0.00' : moneyText(isTodayDecisive ? overForGood : overByMonth),
+      figures: {
+        worth: moneyText(worthOf(bill)),
+        overByMonth: moneyText(overByMonth),
+        overByToday: moneyText(overByToday),
+      },
+    });
+    if (bill.isInOrder || result === 'PASSED' || result === 'APPROVED') claimed = claimed.plus(rest);
+  }
+  return judgements;
+}
+
+function hasGrown(approved: ApprovedFigures, now: ApprovedFigures | undefined): boolean {
+  if (now === undefined) return false;
+  return (['worth', 'overByMonth', 'overByToday'] as const).some((name) =>
+    amount(now[name]).greaterThan(approved[name]),
+  );
+}
+
+function sumByMonth(books: StationBooks, billMonth: string, claimed: Amount): EarnedSum {
+  const upToMonth = laterMonth(billMonth, cutOffIn(books, billMonth) ?? billMonth);
+  const deductions = sumOf(
+    books.bills.filter(({ month }) => month <= billMonth).map((bill) => bill.deduction),
+  );
+  const paid = sumWhere(books.payments, (month) => month <= billMonth);
+  return sumOfParts(books, upToMonth, deductions, paid, claimed);
+}
+
+/** Without claims, this is the household's account: `available` is the rent that is withheld (AMT-7). */
+export function sumByToday(books: StationBooks, claimed: Amount = amount(null)): EarnedSum {
+  const cutOff = cutOffIn(books, books.currentMonth);
+  // A deduction after the cut-off is first taken from the rent of its own month, which does not count yet.
+  const deductions = books.bills.reduce(
+    (sum, { month, deduction, rent }) =>
+      sum.plus(isUpTo(month, cutOff) ? amount(deduction) : maxOfZeroAnd(amount(deduction).minus(rent))),
+    amount(null),
+  );
+  return sumOfParts(books, cutOff, deductions, sumOf(books.payments.map((one) => one.amount)), claimed);
+}
+
+function sumOfParts(
+  { opening, ourRents }: StationBooks,
+  upToMonth: string | null,
+  deductions: Amount,
+  paid: Amount,
+  claimed: Amount,
+): EarnedSum {
+  const ourRent = sumWhere(ourRents, (month) => isUpTo(month, upToMonth));
+  return {
+    upToMonth,
+    opening,
+    ourRent: moneyText(ourRent),
+    deductions: moneyText(deductions),
+    paid: moneyText(paid),
+    claimed: moneyText(claimed),
+    available: moneyText(ourRent.plus(opening).minus(deductions).minus(paid).minus(claimed)),
+  };
+}
+
+/** The money that has left, or may have left, for one month of a station. */
+export interface MonthPayments {
+  readonly paid: string;
+  readonly writtenOff: string;
+  /** Reported payments that wait for a person (RES-3). */
+  readonly unmatched: string;
+  /** Paid, unmatched or in an order through other partners. */
+  readonly throughOthers: string;
+  /** The part of `throughOthers` that a clerk has approved as a second payment (PAY-8). */
+  readonly approvedThroughOthers: string;
+}
+
+/** @param bill the partner's bill of the month, if there is one */
+export function countedAsPaid(
+  month: MonthPayments,
+  bill: ValuedBill | undefined,
+  hasOurBill: boolean,
+): string {
+  const overpaid = bill === undefined ? amount(null) : maxOfZeroAnd(amount(month.paid).minus(worthOf(bill)));
+  const writtenOff = overpaid.lessThan(month.writtenOff) ? overpaid : amount(month.writtenOff);
+  const throughOthers = maxOfZeroAnd(amount(month.throughOthers).minus(month.approvedThroughOthers));
+  const own = amount(month.paid).minus(writtenOff).plus(month.unmatched);
+  return moneyText(hasOurBill ? own.plus(throughOthers) : own);
+}
+
+function cutOffIn({ cycle, ourRents }: StationBooks, month: string): string | null {
+  return cutOffOf(cycle, month, ourRents.at(-1)?.month ?? null);
+}
+
+function isUpTo(month: string, last: string | null): boolean {
+  return last !== null && month <= last;
+}
+
+function sumWhere(amounts: readonly MonthAmount[], includes: (month: string) => boolean): Amount {
+  return sumOf(amounts.filter(({ month }) => includes(month)).map((one) => one.amount));
+}

@@ -1,0 +1,26 @@
+/** Words for a partner's terms of payment, and for the results of the check of proposals. */
+import type { Words } from '../words.ts';
+import type { PaymentBasis, PaymentCycle } from './payment-terms.ts';
+import type { ProposalResult } from './proposal-check.ts';
+
+export const PAYMENT_BASIS_WORDS: Words<PaymentBasis> = {
+  RENT: { en: 'Rent', zh: '按租金' },
+  PROPOSAL: { en: 'Proposal', zh: '按拟付租金' },
+};
+
+export const PAYMENT_CYCLE_WORDS: Words<PaymentCycle> = {
+  LAST_MONTH: { en: 'Each month for the last', zh: '本月支付上月' },
+  LAST_QUARTER: { en: 'After each quarter', zh: '季初支付上季度' },
+  THIS_QUARTER: { en: 'In the last month of each quarter', zh: '季末支付本季度' },
+  QUARTER_AHEAD: { en: 'Each quarter in advance', zh: '季初预付本季度' },
+  HALF_YEAR: { en: 'In June and December', zh: '每半年支付' },
+  LAST_YEAR: { en: 'After each year', zh: '年初支付上年' },
+  LAST_BILL: { en: 'Up to our newest bill', zh: '付至我方最新账单' },
+};
+
+export const PROPOSAL_RESULT_WORDS: Words<ProposalResult> = {
+  PASSED: { en: 'Passed', zh: '通过' },
+  HELD: { en: 'Held', zh: '暂缓' },
+  NOT_DUE: { en: 'Not due', zh: '未到付款期' },
+  APPROVED: { en: 'Approved', zh: '已批准' },
+};

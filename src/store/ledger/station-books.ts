@@ -1,0 +1,215 @@
+/**
+ * Reads what the check of proposals needs, and stores its results (AMT-4). It reads bills and payments themselves, not
+ * the figures that a refresh has derived, so it is right even while a refresh is due. The caller holds the stations'
+ * guards, unless it only shows the result.
+ */
+import {
+  type CheckedBill,
+  countedAsPaid,
+  type ProposalApproval,
+  type ProposalResult,
+  type StationBooks,
+} from '../../domain/ledger/proposal-check.ts';
+import { worthOf } from '../../domain/ledger/worth.ts';
+import { amount } from '../../domain/money.ts';
+import type { Db } from '../db.ts';
+import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
+import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { DoublePaymentApproval } from '../entities/payment-result.ts';
+import { listStationMovements, type Movement, sumMovements } from '../payments/results/station-movements.ts';
+import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
+import { jsonOrNull } from '../text-in-sql.ts';
+import type { PartnerTerms } from './difference-inputs.ts';
+
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const mapping = alias(StationMappingTable, 'm');
+const ourAccount = alias(PlatformAccount, 'our_account');
+const ourBill = alias(PlatformBill, 'our_bill');
+const partner = alias(PartnerTable, 'p');
+const secondPayment = outerAlias(DoublePaymentApproval, 'second_payment');
+
+export interface BookedBill extends CheckedBill {
+  readonly partnerBillId: string;
+  readonly isVerified: boolean;
+  readonly isVerifiedByRule: boolean;
+  /** The result that the last refresh has stored. */
+  readonly proposalCheck: ProposalResult | null;
+}
+
+export type Books = StationBooks<BookedBill>;
+
+/** @returns by platform station; a station without a mapping of the partner has no entry */
+export async function readStationBooks(
+  db: Db,
+  terms: Pick<PartnerTerms, 'partnerOrgId' | 'paymentCycle'> & { readonly cycleMonth: string },
+  stationIds: readonly string[],
+): Promise<Map<string, Books>> {
+  if (stationIds.length === 0) return new Map();
+  const { partnerOrgId } = terms;
+  const byStation = <Row extends { stationId: string }>(rows: Row[]) =>
+    Map.groupBy(rows, (row) => row.stationId);
+  const mappings = await listMappings(db, partnerOrgId, stationIds);
+  const bills = byStation(await listBills(db, partnerOrgId, stationIds));
+  const ourRents = byStation(await listOurRents(db, partnerOrgId, stationIds));
+  const movements = byStation(await listStationMovements(db, stationIds));
+  return new Map(
+    mappings.map(({ stationId, paymentCycle, openingBalance }) => {
+      const rents = ourRents.get(stationId) ?? [];
+      const books = {
+        cycle: paymentCycle ?? terms.paymentCycle,
+        currentMonth: terms.cycleMonth,
+        opening: openingBalance,
+        ourRents: rents,
+        ...withPayments(partnerOrgId, bills.get(stationId) ?? [], rents, movements.get(stationId) ?? []),
+      };
+      return [stationId, books];
+    }),
+  );
+}
+
+function withPayments(
+  partnerOrgId: string,
+  rows: Awaited<ReturnType<typeof listBills>>,
+  ourRents: Books['ourRents'],
+  movements: readonly Movement[],
+): Pick<Books, 'bills' | 'payments'> {
+  const byMonth = Map.groupBy(movements, ({ month }) => month);
+  const sums = new Map([...byMonth].map(([month, ofMonth]) => [month, sumMovements(ofMonth, partnerOrgId)]));
+  const bills = rows.map((row) => ({
+    ...row,
+    paid: sums.get(row.month)?.paid ?? '0.00',
+    isInOrder: sums.get(row.month)?.isInOrder ?? false,
+    isRejected: row.partnerQueryStatus === 'UNQUALIFIED',
+    isVerified: row.partnerQueryStatus === 'VERIFIED',
+    isVerifiedByRule: row.verifiedByRule === 1,
+    approval: row.proposalApproval ?? null,
+  }));
+  const payments = [...sums].map(([month, sum]) => {
+    const ofMonth = bills.find((one) => one.month === month);
+    // The approval of a second payment covers the bill only up to the amount that the clerk saw.
+    const isCovered =
+      ofMonth !== undefined && worthOf(ofMonth).lessThanOrEqualTo(amount(ofMonth.approvedWorth));
+    const approvedThroughOthers = (isCovered ? ofMonth.approvedThroughOthers : null) ?? '0.00';
+    const hasOurBill = ourRents.some((one) => one.month === month);
+    return { month, amount: countedAsPaid({ ...sum, approvedThroughOthers }, ofMonth, hasOurBill) };
+  });
+  return { bills, payments };
+}
+
+const isMappingOf = (partnerOrgId: string, stationIds: readonly string[]) =>
+  sql`${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${stationIds})`;
+
+function listMappings(db: Db, partnerOrgId: string, stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance')}
+          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform) WHERE ${isMappingOf(partnerOrgId, stationIds)}`,
+  );
+}
+
+function listBills(db: Db, partnerOrgId: string, stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${bill.id.as('partnerBillId')},
+               ${bill.billYearMonth.as('month')}, ${pick(bill, 'paymentBasis', 'rent', 'preRent')},
+               ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
+               ${pick(bill, 'partnerQueryStatus', 'verifiedByRule', 'proposalCheck', 'proposalApproval')},
+               ${secondPayment.amount.as('approvedWorth')}, ${secondPayment.paidToOthers.as('approvedThroughOthers')}
+          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+          STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+             ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
+            AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
+             ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
+          LEFT JOIN ${secondPayment} FORCE INDEX (uk_double_payment_live_bill) ON ${secondPayment.liveBillId} = ${bill.id}
+         WHERE ${isMappingOf(partnerOrgId, stationIds)} ORDER BY ${bill.billYearMonth}`,
+  );
+}
+
+/** Of a station with several accounts, which is a fault (DIF-11), each month counts once, with its lowest rent. */
+function listOurRents(db: Db, partnerOrgId: string, stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${ourAccount.smallStationId.as('stationId')}, ${ourBill.billYearMonth.as('month')},
+               MIN(${ourBill.rent}) ${AS.text('amount')}
+          FROM ${ourAccount} FORCE INDEX (idx_platform_account)
+          STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill)
+             ON ${ourBill.customerAccountId} = ${ourAccount.id} AND ${ourBill.delFlag} = 0
+         WHERE ${ourAccount.partnerOrgId} = ${partnerOrgId} AND ${ourAccount.smallStationId} IN (${stationIds})
+           AND ${ourAccount.delFlag} = 0
+         GROUP BY ${ourAccount.smallStationId}, ${ourBill.billYearMonth} ORDER BY ${ourBill.billYearMonth}`,
+  );
+}
+
+/** The partners whose proposals we pay. Without any, this reads no row. */
+export async function listPartnersWithProposals(db: Db): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} FORCE INDEX (idx_partner_proposals)
+         WHERE ${partner.hasProposals} = 1 AND ${partner.paymentFlow} = 'ENABLED'`,
+  );
+  return rows.map(({ partnerOrgId }) => partnerOrgId);
+}
+
+/** Those of the stations that one of these partners has mapped. */
+export function listMappedStations(db: Db, partnerOrgIds: readonly string[], stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(mapping, 'partnerOrgId')}, ${mapping.platformStationId} ${AS.text('stationId')}
+          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+         WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${mapping.partnerOrgId} IN (${partnerOrgIds})`,
+  );
+}
+
+/** Bills whose station has no platform station are left out. */
+export function listStationsOfBills(db: Db, partnerBillIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${bill.billYearMonth.as('month')},
+               ${mapping.platformStationId} ${AS.text('stationId')}
+          FROM ${bill} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
+          STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+             ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+            AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+         WHERE ${bill.id} IN (${partnerBillIds}) AND ${bill.delFlag} = 0 AND ${mapping.platformStationId} IS NOT NULL`,
+  );
+}
+
+export async function writeProposalChecks(
+  db: Db,
+  results: readonly { readonly partnerBillId: string; readonly result: ProposalResult | null }[],
+): Promise<void> {
+  for (const [result, group] of Map.groupBy(results, (one) => one.result))
+    await db.changeExactly(
+      group.length,
+      'writing checks of proposals',
+      sql`UPDATE ${bill} FORCE INDEX (PRIMARY) SET ${bill.proposalCheck} = ${result}
+           WHERE ${bill.id} IN (${group.map(({ partnerBillId }) => partnerBillId)})`,
+    );
+}
+
+/** @param approval null ends the bill's approval */
+export async function writeProposalApproval(
+  db: Db,
+  partnerBillId: string,
+  approval: ProposalApproval | null,
+): Promise<void> {
+  await db.changeExactly(
+    1,
+    'writing the approval of a proposal',
+    sql`UPDATE ${bill} SET ${bill.proposalApproval} = ${jsonOrNull(approval)}, ${bill.updateTime} = NOW(3)
+         WHERE ${bill.id} = ${partnerBillId}`,
+  );
+}
+
+/** The caller holds the guard of the platform station, without which no opening balance changes. */
+export async function addToOpeningBalance(
+  db: Db,
+  partnerOrgId: string,
+  stationId: string,
+  added: string,
+): Promise<void> {
+  await db.changeExactly(
+    1,
+    'raising an opening balance',
+    sql`UPDATE ${mapping} SET ${mapping.openingBalance} = ${mapping.openingBalance} + CAST(${added} AS DECIMAL(18, 2)),
+               ${mapping.stateVersion} = ${mapping.stateVersion} + 1, ${mapping.updateTime} = NOW(3)
+         WHERE ${isMappingOf(partnerOrgId, [stationId])}`,
+  );
+}

@@ -1,0 +1,94 @@
+/**
+ * All money that has left for some stations, or is about to, in all months and through all partners (AMT-4).
+ * `paid-amounts.ts` has the same paid amounts for single months; this reads each table once for a whole station.
+ */
+import type { MonthPayments } from '../../../domain/ledger/proposal-check.ts';
+import { moneyText, sumOf } from '../../../domain/money.ts';
+import type { Db } from '../../db.ts';
+import { SettlementEntry } from '../../entities/overpayment.ts';
+import { BillLock, OrderBill } from '../../entities/payment.ts';
+import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
+import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { AS, alias, type Columns, joined, outerAlias, row, type Statement, sql } from '../../statement.ts';
+import { isLive } from '../locks/bill-locks.ts';
+
+const earlier = alias(EarlierPayment, 'e');
+const lock = alias(BillLock, 'l');
+const lockedBill = outerAlias(OrderBill, 'o');
+const orderBill = alias(OrderBill, 'o');
+const payment = alias(PaymentFact, 'f');
+const settled = alias(SettlementEntry, 's');
+const unmatched = alias(UnmatchedResult, 'u');
+
+export interface Movement {
+  readonly stationId: string;
+  readonly month: string;
+  readonly partnerOrgId: string;
+  readonly kind: 'paid' | 'writtenOff' | 'unmatched' | 'ordered';
+  readonly amount: string | null;
+}
+
+export function listStationMovements(db: Db, stationIds: readonly string[]): Promise<Movement[]> {
+  const select = (
+    kind: Movement['kind'],
+    amount: Statement,
+    of: Columns<'platformStationId' | 'billYearMonth' | 'partnerOrgId'>,
+    from: Statement,
+    condition: Statement = sql`TRUE`,
+  ) => sql`SELECT ${of.platformStationId} ${AS.text('stationId')}, ${of.billYearMonth} ${AS.text('month')},
+      ${of.partnerOrgId} ${AS.text('partnerOrgId')}, ${kind} ${AS.text('kind')}, ${amount} ${AS.textOrNull('amount')}
+    FROM ${from} WHERE ${of.platformStationId} IN (${stationIds}) AND ${condition}`;
+  const settlements = sql`${settled} FORCE INDEX (idx_settlement_entry_month)`;
+  const parts = [
+    select(
+      'paid',
+      payment.amount,
+      orderBill,
+      sql`${orderBill} FORCE INDEX (idx_order_bill_station) STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+        ON ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}`,
+    ),
+    select(
+      'paid',
+      earlier.amount,
+      earlier,
+      sql`${earlier} FORCE INDEX (uk_earlier_payment)`,
+      sql`${earlier.live} = 1`,
+    ),
+    select('paid', settled.paidChange, settled, settlements),
+    select('writtenOff', settled.writtenOffChange, settled, settlements),
+    select(
+      'unmatched',
+      unmatched.amount,
+      unmatched,
+      sql`${unmatched} FORCE INDEX (idx_unmatched_month)`,
+      sql`${unmatched.status} = 'OPEN' AND ${unmatched.outcome} = 'PAID'`,
+    ),
+    select(
+      'ordered',
+      lockedBill.amount,
+      lock,
+      sql`${lock} FORCE INDEX (idx_bill_lock_station) LEFT JOIN ${lockedBill} ON ${lockedBill.id} = ${lock.orderBillId}`,
+      isLive(lock),
+    ),
+  ];
+  return db.many(row<Movement>(joined(parts, ' UNION ALL ')));
+}
+
+/** Adds up the movements of one station and month, as this partner sees them. */
+export function sumMovements(
+  movements: readonly Movement[],
+  partnerOrgId: string,
+): Omit<MonthPayments, 'approvedThroughOthers'> & { readonly isInOrder: boolean } {
+  const { own = [], others = [] } = Object.groupBy(movements, (one) =>
+    one.partnerOrgId === partnerOrgId ? 'own' : 'others',
+  );
+  const sum = (some: readonly Movement[], ...kinds: Movement['kind'][]) =>
+    moneyText(sumOf(some.filter(({ kind }) => kinds.includes(kind)).map(({ amount }) => amount)));
+  return {
+    paid: sum(own, 'paid'),
+    writtenOff: sum(own, 'writtenOff'),
+    unmatched: sum(own, 'unmatched'),
+    throughOthers: sum(others, 'paid', 'unmatched', 'ordered'),
+    isInOrder: own.some(({ kind }) => kind === 'ordered'),
+  };
+}
