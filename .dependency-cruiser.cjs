@@ -72,6 +72,7 @@ const actionsMayUse = {
   stations: ['ledger', 'statements'],
   bulk: ['ledger'],
   partners: ['ledger'],
+  inspection: ['ledger'],
   messages: ['inspection'],
   events: ['messages'],
 };

@@ -43,6 +43,7 @@ const REFERENCES: Readonly<Record<string, FindingReference[]>> = {
   PROJECTION_NOT_FACTS: OF_DIFFERENCE,
   PROJECTION_TABLES_DIFFER: OF_DIFFERENCE,
   PRE_RENT_NOT_CHECKED: [...OF_DIFFERENCE, 'paymentOrderId'],
+  PROPOSAL_CHECK_OUTDATED: OF_DIFFERENCE,
   OVERPAID: ['partnerOrgId', 'billYearMonth', 'pushId'],
   COVERAGE_CONSERVED: ['pushId', 'partnerStationNo', 'billYearMonth'],
 };

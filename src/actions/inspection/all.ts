@@ -19,6 +19,7 @@ import { platformBillGivenUp } from './checks/platform-bill-given-up.ts';
 import { preRentNotChecked } from './checks/pre-rent-not-checked.ts';
 import { projectionNotFacts } from './checks/projection-not-facts.ts';
 import { projectionTablesDiffer } from './checks/projection-tables-differ.ts';
+import { proposalCheckOutdated } from './checks/proposal-check-outdated.ts';
 import { publishedLockReleased } from './checks/published-lock-released.ts';
 import { pushTotals } from './checks/push-totals.ts';
 import { runningWithoutSlot } from './checks/running-without-slot.ts';
@@ -52,6 +53,7 @@ export const rules: readonly InvariantRule[] = [
   projectionNotFacts,
   projectionTablesDiffer,
   preRentNotChecked,
+  proposalCheckOutdated,
   overpaid,
   statementNotBills,
   snapshotBehind,

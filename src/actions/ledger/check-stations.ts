@@ -18,7 +18,7 @@ export interface JudgedBill extends BookedBill {
 
 /** @returns all bills of these stations by their ids; none if the partner has never had a cycle or proposals */
 export async function checkStations(
-  db: Db,
+  db: Pick<Db, 'many'>,
   terms: PartnerTerms | null,
   stationIds: readonly string[],
 ): Promise<Map<string, JudgedBill>> {

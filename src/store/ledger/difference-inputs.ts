@@ -24,7 +24,10 @@ export type PartnerTerms = RowOf<typeof PARTNER_TERMS>;
 const PARTNER_TERMS = sql`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance', 'autoVerifyUpTo')},
   ${pick(partners, 'basisChanges', 'paymentCycle', 'cycleMonth')}`;
 
-export async function findPartnerTerms(db: Db, partnerOrgId: string): Promise<PartnerTerms | null> {
+export async function findPartnerTerms(
+  db: Pick<Db, 'maybeOne'>,
+  partnerOrgId: string,
+): Promise<PartnerTerms | null> {
   return db.maybeOne(sql`${PARTNER_TERMS} FROM ${partners}
       WHERE ${partners.partnerOrgId} = ${partnerOrgId}`);
 }

@@ -32,11 +32,24 @@ export function isPlatformChangeDue(key: KeyColumns): Statement {
 export function isPlatformChange(key: KeyColumns, statuses: readonly number[]): Statement {
   const stationMonth = sql`JSON_OBJECT('platformStationId', CAST(${key.station} AS CHAR),
       'bills', JSON_ARRAY(JSON_OBJECT('billYearMonth', ${key.month})))`;
+  return hasComparisonOf(key.partner, stationMonth, statuses);
+}
+
+/** The SQL condition that a change of any of our bills of this station still waits for its comparison. */
+export function isStationChangeDue(partner: Statement, station: Statement): Statement {
+  return hasComparisonOf(
+    partner,
+    sql`JSON_OBJECT('platformStationId', CAST(${station} AS CHAR))`,
+    UNFINISHED_STATUSES,
+  );
+}
+
+function hasComparisonOf(partner: Statement, station: Statement, statuses: readonly number[]): Statement {
   return sql`EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
       WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff'
         AND ${task.status} IN (${statuses})
-        AND ${task.partnerOrgId} = ${key.partner}
-        AND JSON_CONTAINS(${task.taskData}, ${stationMonth}, '$.requestparams.stations'))`;
+        AND ${task.partnerOrgId} = ${partner}
+        AND JSON_CONTAINS(${task.taskData}, ${station}, '$.requestparams.stations'))`;
 }
 
 /** Usually no such task was ever cancelled, and then no bill needs to be read to find those that it names. */

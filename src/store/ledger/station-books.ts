@@ -41,7 +41,7 @@ export type Books = StationBooks<BookedBill>;
 
 /** @returns by platform station; a station without a mapping of the partner has no entry */
 export async function readStationBooks(
-  db: Db,
+  db: Pick<Db, 'many'>,
   terms: Pick<PartnerTerms, 'partnerOrgId' | 'paymentCycle'> & { readonly cycleMonth: string },
   stationIds: readonly string[],
 ): Promise<Map<string, Books>> {
@@ -100,14 +100,14 @@ function withPayments(
 const isMappingOf = (partnerOrgId: string, stationIds: readonly string[]) =>
   sql`${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${stationIds})`;
 
-function listMappings(db: Db, partnerOrgId: string, stationIds: readonly string[]) {
+function listMappings(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
   return db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance')}
           FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform) WHERE ${isMappingOf(partnerOrgId, stationIds)}`,
   );
 }
 
-function listBills(db: Db, partnerOrgId: string, stationIds: readonly string[]) {
+function listBills(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
   return db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${bill.id.as('partnerBillId')},
                ${bill.billYearMonth.as('month')}, ${pick(bill, 'paymentBasis', 'rent', 'preRent')},
@@ -126,7 +126,7 @@ function listBills(db: Db, partnerOrgId: string, stationIds: readonly string[]) 
 }
 
 /** Of a station with several accounts, which is a fault (DIF-11), each month counts once, with its lowest rent. */
-function listOurRents(db: Db, partnerOrgId: string, stationIds: readonly string[]) {
+function listOurRents(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
   return db.many(
     sql`SELECT ${ourAccount.smallStationId.as('stationId')}, ${ourBill.billYearMonth.as('month')},
                MIN(${ourBill.rent}) ${AS.text('amount')}

@@ -28,7 +28,10 @@ export interface Movement {
   readonly amount: string | null;
 }
 
-export function listStationMovements(db: Db, stationIds: readonly string[]): Promise<Movement[]> {
+export function listStationMovements(
+  db: Pick<Db, 'many'>,
+  stationIds: readonly string[],
+): Promise<Movement[]> {
   const select = (
     kind: Movement['kind'],
     amount: Statement,
