@@ -87,7 +87,7 @@ export async function openPayments(options: StagesOptions = {}): Promise<Payment
   await spreadIds(stages.store);
   const handlers: HandlerRegistry = new Map(
     [
-      ...CHAIN.map((stage) => stages.handlerOf(stage)),
+      ...[...CHAIN, 'account-full' as const].map((stage) => stages.handlerOf(stage)),
       paymentSubmitActor(),
       lockReleaseActor(),
       sessionCleanupActor(),

@@ -1,0 +1,159 @@
+/** One station of a partner with terms of payment, and the errands of a clerk for it. Months are those of 2025. */
+
+import { moveCutOffsTo } from '../../../src/actions/ledger/jobs/move-cut-offs.ts';
+import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
+import { listAudit } from '../api/control-plane.ts';
+import { countTasks } from '../engine/tasks.ts';
+import { type MadeMapping, makeMapping } from '../rows/factory.ts';
+import { ask, listPushedBills, locksOf, type OpenSubmit, type Payments, submitAll } from './payments.ts';
+import { acceptPush, makeStagedPartner } from './stages.ts';
+
+export const monthOf = (number: number) => `2025-${String(number).padStart(2, '0')}`;
+
+const STAGES = [
+  'bill-station',
+  'income-diff',
+  'account-full',
+  'payment-submit',
+  'lock-release',
+  'account-shard',
+  'bill-snapshot',
+] as const;
+
+const WAITING = [TaskStatus.PENDING, TaskStatus.RUNNING];
+
+export const paid = (amount: string) => ({ outcome: 'PAID', amount, paidTime: '2025-09-20T08:00:00.000Z' });
+
+/** The partner's rent, its proposal, and its deduction. */
+type Amounts = readonly [rent: number, preRent: number | null, deduction?: number];
+
+export type Household = Awaited<ReturnType<typeof makeHousehold>>;
+
+/**
+ * Today is in September.
+ * @param terms fields of `PUT /partners/{id}`
+ * @param beside another partner's household, whose station of ours this one shares
+ */
+export async function makeHousehold(
+  world: Payments,
+  terms: object,
+  beside?: { readonly mapping: MadeMapping },
+) {
+  const { store, plane } = world;
+  const { partnerOrgId } = await makeStagedPartner(store);
+  const shared = beside && {
+    platform_station_id: beside.mapping.platformStationId,
+    overlap_reason: 'Hand-over',
+  };
+  const mapping = await makeMapping(store, partnerOrgId, { active_from_month: monthOf(1), ...shared });
+  const platformStationId = mapping.platformStationId!;
+  let lastEvent = 0;
+
+  async function settle(): Promise<void> {
+    for (
+      let round = 0;
+      await countTasks(store, { partnerOrgId, stage: [...STAGES], status: WAITING });
+      round++
+    ) {
+      if (round === 10) throw new Error('The partner’s tasks do not end');
+      for (const stage of STAGES)
+        if (await countTasks(store, { partnerOrgId, stage, status: WAITING }))
+          await world.turn(stage, partnerOrgId);
+    }
+  }
+  const settled = async <Result>(work: Promise<Result>) => {
+    const result = await work;
+    await settle();
+    return result;
+  };
+  const bills = async () =>
+    (await plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body.items.toReversed();
+  const bill = async (month: number) => (await bills()).find((one) => one.billYearMonth === monthOf(month))!;
+  const changeTerms = (body: object) =>
+    plane.ask('PUT', `/partners/${partnerOrgId}`, { reason: 'Contract', ...body });
+
+  async function judge(months: readonly number[], partnerQueryStatus = 'VERIFIED'): Promise<void> {
+    const verifications = (await listPushedBills(store, partnerOrgId))
+      .filter(({ billYearMonth }) => months.map(monthOf).includes(billYearMonth))
+      .map(({ partnerBillId, acceptNo }) => ({
+        partnerBillId,
+        acceptNo,
+        partnerQueryStatus,
+        reason: 'Seen',
+      }));
+    await settled(ask(world, '/verifications', { verifications }));
+  }
+
+  /** Pushes the partner's bills, by the number of their month, and leaves them unverified. */
+  async function push(byMonth: Record<number, Amounts>): Promise<void> {
+    const rows = Object.entries(byMonth).map(([month, [rent, preRent, deduction]]) => ({
+      bill_year_month: monthOf(Number(month)),
+      rent: rent.toFixed(2),
+      pre_rent: preRent?.toFixed(2) ?? null,
+      deduction_amount: deduction?.toFixed(2) ?? null,
+    }));
+    await settled(acceptPush(store, partnerOrgId, [{ mapping, bills: rows }]));
+  }
+
+  async function setOurRents(byMonth: Record<number, number>): Promise<void> {
+    const ours = Object.entries(byMonth).map(([month, rent]) => ({
+      platformStationId,
+      billYearMonth: monthOf(Number(month)),
+      rent: rent.toFixed(2),
+    }));
+    await settled(ask(world, '/platform-bills', { partnerOrgId, bills: ours }));
+  }
+
+  if (Object.keys(terms).length > 0) {
+    await changeTerms(terms);
+    await settled(moveCutOffsTo(store, partnerOrgId, monthOf(9)));
+  }
+  return {
+    partnerOrgId,
+    mapping,
+    settle,
+    bill,
+    judge,
+    push,
+    setOurRents,
+    changeTerms,
+    /** Both sides have these rents, and the bills are verified. */
+    async receive(byMonth: Record<number, Amounts>): Promise<void> {
+      await setOurRents(Object.fromEntries(Object.entries(byMonth).map(([month, [rent]]) => [month, rent])));
+      await push(byMonth);
+      await judge(Object.keys(byMonth).map(Number));
+    },
+    /** Oldest first: the payable amount, or else the status. */
+    states: async () =>
+      (await bills()).map((one) =>
+        one.currentPayable === '0.00' ? one.paymentStatus : Number(one.currentPayable),
+      ),
+    beginMonth: (month: number) => settled(moveCutOffsTo(store, partnerOrgId, monthOf(month))),
+    async approve(month: number, body: object = {}) {
+      const { id: partnerBillId, proposalCheck } = await bill(month);
+      const request = {
+        bills: [{ partnerBillId, excess: proposalCheck?.excess ?? '0' }],
+        reason: 'Agreed',
+        ...body,
+      };
+      return settled(ask(world, '/proposal-approvals', request));
+    },
+    order: (...months: number[]) => settled(submitAll(world, { partnerOrgId, months: months.map(monthOf) })),
+    /** Reports a result for the order's first bill. */
+    async report({ orderId, versionId }: OpenSubmit, result: object) {
+      const { orderBillId } = (await locksOf(store, orderId))[0]!;
+      const results = [{ eventId: `result-${orderId}-${++lastEvent}`, orderBillId, ...result }];
+      return settled(
+        plane.ask('POST', `/payment-orders/${orderId}/payment-results`, {
+          paymentOrderVersionId: versionId,
+          results,
+        }),
+      );
+    },
+  };
+}
+
+/** Newest first. */
+export async function listOperations({ store }: Payments, action: string, target: string) {
+  return (await listAudit(store)).filter((one) => one.action === action && one.target === target).reverse();
+}
