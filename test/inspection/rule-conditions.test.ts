@@ -831,6 +831,7 @@ describe('inspection: a run', () => {
         // A fake database. A rule first asks where its range ends (`maybeOne`), which shows the table and columns of
         // its key. The query for findings (`many`) must then use the same ones.
         const reader = {
+          one: async () => ({ partners: '1' }),
           maybeOne: async ({ text }: Statement) => {
             const [, columns, table] = /SELECT (.*) FROM (\w+)/.exec(text)!;
             key = [`FROM ${table}\\b`, ...columns!.split(', ').map((column) => `\\b${column} > \\?`)];

@@ -8,14 +8,14 @@ import { PartnerBill } from '../../../store/entities/income.ts';
 import { PartnerTable } from '../../../store/entities/partner.ts';
 import { PushedRowPlace } from '../../../store/entities/push.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
-import type { FoundRow, Reader } from '../../../store/inspection/found.ts';
+import { type FoundRow, foundOf, type Reader } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { isStationChangeDue } from '../../../store/ledger/platform-changes.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { AS, alias, pick, sql } from '../../../store/statement.ts';
 import { checkStations, isOutdated } from '../../ledger/check-stations.ts';
 import type { InvariantRule } from '../rule.ts';
 
@@ -27,6 +27,7 @@ const sameStation = alias(IncomeDifference, 'same_station');
 const w = alias(PushedRowPlace, 'w');
 
 const BILLS_PER_STEP = 200;
+const IS_CHECKED = sql`${p.cycleMonth} IS NOT NULL AND ${p.paymentFlow} = 'ENABLED'`;
 
 export const proposalCheckOutdated: InvariantRule = {
   code: 'PROPOSAL_CHECK_OUTDATED',
@@ -53,7 +54,12 @@ export const proposalCheckOutdated: InvariantRule = {
     advice: { en: 'Refresh what is payable to the partner.', zh: '刷新该合作方的应付。' },
     isCorrectedByRefresh: true,
   },
-  find: (reader) => findInRanges(reader, DIFFERENCES, listOutdatedChecks),
+  async find(reader) {
+    const { partners } = await reader.one(
+      sql`SELECT COUNT(*) ${AS.text('partners')} FROM ${p} WHERE ${IS_CHECKED}`,
+    );
+    return Number(partners) === 0 ? foundOf([]) : findInRanges(reader, DIFFERENCES, listOutdatedChecks);
+  },
 };
 
 type OpenBill = Awaited<ReturnType<typeof listOpenBills>>[number];
@@ -70,9 +76,6 @@ async function listOutdatedChecks(reader: Reader, range: KeyRange): Promise<Foun
   return found.map((row) => ({ ...row, total: found.length }));
 }
 
-const IS_CHECKED = sql`${p.cycleMonth} IS NOT NULL AND ${p.paymentFlow} = 'ENABLED'`;
-
-/** The database evaluates the count first, and reads no difference if no partner has a cycle or proposals. */
 function listOpenBills(reader: Reader, range: KeyRange, afterId: string) {
   return reader.many(
     sql`SELECT ${d.id.as('targetId')}, ${pick(d, 'partnerOrgId')}, ${d.stationId.as('platformStationId')},
@@ -80,8 +83,7 @@ function listOpenBills(reader: Reader, range: KeyRange, afterId: string) {
           FROM ${d} FORCE INDEX (PRIMARY)
           STRAIGHT_JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${IS_CHECKED}
           STRAIGHT_JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-         WHERE (SELECT COUNT(*) FROM ${p} WHERE ${IS_CHECKED}) > 0
-           AND ${inRange([d.id], range)} AND ${d.id} > ${afterId} AND ${d.paymentStatus} <> 'PAID'
+         WHERE ${inRange([d.id], range)} AND ${d.id} > ${afterId} AND ${d.paymentStatus} <> 'PAID'
            AND (${d.paymentStatus} <> 'SETTLED' OR ${b.paymentBasis} = 'RENT')
          ORDER BY ${d.id} LIMIT ${BILLS_PER_STEP}`,
   );
