@@ -181,6 +181,18 @@ describe('the check of proposals', () => {
     });
   });
 
+  it('AMT-1 INV-1 the inspection does not take a held proposal in an order for a deduction above an advance', async () => {
+    await home.receive({ 7: [100, 0], 8: [100, 190, 10] });
+    await home.order(8);
+    await home.setOurRents({ 7: 50 });
+    expect(await home.states()).to.deep.equal(['NOT_VERIFIED', HELD]);
+    const [result] = await runRules(
+      world.store,
+      rules.filter(({ code }) => code === 'PRE_RENT_NOT_CHECKED'),
+    );
+    expect(result).to.include({ outcome: 'OK' });
+  });
+
   it('AMT-5 an approved bill is paid and audited, and the next full proposal is held again', async () => {
     await home.receive({ 7: [100, 130], 8: [100, 100] });
     const partnerBillId = (await home.bill(7)).id;

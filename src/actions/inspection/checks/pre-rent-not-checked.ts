@@ -61,7 +61,8 @@ export const preRentNotChecked: InvariantRule = {
 
 /**
  * Bills with a deduction that are payable without a pre-rent check, reserved without having passed it (ACC-16), or
- * whose result no longer fits the station's totals (VER-15).
+ * whose result no longer fits the station's totals (VER-15). A proposal has no advance; its own check is inspected
+ * in `proposal-check-outdated.ts`.
  */
 function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   // Two conditions leave out bills whose check is still to come. `OWN_REFRESH_OVER` is false while the bill's own push
@@ -75,7 +76,7 @@ function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]
             ${l.paymentOrderId} paymentOrderId
        FROM ${d}
        JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${p.paymentFlow} = 'ENABLED'
-       JOIN ${b} ON ${b.id} = ${d.partnerBillId} AND ${b.deductionAmount} > 0
+       JOIN ${b} ON ${b.id} = ${d.partnerBillId} AND ${b.deductionAmount} > 0 AND ${b.paymentBasis} = 'RENT'
        LEFT JOIN ${placeOfBill(b, w)}
        LEFT JOIN ${l}
          ON ${l.platformStationId} = ${d.stationId} AND ${l.billYearMonth} = ${d.shareMonth}
