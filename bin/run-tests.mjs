@@ -49,6 +49,7 @@ const FULL_IN_LANES = [
   'test/start/package-install.test.ts',
   'test/bulk/whole-month.test.ts',
   'test/payments/results/{bank.property,large-results}.test.ts',
+  'test/ledger/proposals.property.test.ts',
   'test/faults/*.test.ts',
   'test/console/*.test.ts',
   'test/chain/{any-order,combined-stages}.test.ts',
