@@ -10,6 +10,7 @@ import { findPages, invitation } from './invitation.ts';
 import { clearLeftovers } from './payment-leftovers.ts';
 import { runPaymentScenes } from './payment-story.ts';
 import { paymentFaults } from './payment-verdict.ts';
+import { runQuarterlyPartner } from './quarterly-partner.ts';
 import { runInspection } from './run-inspection.ts';
 import { observedOf, resumeStages, tellStory } from './story.ts';
 import { verdict } from './verdict.ts';
@@ -77,19 +78,25 @@ async function runAndCheck(context: DemoContext): Promise<Text[]> {
   // `tellStory` sends the example's pushes and waits for them. `verdict` lists the results that are not as expected.
   const coverage = verdict(observedOf(await tellStory(context)));
   printFaults(context, { en: 'Coverage', zh: '推送进度' }, coverage);
-  const payments = [...(await payAndCheck(context)), ...(await runInspection(context))];
+  const payments = [
+    ...(await faultsOf(payAndCheck(context))),
+    ...(await faultsOf(runQuarterlyPartner(context))),
+    ...(await runInspection(context)),
+  ];
   printFaults(context, { en: 'Payments and inspection', zh: '付款和随后的巡检' }, payments);
   return [...coverage, ...payments];
 }
 
-/**
- * A payment scene that fails also counts as a fault. The demo keeps running, so that its state can be examined.
- */
 async function payAndCheck(context: DemoContext): Promise<Text[]> {
+  const scenes = await runPaymentScenes(context);
+  // Null: the payments were skipped, because earlier runs have paid the bills that they need.
+  return scenes === null ? [] : paymentFaults(scenes);
+}
+
+/** A scene that fails also counts as a fault. The demo keeps running, so that its state can be examined. */
+async function faultsOf(scene: Promise<Text[]>): Promise<Text[]> {
   try {
-    const scenes = await runPaymentScenes(context);
-    // Null: the payments were skipped, because earlier runs have paid the bills that they need.
-    return scenes === null ? [] : paymentFaults(scenes);
+    return await scene;
   } catch (error) {
     if (error instanceof Failure) return [{ en: `payments: ${error.text.en}`, zh: `付款：${error.text.zh}` }];
     throw error;

@@ -65,7 +65,7 @@ async function loadCompany(store: Store, partners: readonly PartnerSeed[]): Prom
   await finishLedgerWork(store, partnerOrgIds);
 }
 
-async function ensurePartner(store: Store, { demoKey, ...partner }: PartnerSeed): Promise<void> {
+export async function ensurePartner(store: Store, { demoKey, ...partner }: PartnerSeed): Promise<void> {
   const { partnerOrgId } = partner;
   if ((await findPartner(store, partnerOrgId)) === null)
     await createPartner(store, { ...partner, caps: {} }, ACTOR);

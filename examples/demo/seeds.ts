@@ -1,10 +1,11 @@
 /** The records in `examples/seed/`: what the example needs beside its spreadsheets. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { NewPartner } from '../../src/actions/partners/create-partner.ts';
 
 export const EXAMPLES_FOLDER = join(import.meta.dirname, '..');
 
-export interface PartnerSeed {
+export interface PartnerSeed extends Pick<NewPartner, 'paymentBasis' | 'paymentCycle'> {
   readonly partnerOrgId: string;
   readonly orgCode: string;
   readonly name: string;

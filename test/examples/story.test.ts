@@ -15,6 +15,7 @@ import { chooseBills, verifyBills, waitForStatuses } from '../../examples/demo/p
 import { clearLeftovers } from '../../examples/demo/payment-leftovers.ts';
 import { runPaymentScenes } from '../../examples/demo/payment-story.ts';
 import { EXPECTED_PAYMENT_SCENES } from '../../examples/demo/payment-verdict.ts';
+import { runQuarterlyPartner } from '../../examples/demo/quarterly-partner.ts';
 import { runInspection } from '../../examples/demo/run-inspection.ts';
 import { observedOf, tellStory } from '../../examples/demo/story.ts';
 import { verdict } from '../../examples/demo/verdict.ts';
@@ -95,6 +96,19 @@ describe('the demo, on a complete system', () => {
       /Wang's submit fails permanently, BILL_LOCK_CONFLICT: .*LOCKED_BY_ORDER:\d+\./,
     );
     expect(await runInspection(context)).to.deep.equal([]);
+    await assertConsistent(system.store);
+  }).timeout(STORY_TIMEOUT_MS);
+
+  it('AMT-1 AMT-4 two proposals of the quarterly partner are payable and one is held, also in a second run', async () => {
+    for (const run of ['first run', 'second run']) {
+      expect(await runQuarterlyPartner(await makeDemoContext()), run).to.deep.equal([]);
+      expect(output.join('\n'), run)
+        .to.contain('JF371425-0201: 300.00 CNY payable')
+        .and.contain('JF371425-0202: 330.00 CNY payable')
+        .and.contain(
+          'JF371425-0203: held. Our own bills cover 300.00 CNY, and the proposal is 100.00 CNY more.',
+        );
+    }
     await assertConsistent(system.store);
   }).timeout(STORY_TIMEOUT_MS);
 
