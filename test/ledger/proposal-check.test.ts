@@ -134,6 +134,14 @@ describe('the check of proposals', () => {
     ]);
   });
 
+  it('AMT-4 a deduction after the cut-off is covered only by rent that our own bill has too', async () => {
+    await home.changeTerms({ paymentCycle: 'LAST_MONTH' });
+    await home.receive({ 8: [100, 100], 9: [200, 0, 150] });
+    expect(await home.states()).to.deep.equal([100, 'SETTLED']);
+    await home.setOurRents({ 9: 100 });
+    expect((await home.bill(8)).proposalCheck).to.include({ result: 'HELD', excess: '50.00' });
+  });
+
   it('AMT-4 a write-off lowers what counts as paid', async () => {
     await home.receive({ 7: [100, 100], 8: [100, 100] });
     await payEarlier(world, home.partnerOrgId, monthsOf(home, 7), '130.00');

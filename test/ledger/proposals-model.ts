@@ -81,7 +81,7 @@ export function check(books: Books, today: number): Map<Bill, Result> {
       books.opening +
       ourRentUpTo(books, cutOff) -
       sum(bills, ({ month, deduction, rent }) =>
-        month <= cutOff ? deduction : Math.max(0, deduction - rent),
+        month <= cutOff ? deduction : Math.max(0, deduction - Math.min(rent, books.ours.get(month) ?? rent)),
       ) -
       sum(bills, ({ paid }) => paid) -
       claimed -

@@ -178,10 +178,14 @@ function sumByMonth(books: StationBooks, billMonth: string, claimed: Amount): Ea
 /** Without claims, this is the household's account: `available` is the rent that is withheld (AMT-7). */
 export function sumByToday(books: StationBooks, claimed: Amount = amount(null)): EarnedSum {
   const cutOff = cutOffIn(books, books.currentMonth);
-  // A deduction after the cut-off is first taken from the rent of its own month, which does not count yet.
+  // A deduction after the cut-off is first taken from the rent of its own month, which does not count yet. If our rent
+  // of that month is lower than the partner's, it covers less.
+  const uncoveredOf = ({ month, deduction, rent }: CheckedBill) => {
+    const ours = books.ourRents.find((one) => one.month === month)?.amount ?? rent;
+    return maxOfZeroAnd(amount(deduction).minus(amount(ours).lessThan(rent) ? ours : rent));
+  };
   const deductions = books.bills.reduce(
-    (sum, { month, deduction, rent }) =>
-      sum.plus(isUpTo(month, cutOff) ? amount(deduction) : maxOfZeroAnd(amount(deduction).minus(rent))),
+    (sum, bill) => sum.plus(isUpTo(bill.month, cutOff) ? amount(bill.deduction) : uncoveredOf(bill)),
     amount(null),
   );
   return sumOfParts(books, cutOff, deductions, sumOf(books.payments.map((one) => one.amount)), claimed);
