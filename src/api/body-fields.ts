@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { isBlank } from '../domain/blank-text.ts';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
 import { isId } from '../domain/ids.ts';
+import { amount as decimalOf, moneyText } from '../domain/money.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
 import { PARTNER_REASON_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { IS_BLANK, MUST_BE_ID, MUST_BE_MONTH, message } from './schema-texts.ts';
@@ -46,11 +47,19 @@ export const eventId = z.string().regex(
   }),
 );
 
+const MUST_BE_AMOUNT = message({
+  en: 'must be an amount with at most two decimals',
+  zh: '必须是最多两位小数的金额',
+});
+
 export const amount = z
   .union([z.string(), z.number()])
   .transform(String)
-  .refine(
-    (text) => AMOUNT_PATTERN.test(text),
-    message({ en: 'must be an amount with at most two decimals', zh: '必须是最多两位小数的金额' }),
-  )
+  .refine((text) => AMOUNT_PATTERN.test(text), MUST_BE_AMOUNT)
   .transform((text) => toDecimals(text, 2));
+
+export const signedAmount = z
+  .union([z.string(), z.number()])
+  .transform(String)
+  .refine((text) => AMOUNT_PATTERN.test(text.replace(/^-/, '')), MUST_BE_AMOUNT)
+  .transform((text) => moneyText(decimalOf(text)));

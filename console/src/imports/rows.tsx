@@ -127,10 +127,11 @@ function Details({ row, kind }: { row: ImportRow; kind: ImportKind }) {
 }
 
 function useShownValue(kind: ImportKind): (name: string, value: string | null) => string {
-  const { verifications, payments, resultOutcomes } = useTexts();
+  const { verifications, payments, resultOutcomes, mappingForms } = useTexts();
   const formats = useFormats();
   const codes: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     partnerQueryStatus: verifications,
+    paymentCycle: mappingForms.cycles,
     paymentResult: { ...resultOutcomes, ...payments.order.outcomes },
   };
   return (name, value) => {

@@ -4,6 +4,7 @@
  * The server refuses months in which another partner is mapped to the same platform station. `useSavingMapping` keeps
  * these overlaps, and `OverlapChoiceField` then asks the user how to resolve them.
  */
+
 import { Flex, Input } from 'antd';
 import { useState } from 'react';
 import type { WrittenStationMapping } from '../api/client.ts';
@@ -15,6 +16,7 @@ import { MonthInput, PeriodFields } from './month-fields.tsx';
 import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
 import { type MappingChange, useSavingMapping } from './save-mapping.ts';
+import { isBalance, type MappingTerms, TermsFields } from './terms-fields.tsx';
 
 /** The fields of a mapping that both the list of mappings and the page of a station have. */
 export interface ShownMapping {
@@ -141,13 +143,17 @@ const TEXT_FIELDS = [
   ['householdName', 'household', 64],
 ] as const;
 
-export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
+type CorrectableMapping = ShownMapping & MappingTerms;
+
+export function CorrectMapping({ mapping, onSaved }: ChangeProps & { readonly mapping: CorrectableMapping }) {
   const { mappingForms: words } = useTexts();
   const saving = useSavingMapping();
-  const [draft, setDraft] = useState(mapping);
-  const set = (fields: Partial<ShownMapping>) => setDraft({ ...draft, ...fields });
+  // The list may be loaded again while the dialog is open. Changes are those against what the dialog first showed.
+  const [seen, setSeen] = useState<CorrectableMapping>(mapping);
+  const [draft, setDraft] = useState(seen);
+  const set = (fields: Partial<CorrectableMapping>) => setDraft({ ...draft, ...fields });
   // The server refuses an empty name; null removes the name.
-  const change = changeOf(mapping, { ...draft, householdName: draft.householdName || null });
+  const change = changeOf(seen, { ...draft, householdName: draft.householdName || null });
   const about = (
     <Flex vertical gap={12}>
       <span>{words.correctAbout}</span>
@@ -182,6 +188,7 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
           </Field>
         ))}
       </div>
+      <TermsFields terms={draft} onChange={set} />
       <OverlapChoiceField saving={saving} />
     </Flex>
   );
@@ -192,14 +199,16 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
       title={words.correctTitle(mapping.partnerStationNo ?? '')}
       about={about}
       reason="required"
-      ready={Object.keys(change).length > 0}
+      ready={Object.keys(change).length > 0 && isBalance(draft.openingBalance)}
       button={{ size: 'small' }}
       onOpen={() => {
+        setSeen(mapping);
         setDraft(mapping);
         saving.reset();
       }}
       run={async (reason) => {
-        const saved = await saving.save({ ...keyOf(mapping), ...change }, reason);
+        const guard = change.openingBalance === undefined ? {} : { seenOpeningBalance: seen.openingBalance };
+        const saved = await saving.save({ ...keyOf(mapping), ...change, ...guard }, reason);
         onSaved?.(saved);
       }}
     />
@@ -213,12 +222,14 @@ const CORRECTABLE_FIELDS = [
   'activeFromMonth',
   'activeToMonth',
   'householdName',
+  'paymentCycle',
+  'openingBalance',
 ] as const;
 
 /** Returns only the changed fields, so that a correction does not undo what somebody else has changed meanwhile. */
 function changeOf(
-  before: ShownMapping,
-  after: ShownMapping,
+  before: CorrectableMapping,
+  after: CorrectableMapping,
 ): Omit<MappingChange, 'partnerOrgId' | 'partnerStationNo'> {
   return Object.fromEntries(
     CORRECTABLE_FIELDS.filter((name) => after[name] !== before[name]).map((name) => [name, after[name]]),

@@ -2,9 +2,11 @@
  * A button and its dialog, which creates the mapping for a station of a partner. The platform station can be added
  * later. If the mapping overlaps with another partner's, the dialog stays open and asks how to solve this.
  */
+
 import { Flex } from 'antd';
 import { useState } from 'react';
 import { STATION_NO_LENGTH_MAX } from '../../../src/domain/stations/station.ts';
+import { NO_OPENING_BALANCE } from '../../../src/domain/stations/station-mapping.ts';
 import type { WrittenStationMapping } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { PartnerField } from '../parts/filter-fields.tsx';
@@ -14,6 +16,7 @@ import { PeriodFields } from './month-fields.tsx';
 import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
 import { useSavingMapping } from './save-mapping.ts';
+import { isBalance, type MappingTerms, TermsFields } from './terms-fields.tsx';
 import { TextField } from './text-field.tsx';
 
 const EMPTY = {
@@ -23,6 +26,8 @@ const EMPTY = {
   platformStationId: null as string | null,
   activeFromMonth: null as string | null,
   activeToMonth: null as string | null,
+  paymentCycle: null as MappingTerms['paymentCycle'],
+  openingBalance: NO_OPENING_BALANCE,
 };
 
 interface CreateMappingProps {
@@ -37,12 +42,15 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
   const [partner, setPartner] = useState(partnerOrgId);
   const [mapping, setMapping] = useState(EMPTY);
   const set = (fields: Partial<typeof EMPTY>) => setMapping({ ...mapping, ...fields });
-  const { company, partnerStationId, activeFromMonth, ...given } = mapping;
+  const { company, partnerStationId, activeFromMonth, paymentCycle, openingBalance, ...given } = mapping;
   const isComplete = given.partnerStationNo.trim() !== '' && (company ?? given.platformStationId) !== null;
   const create = async (reason: string) => {
     const optional = {
       ...(company === null ? {} : companyInBody(company)),
       ...(partnerStationId.trim() === '' ? {} : { partnerStationId }),
+      // The mapping may exist already. Fields that the user has left alone must not reset its terms.
+      ...(paymentCycle === null ? {} : { paymentCycle }),
+      ...(openingBalance === NO_OPENING_BALANCE ? {} : { openingBalance }),
     };
     onSaved(
       await saving.save(
@@ -80,6 +88,7 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
         onChange={(chosen) => set({ company: chosen })}
       />
       <PeriodFields period={mapping} onChange={set} />
+      <TermsFields terms={mapping} onChange={set} />
       <OverlapChoiceField saving={saving} />
     </Flex>
   );
@@ -90,7 +99,9 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
       title={words.create}
       about={about}
       reason={saving.overlapChoice === 'ALLOW_BOTH' ? 'required' : 'optional'}
-      ready={isComplete && partner !== undefined && mapping.activeFromMonth !== null}
+      ready={
+        isComplete && isBalance(openingBalance) && partner !== undefined && mapping.activeFromMonth !== null
+      }
       onOpen={() => {
         setPartner(partnerOrgId);
         setMapping(EMPTY);

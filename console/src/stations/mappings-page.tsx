@@ -1,7 +1,9 @@
 /** Which platform station belongs to a partner's station. Bills of a station without one cannot be compared or paid. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox, Flex } from 'antd';
 import { useState } from 'react';
+import { NO_OPENING_BALANCE } from '../../../src/domain/stations/station-mapping.ts';
 import {
   listStationMappingsInfiniteOptions,
   type StationMapping,
@@ -91,6 +93,21 @@ export function MappingsPage() {
             title: stationWords.period,
             render: (_, { activeFromMonth: from, activeToMonth: to }) =>
               stationWords.active(formats.month(from), to === null ? null : formats.month(to)),
+          },
+          {
+            title: forms.cycle,
+            render: (_, { paymentCycle, openingBalance }) => (
+              <div>
+                {paymentCycle === null ? (
+                  <span className="soft">{forms.partnersCycle}</span>
+                ) : (
+                  forms.cycles[paymentCycle]
+                )}
+                {openingBalance === NO_OPENING_BALANCE ? null : (
+                  <div className="soft">{`${forms.openingBalance} ${formats.money(openingBalance)}`}</div>
+                )}
+              </div>
+            ),
           },
           {
             title: '',

@@ -107,6 +107,7 @@ function refusalText(
     case 'PLATFORM_STATION_TAKEN':
       return refusals.PLATFORM_STATION_TAKEN(String(members.partnerStationNo));
     case 'MAPPING_HAS_BILLS':
+    case 'CHANGED_MEANWHILE':
     case 'REASON_NEEDED':
       return refusals[error.code];
     default:

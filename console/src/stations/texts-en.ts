@@ -1,4 +1,6 @@
 /** English texts for our stations, project companies and station mappings. */
+import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
+import { wordsIn } from '../../../src/domain/words.ts';
 import { counted } from '../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
 
@@ -73,6 +75,13 @@ export const mappingForms: typeof zh.mappingForms = {
   from: 'First month',
   to: 'Last month',
   noEnd: 'No end',
+  cycle: 'Payment cycle',
+  cycles: wordsIn('en', PAYMENT_CYCLE_WORDS),
+  partnersCycle: PARTNERS_CYCLE_WORD.en,
+  openingBalance: 'Opening balance',
+  openingBalanceHint:
+    'Rent, less payments and deductions, that is not stored here. It counts only in the check of proposals, and may be negative.',
+  noBalance: 'Enter an amount with at most two decimals, such as -120.50 or 0.',
   household: 'Household',
 
   create: 'Create mapping',
@@ -106,6 +115,8 @@ export const mappingForms: typeof zh.mappingForms = {
       `This station has unpaid bills in ${months}, so the mapping must include these months. Pay them first, or mark them as unqualified.`,
     PLATFORM_STATION_TAKEN: (station) =>
       `Station ${station} of this partner is already mapped to this platform station. Check both; one of them is wrong.`,
+    CHANGED_MEANWHILE:
+      'Somebody has just changed the opening balance. Close this dialog, reload the page, and check it again.',
     REASON_NEEDED: 'This change concerns existing bills. Please give a reason.',
   },
 

@@ -1,4 +1,6 @@
 /** Chinese texts for our stations, project companies and station mappings. */
+import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
+import { wordsIn } from '../../../src/domain/words.ts';
 
 export const mappings = {
   title: '电站映射',
@@ -67,6 +69,12 @@ export const mappingForms = {
   from: '生效月份',
   to: '失效月份',
   noEnd: '无截止',
+  cycle: '付款周期',
+  cycles: wordsIn('zh', PAYMENT_CYCLE_WORDS),
+  partnersCycle: PARTNERS_CYCLE_WORD.zh,
+  openingBalance: '期初余额',
+  openingBalanceHint: '未录入本系统的租金，减去相应的付款和抵扣。仅用于核对拟付租金，可为负数。',
+  noBalance: '请输入最多两位小数的金额，例如 -120.50 或 0。',
   household: '户主姓名',
 
   create: '新建映射',
@@ -98,6 +106,7 @@ export const mappingForms = {
       `该电站在 ${months} 还有未付账单，映射必须包含这些月份。请先付清，或将其校核为不合格。`,
     PLATFORM_STATION_TAKEN: (station: string) =>
       `该合作方的电站 ${station} 已映射到此平台电站。请核对两个电站，其中一个有误。`,
+    CHANGED_MEANWHILE: '期初余额刚被其他人更改。请关闭此窗口，刷新页面后重新核对。',
     REASON_NEEDED: '此更改涉及已有账单，请填写原因。',
   },
 

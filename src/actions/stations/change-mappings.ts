@@ -5,16 +5,20 @@
  */
 
 import { isId } from '../../domain/ids.ts';
+import { shanghaiMonth } from '../../domain/month.ts';
 import { type Judgement, judgeMapping, type MappingRefusal } from '../../domain/stations/judge-mapping.ts';
 import {
   changedFields,
+  changesTerms,
   type MappingFields,
   type MappingRequest,
   missingFields,
   requestedMapping,
 } from '../../domain/stations/station-mapping.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import { beginCycles } from '../../store/partners/payment-terms.ts';
 import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
 import { insertMissingCompanies, listCompanies } from '../../store/stations/project-companies.ts';
 import {
@@ -26,6 +30,7 @@ import {
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { moveToCompanies } from '../ledger/move-to-companies.ts';
+import { recheck } from '../ledger/recheck-stations.ts';
 import { companyOf, findCompanies } from './find-companies.ts';
 import { NOTHING_PENDING, readMappingFacts } from './read-mapping-facts.ts';
 
@@ -70,6 +75,7 @@ export async function changeMappings(
   const outcomes = await judgeMappings(tx, partnerOrgId, requests);
   await write(tx, outcomes);
   await audit(tx, requests, outcomes, actor);
+  await followTerms(tx, partnerOrgId, outcomes);
   return outcomes;
 }
 
@@ -146,7 +152,11 @@ function outcomeOf(before: MappingRow | null, judgement: Judgement): MappingOutc
 }
 
 /** `seenTime` is the mapping's `updateTime` as the user saw it. Null: there was no mapping. Undefined: do not check. */
-function hasChangedSince(before: MappingRow | null, { seenTime }: MappingRequest): boolean {
+function hasChangedSince(
+  before: MappingRow | null,
+  { seenTime, seenOpeningBalance }: MappingRequest,
+): boolean {
+  if (before !== null && (seenOpeningBalance ?? before.openingBalance) !== before.openingBalance) return true;
   return seenTime !== undefined && seenTime !== (before?.updateTime ?? null);
 }
 
@@ -217,5 +227,26 @@ async function audit(
         reason: requests[at]!.reason ?? null,
       };
     }),
+  );
+}
+
+/**
+ * A new cycle or opening balance can hold or free the station's bills at once (AMT-8). A mapping that gets its platform
+ * station needs no check here: its bills have no differences yet, and are checked when they are compared.
+ */
+async function followTerms(
+  tx: Transaction,
+  partnerOrgId: string,
+  outcomes: readonly MappingOutcome[],
+): Promise<void> {
+  const written = outcomes.filter((outcome) => 'after' in outcome);
+  if (written.some(({ before, after }) => after.paymentCycle !== null && before?.paymentCycle == null))
+    await beginCycles(tx, partnerOrgId, shanghaiMonth(await readMonthTimeMs(tx)));
+  const stationIds = written.flatMap(({ before, after }) =>
+    before !== null && changesTerms(before, after) ? (after.platformStationId ?? []) : [],
+  );
+  await recheck(
+    tx,
+    stationIds.map((stationId) => ({ partnerOrgId, stationId })),
   );
 }

@@ -159,7 +159,14 @@ async function findNamed(
   });
 }
 
-const MAPPING_ONLY = ['partnerStationNo', 'partnerStationId', 'activeFromMonth', 'activeToMonth'] as const;
+const MAPPING_ONLY = [
+  'partnerStationNo',
+  'partnerStationId',
+  'activeFromMonth',
+  'activeToMonth',
+  'paymentCycle',
+  'openingBalance',
+] as const;
 
 /** An id decides, so that a row can change the number of a station. Adds to the row's faults. */
 function chooseStation(

@@ -1,6 +1,9 @@
 /** The columns of a mapping and the check of its row. The imports of stations and of mappings share them. */
+
 import { isId } from '../../domain/ids.ts';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { PAYMENT_CYCLES, type PaymentCycle } from '../../domain/ledger/payment-terms.ts';
+import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import type { MappingRefusal } from '../../domain/stations/judge-mapping.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
@@ -14,6 +17,8 @@ import {
   type MappingRequest,
   OVERLAP_REASON_MAX,
 } from '../../domain/stations/station-mapping.ts';
+import type { Language } from '../../domain/text.ts';
+import { normaliseHeading } from '../../files/read-table.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import type { ImportContext } from '../imports/import-kind.ts';
 import type { Author } from './change-companies.ts';
@@ -43,9 +48,24 @@ export const MAPPING_COLUMNS = {
     otherHeadings: ['项目公司ID'],
   },
   overlapReason: { kind: 'text', heading: { en: 'Reason for overlap', zh: '重叠原因' } },
+  paymentCycle: { kind: 'text', heading: { en: 'Payment cycle', zh: '付款周期' } },
+  openingBalance: { kind: 'amount', heading: { en: 'Opening balance', zh: '期初余额' } },
 } as const satisfies TableColumns;
 
 type MappingCells = TableRow<keyof typeof MAPPING_COLUMNS>['cells'];
+
+/** An empty cell changes nothing, so this code removes a mapping's own cycle. */
+const PARTNERS_CYCLE = 'PARTNER';
+const CYCLE_CELLS = { ...PAYMENT_CYCLE_WORDS, [PARTNERS_CYCLE]: PARTNERS_CYCLE_WORD };
+const CYCLE_CODES = new Map(
+  Object.entries(CYCLE_CELLS).flatMap(([code, { en, zh }]) =>
+    [code, en, zh].map((text) => [normaliseHeading(text), code] as const),
+  ),
+);
+const cycleWords = (language: Language) =>
+  Object.values(CYCLE_CELLS)
+    .map((word) => `“${word[language]}”`)
+    .join(language === 'zh' ? '' : ', ');
 
 export const MAPPING_HINTS = {
   activeToMonth: {
@@ -64,6 +84,14 @@ export const MAPPING_HINTS = {
     en: 'Only if another partner has the same station in the same months.',
     zh: '仅当其他合作方在相同账期也对应该电站时填写。',
   },
+  paymentCycle: {
+    en: `Only if it differs from the partner’s. One of ${cycleWords('en')}.`,
+    zh: `仅当与合作方的付款周期不同时填写。可填：${cycleWords('zh')}。`,
+  },
+  openingBalance: {
+    en: 'For stations with proposals: the rent, less payments and deductions, that is not stored here. It may be negative; write 0 to remove it.',
+    zh: '用于按拟付租金付款的电站：未录入本系统的租金，减去相应的付款和抵扣。可为负数；填 0 即清除。',
+  },
 } as const;
 
 const LENGTHS_MAX: Readonly<Record<string, number>> = {
@@ -78,7 +106,7 @@ const ID_COLUMNS: readonly string[] = ['platformStationId', 'projectCompanyId'];
 
 export interface ReadRow<Name extends string> {
   readonly row: TableRow<Name>;
-  /** Wrong cells are null, and ids have no leading zeros. */
+  /** Wrong cells are null, ids have no leading zeros, and a cycle is its code. */
   readonly cells: Record<Name, string | null>;
   /** The steps of the check add to these. */
   readonly faults: RowRefusal[];
@@ -86,7 +114,7 @@ export interface ReadRow<Name extends string> {
   isEmpty(column: Name): boolean;
 }
 
-/** Checks what the reader does not know: lengths, ids and the range of months. */
+/** Checks what the reader does not know: lengths, ids, cycles and the range of months. */
 export function readRow<Name extends string>(
   columns: TableColumns<Name>,
   row: TableRow<Name>,
@@ -106,7 +134,11 @@ export function readRow<Name extends string>(
       refuse(`must have at most ${lengthMax} characters`, `不能超过 ${lengthMax} 个字符`);
     else if (kind === 'month' && value < FIRST_BILL_MONTH)
       refuse(`must not be before ${FIRST_BILL_MONTH}`, `不能早于 ${FIRST_BILL_MONTH}`);
-    else if (!ID_COLUMNS.includes(name)) continue;
+    else if (name === 'paymentCycle') {
+      cells[name] = CYCLE_CODES.get(normaliseHeading(value)) ?? null;
+      if (cells[name] === null)
+        refuse(`must be one of ${cycleWords('en')}, or empty`, `必须是${cycleWords('zh')}之一，或留空`);
+    } else if (!ID_COLUMNS.includes(name)) continue;
     else if (isId(value) && BigInt(value) > 0n) cells[name] = String(BigInt(value));
     else refuse('must be a positive whole number, or empty', '必须是正整数，或留空');
   }
@@ -132,7 +164,13 @@ export function requestOf(partnerStationNo: string, cells: MappingCells): Mappin
     activeFromMonth: cells.activeFromMonth ?? undefined,
     activeToMonth: cells.activeToMonth ?? undefined,
     overlapAllowedBecause: cells.overlapReason?.slice(0, OVERLAP_REASON_MAX),
+    paymentCycle: cycleOf(cells.paymentCycle),
+    openingBalance: cells.openingBalance ?? undefined,
   };
+}
+
+function cycleOf(cell: string | null): PaymentCycle | null | undefined {
+  return cell === PARTNERS_CYCLE ? null : PAYMENT_CYCLES.find((cycle) => cycle === cell);
 }
 
 /** The reason is given when the import is started. Until then, this keeps a row from being refused for lack of one. */

@@ -111,6 +111,8 @@ const listRows = list('GET /station-mapping-imports/{id}/rows', {
           activeFromMonth: beforeAndAfter,
           activeToMonth: beforeAndAfter,
           overlapReason: beforeAndAfter,
+          paymentCycle: beforeAndAfter,
+          openingBalance: beforeAndAfter,
         })
         .nullable()
         .meta({

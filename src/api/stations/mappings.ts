@@ -2,6 +2,8 @@
 
 import { z } from 'zod';
 import { saveMapping } from '../../actions/stations/save-mapping.ts';
+import { PAYMENT_CYCLES } from '../../domain/ledger/payment-terms.ts';
+import { PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
 import {
   HOUSEHOLD_NAME_LENGTH_MAX,
   NAME_LENGTH_MAX,
@@ -14,9 +16,10 @@ import { listMappings } from '../../store/stations/mapping-lists.ts';
 import { findPlatformStations } from '../../store/stations/platform-stations.ts';
 import { listRowsWaitingForMapping } from '../../store/stations/waiting-bills.ts';
 import * as fields from '../body-fields.ts';
-import { billsAndAmount, id, instant, month, namedSchema, stationFields, text } from '../fields.ts';
+import { billsAndAmount, id, instant, money, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
-import { column } from '../headings.ts';
+import { amountColumn, column } from '../headings.ts';
+import { paymentCycle } from '../ledger/fields.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { noSuchStation } from '../overview/station-months.ts';
 import { reasonForAudit } from '../reason-body.ts';
@@ -41,6 +44,10 @@ const mappingFields = {
   householdName: text.nullable(),
   /** Why another partner may have the same platform station in the same months. Null: this is not allowed. */
   overlapReason: text.nullable(),
+  paymentCycle: paymentCycle.nullable().meta({ description: 'Null: the cycle of the partner.' }),
+  openingBalance: money.meta({
+    description: 'Rent, less payments and deductions, that is not stored here. It may be negative.',
+  }),
   updateTime: instant,
 };
 
@@ -70,7 +77,10 @@ const listRoute = list('GET /station-mappings', {
       column('activeToMonth', 'Active to', '失效月份'),
       PROJECT_COMPANY_ID_COLUMN,
       column('overlapReason', 'Reason for overlap', '重叠原因'),
+      column('paymentCycle', 'Payment cycle', '付款周期'),
+      amountColumn('openingBalance', 'Opening balance', '期初余额'),
     ],
+    words: { paymentCycle: PAYMENT_CYCLE_WORDS },
   },
   async read({ store }, given, { cursor, limit }) {
     const { items, nextCursor } = await listMappings(store, given, { beforeId: readIdCursor(cursor), limit });
@@ -102,6 +112,19 @@ const mappingBody = z
     householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
     /** The months may overlap another partner's mapping of the same platform station. */
     allowOverlap: z.boolean().optional(),
+    paymentCycle: z
+      .enum(PAYMENT_CYCLES)
+      .nullable()
+      .optional()
+      .meta({ description: 'Null: the cycle of the partner. A change needs a reason.' }),
+    openingBalance: fields.signedAmount
+      .optional()
+      .meta({ description: 'It may be negative. A change needs a reason.' }),
+    seenOpeningBalance: fields.signedAmount
+      .optional()
+      .meta({
+        description: 'Refuses the change if the stored balance is another one, as after an approval.',
+      }),
     reason: reasonForAudit.optional(),
   })
   .refine((body) => body.allowOverlap !== true || body.reason !== undefined, {

@@ -1,4 +1,5 @@
 /** Words for a partner's terms of payment, and for the results of the check of proposals. */
+import type { Text } from '../text.ts';
 import type { Words } from '../words.ts';
 import type { PaymentBasis, PaymentCycle } from './payment-terms.ts';
 import type { ProposalResult } from './proposal-check.ts';
@@ -17,6 +18,9 @@ export const PAYMENT_CYCLE_WORDS: Words<PaymentCycle> = {
   LAST_YEAR: { en: 'After each year', zh: '年初支付上年' },
   LAST_BILL: { en: 'Up to our newest bill', zh: '付至我方最新账单' },
 };
+
+/** For a mapping without a cycle of its own. */
+export const PARTNERS_CYCLE_WORD: Text = { en: 'As the partner', zh: '同合作方' };
 
 export const PROPOSAL_RESULT_WORDS: Words<ProposalResult> = {
   PASSED: { en: 'Passed', zh: '通过' },

@@ -9,7 +9,7 @@
 import type { RefusalKind } from '../refusal-kind.ts';
 import { joinTexts, type Text } from '../text.ts';
 import { isActive, type MappingPeriod, overlapOf, periodText, reachesBeyond } from './mapping-period.ts';
-import type { MappingFields, MappingRequest } from './station-mapping.ts';
+import { changesTerms, type MappingFields, type MappingRequest } from './station-mapping.ts';
 
 export interface MappingRefusal {
   readonly kind: RefusalKind;
@@ -68,7 +68,8 @@ export function judgeMapping(
   const refusal =
     refuseNoStation(requested, facts) ??
     refuseMonths(after) ??
-    (before === null ? null : refuseLeavingBills(before, after, requested.reason ?? null, facts));
+    (before === null ? null : refuseLeavingBills(before, after, requested.reason ?? null, facts)) ??
+    refuseTerms(before, after, requested);
   if (refusal !== null) return { refusal };
   const overlap = judgeOverlap(before, after, requested, facts);
   if (!('overlapReason' in overlap)) return { refusal: overlap };
@@ -100,6 +101,24 @@ function refuseMonths({ activeFromMonth, activeToMonth }: MappingFields): Mappin
       zh: 'activeToMonth 不能早于 activeFromMonth。',
     },
     remedy: { en: 'Correct the months.', zh: '请更正月份。' },
+  };
+}
+
+/** The cycle and the opening balance decide how much is paid, so a change needs a reason even without bills (AMT-8). */
+function refuseTerms(
+  before: MappingFields | null,
+  after: MappingFields,
+  { reason }: MappingRequest,
+): MappingRefusal | null {
+  if (before === null || !changesTerms(before, after) || reason !== undefined) return null;
+  return {
+    kind: 'invalid',
+    code: 'REASON_NEEDED',
+    fault: {
+      en: `This changes the payment cycle or the opening balance of station ${before.partnerStationNo}.`,
+      zh: `此更改涉及电站 ${before.partnerStationNo} 的付款周期或期初余额。`,
+    },
+    remedy: { en: 'Send a reason.', zh: '请填写原因。' },
   };
 }
 

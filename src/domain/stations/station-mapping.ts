@@ -1,4 +1,5 @@
 /** A station mapping: which platform station a partner's station is, and in which months (DEC-3). */
+import type { PaymentCycle } from '../ledger/payment-terms.ts';
 import type { MappingPeriod } from './mapping-period.ts';
 
 export interface MappingFields extends MappingPeriod {
@@ -15,6 +16,10 @@ export interface MappingFields extends MappingPeriod {
    * nobody allowed it.
    */
   readonly overlapReason: string | null;
+  /** Null: the cycle of the partner (AMT-3). */
+  readonly paymentCycle: PaymentCycle | null;
+  /** The station's rent, less payments and deductions, that is not stored here. It may be negative (AMT-8). */
+  readonly openingBalance: string;
 }
 
 /** A request to create or change a mapping. Fields that are absent keep their values in an existing mapping. */
@@ -35,6 +40,12 @@ export interface MappingRequest {
    * not.
    */
   readonly overlapAllowedBecause?: string | undefined;
+  /** Null removes the mapping's own cycle. */
+  readonly paymentCycle?: PaymentCycle | null | undefined;
+  /** With two decimals. */
+  readonly openingBalance?: string | undefined;
+  /** The opening balance that the user saw. If an approval has changed it since, the request is refused. */
+  readonly seenOpeningBalance?: string | undefined;
   /** Why the mapping is changed, for the audit. */
   readonly reason?: string | undefined;
   /**
@@ -46,6 +57,8 @@ export interface MappingRequest {
 
 /** The length of the database column that stores why an overlap was allowed. */
 export const OVERLAP_REASON_MAX = 255;
+
+export const NO_OPENING_BALANCE = '0.00';
 
 const REQUIRED_FIELDS = ['projectCompanyId', 'projectCompanyName', 'activeFromMonth'] as const;
 
@@ -72,6 +85,9 @@ export function requestedMapping(
       requested.activeToMonth === undefined ? (before?.activeToMonth ?? null) : requested.activeToMonth,
     // `judgeMapping` replaces this by `overlapAllowedBecause` if the change leads to newly shared months.
     overlapReason: before?.overlapReason ?? null,
+    paymentCycle:
+      requested.paymentCycle === undefined ? (before?.paymentCycle ?? null) : requested.paymentCycle,
+    openingBalance: requested.openingBalance ?? before?.openingBalance ?? NO_OPENING_BALANCE,
   };
 }
 
@@ -85,8 +101,15 @@ export const MAPPING_FIELDS: readonly MappingField[] = [
   'activeFromMonth',
   'activeToMonth',
   'overlapReason',
+  'paymentCycle',
+  'openingBalance',
 ];
 
 export function changedFields(before: MappingFields | null, after: MappingFields): MappingField[] {
-  return MAPPING_FIELDS.filter((field) => (before?.[field] ?? null) !== after[field]);
+  const stored: Partial<MappingFields> = before ?? { openingBalance: NO_OPENING_BALANCE };
+  return MAPPING_FIELDS.filter((field) => (stored[field] ?? null) !== after[field]);
+}
+
+export function changesTerms(before: MappingFields, after: MappingFields): boolean {
+  return before.paymentCycle !== after.paymentCycle || before.openingBalance !== after.openingBalance;
 }

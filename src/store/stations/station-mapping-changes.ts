@@ -26,7 +26,7 @@ export interface MappingRow extends MappingFields, Picked<typeof stationMapping,
 const COLUMNS = sql`${pick(stationMapping, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
                  ${pick(stationMapping, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
                  ${pick(stationMapping, 'activeFromMonth', 'activeToMonth', 'overlapReason')},
-                 ${pick(stationMapping, 'householdName', 'updateTime')}`;
+                 ${pick(stationMapping, 'paymentCycle', 'openingBalance', 'householdName', 'updateTime')}`;
 
 /** Pass at most a few hundred `stationNos` at a time. */
 export async function listMappingsOfStations(

@@ -20,6 +20,8 @@ const MAPPING: MappingFields = {
   activeFromMonth: '2026-03',
   activeToMonth: '2026-06',
   overlapReason: null,
+  paymentCycle: null,
+  openingBalance: '0.00',
 };
 const NO_OBSTACLES: MappingFacts = {
   isPlatformStation: true,
