@@ -10,13 +10,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, App, Button, Descriptions, Flex, Tag, Tooltip } from 'antd';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link, useLocation, useParams } from 'react-router';
-import {
-  addMonths,
-  earlierMonth,
-  FIRST_BILL_MONTH,
-  isBillMonth,
-  shanghaiMonth,
-} from '../../../src/domain/month.ts';
+import { addMonths, earlierMonth, FIRST_BILL_MONTH, isBillMonth } from '../../../src/domain/month.ts';
 import { type StationMonth, type StationMonths, showStationMonthsOptions } from '../api/client.ts';
 import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { copyText } from '../copy-text.ts';
@@ -129,16 +123,14 @@ function Months({ answer }: { answer: StationMonths }) {
   );
 }
 
-function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
+function Paging({ answer: { months, lastMonth } }: { answer: StationMonths }) {
   const { station: words } = useTexts();
   const formats = useFormats();
   const [, change] = useFilters(['to']);
   // The months come newest first.
   const oldest = months.at(-1)!.month;
   const newest = months[0]!.month;
-  const current = shanghaiMonth(Date.parse(asOf));
-  // One page later, but not beyond the current month.
-  const newestOfNextPage = earlierMonth(addMonths(newest, months.length), current);
+  const newestOfNextPage = earlierMonth(addMonths(newest, months.length), lastMonth);
   return (
     <Flex gap={8} align="center" justify="space-between" wrap>
       <span className="soft" role="status">
@@ -152,7 +144,7 @@ function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
         >
           <LeftOutlined aria-hidden="true" /> {words.earlier}
         </Button>
-        <Button size="small" disabled={newest >= current} onClick={() => change({ to: newestOfNextPage })}>
+        <Button size="small" disabled={newest >= lastMonth} onClick={() => change({ to: newestOfNextPage })}>
           {words.later} <RightOutlined aria-hidden="true" />
         </Button>
       </Flex>

@@ -2,6 +2,7 @@
  * Reads everything that decides whether our own bills can be changed, and refuses changes that cannot be made (DEC-4,
  * DEC-15).
  */
+
 import {
   faultOfPlatformBill,
   type PlatformBillAmounts,
@@ -20,6 +21,7 @@ import {
   type NamedStation,
   type StoredPlatformBill,
 } from '../../store/ledger/platform-bills.ts';
+import { listCycles } from '../../store/partners/payment-terms.ts';
 import { listLocksOf } from '../../store/payments/locks/bill-locks.ts';
 
 /** The requested change of one bill, with its JSON pointer in the request body. */
@@ -67,6 +69,12 @@ export async function readPlatformBillState(
       month: requested.billYearMonth,
     })),
   );
+  const ahead = requests.filter(({ billYearMonth }) => billYearMonth > currentMonth);
+  const cycles = await listCycles(
+    db,
+    partnerOrgId,
+    ahead.map(({ platformStationId }) => platformStationId),
+  );
   const accountOf = new Map(accounts.map((account) => [account.platformStationId, account.accountId]));
   const accountsByStation = Map.groupBy(accounts, (account) => account.platformStationId);
   const billOf = new Map(bills.map((bill) => [`${bill.customerAccountId}/${bill.billYearMonth}`, bill]));
@@ -84,6 +92,7 @@ export async function readPlatformBillState(
       assert(isLocked !== undefined, `no answer whether ${keyOf(requested)} is locked`);
       return {
         currentMonth,
+        paymentCycle: cycles.get(requested.platformStationId) ?? null,
         stationExists: stations.has(requested.platformStationId),
         stationMapped: (stations.get(requested.platformStationId)?.partnerStationNo ?? null) !== null,
         accountCount: accountsByStation.get(requested.platformStationId)?.length ?? 0,

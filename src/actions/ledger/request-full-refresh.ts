@@ -4,6 +4,7 @@
  * full refreshes of the partner that still wait. A running one is not cancelled; the new task refreshes all accounts
  * again anyway.
  */
+
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../../queues/route.ts';
 import { NO_PUSH } from '../../domain/ids.ts';
@@ -14,6 +15,7 @@ import {
   fullRefreshBusinessKey,
   furthestCutOff,
 } from '../../domain/ledger/full-refresh.ts';
+import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { taskError } from '../../domain/tasks/task-error.ts';
 import { acceptTasks } from '../../engine/accept-tasks.ts';
@@ -21,6 +23,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { Partner } from '../../store/entities/partner.ts';
+import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { removeStopRequests } from '../../store/tasks/stage-control.ts';
 import { cancelIfWaiting, lockWaitingTasks } from '../../store/tasks/waiting-tasks.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
@@ -28,7 +31,7 @@ import { noSuchPartner } from './refusals.ts';
 
 export interface FullRefreshRequest {
   readonly partnerOrgId: string;
-  /** The last month to refresh. Null means the current month, and so all months (DEC-2). */
+  /** The last month to refresh. Null means all months (DEC-2). */
   readonly cutOffMonth: string | null;
   readonly actor: string;
   /** The reason that is written to the audit. */
@@ -70,7 +73,7 @@ export async function requestFullRefresh(
   const month = shanghaiMonth(await readMonthTimeMs(tx));
   const older = await lockWaitingTasks(tx, { stage, partnerOrgId });
   const cutOffMonth = furthestCutOff(
-    requested.cutOffMonth ?? month,
+    requested.cutOffMonth ?? (await readLastBillMonth(tx, partnerOrgId, month)),
     older.map((task) => task.taskData as FullRefresh),
   );
   const source = { partnerOrgId, requestId: `FULL_REFRESH-${randomUUID()}`, eventMonth: month, cutOffMonth };
@@ -94,4 +97,10 @@ export async function requestFullRefresh(
     reason: requested.reason,
   });
   return created;
+}
+
+/** Whatever the partner's cycle is now, a mapping's cycle or an earlier one may have allowed bills ahead (AMT-3). */
+async function readLastBillMonth(tx: Transaction, partnerOrgId: string, month: string): Promise<string> {
+  const terms = await findPartnerTerms(tx, partnerOrgId);
+  return terms?.cycleMonth == null ? month : lastBillMonthOf('QUARTER_AHEAD', month);
 }

@@ -6,6 +6,7 @@
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
+import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import { checkBill, checkStation, type RowRules } from '../../domain/pushes/check-row.ts';
 import { judgeRow } from '../../domain/pushes/judge-row.ts';
 import { withFieldWords } from '../../domain/pushes/pushed-field-words.ts';
@@ -125,7 +126,7 @@ function refusalOf(read: ReadRow, judged: JudgedTable): RowRefusal {
 }
 
 /** A push does not look further at a row with an invalid field. The clerk also learns whether its station is known. */
-function mappingFault({ values, index }: ReadRow, { rowResults }: JudgedTable): Refusal | null {
+function mappingFault({ values, index }: ReadRow, { rowResults, rules }: JudgedTable): Refusal | null {
   if (values.partnerStationNo === null) return null;
   const mapping = rowResults.mappingOf(index);
   const row = {
@@ -135,7 +136,9 @@ function mappingFault({ values, index }: ReadRow, { rowResults }: JudgedTable): 
     stationPointer: '',
     billPointer: '',
   };
-  return judgeRow(row, { mapping, acceptedBefore: null, lock: 'FREE' });
+  // A month that is too early is a fault of its field already.
+  const months = values.billYearMonth !== null && row.month >= FIRST_BILL_MONTH ? { months: rules } : {};
+  return judgeRow(row, { mapping, acceptedBefore: null, lock: 'FREE', ...months });
 }
 
 /** The messages of a push address the partner's engineers. Those that a clerk could not act on are replaced. */

@@ -6,11 +6,14 @@
  * - Next: `work` in `actors/station.ts`.
  * - Protected by: the push's identity, which is made from the id of the import.
  */
+
 import { randomBytes } from 'node:crypto';
 import { shanghaiMonth } from '../../domain/month.ts';
+import { monthRulesOf } from '../../domain/pushes/check-row.ts';
 import { assert } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
+import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { lockIdentity } from '../../store/pushes/push-identities.ts';
 import type { Store } from '../../store/transaction.ts';
@@ -80,10 +83,12 @@ interface JudgedPush extends JudgedTable, AsyncDisposable {
 /** The same steps as in `answerPush` of the partners' API. */
 async function judgeTable(store: Store, context: ImportContext, table: PushTable): Promise<JudgedPush> {
   const partner = await findPartner(store, context.partnerOrgId!);
-  assert(partner !== null, 'an import of bills has a partner');
+  const terms = await findPartnerTerms(store, context.partnerOrgId!);
+  assert(partner !== null && terms !== null, 'an import of bills has a partner');
   const { partnerOrgId, versioned } = partner;
+  const months = monthRulesOf(terms, shanghaiMonth(await readMonthTimeMs(store)));
   // Not strict: the clerk has seen which columns are not read.
-  const rules = { strict: false, versioned, currentMonth: shanghaiMonth(await readMonthTimeMs(store)) };
+  const rules = { strict: false, versioned, ...months };
   const events = new TableEvents();
   async function* batches() {
     for await (const rows of billRows(store, partnerOrgId, table)) yield events.eventsOf(rows);

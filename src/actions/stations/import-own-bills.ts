@@ -2,8 +2,10 @@
  * The import of our own bills, by the same rules as POST /platform-bills (STN-6). An amount whose column the file lacks
  * stays as it is stored; an empty cell removes it.
  */
+
 import { randomBytes } from 'node:crypto';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
 import {
   effectOf,
   faultOfPlatformBill,
@@ -16,6 +18,7 @@ import { fault, monthNotMapped } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import { cycleOf } from '../../store/stations/named.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { CheckedRow, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../ledger/bill-columns.ts';
@@ -151,7 +154,7 @@ async function checkRows(
   return rows.map((read, at) => {
     const { row, cells, faults } = read;
     const { found: mapping, faults: namingFaults } = mappings[at]!;
-    faults.push(...namingFaults, ...faultsOfValues(read, currentMonth));
+    faults.push(...namingFaults, ...faultsOfValues(read, lastBillMonthOf(cycleOf(mapping), currentMonth)));
     if (mapping?.platformStationId === null) faults.push(mappingIncomplete(mapping.partnerStationNo));
     const { partnerName, partnerStationNo, platformStationNo, householdName } = mapping ?? {};
     const names = { partnerName, partnerStationNo, platformStationNo, householdName };
@@ -186,12 +189,12 @@ async function checkRows(
   });
 }
 
-function faultsOfValues({ cells }: ReadRow<Column>, currentMonth: string): RowRefusal[] {
+function faultsOfValues({ cells }: ReadRow<Column>, lastMonth: string): RowRefusal[] {
   const negative = BILL_AMOUNTS.filter((name) => cells[name]?.startsWith('-')).map((name) => {
     const { en, zh } = COLUMNS[name].heading;
     return fault('INVALID_FIELD', `${en} must not be negative.`, `“${zh}”不能为负数。`);
   });
-  const isInFuture = cells.billYearMonth !== null && cells.billYearMonth > currentMonth;
+  const isInFuture = cells.billYearMonth !== null && cells.billYearMonth > lastMonth;
   return isInFuture ? [...negative, faultOfBill('MONTH_IN_FUTURE')] : negative;
 }
 

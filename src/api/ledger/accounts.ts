@@ -96,7 +96,7 @@ export const fullRefreshRoute = command('POST /full-refreshes', {
   status: 202,
   body: z.strictObject({
     partnerOrgId: fields.id,
-    /** Default: the current month. If a replaced request had a later cut-off month, that month is used. */
+    /** Default: all months. If a replaced request had a later cut-off month, that month is used. */
     cutOffMonth: fields.billMonth.optional(),
     reason: reasonForAudit.optional(),
   }),

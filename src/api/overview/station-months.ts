@@ -7,6 +7,7 @@
 
 import { z } from 'zod';
 import { readProposalChecks } from '../../actions/ledger/approve-proposals.ts';
+import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { type MonthFacts, outcomeOf } from '../../domain/overview/month-outcome.ts';
 import { placeName } from '../../domain/pushes/place.ts';
@@ -20,6 +21,7 @@ import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findLatestBillMonth } from '../../store/ledger/default-month.ts';
 import { findStation, readStationMonths, type ShownStation } from '../../store/overview/station-months.ts';
+import { cycleOf } from '../../store/stations/named.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import { id, instant, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
@@ -54,7 +56,7 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
   ids: { stationId: noSuchStation },
   filters: {
     to: filter.month(
-      'The last of the twelve months. Default: the current month, but at most two months after the latest bill of any partner.',
+      'The last of the twelve months. Default: `lastMonth`, but at most two months after the latest bill of any partner.',
     ),
     including: filter.month(
       'If this month is not among the twelve months, the twelve months up to it are shown instead.',
@@ -65,6 +67,10 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     z.strictObject({
       station,
       asOf: instant,
+      lastMonth: month.meta({
+        description:
+          'The last month that can have a bill: the current one, or with QUARTER_AHEAD the last of its quarter.',
+      }),
       months: z.array(stationMonth).meta({ description: 'Newest first.' }),
     }),
   ),
@@ -73,7 +79,8 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     if (station === null) throw noSuchStation(stationId);
     const nowMs = await readMonthTimeMs(db);
     const currentMonth = shanghaiMonth(nowMs);
-    const defaultMonths = monthsUpTo(to ?? (await readLastMonthToShow(db, currentMonth)), MONTHS_SHOWN);
+    const lastMonth = lastBillMonthOf(cycleOf(station), currentMonth);
+    const defaultMonths = monthsUpTo(to ?? (await readLastMonthToShow(db, lastMonth)), MONTHS_SHOWN);
     const months =
       including === null || defaultMonths.includes(including)
         ? defaultMonths
@@ -89,10 +96,11 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
     );
-    const { partnerPaused: _paused, ...shown } = station;
+    const { partnerPaused: _paused, paymentCycle: _own, partnerCycle: _ofPartner, ...shown } = station;
     return {
       station: shown,
       asOf: new Date(nowMs).toISOString(),
+      lastMonth,
       months: months.map((month) =>
         monthView({ station, records, checks, currentMonth, pausedStages, language }, month),
       ),
@@ -100,11 +108,10 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
   },
 });
 
-/** The current month, or an earlier one if no partner has sent bills for a long time: the page would be empty. */
-async function readLastMonthToShow(db: Db, currentMonth: string): Promise<string> {
-  const latest = await findLatestBillMonth(db, currentMonth);
-  const last = addMonths(latest ?? currentMonth, MONTHS_AFTER_LATEST_BILL);
-  return earlierMonth(last, currentMonth);
+/** The last month, or an earlier one if no partner has sent bills for a long time: the page would be empty. */
+async function readLastMonthToShow(db: Db, lastMonth: string): Promise<string> {
+  const latest = await findLatestBillMonth(db, lastMonth);
+  return earlierMonth(addMonths(latest ?? lastMonth, MONTHS_AFTER_LATEST_BILL), lastMonth);
 }
 
 /** The data from which each month is described. `records` has the station's bills, pushes, payments and notes. */

@@ -5,6 +5,7 @@
 
 import { amount, BILL_AMOUNTS } from '../money.ts';
 import type { RefusalKind } from '../refusal-kind.ts';
+import { lastBillMonthOf, type PaymentCycle } from './payment-terms.ts';
 
 export const PLATFORM_BILL_OUTCOMES = ['CREATED', 'CHANGED', 'DELETED', 'UNCHANGED'] as const;
 export type PlatformBillOutcome = (typeof PLATFORM_BILL_OUTCOMES)[number];
@@ -27,6 +28,8 @@ export interface PlatformBillRequest {
 export interface PlatformBillFacts {
   /** The current month in Shanghai. */
   readonly currentMonth: string;
+  /** The cycle of the mapping, or else of the partner. It is needed only for a later month (AMT-3). */
+  readonly paymentCycle?: PaymentCycle | null;
   readonly stationExists: boolean;
   readonly stationMapped: boolean;
   /** The number of our accounts for this partner and station. More than one is an error in the data. */
@@ -58,7 +61,10 @@ export function faultOfPlatformBill(
   requested: PlatformBillRequest,
   facts: PlatformBillFacts,
 ): PlatformBillFault | null {
-  if (requested.billYearMonth > facts.currentMonth) return { kind: 'invalid', code: 'MONTH_IN_FUTURE' };
+  const isTooLate = requested.billYearMonth > lastBillMonthOf(facts.paymentCycle ?? null, facts.currentMonth);
+  // A bill that an earlier cycle has allowed can still be deleted.
+  if (isTooLate && (requested.amounts !== null || facts.bill === null))
+    return { kind: 'invalid', code: 'MONTH_IN_FUTURE' };
   if (!facts.stationExists) return { kind: 'invalid', code: 'NO_SUCH_PLATFORM_STATION' };
   if (!facts.stationMapped) return { kind: 'invalid', code: 'STATION_NOT_MAPPED' };
   if (facts.accountCount > 1) return { kind: 'conflict', code: 'DUPLICATE_ACCOUNT' };

@@ -1,5 +1,6 @@
 /** Checks a pushed station or bill on its own, before anything is read from the database (DEC-1, DEC-2, STA-11). */
 
+import { lastBillMonthOf, type PaymentCycle } from '../ledger/payment-terms.ts';
 import { FIRST_BILL_MONTH } from '../month.ts';
 import { checkFields, FieldRules } from './check-fields.ts';
 import {
@@ -27,8 +28,24 @@ export interface RowRules {
   readonly versioned: boolean;
   /** `YYYY-MM` in Shanghai, by the database's clock. Bills for later months are refused (DEC-2). */
   readonly currentMonth: string;
+  /**
+   * Present if the partner or one of its mappings has had a cycle. The last month then depends on the station's mapping,
+   * so `judgeRow` checks it (AMT-3).
+   */
+  readonly cycles?: { readonly ofPartner: PaymentCycle | null };
   /** If true, the other spellings of ING-11 are invalid, as they were in earlier releases. */
   readonly exactSpellings?: boolean;
+}
+
+export type MonthRules = Pick<RowRules, 'currentMonth' | 'cycles'>;
+
+export function monthRulesOf(
+  partner: { readonly paymentCycle: PaymentCycle | null; readonly cycleMonth: string | null },
+  currentMonth: string,
+): MonthRules {
+  return partner.cycleMonth === null
+    ? { currentMonth }
+    : { currentMonth, cycles: { ofPartner: partner.paymentCycle } };
 }
 
 /**
@@ -96,10 +113,26 @@ export function checkBill(given: RawFields | null, pointer: string, rules: RowRu
 
 function monthRefusal(values: BillValues, pointer: string, rules: RowRules): Refusal | null {
   const month = values.billYearMonth as string | null;
-  if (month === null || (month >= FIRST_BILL_MONTH && month <= rules.currentMonth)) return null;
+  if (month === null || (rules.cycles !== undefined && month >= FIRST_BILL_MONTH)) return null;
+  return refuseMonth(month, pointer, rules.cycles?.ofPartner ?? null, rules.currentMonth);
+}
+
+/** @param pointer JSON pointer to the bill */
+export function refuseMonth(
+  month: string,
+  pointer: string,
+  cycle: PaymentCycle | null,
+  currentMonth: string,
+): Refusal | null {
+  const last = lastBillMonthOf(cycle, currentMonth);
+  if (month >= FIRST_BILL_MONTH && month <= last) return null;
+  const why =
+    last === currentMonth
+      ? { en: 'the current month in Shanghai', zh: '上海时间当前月份' }
+      : { en: 'the last month of this quarter', zh: '本季度最后一个月' };
   return refusal('INVALID_FIELD', pointerTo(pointer, 'billYearMonth'), {
-    en: `Send billYearMonth as a month from ${FIRST_BILL_MONTH} to ${rules.currentMonth}, the current month in Shanghai. Received: "${month}".`,
-    zh: `billYearMonth 应为 ${FIRST_BILL_MONTH} 至 ${rules.currentMonth}（上海时间当前月份）的账期。收到的值："${month}"。`,
+    en: `Send billYearMonth as a month from ${FIRST_BILL_MONTH} to ${last}, ${why.en}. Received: "${month}".`,
+    zh: `billYearMonth 应为 ${FIRST_BILL_MONTH} 至 ${last}（${why.zh}）的账期。收到的值："${month}"。`,
   });
 }
 

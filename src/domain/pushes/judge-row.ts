@@ -2,7 +2,9 @@
  * Decides whether a pushed bill is accepted, from the station mapping, the earlier rows of the same push, and the bill
  * locks. The checks stand in their order of precedence: the first one that fails gives the reason (DEC-16).
  */
+import type { PaymentCycle } from '../ledger/payment-terms.ts';
 import { isActive, type MappingPeriod, periodText } from '../stations/mapping-period.ts';
+import { type MonthRules, refuseMonth } from './check-row.ts';
 import { pointerTo, type Refusal, refusal } from './refusal.ts';
 
 export interface MappedStation extends MappingPeriod {
@@ -10,6 +12,8 @@ export interface MappedStation extends MappingPeriod {
   readonly partnerStationId: string;
   /** If null, bills are accepted, but they are compared only after the mapping was completed (DEC-3). */
   readonly platformStationId: string | null;
+  /** Null: the cycle of the partner. */
+  readonly paymentCycle?: PaymentCycle | null;
 }
 
 /**
@@ -38,11 +42,18 @@ export interface RowContext {
    */
   readonly acceptedBefore: string | null;
   readonly lock: LockAnswer;
+  /** Without `cycles`, the month was checked with the row's own fields. */
+  readonly months?: MonthRules;
 }
 
 /** The row's own fields were checked before, see `check-row.ts`. @returns null if the row is accepted */
 export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
-  const { mapping } = context;
+  const { mapping, months } = context;
+  if (months?.cycles !== undefined) {
+    const cycle = mapping?.paymentCycle ?? months.cycles.ofPartner;
+    const tooLate = refuseMonth(row.month, row.billPointer, cycle, months.currentMonth);
+    if (tooLate !== null) return tooLate;
+  }
   if (
     mapping !== null &&
     mapping.partnerStationId !== '' &&

@@ -9,6 +9,7 @@
  * `answerPush` lists the steps. A request's *identity* is its partner and idempotency key: a repeated request gets the
  * first answer again (a replay).
  */
+
 import type { Request, RequestHandler, Response } from 'express';
 import { acceptPush } from '../../actions/pushes/accept/accept-push.ts';
 import { type AcceptanceResults, summaryOf } from '../../actions/pushes/accept/acceptance-results.ts';
@@ -33,6 +34,7 @@ import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
 import { eventsOf } from '../../actions/pushes/accept/station-source.ts';
 import { monthTimeMs } from '../../domain/clocks.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
+import { monthRulesOf } from '../../domain/pushes/check-row.ts';
 import { shownIdentity } from '../../domain/pushes/request-identity.ts';
 import { languageOf } from '../../http/language.ts';
 import { toProblem } from '../../http/problem.ts';
@@ -171,7 +173,7 @@ function readPush(
     strict,
     versioned: partner.versioned,
     // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
-    currentMonth: shanghaiMonth(monthTimeMs(partner.nowMs)),
+    ...monthRulesOf(partner, shanghaiMonth(monthTimeMs(partner.nowMs))),
   };
   const events =
     format.kind === 'table'

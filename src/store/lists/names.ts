@@ -23,6 +23,7 @@ const lastNote = outerAlias(StationNote, 'its_note');
 const aNote = outerAlias(StationNote, 'a_note');
 
 export const partnerName = partner.name.as('partnerName');
+export const partnerCycle = partner.paymentCycle.as('partnerCycle');
 
 /** The household of a mapping's station. Inside COALESCE, it is read only if the mapping has no name. */
 export function householdOfStation(mapped: Columns<'platformStationId'>): Statement {

@@ -56,7 +56,9 @@ export async function findStation(db: Db, stationId: string) {
       'projectCompanyName',
       'activeFromMonth',
       'activeToMonth',
-    )}, ${stationNames}, ${mapping.partnerStationNo.as('partnerStationNo')}, ${partner.paused.as('partnerPaused')},
+      'paymentCycle',
+    )}, ${partner.paymentCycle.as('partnerCycle')},
+        ${stationNames}, ${mapping.partnerStationNo.as('partnerStationNo')}, ${partner.paused.as('partnerPaused')},
         ${mapping.id.as('stationId')}, ${partner.name.as('partnerName')},
         ${itsPartnerHousehold} ${AS.textOrNull('partnerHouseholdName')}
       FROM ${mapping}

@@ -10,7 +10,7 @@ const p = alias(PartnerTable, 'p');
 /** The partner that a key belongs to, and the database's time of the lookup. */
 export interface CredentialOwner
   extends Picked<typeof c, 'keyHash' | 'signing'>,
-    Picked<typeof p, 'partnerOrgId' | 'orgCode'> {
+    Picked<typeof p, 'partnerOrgId' | 'orgCode' | 'basisChanges' | 'paymentCycle' | 'cycleMonth'> {
   readonly credentialId: string;
   /** Encrypted, as it is stored. */
   readonly signingSecret: string | null;
@@ -29,7 +29,7 @@ export async function findCredentialOwner(db: Db, keyHash: string): Promise<Cred
 export async function listCredentialOwners(db: Db, keyHashes: readonly string[]): Promise<CredentialOwner[]> {
   const rows = await db.many(
     sql`SELECT ${c.id.as('credentialId')}, ${pick(c, 'keyHash', 'signing', 'signingSecret')},
-            ${pick(p, 'partnerOrgId', 'orgCode', 'versioned')},
+            ${pick(p, 'partnerOrgId', 'orgCode', 'versioned', 'basisChanges', 'paymentCycle', 'cycleMonth')},
             CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED) ${AS.text('nowMs')}
        FROM ${c} JOIN ${p} ON ${p.partnerOrgId} = ${c.partnerOrgId}
       WHERE ${c.keyHash} IN (${keyHashes}) AND ${c.revokedAt} IS NULL`,

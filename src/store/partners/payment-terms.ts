@@ -76,3 +76,17 @@ export function listUnproposedRents(db: Db, partnerOrgId: string, beforeMonth: s
          ORDER BY withheld.amount DESC, withheld.ourStationId LIMIT ${limit}`,
   );
 }
+
+/** The cycle that applies to each of these platform stations. One without a mapping of the partner has no entry. */
+export async function listCycles(db: Db, partnerOrgId: string, platformStationIds: readonly string[]) {
+  const rows =
+    platformStationIds.length === 0
+      ? []
+      : await db.many(
+          sql`SELECT ${pick(mapping, 'platformStationId', 'paymentCycle')}, ${partner.paymentCycle.as('partnerCycle')}
+          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+          JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
+         WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${platformStationIds})`,
+        );
+  return new Map(rows.map((row) => [row.platformStationId, row.paymentCycle ?? row.partnerCycle]));
+}

@@ -7,7 +7,7 @@ import type { ProjectCompany } from '../../domain/stations/station.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
-import { householdOf, joinPartner, partnerName } from '../lists/names.ts';
+import { householdOf, joinPartner, partnerCycle, partnerName } from '../lists/names.ts';
 import { AS, alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 
 const partner = alias(PartnerTable, 'p');
@@ -63,10 +63,15 @@ const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account} FORCE I
 /** `stationId` is the id of the mapping. */
 export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName'> & { readonly partnerName: string };
 const MAPPING = sql`${pick(mapping, 'partnerOrgId', 'platformStationId', 'activeFromMonth', 'activeToMonth')},
-  ${pick(mapping, 'projectCompanyId', 'projectCompanyName', 'partnerStationNo')},
-  ${mapping.id.as('stationId')}, ${partnerName},
+  ${pick(mapping, 'projectCompanyId', 'projectCompanyName', 'partnerStationNo', 'paymentCycle')},
+  ${mapping.id.as('stationId')}, ${partnerName}, ${partnerCycle},
   ${householdOf(mapping, { householdName: PUSHED_NAME }, mappedStation.householdName)} ${AS.textOrNull('householdName')},
   ${mappedStation.stationNo.as('platformStationNo')}, ${mappedStation.name.as('platformStationName')}`;
+
+/** The cycle that applies to the mapping (AMT-3). */
+export function cycleOf(named: Pick<NamedMapping, 'paymentCycle' | 'partnerCycle'> | null) {
+  return named?.paymentCycle ?? named?.partnerCycle ?? null;
+}
 
 /** The mappings of all partners that have one of our stations or one of the partners' station numbers. */
 export async function listMappingsNamed(

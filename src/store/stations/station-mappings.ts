@@ -8,7 +8,12 @@ const m = alias(StationMappingTable);
 
 export type StationMappingRow = Picked<
   typeof m,
-  'partnerStationNo' | 'partnerStationId' | 'platformStationId' | 'activeFromMonth' | 'activeToMonth'
+  | 'partnerStationNo'
+  | 'partnerStationId'
+  | 'platformStationId'
+  | 'activeFromMonth'
+  | 'activeToMonth'
+  | 'paymentCycle'
 >;
 
 /** Pass at most a few hundred `stationNos` at a time. */
@@ -20,7 +25,7 @@ export async function listStationMappings(
   if (stationNos.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(m, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
-            ${pick(m, 'activeFromMonth', 'activeToMonth')}
+            ${pick(m, 'activeFromMonth', 'activeToMonth', 'paymentCycle')}
        FROM ${m} FORCE INDEX (uk_mapping_partner_station)
       WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${stationNos})`,
   );

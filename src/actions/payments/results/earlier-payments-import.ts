@@ -13,7 +13,7 @@ import { monthNotMapped } from '../../../domain/stations/naming-faults.ts';
 import type { Table, TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
 import { readMonthTimeMs } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
-import type { NamedMapping } from '../../../store/stations/named.ts';
+import { cycleOf, type NamedMapping } from '../../../store/stations/named.ts';
 import type { CheckedRow, StepwiseKind } from '../../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../../ledger/bill-columns.ts';
 import { cellFaultsOf, findMappings, type Named, refusalOf } from '../../stations/find-named.ts';
@@ -149,7 +149,7 @@ function readRow(
   const { billYearMonth, amount, paidTime, remark } = row.cells;
   const faults = [
     ...cellFaultsOf(row),
-    ...faultsOfValues(row.cells, nowMs),
+    ...faultsOfValues(row.cells, nowMs, cycleOf(mapping)),
     ...faultsOfResult(row, layout),
     ...namingFaults,
   ];

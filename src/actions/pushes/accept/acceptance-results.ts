@@ -100,6 +100,7 @@ export class AcceptanceResults {
       },
       {
         mapping: this.mappingOf(index),
+        months: this.#push.rules,
         lock: LOCK_ANSWERS[this.#locks[index]!]!,
         acceptedBefore: before === null ? null : billPointer(this.#push, before),
       },

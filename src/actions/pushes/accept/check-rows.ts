@@ -25,6 +25,7 @@ import { TopFields } from './top-fields.ts';
 
 /** A push that was read and checked. Disposing of it closes its spool file. */
 export interface ReadPush extends AsyncDisposable {
+  readonly rules: RowRules;
   readonly stations: ReadStations;
   readonly rows: ReadRows;
   readonly lines: LineSpool;
@@ -120,6 +121,7 @@ class PushReader {
     const totals = this.#topFields.totals;
     const lines = this.#lines;
     return {
+      rules: this.#rules,
       stations: this.#stations,
       rows: this.#rows,
       lines,

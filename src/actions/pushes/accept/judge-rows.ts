@@ -6,7 +6,7 @@
  * duplicates follow each other. `shownStationNo` is the station number as it was sent; a valid station always has one.
  */
 import type { MappedStation } from '../../../domain/pushes/judge-row.ts';
-import { isActive, type MappingPeriod } from '../../../domain/stations/mapping-period.ts';
+import { isActive } from '../../../domain/stations/mapping-period.ts';
 import type { Db } from '../../../store/db.ts';
 import type { StationMonth } from '../../../store/payments/locks/bill-locks.ts';
 import { listStationMappings } from '../../../store/stations/station-mappings.ts';
@@ -39,15 +39,17 @@ export async function checkAcceptance(
   return rowResults;
 }
 
-/** The mappings of all stations stay in memory. So they are kept as columns, and share their periods. */
+type Period = Pick<MappedStation, 'activeFromMonth' | 'activeToMonth' | 'paymentCycle'>;
+
+/** The mappings of all stations stay in memory. So they are kept as columns, and share their periods and cycles. */
 async function loadMappings({ stations }: ReadPush, { db, partnerOrgId }: Lookups): Promise<MappingOf> {
-  const periods: (MappingPeriod | null)[] = [];
+  const periods: (Period | null)[] = [];
   const partnerStationIds: string[] = [];
   const platformStationIds: (string | null)[] = [];
-  const sharedPeriods = new Map<string, MappingPeriod>();
-  const periodOf = ({ activeFromMonth, activeToMonth }: MappingPeriod) => {
-    const key = `${activeFromMonth} ${activeToMonth}`;
-    if (!sharedPeriods.has(key)) sharedPeriods.set(key, { activeFromMonth, activeToMonth });
+  const sharedPeriods = new Map<string, Period>();
+  const periodOf = ({ activeFromMonth, activeToMonth, paymentCycle = null }: Period) => {
+    const key = `${activeFromMonth} ${activeToMonth} ${paymentCycle}`;
+    if (!sharedPeriods.has(key)) sharedPeriods.set(key, { activeFromMonth, activeToMonth, paymentCycle });
     return sharedPeriods.get(key)!;
   };
   for (let from = 0; from < stations.contentCount; from += MAPPINGS_AT_ONCE_MAX) {

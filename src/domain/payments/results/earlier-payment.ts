@@ -4,7 +4,9 @@
  * A payment above its bill is not refused: the money has left, and a refusal would leave the month payable. The
  * inspection reports it as `OVERPAID`, also if the bill comes later.
  */
+
 import type { RowRefusal } from '../../imports/import.ts';
+import { lastBillMonthOf, type PaymentCycle } from '../../ledger/payment-terms.ts';
 import { amount } from '../../money.ts';
 import { FIRST_BILL_MONTH, shanghaiMonth, shanghaiTime } from '../../month.ts';
 import { fault } from '../../stations/naming-faults.ts';
@@ -27,16 +29,16 @@ export interface NewEarlierPayment {
 
 type GivenValues = Readonly<Record<'billYearMonth' | 'amount' | 'paidTime' | 'remark', string | null>>;
 
-/** The faults that can be seen without any stored data. A value that is null is not checked. */
-export function faultsOfValues(given: GivenValues, nowMs: number): RowRefusal[] {
+/** The faults of the values themselves. A value that is null is not checked. */
+export function faultsOfValues(given: GivenValues, nowMs: number, cycle: PaymentCycle | null): RowRefusal[] {
   const { billYearMonth: month, paidTime, remark } = given;
-  const currentMonth = shanghaiMonth(nowMs);
+  const lastMonth = lastBillMonthOf(cycle, shanghaiMonth(nowMs));
   const faults: RowRefusal[] = [];
   const add = (en: string, zh: string) => faults.push(fault('INVALID_FIELD', en, zh));
-  if (month !== null && (month < FIRST_BILL_MONTH || month > currentMonth))
+  if (month !== null && (month < FIRST_BILL_MONTH || month > lastMonth))
     add(
-      `The month must be between ${FIRST_BILL_MONTH} and ${currentMonth}, but is ${month}.`,
-      `账期必须在 ${FIRST_BILL_MONTH} 至 ${currentMonth} 之间，现为 ${month}。`,
+      `The month must be between ${FIRST_BILL_MONTH} and ${lastMonth}, but is ${month}.`,
+      `账期必须在 ${FIRST_BILL_MONTH} 至 ${lastMonth} 之间，现为 ${month}。`,
     );
   if (given.amount !== null && !amount(given.amount).greaterThan(0))
     add(
