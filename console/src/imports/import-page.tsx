@@ -19,7 +19,7 @@ import { Statements } from './statements.tsx';
 import { Summary } from './summary.tsx';
 import { useCheckAgain } from './use-check-again.ts';
 import { useImportKinds } from './use-import-kinds.ts';
-import { Warnings } from './warnings.tsx';
+import { BasisWarnings, Warnings } from './warnings.tsx';
 
 /** A stopped or failed import goes on when somebody resumes its task. */
 const REFRESH_MS: Partial<Record<Import['state'], number>> = {
@@ -33,12 +33,12 @@ export function ImportPage() {
   const { imports: words } = useTexts();
   const formats = useFormats();
   const { importId = '' } = useParams();
-  const kinds = useImportKinds();
   const query = useQuery({
     ...showImportOptions({ path: { id: importId } }),
     refetchInterval: ({ state }) => (state.data && REFRESH_MS[state.data.state]) ?? false,
   });
   const one = query.data;
+  const kinds = useImportKinds(one?.paymentBasis);
   useReloadOnChange(one === undefined ? null : `${one.state} ${one.checkNo}`);
   useForgetOtherPages(one?.startedBy != null);
   return (
@@ -93,6 +93,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const hasRows = one.state !== 'CHECKING' && Object.values(one.rows).some((count) => count > 0);
   return (
     <>
+      <BasisWarnings one={one} />
       <PauseNotice
         partnerOrgId={one.partnerOrgId ?? undefined}
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}

@@ -5,10 +5,12 @@ import { Button, Card, Flex, Radio, Select, Table } from 'antd';
 import { useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import {
+  type Import,
   type ImportKind,
   type ImportKinds,
   listOrdersOptions,
   showOrderOptions,
+  showPartnerOptions,
   uploadImport,
 } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
@@ -24,7 +26,7 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
 import { downloadPath } from './download-path.ts';
-import { useImportKinds } from './use-import-kinds.ts';
+import { queryOfBasis, useImportKinds } from './use-import-kinds.ts';
 
 /** The largest page of orders that the server returns. */
 const ORDERS_AT_ONCE = 200;
@@ -32,18 +34,26 @@ const MEBIBYTE = 1024 * 1024;
 
 export function NewImportPage() {
   const { imports: words } = useTexts();
+  const [{ partner }] = useFilters(['partner']);
+  const chosen = useQuery({
+    ...showPartnerOptions({ path: { partnerOrgId: partner ?? '' } }),
+    enabled: partner !== undefined,
+  });
+  const basis = chosen.data?.paymentBasis;
   return (
     <Page
       title={words.importFile}
       about={words.about}
       actions={<LinkButton to="/imports">{words.earlier}</LinkButton>}
     >
-      <Loaded query={useImportKinds()}>{(kinds) => <Form kinds={kinds} />}</Loaded>
+      <Loaded query={useImportKinds(basis)}>{(kinds) => <Form kinds={kinds} basis={basis} />}</Loaded>
     </Page>
   );
 }
 
-function Form({ kinds }: { kinds: ImportKinds }) {
+type Basis = Import['paymentBasis'] | undefined;
+
+function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
   const { imports: words } = useTexts();
   const [{ kind: name, partner, order }, change] = useFilters(['kind', 'partner', 'order']);
   const kind = kinds.items.find((one) => one.name === name);
@@ -78,7 +88,7 @@ function Form({ kinds }: { kinds: ImportKinds }) {
           )}
         </Flex>
       </Card>
-      {kind === undefined ? null : <Columns kind={kind} />}
+      {kind === undefined ? null : <Columns kind={kind} basis={basis} />}
     </>
   );
 }
@@ -195,10 +205,11 @@ function FileDrop({ kind, subject, limits }: FileDropProps) {
   );
 }
 
-function Columns({ kind }: { kind: ImportKind }) {
+function Columns({ kind, basis }: { kind: ImportKind; basis: Basis }) {
   const { language, texts } = useLanguage();
   const { imports: words } = texts;
-  const template = `import-kinds/${kind.name}/template`;
+  const template = (format: 'xlsx' | 'csv') =>
+    downloadPath(`import-kinds/${kind.name}/template`, language, format, queryOfBasis(basis));
   return (
     <Card size="small">
       <Flex vertical gap={12}>
@@ -208,10 +219,10 @@ function Columns({ kind }: { kind: ImportKind }) {
             <span className="soft">{words.columnsAbout}</span>
           </div>
           <Flex gap={8}>
-            <Button icon={<DownloadOutlined aria-hidden />} href={downloadPath(template, language)}>
+            <Button icon={<DownloadOutlined aria-hidden />} href={template('xlsx')}>
               {words.template}
             </Button>
-            <Button href={downloadPath(template, language, 'csv')}>{texts.filters.csv}</Button>
+            <Button href={template('csv')}>{texts.filters.csv}</Button>
           </Flex>
         </Flex>
         <Table<ImportKind['columns'][number]>

@@ -6,10 +6,19 @@ import { importPath } from '../links.ts';
 import { useTexts } from '../texts/language.ts';
 import { unreadMoneyOf } from './unread-money.ts';
 
+/** Another amount would be paid than the file suggests (AMT-9). */
+export function BasisWarnings({ one }: { one: Import }) {
+  if (one.state !== 'CHECKED') return null;
+  return one.warnings.map((warning) => <Alert key={warning} type="warning" showIcon title={warning} />);
+}
+
 export function Warnings({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const isPreview = one.state === 'CHECKED';
-  const unread = unreadMoneyOf(one);
+  // The advice to assign a column would be wrong for a proposal that the warning about the basis names.
+  const unread = unreadMoneyOf(one).filter(
+    (heading) => !one.warnings.some((warning) => warning.includes(`“${heading}”`)),
+  );
   return (
     <>
       {isPreview && unread.length > 0 ? (

@@ -6,7 +6,6 @@ import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, type RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
-import type { Table } from '../../files/table.ts';
 import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
 import {
   endCheckIfChecking,
@@ -16,7 +15,7 @@ import {
   type StoredImport,
 } from '../../store/imports/imports.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
+import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 
 /** A person has asked for another check. */
@@ -65,9 +64,16 @@ export function isBeingChecked(stored: StoredImport | null, checkNo: number): st
   return stored?.checkNo === checkNo && stored.isComplete === 0;
 }
 
-async function checkTable(run: LongWork, stored: StoredImport, table: Table, write: Write): Promise<void> {
+async function checkTable(
+  run: LongWork,
+  stored: StoredImport,
+  table: ImportTable,
+  write: Write,
+): Promise<void> {
   const kind = KINDS[stored.kind];
-  await write((tx) => recordLayoutIfChecking(tx, stored, table.layout, table.rowCount));
+  const { layout, basis } = table;
+  const ofBasis = basis === undefined ? {} : { basis, warnings: kind.warningsOf?.(layout, basis) ?? [] };
+  await write((tx) => recordLayoutIfChecking(tx, stored, { ...layout, ...ofBasis }, table.rowCount));
   requireColumns(table, kind.columns);
   const toRow = rowNumbering(stored, table);
   let checkedCount = 0;

@@ -3,6 +3,7 @@
  * for each row, and runs the confirmed rows in steps. A kind only says which columns it has, what would become of each
  * row, and how a row is written.
  */
+
 import type {
   ImportKindName,
   ImportStatements,
@@ -10,9 +11,10 @@ import type {
   RowRefusal,
   ShownChanges,
 } from '../../domain/imports/import.ts';
+import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
-import type { Table, TableColumns, TableRow } from '../../files/table.ts';
+import type { Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 
 export interface Importer {
@@ -71,6 +73,10 @@ interface KindBase<Name extends string, Request> {
   readonly columns: TableColumns<Name>;
   /** A sentence for people about each column that needs one. */
   readonly hints?: Readonly<Partial<Record<Name, Text>>>;
+  /** Further hints for a partner with proposals. */
+  readonly proposalHints?: Readonly<Partial<Record<Name, Text>>>;
+  /** Shown first in the preview. Only for a kind with `preRent`, which is read by the partner's basis (AMT-9). */
+  warningsOf?(layout: TableLayout<Name>, basis: PaymentBasis): Text[];
   /** Whether a signed-in person must give a reason at the start. */
   readonly needsReason?: boolean;
   /** Like `needsReason`, but only if a row changes stored data. */

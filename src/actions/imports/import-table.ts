@@ -1,5 +1,8 @@
 /** Translates between a stored import and its kind: the table of its file, and the rows that are kept. */
+
 import { NO_PARTNER } from '../../domain/ids.ts';
+import type { ImportChoices } from '../../domain/imports/import.ts';
+import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readTable } from '../../files/read-table.ts';
@@ -8,6 +11,8 @@ import type { Db } from '../../store/db.ts';
 import { readPieces } from '../../store/imports/import-files.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
+import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import { readBillTable } from '../ledger/bill-table.ts';
 import type { CheckedRow, ImportContext } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
 
@@ -23,12 +28,48 @@ export function contextOf(stored: StoredImport): ImportContext {
   };
 }
 
+/** `basis` is present for the bills of one partner. */
+export type ImportTable = Table & { readonly basis?: PaymentBasis };
+
 /** @throws RefusedError */
-export async function readImportTable(db: Db, stored: StoredImport, options: ReadOptions): Promise<Table> {
+export async function readImportTable(
+  db: Db,
+  stored: StoredImport,
+  options: ReadOptions,
+): Promise<ImportTable> {
   await using file = await openTemporaryFile();
   for await (const piece of readPieces(db, stored.id)) await file.appendFile(piece);
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
-  return await readTable({ file }, KINDS[stored.kind].columns, { ...options, assignments, remembered });
+  const { columns } = KINDS[stored.kind];
+  const terms = await findTermsOfBills(db, stored);
+  if (terms === null) return await readTable({ file }, columns, { ...options, assignments, remembered });
+  return await readBillTable({
+    columns,
+    basisChanges: terms.basisChanges,
+    // The basis may have changed since the preview, but the columns must keep the meaning that was confirmed.
+    basis: stored.startedBy === null ? undefined : (stored.layout?.basis ?? 'RENT'),
+    read: (ofBasis, basis) =>
+      readTable({ file }, ofBasis, { ...options, assignments, remembered: recalled(remembered, basis) }),
+  });
+}
+
+/** Null unless the file has bills of one partner. */
+export async function findTermsOfBills(db: Db, { kind, partnerOrgId }: StoredImport) {
+  const hasBills = 'preRent' in KINDS[kind].columns && partnerOrgId !== NO_PARTNER;
+  return hasBills ? findPartnerTerms(db, partnerOrgId) : null;
+}
+
+/** A heading that a person has assigned to `preRent` is remembered with its meaning, and only for this one (AMT-9). */
+export const REMEMBERED_PRE_RENT = { RENT: 'preRent', PROPOSAL: 'proposal' } as const;
+
+function recalled(remembered: ImportChoices['remembered'], basis: PaymentBasis): ImportChoices['remembered'] {
+  const meanings: readonly unknown[] = Object.values(REMEMBERED_PRE_RENT);
+  return Object.fromEntries(
+    Object.entries(remembered).flatMap(([heading, name]) => {
+      if (!meanings.includes(name)) return [[heading, name]];
+      return name === REMEMBERED_PRE_RENT[basis] ? [[heading, 'preRent']] : [];
+    }),
+  );
 }
 
 /** Returns a function for the rows of one file, in their order. It gives them ascending numbers across sheets. */

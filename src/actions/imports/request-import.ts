@@ -1,8 +1,10 @@
 /** Requests the check of an import's file, and starts the import (IMP-2). */
+
 import { routeOf } from '../../../queues/route.ts';
 import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
+import { latestBasis } from '../../domain/ledger/payment-terms.ts';
 import { acceptTasks } from '../../engine/accept-tasks.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
 import { type Operation, recordOperation } from '../../store/audit/operation-audit.ts';
@@ -18,7 +20,7 @@ import {
 import { setSlotCount } from '../../store/tasks/slots.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import type { Importer } from './import-kind.ts';
-import { contextOf } from './import-table.ts';
+import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import {
   checkedAgain,
@@ -68,7 +70,13 @@ export async function mergeChoices(
   const lasting = given.filter(
     ([heading]) => heading.length <= HEADING_LENGTH_MAX && !isMadeUp(heading, stored),
   );
-  await rememberAssignments(db, stored, Object.fromEntries(lasting));
+  const basis =
+    stored.layout?.basis ?? latestBasis((await findTermsOfBills(db, stored))?.basisChanges ?? null);
+  const toRemember = lasting.map(([heading, name]) => [
+    heading,
+    name === 'preRent' ? REMEMBERED_PRE_RENT[basis] : name,
+  ]);
+  await rememberAssignments(db, stored, Object.fromEntries(toRemember));
   return {
     remembered,
     assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },

@@ -18,6 +18,7 @@ import { findPartner } from '../../store/partners/partners.ts';
 import { lockIdentity } from '../../store/pushes/push-identities.ts';
 import type { Store } from '../../store/transaction.ts';
 import type { ImportContext, PushKind } from '../imports/import-kind.ts';
+import { warningsOfBasis } from '../ledger/bill-table.ts';
 import { acceptPush } from './accept/accept-push.ts';
 import { summaryOf } from './accept/acceptance-results.ts';
 import { checkRows, type ReadPush } from './accept/check-rows.ts';
@@ -56,6 +57,13 @@ export const billsImport: PushKind<PushColumn> = {
       zh: '仅带数据版本的合作方需要填写。版本较低的账单不会替换已有账单。',
     },
   },
+  proposalHints: {
+    preRent: {
+      en: 'The amount that is paid with this bill. 0 pays nothing; without it, the bill cannot be paid.',
+      zh: '随该账单支付的金额。填 0 表示本期不付；不填则账单无法付款。',
+    },
+  },
+  warningsOf: warningsOfBasis,
 
   async *check(store, context, table) {
     await using judged = await judgeTable(store, context, table);

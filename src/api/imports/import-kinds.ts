@@ -1,8 +1,11 @@
 /** The requirements of each kind of import, and a template for it. */
+
 import { z } from 'zod';
 import { KINDS } from '../../actions/imports/kinds.ts';
+import { columnsFor } from '../../actions/ledger/bill-table.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { IMPORT_KIND_WORDS } from '../../domain/imports/import-words.ts';
+import { PAYMENT_BASES } from '../../domain/ledger/payment-terms.ts';
 import { LANGUAGES } from '../../domain/text.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -16,6 +19,13 @@ import { importKindName } from './import-view.ts';
 export const FILE_FILTERS = {
   format: filter.oneOf(['xlsx', 'csv'], 'Default: xlsx.'),
   lang: filter.oneOf(LANGUAGES, 'Language of the headings and messages. Default: from Accept-Language.'),
+};
+
+const BASIS_FILTER = {
+  paymentBasis: filter.oneOf(
+    PAYMENT_BASES,
+    'The partner’s basis, which decides the heading of preRent. Default: RENT.',
+  ),
 };
 
 const importKind = namedSchema(
@@ -46,25 +56,37 @@ const importKind = namedSchema(
 const listKinds = show('GET /import-kinds', {
   id: 'listImportKinds',
   summary: 'List the kinds of import with their columns, and the limits of a file',
+  filters: BASIS_FILTER,
   answer: namedSchema(
     'ImportKinds',
     z.strictObject({ items: z.array(importKind), rowsMax: count, bytesMax: count }),
   ),
-  read: async (_engine, { language }) => ({
+  read: async (_engine, { language }, { paymentBasis }) => ({
     items: Object.values(KINDS).map(
-      ({ name, role, needs, needsReason = false, needsReasonToChange = false, columns, hints }) => ({
+      ({
+        name,
+        role,
+        needs,
+        needsReason = false,
+        needsReasonToChange = false,
+        columns,
+        hints,
+        proposalHints,
+      }) => ({
         name,
         role,
         needs,
         needsReason,
         needsReasonToChange,
-        columns: Object.entries(columns).map(([column, { heading, kind, required = false }]) => ({
-          name: column,
-          heading: heading[language],
-          kind,
-          required,
-          hint: hints?.[column]?.[language] ?? null,
-        })),
+        columns: Object.entries(columnsFor(columns, paymentBasis ?? 'RENT')).map(
+          ([column, { heading, kind, required = false }]) => ({
+            name: column,
+            heading: heading[language],
+            kind,
+            required,
+            hint: { ...hints, ...(paymentBasis === 'PROPOSAL' && proposalHints) }[column]?.[language] ?? null,
+          }),
+        ),
       }),
     ),
     rowsMax: TABLE_LIMITS.rowsMax,
@@ -75,8 +97,8 @@ const listKinds = show('GET /import-kinds', {
 const template = download('GET /import-kinds/{kind}/template', {
   id: 'downloadImportTemplate',
   summary: 'Download an empty table with the headings of a kind; required columns have a star',
-  filters: FILE_FILTERS,
-  async send(_engine, call, { format, lang }) {
+  filters: { ...FILE_FILTERS, ...BASIS_FILTER },
+  async send(_engine, call, { format, lang, paymentBasis }) {
     const language = lang ?? call.language;
     const name = IMPORT_KINDS.find((kind) => kind === call.path.kind);
     if (name === undefined)
@@ -88,7 +110,7 @@ const template = download('GET /import-kinds/{kind}/template', {
       name: { en: `${name}-template`, zh: `${IMPORT_KIND_WORDS[name].zh}模板` },
       format: format ?? 'xlsx',
       language,
-      headings: Object.values(KINDS[name].columns).map(
+      headings: Object.values(columnsFor(KINDS[name].columns, paymentBasis ?? 'RENT')).map(
         ({ heading, required }) => `${heading[language]}${required === true ? '*' : ''}`,
       ),
       read: async () => ({ items: [], nextCursor: null }),

@@ -1,4 +1,5 @@
 /** An import as the API shows it. */
+
 import { z } from 'zod';
 import { noSuchImport } from '../../actions/imports/refusals.ts';
 import { NO_PARTNER } from '../../domain/ids.ts';
@@ -15,6 +16,7 @@ import type { Db } from '../../store/db.ts';
 import { type ShownImport, showImport } from '../../store/imports/import-lists.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { count, id, instant, money, namedSchema, partnerName, text } from '../fields.ts';
+import { paymentBasis } from '../ledger/fields.ts';
 import { readPathId } from '../refusals.ts';
 import type { Answer } from '../route.ts';
 
@@ -65,6 +67,12 @@ export const fileImport = namedSchema(
       .array(text)
       .meta({ description: 'Required columns that no heading, or several, mean.' }),
     notes: z.array(text),
+    paymentBasis: paymentBasis
+      .nullable()
+      .meta({ description: 'For the bills of one partner: the basis by which the headings were read.' }),
+    warnings: z
+      .array(text)
+      .meta({ description: 'Another amount would be paid than the file suggests. Show them first.' }),
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
     ...sharedFields,
@@ -108,6 +116,8 @@ export function importView(one: ShownImport, language: Language): ImportView {
     columns: (layout?.columns ?? []).map(({ heading, name, samples }) => ({ heading, name, samples })),
     missingColumns: layout?.missing ?? [],
     notes: (layout?.notes ?? []).map((note) => note[language]),
+    paymentBasis: layout?.basis ?? null,
+    warnings: (layout?.warnings ?? []).map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),

@@ -84,7 +84,8 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
   const { id } = await upload(client, kind, path, options);
   if (choices !== null) await client.post(`${API}/imports/${id}/checks`, choices);
   let report = await follow(client, id);
-  const { items: kinds } = await client.get<{ items: KindOfImport[] }>(`${API}/import-kinds`);
+  const ofBasis = report.paymentBasis === 'PROPOSAL' ? '?paymentBasis=PROPOSAL' : '';
+  const { items: kinds } = await client.get<{ items: KindOfImport[] }>(`${API}/import-kinds${ofBasis}`);
   printLines(readingLines(report, kinds.find(({ name }) => name === kind)!));
   if (options.yes === true && report.state === 'CHECKED' && report.pendingRows > 0) {
     await client.post(`${API}/imports/${id}/start`, { reason: options.reason, checkNo: report.checkNo });

@@ -20,6 +20,8 @@ export interface ImportReport {
   }[];
   readonly missingColumns: readonly string[];
   readonly notes: readonly string[];
+  readonly paymentBasis?: string | null;
+  readonly warnings?: readonly string[];
   readonly rows: Readonly<Record<RowOutcome, number>>;
   readonly pendingRows: number;
   readonly amount: string | null;
@@ -48,9 +50,9 @@ export function progressLine({ state, progress }: ImportReport, isLive: boolean)
   return `${say(IMPORT_STATE_WORDS[state])}: ${share}`;
 }
 
-/** The columns that were read, and their meanings. */
+/** The warnings, then the columns that were read, and their meanings. */
 export function readingLines(report: ImportReport, kind: KindOfImport): string[] {
-  const { columns, notes, sameFileAs } = report;
+  const { columns, notes, sameFileAs, warnings = [] } = report;
   const rows = columns.map(({ heading, name, samples }) => {
     const column = kind.columns.find((one) => one.name === name);
     const readAs =
@@ -58,7 +60,7 @@ export function readingLines(report: ImportReport, kind: KindOfImport): string[]
     return [heading, readAs, samples[0]?.slice(0, 30) ?? ''];
   });
   const head = say({ en: 'heading,read as,first value', zh: '标题,读作,第一个值' }).split(',');
-  const lines = [...(rows.length === 0 ? [] : table(head, rows)), ...notes];
+  const lines = [...warnings, ...(rows.length === 0 ? [] : table(head, rows)), ...notes];
   const unused = kind.columns.filter((one) => !columns.some(({ name }) => name === one.name));
   const names = unused.map(({ name }) => name).join(', ');
   if (names !== '' && (report.missingColumns.length > 0 || columns.some(({ name }) => name === null)))

@@ -9,6 +9,9 @@ export const PAYMENT_BASIS_WORDS: Words<PaymentBasis> = {
   PROPOSAL: { en: 'Proposal', zh: '按拟付租金' },
 };
 
+/** The word for `preRent` with the basis PROPOSAL. */
+export const PROPOSAL_WORD: Text = { en: 'Proposal', zh: '拟付租金' };
+
 export const PAYMENT_CYCLE_WORDS: Words<PaymentCycle> = {
   LAST_MONTH: { en: 'Each month for the last', zh: '本月支付上月' },
   LAST_QUARTER: { en: 'After each quarter', zh: '季初支付上季度' },

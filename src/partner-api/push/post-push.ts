@@ -177,7 +177,7 @@ function readPush(
   };
   const events =
     format.kind === 'table'
-      ? tableBodyEvents(body, { ...format, strict, limits, db: store, partnerOrgId: partner.partnerOrgId })
+      ? tableBodyEvents(body, { ...format, strict, limits, db: store, partner })
       : eventsOf(format.source, body);
   return checkRows(events, totals, rules, limits);
 }

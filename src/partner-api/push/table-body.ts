@@ -1,5 +1,6 @@
 /** Reads the body of a push as a table, and refuses what a sender without a preview must not get wrong (ING-12). */
 
+import { columnsFor, readBillTable, seemsProposal } from '../../actions/ledger/bill-table.ts';
 import type { IngestLimits } from '../../actions/pushes/accept/limits.ts';
 import {
   LINE_BYTES_MAX,
@@ -12,10 +13,13 @@ import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
 import type { PushEvents, SourceEvent } from '../../actions/pushes/accept/station-source.ts';
 import { PUSH_COLUMNS, type PushColumn } from '../../actions/pushes/push-columns.ts';
 import { billRows, rowPointer, TableEvents } from '../../actions/pushes/table-events.ts';
+import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import { amount } from '../../domain/money.ts';
 import { andOthers, joinTexts, type Text } from '../../domain/text.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
+import { readCell } from '../../files/cell-values.ts';
 import { readTable } from '../../files/read-table.ts';
-import type { FileTable, TableLayout, TableRow } from '../../files/table.ts';
+import type { FileTable, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
 
 const LISTED_MAX = 5;
@@ -28,13 +32,20 @@ const FIELD_OF_A_PROGRAM = /^[a-z]+([A-Z_][A-Za-z0-9]*)+$/;
 /** The reader's name for a column without a heading. Its first value is reported, because the row may be at fault. */
 const NO_HEADING = /^\([A-Z]+\)$/;
 
+const RENT_IS_PAID: Text = {
+  en: 'your basis of payment (paymentBasis) is RENT, so we pay the rent and not a proposal. Ask us to change it, or remove the column',
+  zh: '贵司的付款依据（paymentBasis）是“按租金”，我方支付租金而非拟付租金。请联系我方更改付款依据，或删除该列',
+};
+
 export interface TableBodyOptions {
   readonly charset: string | undefined;
   readonly strict: boolean;
   readonly limits: IngestLimits;
   readonly db: Db;
-  readonly partnerOrgId: string;
+  readonly partner: { readonly partnerOrgId: string; readonly basisChanges: BasisChanges };
 }
+
+type BillTable = FileTable<PushColumn> & { readonly basis: PaymentBasis };
 
 export function tableBodyEvents(body: SpoolFile, options: TableBodyOptions): PushEvents {
   const events = new TableEvents();
@@ -48,16 +59,13 @@ async function* readBatches(
 ): AsyncGenerator<readonly SourceEvent[]> {
   await using table = await readBody(body, options);
   refuseWrongHeadings(table, options.strict);
-  for await (const rows of billRows(options.db, options.partnerOrgId, table)) {
-    for (const { row } of rows) refuseWrongRow(row, table.layout, options.strict);
+  for await (const rows of billRows(options.db, options.partner.partnerOrgId, table)) {
+    for (const { row } of rows) refuseWrongRow(row, table, options.strict);
     yield events.eventsOf(rows);
   }
 }
 
-async function readBody(
-  body: SpoolFile,
-  { charset, limits }: TableBodyOptions,
-): Promise<FileTable<PushColumn>> {
+async function readBody(body: SpoolFile, { charset, limits, partner }: TableBodyOptions): Promise<BillTable> {
   const options = {
     ...(charset === undefined ? {} : { charset }),
     refuseShortRows: true,
@@ -67,7 +75,11 @@ async function readBody(
     limits: { rowsMax: limits.rowsMax, bytesMax: limits.bytesMax, cellLengthMax: 2 * LINE_BYTES_MAX },
   };
   try {
-    return await body.lend((file) => readTable({ file }, PUSH_COLUMNS, options));
+    return await readBillTable({
+      columns: PUSH_COLUMNS,
+      basisChanges: partner.basisChanges,
+      read: (columns) => body.lend((file) => readTable({ file }, columns, options)),
+    });
   } catch (error) {
     throw isFinalRefusal(error) ? asProblemOfPush(error, limits) : error;
   }
@@ -95,7 +107,7 @@ function asProblemOfPush({ kind, code, detail, members }: RefusedError, limits: 
     : lineTooLarge(line, { en: 'Check for a missing closing quote.', zh: '请检查是否缺少右引号。' });
 }
 
-function refuseWrongHeadings({ layout, headingRow, rowCount }: FileTable<PushColumn>, strict: boolean): void {
+function refuseWrongHeadings({ layout, headingRow, rowCount, basis }: BillTable, strict: boolean): void {
   const { columns, missing, ambiguous = [] } = layout;
   const faults: Text[] = missing.map((name) =>
     ambiguous.some((one) => one.name === name)
@@ -122,6 +134,7 @@ function refuseWrongHeadings({ layout, headingRow, rowCount }: FileTable<PushCol
       zh: `无法识别的列：${listed.join('、')}${others.zh}。使用 ?strict=false 可忽略这些列`,
     });
   }
+  if (basis === 'RENT' && unknown.some(({ heading }) => seemsProposal(heading))) faults.push(RENT_IS_PAID);
   if (faults.length === 0) return;
   const { en, zh } = joinTexts(faults);
   throw malformedRow(headingRow, {
@@ -132,7 +145,7 @@ function refuseWrongHeadings({ layout, headingRow, rowCount }: FileTable<PushCol
 
 function refuseWrongRow(
   row: TableRow<PushColumn>,
-  { columns }: TableLayout<PushColumn>,
+  { layout: { columns }, basis }: BillTable,
   strict: boolean,
 ): void {
   const ofWholeRow = row.faults.find(({ column }) => column === null);
@@ -145,13 +158,27 @@ function refuseWrongRow(
         zh: `列 ${heading} 有内容但没有标题。使用 ?strict=false 可忽略该列。`,
       });
     }
-    if (!lowersPayment(heading) || !isAmountOtherThanZero(row.written[at])) continue;
     const shown = JSON.stringify(heading.slice(0, 40));
+    if (basis === 'RENT' && seemsProposal(heading) && proposesLess(row, row.written[at]))
+      throw malformedRow(row, {
+        en: `The column ${shown} proposes less than would be paid: ${RENT_IS_PAID.en}.`,
+        zh: `列 ${shown} 的金额低于将要支付的金额：${RENT_IS_PAID.zh}。`,
+      });
+    if (!lowersPayment(heading) || !isAmountOtherThanZero(row.written[at])) continue;
     throw malformedRow(row, {
       en: `The unknown column ${shown} has an amount that may lower the payment. Name the column deductionAmount, freezeAmount or preRent, or remove it.`,
-      zh: `无法识别的列 ${shown} 中的金额可能会减少应付金额。请将列名改为“抵扣金额”“冻结金额”或“预付租金”，或删除该列。`,
+      zh: `无法识别的列 ${shown} 中的金额可能会减少应付金额。请将列名改为“抵扣金额”“冻结金额”或“${columnsFor(PUSH_COLUMNS, basis).preRent.heading.zh}”，或删除该列。`,
     });
   }
+}
+
+function proposesLess({ cells }: TableRow<PushColumn>, cell: string): boolean {
+  const proposal = readCell(cell, 'amount');
+  if (!('value' in proposal) || !proposal.value) return false;
+  return amount(cells.rent)
+    .minus(amount(cells.deductionAmount))
+    .minus(amount(cells.freezeAmount))
+    .greaterThan(proposal.value);
 }
 
 function lowersPayment(heading: string): boolean {

@@ -1,5 +1,7 @@
 /** Statements on an import itself. Every change of it, or of its rows, is made while its row is locked. */
+
 import type { ImportChoices, ImportKindName, RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Db } from '../db.ts';
 import { FileImport } from '../entities/import.ts';
@@ -22,6 +24,9 @@ export interface StoredLayout {
   }[];
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
+  /** For the bills of one partner: the basis by which the headings were read, and the warnings about it (AMT-9). */
+  readonly basis?: PaymentBasis;
+  readonly warnings?: readonly Text[];
 }
 
 export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isAdminToken')},
