@@ -220,7 +220,7 @@ describe('a push in all formats', () => {
       strict: true,
       limits: LIMITS,
       db: database.store,
-      partnerOrgId: '1',
+      partner: { partnerOrgId: '1', basisChanges: null },
     };
     await compareWithJson('pushes in CSV, against JSON', stationInTable, async (json, stations, manner) => {
       const csv = await readAs((body) => tableBodyEvents(body, options), csvText(stations, manner), manner);

@@ -17,7 +17,7 @@ describe('stations: console', () => {
   });
   after(() => world?.stop());
 
-  it('STN-1 STN-2 STN-3 a partner, a station, its company and its mapping are created without any id', async function () {
+  it('STN-1 STN-2 STN-3 AMT-8 a partner, a station, its company and its mapping are created without any id', async function () {
     this.timeout(TEST_TIMEOUT_MS);
     const visit = await world.visit({ locale: 'zh-CN', colorScheme: 'light' });
     const { page } = visit;
@@ -67,6 +67,20 @@ describe('stations: console', () => {
       await field('生效月份').press('Enter');
     });
     await row('XY-1').getByText('临邑新能源').waitFor();
+    await inDialog(
+      '更正',
+      async () => {
+        await field('付款周期').click();
+        await page.locator('.ant-select-item-option:visible', { hasText: '季初支付上季度' }).click();
+        await field('期初余额').fill('-120.5');
+        await dialog.getByLabel('原因').fill('迁移前的余额');
+      },
+      row('XY-1'),
+    );
+    await row('XY-1').getByText('季初支付上季度').waitFor();
+    await row('XY-1')
+      .getByText(/期初余额.*120\.50/)
+      .waitFor();
 
     await visit.moveTo('/project-companies');
     await inDialog('更名', () => field('名称').fill('临邑瓦屿'), row('临邑新能源'));
@@ -74,6 +88,21 @@ describe('stations: console', () => {
     await row('WY-001').getByRole('link', { name: '向阳能源 XY-1' }).click();
     await page.getByRole('heading', { level: 1, name: '何秀英' }).waitFor();
     await page.getByText('临邑瓦屿').waitFor();
+    await visit.context.close();
+  });
+
+  it('AMT-9 the preview of proposals for a partner that is paid by rent begins with a warning', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const visit = await world.visit({ locale: 'zh-CN', colorScheme: 'light' });
+    const { page } = visit;
+    await visit.open('/imports/new?kind=bills');
+    await page.getByRole('combobox', { name: '合作方', exact: true }).click();
+    await page.locator('.ant-select-item-option:visible').first().click();
+    await page.locator('.drop button:enabled').waitFor();
+    const buffer = Buffer.from('合作方站号,账期,租金,拟付租金\nXY-1,2026-01,100,0');
+    await page.locator('input[type=file]').setInputFiles({ name: '账单.csv', mimeType: 'text/csv', buffer });
+    await page.locator('main').getByText('将按租金付款').waitFor();
+    expect(await page.locator('main').getByRole('alert').first().textContent()).to.contain('付款依据');
     await visit.context.close();
   });
 });
