@@ -122,6 +122,11 @@ export const outcomes: typeof zh.outcomes = {
   UNQUALIFIED: (p) => `waits for ${p.partnerName}: the bill was found unqualified${reasonSuffix(p.reason)}`,
   PRE_RENT_NOT_CHECKED: (p) => `${p.amount} received; the deduction is being compared with the pre-rent`,
   PRE_RENT_CHECK_FAILED: () => 'the deductions exceed the pre-rent; finance has to check',
+  PROPOSAL_HELD: (p) =>
+    `the proposed ${p.amount} is held: it exceeds our books${p.difference === undefined ? '' : ` by ${p.difference}`}; finance has to check`,
+  BILL_NOT_DUE: (p) =>
+    `verified; ${p.amount} is not due until ${p.month ?? 'we have our own bill for this month'}`,
+  NO_PROPOSAL: (p) => `waits for ${p.partnerName}: the bill proposes no amount to pay`,
   REFUSED: (p) =>
     `waits for ${p.partnerName}: the push on ${p.at} was refused${p.reason === undefined ? '' : `: ${WORDS.refusal(p)}`}`,
   PROCESSING: (p) => `received on ${p.at}, in progress`,

@@ -117,6 +117,11 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
     `等待${p.partnerName}更正：校核不合格${p.reason ? `（${WORDS.reason(p.reason)}）` : ''}`,
   PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在核对抵扣与预付租金`,
   PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务核对',
+  PROPOSAL_HELD: (p) =>
+    `拟付的 ${p.amount} 暂缓：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务核对`,
+  BILL_NOT_DUE: (p) =>
+    `已校核，${p.amount} 未到付款期，${p.month === undefined ? '我方有了该账期的账单后' : `${p.month}起`}可以付款`,
+  NO_PROPOSAL: (p) => `等待${p.partnerName}：账单没有填写拟付租金`,
   REFUSED: (p) => `等待${p.partnerName}：${p.at}的推送被拒收${textSuffix(WORDS.refusal(p))}`,
   PROCESSING: (p) => `${p.at}收到账单，正在处理`,
   PROCESSING_PAUSED: (p) => `${p.at}收到账单，处理已暂停`,
