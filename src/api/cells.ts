@@ -13,6 +13,7 @@ import {
   SIDE_WORDS,
   VERIFICATION_WORDS,
 } from '../domain/ledger/bill-words.ts';
+import type { PaymentBasis } from '../domain/ledger/payment-terms.ts';
 import { describePushChange } from '../domain/ledger/push-changes.ts';
 import { shanghaiTime } from '../domain/month.ts';
 import {
@@ -82,7 +83,10 @@ export function readCell(item: object, column: string, language: Language, listW
   if (typeof value === 'boolean') return (value ? YES : NO)[language];
   if (value === null || typeof value === 'number') return value;
   if (!Array.isArray(value)) return JSON.stringify(value);
-  if (column === 'lastPushChanges') return value.map((one) => describePushChange(one, language)).join('; ');
+  if (column === 'lastPushChanges') {
+    const { paymentBasis } = item as { readonly paymentBasis: PaymentBasis };
+    return value.map((one) => describePushChange(one, language, paymentBasis)).join('; ');
+  }
   return value.map((one) => textOf(String(one), language, wordsOf(column, listWords))).join(', ');
 }
 

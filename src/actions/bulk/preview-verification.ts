@@ -59,7 +59,7 @@ function itemsOf(bills: readonly VerifiableBill[]): NewItem[] {
     partnerOrgId: bill.partnerOrgId,
     partnerStationNo: bill.partnerStationNo,
     billYearMonth: bill.billYearMonth,
-    amount: bill.rent,
+    amount: bill.billedAmount,
     bill,
   }));
 }

@@ -19,6 +19,7 @@ import {
   listStationsOfBills,
   writeProposalApproval,
 } from '../../store/ledger/station-books.ts';
+import { keepOrderApprovals } from '../../store/payments/orders/order-approvals.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { checkStations, type JudgedBill } from './check-stations.ts';
@@ -136,6 +137,7 @@ async function approve(
       one === bill ? { excess, keepsExcess, by: actor, at, reason } : one.approval!;
     await writeProposalApproval(tx, one.partnerBillId, { ...given, ...judgements.get(one.month)!.figures });
   }
+  if (bill.isInOrder) await keepOrderApprovals(tx, [bill.partnerBillId]);
   await recordOperation(tx, {
     actor,
     action: 'PROPOSAL_APPROVE',

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { AMOUNT_PATTERN } from '../../domain/decimal-text.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../../domain/ledger/bill-words.ts';
 import { DIFFERENCE_STATUSES } from '../../domain/ledger/difference.ts';
+import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
 import { isoTimes } from '../../store/instant.ts';
 import { listDifferences } from '../../store/ledger/bills.ts';
 import { withHolder } from '../../store/ledger/holders.ts';
@@ -33,6 +34,7 @@ import {
   PARTNER_RENT_COLUMN,
   PAYMENT,
   PLATFORM_RENT_COLUMN,
+  paymentBasis,
   paymentFields,
   verification,
 } from './fields.ts';
@@ -68,6 +70,7 @@ const difference = namedSchema(
     diffFreeze: money,
     diffDeduction: money,
     status: differenceStatus,
+    paymentBasis,
     /** Whether both the partner's bill and ours exist. */
     bothSidesReady: z.boolean(),
     partnerQueryStatus: verification.nullable(),
@@ -135,8 +138,9 @@ export const listDifferencesRoute = list('GET /differences', {
   async read({ store }, { diffAtLeast, ...given }, page) {
     const wanted = { ...billFilter(given), rentDifferenceMin: diffAtLeast };
     const { rows, next } = await listDifferences(store, wanted, billPage(page));
-    const items = rows.map((row) => ({
+    const items = rows.map(({ basisChanges, ...row }) => ({
       ...withHolder(withNotes(row)),
+      paymentBasis: basisOfMonth(basisChanges, row.billYearMonth),
       bothSidesReady: row.bothSidesReady === 1,
       ...isoTimes(row),
     }));

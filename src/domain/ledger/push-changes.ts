@@ -2,6 +2,7 @@
 
 import { FIELD_WORDS } from '../pushes/pushed-field-words.ts';
 import type { Language, Text } from '../text.ts';
+import type { PaymentBasis } from './payment-terms.ts';
 
 /** These fields explain a bill. They are not compared with our own bill. */
 export const BILL_DETAILS = [
@@ -49,6 +50,7 @@ function textOf(field: TrackedField, stored: string | number | null = null): str
   return String(field === 'isSupplement' ? Number(stored) === 1 : stored);
 }
 
+const PROPOSAL: Text = { en: 'Proposal', zh: '拟付租金' };
 const YES: Text = { en: 'Yes', zh: '是' };
 const NO: Text = { en: 'No', zh: '否' };
 
@@ -65,7 +67,12 @@ export function describeValue(
 }
 
 /** For example `Rent: 132.20 → 5132.20`. */
-export function describePushChange({ field, before, after }: PushChange, language: Language): string {
+export function describePushChange(
+  { field, before, after }: PushChange,
+  language: Language,
+  basis: PaymentBasis = 'RENT',
+): string {
   const [from, to] = [before, after].map((value) => describeValue(field, value, language));
-  return `${FIELD_WORDS[field][language]}: ${from} → ${to}`;
+  const name = field === 'preRent' && basis === 'PROPOSAL' ? PROPOSAL : FIELD_WORDS[field];
+  return `${name[language]}: ${from} → ${to}`;
 }

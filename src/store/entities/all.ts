@@ -1,5 +1,6 @@
 /** Every table, in one list, for the ORM's configuration and the schema check. */
 import { EntitySchema } from '@mikro-orm/core';
+import * as approvedOrderBill from './approved-order-bill.ts';
 import * as bulk from './bulk.ts';
 import * as console from './console.ts';
 import * as difference from './difference.ts';
@@ -36,6 +37,7 @@ export const entities = [
   ...Object.values(income),
   ...Object.values(difference),
   ...Object.values(differingBill),
+  ...Object.values(approvedOrderBill),
   ...Object.values(selection),
   ...Object.values(payment),
   ...Object.values(paymentResult),

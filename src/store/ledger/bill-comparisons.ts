@@ -9,6 +9,7 @@ import { AS, alias, joined, sql } from '../statement.ts';
 import { allRowsOf } from './bill-page.ts';
 import { DIFFERENCES, PARTNER_BILLS, type PartnerBillFilter, partnerBillFilters } from './bills.ts';
 import { joinBillOf, joinDifferenceOfBill } from './difference-of-bill.ts';
+import { billedAmountOf } from './worth.ts';
 
 const bill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
@@ -37,7 +38,7 @@ export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
     sql`SELECT CASE WHEN ${difference.status} IN (${DIFFERING_STATUSES}) THEN 'differing'
                     WHEN ${bill.rejectedBy} IS NOT NULL THEN 'rejectedBefore'
                     ELSE 'matching' END ${AS.text('kind')},
-               COUNT(*) ${AS.text('bills')}, SUM(${bill.rent}) ${AS.text('amount')}
+               COUNT(*) ${AS.text('bills')}, SUM(${billedAmountOf(bill)}) ${AS.text('amount')}
         ${rows} GROUP BY 1`,
   );
 }

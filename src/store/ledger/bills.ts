@@ -20,6 +20,7 @@ import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import {
   ITS_COMPANY,
+  itsBasisChanges,
   joinByPlatformStation,
   joinByStationNo,
   mappedStationColumn,
@@ -80,7 +81,7 @@ export const DIFFERENCES = {
            ${pick(difference, 'partnerQueryStatus', 'preRentCheckResult', 'preRentCheckReason', ...PAYMENT)},
            ${pick(difference, 'acceptNo', 'dataVersion', 'financialVersion', ...TIMES)},
            ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')},
-           ${stationNames}, ${company.name.as('projectCompanyName')},
+           ${stationNames}, ${company.name.as('projectCompanyName')}, ${itsBasisChanges},
            ${noteOfDifference.columns},
            ${holderColumns}
       FROM ${difference} ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}

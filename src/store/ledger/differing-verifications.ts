@@ -4,6 +4,7 @@
  */
 
 import { DIFFERING_STATUSES } from '../../domain/ledger/difference.ts';
+import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { DifferingVerification } from '../entities/differing-bill.ts';
@@ -52,14 +53,25 @@ export async function readVerifiedDespite(
   billIds: readonly string[],
 ): Promise<Map<string, VerifiedDespite>> {
   if (billIds.length === 0) return new Map();
-  return verifiedDespiteById(
-    await db.many(
-      sql`SELECT ${pick(bill, 'id')}, ${COLUMNS} FROM ${bill} FORCE INDEX (PRIMARY) ${joinDifferenceOfBill}
+  const rows = await db.many(
+    sql`SELECT ${pick(bill, 'id', 'paymentBasis')}, ${COLUMNS} FROM ${bill} FORCE INDEX (PRIMARY) ${joinDifferenceOfBill}
             LEFT JOIN ${verification} ON ${verification.partnerBillId} = ${bill.id}
            WHERE ${bill.id} IN (${billIds}) AND ${bill.partnerQueryStatus} = 'VERIFIED'
              AND ${difference.status} IN (${DIFFERING_STATUSES})`,
-    ),
   );
+  return verifiedDespiteById(rows.map(({ paymentBasis, ...row }) => withComparedAmounts(row, paymentBasis)));
+}
+
+/** With the basis PROPOSAL, the clerk has accepted a difference of rent only (AMT-1). */
+export function withComparedAmounts<Row extends VerifiedDespite>(despite: Row, basis: PaymentBasis): Row {
+  if (basis === 'RENT') return despite;
+  return {
+    ...despite,
+    diffSettlement: '0.00',
+    diffPreRent: '0.00',
+    diffFreeze: '0.00',
+    diffDeduction: '0.00',
+  };
 }
 
 export function verifiedDespiteById(

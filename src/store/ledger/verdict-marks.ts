@@ -58,6 +58,6 @@ export function withVerdictMarks<Row extends MarkColumns & { readonly paymentSta
   };
 }
 
-function withoutFigures({ by, at, reason, excess, keepsExcess }: ProposalApproval) {
+export function withoutFigures({ by, at, reason, excess, keepsExcess }: ProposalApproval) {
   return { by, at, reason, excess, keepsExcess };
 }

@@ -16,6 +16,7 @@ import { isLive } from '../payments/locks/bill-locks.ts';
 import { AS, alias, assign, outerAlias, pick, type RowOf, sql, valueById } from '../statement.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
+import { billedAmountOf } from './worth.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -53,7 +54,7 @@ const VERIFIABLE_BILLS = sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill,
     ${pick(account, 'partnerStationNo')},
     ${pick(mapping, 'platformStationId')}, ${pick(bill, 'billYearMonth', 'rent', 'acceptNo', 'dataVersion')},
     ${pick(bill, 'partnerQueryStatus', 'unqualifiedReason', 'rejectedBy')}, ${pick(partner, 'paymentFlow')},
-    ${difference.id.as('diffId')},
+    ${billedAmountOf(bill)} ${AS.text('billedAmount')}, ${difference.id.as('diffId')},
     ${difference.acceptNo.as('diffAcceptNo')}, ${difference.status.as('diffStatus')},
     ${pick(difference, 'bothSidesReady', ...DIFFERENCE_AMOUNTS)},
     ${STATE_HASH} ${AS.text('shown')},

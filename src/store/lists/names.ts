@@ -25,6 +25,12 @@ const aNote = outerAlias(StationNote, 'a_note');
 export const partnerName = partner.name.as('partnerName');
 export const partnerCycle = partner.paymentCycle.as('partnerCycle');
 
+/** `basisOfMonth` tells from these the basis of the row's month. */
+export const itsBasisChanges = partner.basisChanges.as('basisChanges');
+
+/** Null if the partner has never had a cycle or proposals. */
+export const itsCycleMonth = partner.cycleMonth.as('cycleMonth');
+
 /** The household of a mapping's station. Inside COALESCE, it is read only if the mapping has no name. */
 export function householdOfStation(mapped: Columns<'platformStationId'>): Statement {
   return sql`(SELECT ${ownStation.householdName} FROM ${ownStation}

@@ -37,6 +37,14 @@ export class Migration20261230PaymentTerms extends Migration {
     }
     if (!(await this.#exists('statistics', 'partner', "index_name = 'idx_partner_proposals'")))
       this.addSql('alter table partner add index idx_partner_proposals (has_proposals)');
+    this.addSql(
+      `create table if not exists approved_order_bill (
+         payment_order_version_id bigint unsigned not null,
+         order_bill_id bigint unsigned not null,
+         approval json not null,
+         primary key (payment_order_version_id, order_bill_id)
+       ) default character set utf8mb4 collate utf8mb4_bin engine = InnoDB`,
+    );
     // One statement, because running processes name the column and its index.
     if (!(await this.#exists('columns', BILLS, "generation_expression like '%payment_basis%'")))
       this.addSql(

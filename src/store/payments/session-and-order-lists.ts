@@ -19,7 +19,7 @@ import { PaymentEvent } from '../entities/payment-result.ts';
 import { SelectionSessionTable } from '../entities/selection.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { joinPartner, partnerName } from '../lists/names.ts';
+import { itsCycleMonth, joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, ordersOfStations, sessionsOfStations } from '../lists/of-stations.ts';
 import { AS, alias, narrowed, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
@@ -153,7 +153,7 @@ function loadOrders(db: Db, ids: readonly string[]) {
     db,
     ids,
     sql`SELECT ${pick(order, 'id', 'orderNo', 'partnerOrgId', 'currentPublishVersion', 'orderStatus', 'auditStatus')},
-               ${pick(order, 'createTime', 'updateTime')}, ${order.createUserId.as('creatorUserId')}, ${partnerName},
+               ${pick(order, 'createTime', 'updateTime')}, ${order.createUserId.as('creatorUserId')}, ${partnerName}, ${itsCycleMonth},
                ${pick(auditPlan, 'billCount', 'amount')}, ${LAST_VERSION_STATUS}, ${APPROVED}, ${SENT_TO_BANK}
           FROM ${order} ${joinPartner(order.partnerOrgId)}
           LEFT JOIN ${publishedVersion} ON ${publishedVersion.paymentOrderId} = ${order.id}

@@ -19,6 +19,7 @@ import type { ClaimedTask, TaskResult } from '../../../engine/stage-handler.ts';
 import { BusyError, TaskFailure } from '../../../errors/errors.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { keepOrderDifferences } from '../../../store/payments/differing-bills.ts';
+import { keepOrderApprovals } from '../../../store/payments/orders/order-approvals.ts';
 import { keepNames } from '../../../store/payments/orders/order-bill-names.ts';
 import {
   countHeldBills,
@@ -74,6 +75,8 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
 }
 
 interface CheckedBill {
+  /** A clerk has approved it although it was held or not due (AMT-5). */
+  readonly isApproved: boolean;
   readonly bill: ReservableBill;
   readonly decision: Reservation;
 }
@@ -103,6 +106,12 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   await keepOrderDifferences(tx, version.id, stations);
   await keepNames(tx, version.id, stations, reserved.length + kept.length);
   await insertReservedLocks(tx, version, reserved);
+  await keepOrderApprovals(
+    tx,
+    checked.flatMap(({ bill, decision, isApproved }) =>
+      isApproved && decision.kind !== 'refuse' ? [bill.partnerBillId] : [],
+    ),
+  );
   const droppedIds = drops.map((bill) => bill.partnerBillId);
   if (drops.length > 0)
     await changeChosenBills(tx, session, droppedIds, () => dropBills(tx, session.id, drops));
@@ -158,7 +167,7 @@ async function checkBills(
     );
     if (decision.kind === 'wait')
       throw new BusyError(`an earlier attempt of order ${paymentOrderId} still holds some of its bills`);
-    return { bill, decision };
+    return { bill, decision, isApproved: judged.get(bill.partnerBillId)?.judgement?.result === 'APPROVED' };
   });
 }
 

@@ -8,6 +8,7 @@ import { handOverOrder } from '../../../actions/payments/orders/hand-over-order.
 import { voidOrder } from '../../../actions/payments/orders/void-order.ts';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
+import { basisOfMonth } from '../../../domain/ledger/payment-terms.ts';
 import {
   isCurrentVersion,
   ORDER_STATES,
@@ -22,7 +23,9 @@ import type { Language } from '../../../domain/text.ts';
 import { findLastOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import { instantOrNull, isoInstant, isoTimes } from '../../../store/instant.ts';
+import { withComparedAmounts } from '../../../store/ledger/differing-verifications.ts';
 import { readOrderDifferences } from '../../../store/payments/differing-bills.ts';
+import { readOrderApprovals, sumOrderApprovals } from '../../../store/payments/orders/order-approvals.ts';
 import { type ListedOrderBill, listOrderBills } from '../../../store/payments/orders/order-bill-lists.ts';
 import { withCompanyNames } from '../../../store/payments/orders/order-companies.ts';
 import { readOrderFigures } from '../../../store/payments/orders/order-figures.ts';
@@ -50,7 +53,7 @@ import {
 import { filter } from '../../filters.ts';
 import { amountColumn, column, STATION } from '../../headings.ts';
 import { VERIFIED_DESPITE_COLUMNS, verifiedDespite } from '../../ledger/bill-details.ts';
-import { lockStatus } from '../../ledger/fields.ts';
+import { lockStatus, PROPOSAL_APPROVAL_COLUMNS, verdictMarks } from '../../ledger/fields.ts';
 import { pageOf, readIdCursor } from '../../list-parameters.ts';
 import { reasonBody } from '../../reason-body.ts';
 import { type Answer, command, list, show } from '../../route.ts';
@@ -105,6 +108,10 @@ const order = namedSchema(
     differing: billsAndAmount.meta({
       description: 'The bills of the published version that were verified despite a difference.',
     }),
+    proposalApprovals: billsAndAmount.meta({
+      description:
+        'The bills of the published version that a clerk has approved although they were held or not due.',
+    }),
     submittedBy: z.array(text).meta({
       description: 'Who submitted the published versions. These people cannot record the audit result.',
     }),
@@ -153,6 +160,7 @@ const orderBill = namedSchema(
     kept: z.boolean(),
     /** As it was when the version was built. */
     verifiedDespite,
+    proposalApproval: verdictMarks.proposalApproval,
     lockStatus: lockStatus.nullable(),
     releaseReason: text.nullable(),
     paymentResult: z
@@ -221,6 +229,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
     stationSelection: filter.stationSelection,
     projectCompanyId: filter.projectCompanyId,
     otherName: filter.flag('True: only bills for which the partner had pushed another household name.'),
+    proposalApproved: filter.flag('True: only bills that have a `proposalApproval`.'),
   },
   item: orderBill,
   pageName: 'PaymentOrderBills',
@@ -240,6 +249,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
       RELEASE_REASON_COLUMN,
       ...VERIFIED_DESPITE_COLUMNS,
       'projectCompanyName',
+      ...PROPOSAL_APPROVAL_COLUMNS,
     ],
     words: { paymentResult: PAYMENT_RESULT_WORDS },
   },
@@ -260,21 +270,30 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
         projectCompanyId,
         differing: given.differing,
         otherName: given.otherName === true,
+        proposalApproved: given.proposalApproved === true,
       },
       page,
     );
-    const despite = await readOrderDifferences(
-      store,
-      versionId,
-      rows.map((row) => row.orderBillId),
-    );
+    const ids = rows.map((row) => row.orderBillId);
+    const differences = await readOrderDifferences(store, versionId, ids);
+    const approvals = await readOrderApprovals(store, versionId, rows[0]?.cycleMonth == null ? [] : ids);
+    const despiteOf = ({ orderBillId, basisChanges, billYearMonth }: ListedOrderBill) => {
+      const despite = differences.get(orderBillId);
+      return despite === undefined
+        ? null
+        : withComparedAmounts(despite, basisOfMonth(basisChanges, billYearMonth));
+    };
     return {
       paymentOrderVersionId: versionId,
       ...pageOf(
         rows,
         limit,
         (last) => last.orderBillId,
-        (row) => ({ ...orderBillView(row), verifiedDespite: despite.get(row.orderBillId) ?? null }),
+        (row) => ({
+          ...orderBillView(row),
+          verifiedDespite: despiteOf(row),
+          proposalApproval: approvals.get(row.orderBillId) ?? null,
+        }),
       ),
     };
   },
@@ -330,6 +349,7 @@ async function showOrder(db: Db, id: string, language: Language) {
     ...orderView(order),
     paymentList: publishedId === undefined ? null : await showPaymentList(db, publishedId),
     ...(await readOrderFigures(db, id)),
+    proposalApprovals: await sumOrderApprovals(db, order.cycleMonth === null ? null : (publishedId ?? null)),
     submittedBy,
     audited,
     auditorAccountChanges: await showAuditorAccountChanges(db, submittedBy, audited),
@@ -349,7 +369,7 @@ async function showAudited(db: Db, { id, auditStatus }: ListedOrder) {
   return found === null ? null : { ...found, time: isoInstant(found.time) };
 }
 
-function orderView({ lastVersionStatus: last, ...row }: ListedOrder) {
+function orderView({ lastVersionStatus: last, cycleMonth: _month, ...row }: ListedOrder) {
   const { orderStatus, currentPublishVersion } = row;
   const orderState = orderStateOf({ orderStatus, isPublished: currentPublishVersion !== null, last });
   return {
@@ -365,8 +385,10 @@ function orderView({ lastVersionStatus: last, ...row }: ListedOrder) {
 function orderBillView({
   hasFailed,
   paidTime,
+  basisChanges: _changes,
+  cycleMonth: _month,
   ...bill
-}: ListedOrderBill): Omit<Answer<typeof orderBill>, 'verifiedDespite'> {
+}: ListedOrderBill): Omit<Answer<typeof orderBill>, 'verifiedDespite' | 'proposalApproval'> {
   const isPaid = bill.paidAmount !== '0.00';
   const resultIfUnpaid = Number(hasFailed) === 1 ? 'FAILED' : null;
   return {

@@ -1,16 +1,25 @@
 /** The bills of one version of a payment order, page by page. The ids of a page are found first, in one index. */
 import type { Db } from '../../db.ts';
+import { ApprovedOrderBill } from '../../entities/approved-order-bill.ts';
 import { DifferingOrderBill } from '../../entities/differing-bill.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { OrderBillNames, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
 import { wanted } from '../../ledger/bill-page.ts';
-import { itsHousehold, joinByPlatformStation, stationNamesWith } from '../../lists/names.ts';
+import {
+  itsBasisChanges,
+  itsCycleMonth,
+  itsHousehold,
+  joinByPlatformStation,
+  stationNamesWith,
+} from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql, where } from '../../statement.ts';
 import { paidFor } from '../results/payment-facts.ts';
 import { joinKeptNames, keptNames, keptOr } from './order-bill-names.ts';
 
+const approved = alias(ApprovedOrderBill, 'approved');
+const foundApproved = alias(ApprovedOrderBill, 'found_approved');
 const bill = alias(OrderBill, 'o');
 const differingBill = alias(DifferingOrderBill, 'differing');
 const foundDiffering = alias(DifferingOrderBill, 'found_differing');
@@ -34,7 +43,7 @@ const FAILURES = sql`FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId', 'partnerBillId')},
   ${pick(bill, 'platformStationId', 'billYearMonth', 'amount', 'kept')},
   ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNamesWith(keptOr(keptNames.householdName, itsHousehold))},
-  ${pick(keptNames, 'partnerHouseholdName', 'projectCompanyName')}, ${pick(line, 'reference')},
+  ${pick(keptNames, 'partnerHouseholdName', 'projectCompanyName')}, ${pick(line, 'reference')}, ${itsBasisChanges}, ${itsCycleMonth},
   (SELECT ${failure.reason} ${FAILURES} ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
   (SELECT COUNT(*) > 0 ${FAILURES}) ${AS.numeric('hasFailed')},
   (SELECT MAX(${payment.paidTime}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
@@ -47,6 +56,7 @@ export interface OrderBillFilter {
   readonly stationSelection: string | null;
   readonly differing?: boolean | null;
   readonly otherName?: boolean;
+  readonly proposalApproved?: boolean;
   readonly projectCompanyId?: string | null;
 }
 
@@ -61,6 +71,8 @@ export async function listOrderBills(
   // A count cannot become a semi-join, so the plan is one look-up for each bill.
   const differs = sql`(SELECT COUNT(*) FROM ${differingBill}
     WHERE ${differingBill.paymentOrderVersionId} = ${versionId} AND ${differingBill.orderBillId} = ${id})`;
+  const approvals = sql`(SELECT COUNT(*) FROM ${approved}
+    WHERE ${approved.paymentOrderVersionId} = ${versionId} AND ${approved.orderBillId} = ${id})`;
   const hasOtherName = sql`(SELECT ${keptNames.partnerHouseholdName} FROM ${keptNames}
     WHERE ${keptNames.orderBillId} = ${id}) IS NOT NULL`;
   const company = sql`(SELECT ${keptNames.projectCompanyId} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
@@ -70,6 +82,7 @@ export async function listOrderBills(
       sql`${id} > ${page.afterId}`,
       differing === null ? null : sql`${differs} = ${differing ? 1 : 0}`,
       otherName ? hasOtherName : null,
+      filter.proposalApproved === true ? sql`${approvals} = 1` : null,
       projectCompanyId === null ? null : sql`${company} = ${projectCompanyId}`,
     ])} ORDER BY ${id} LIMIT ${page.limit}`,
   );
@@ -90,6 +103,7 @@ function sourceOf({
   stationSelection,
   differing,
   otherName,
+  proposalApproved,
   projectCompanyId = null,
 }: OrderBillFilter) {
   const source = (from: Statement, condition: Statement, id: Statement) => ({ from, condition, id });
@@ -100,6 +114,12 @@ function sourceOf({
             ON ${bill.platformStationId} = ${wanted.platformStationId} AND ${bill.partnerOrgId} = ${wanted.partnerOrgId}`,
       ofVersion,
       bill.id,
+    );
+  if (proposalApproved === true)
+    return source(
+      sql`${foundApproved} FORCE INDEX (PRIMARY)`,
+      sql`${foundApproved.paymentOrderVersionId} = ${versionId}`,
+      foundApproved.orderBillId,
     );
   if (differing === true)
     return source(
