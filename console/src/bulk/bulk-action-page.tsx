@@ -307,7 +307,11 @@ function Items({ action }: { action: BulkAction }) {
           },
           { title: labels.partner, dataIndex: 'partnerName' },
           { title: bills.month, render: (_, item) => item.billYearMonth ?? '–' },
-          { title: bills.rent, align: 'right', render: (_, item) => <Amount value={item.amount} /> },
+          {
+            title: action.kind === 'RETRY' ? bills.rent : bills.rentOrProposal,
+            align: 'right',
+            render: (_, item) => <Amount value={item.amount} />,
+          },
           ...(action.kind === 'RETRY'
             ? []
             : [

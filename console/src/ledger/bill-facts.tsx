@@ -4,9 +4,11 @@ import { BILL_DETAILS, describePushChange, describeValue } from '../../../src/do
 import { FIELD_WORDS } from '../../../src/domain/pushes/pushed-field-words.ts';
 import type { PartnerBill, VerifiedDespite } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
+import { Amount } from '../parts/amount.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { BothSides, differsOnlyBesideRent, OtherAmounts } from './both-sides.tsx';
+import { ProposalSum } from './proposal-sum.tsx';
 
 export function BillFacts({ bill }: { bill: PartnerBill }) {
   const { language, texts } = useLanguage();
@@ -14,7 +16,16 @@ export function BillFacts({ bill }: { bill: PartnerBill }) {
   const formats = useFormats();
   return (
     <Flex gap={24} wrap align="flex-start">
-      {bill.comparison === null ? <span>{words.notCompared}</span> : <BothSides sides={bill.comparison} />}
+      {bill.comparison === null ? (
+        <span>{words.notCompared}</span>
+      ) : (
+        <BothSides
+          sides={bill.comparison}
+          basis={bill.paymentBasis}
+          proposal={<Proposal bill={bill} strong />}
+        />
+      )}
+      {bill.proposalCheck === null ? null : <ProposalSum check={bill.proposalCheck} />}
       <Flex vertical gap={8} style={{ flex: '1 1 320px', whiteSpace: 'normal' }}>
         <Descriptions
           size="small"
@@ -36,10 +47,23 @@ export function BillFacts({ bill }: { bill: PartnerBill }) {
   );
 }
 
+/** The amount that the partner proposes to pay. With the basis RENT, `preRent` is an advance, and is not shown here. */
+export function Proposal({
+  bill,
+  strong = false,
+}: {
+  bill: Pick<PartnerBill, 'paymentBasis' | 'preRent'>;
+  strong?: boolean;
+}) {
+  const { proposals: words } = useTexts();
+  if (bill.paymentBasis === 'RENT') return <Amount value={null} />;
+  return bill.preRent === null ? words.none : <Amount value={bill.preRent} strong={strong} />;
+}
+
 export function PushChanges({ bill }: { bill: PartnerBill }) {
   const { language } = useLanguage();
   return bill.lastPushChanges?.map((change) => (
-    <div key={change.field}>{describePushChange(change, language)}</div>
+    <div key={change.field}>{describePushChange(change, language, bill.paymentBasis)}</div>
   ));
 }
 
@@ -69,6 +93,24 @@ export function VerdictMarks({ bill }: { bill: PartnerBill }) {
         <div className="soft">{words.deductionApproved(approval.by, approval.reason)}</div>
       )}
       <DespiteDifference despite={bill.verifiedDespite} />
+      <ProposalApproved approval={bill.proposalApproval} />
+    </div>
+  );
+}
+
+export function ProposalApproved({ approval }: { approval: PartnerBill['proposalApproval'] }) {
+  const { proposals: words } = useTexts();
+  const formats = useFormats();
+  if (approval === null) return null;
+  const { by, at, reason, excess, keepsExcess } = approval;
+  const isEarly = excess === '0.00';
+  return (
+    <div className="marks">
+      <StateTag tone="warn">{isEarly ? words.approvedEarly : words.approvedExcess}</StateTag>
+      {isEarly ? null : (
+        <div>{(keepsExcess ? words.keptExcess : words.exceedsBy)(formats.money(excess))}</div>
+      )}
+      <div className="soft">{[by, formats.day(at), reason].join(' · ')}</div>
     </div>
   );
 }

@@ -24,8 +24,9 @@ import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { BillPart, LostVerification, PaymentStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
-import { ApproveDeduction } from './approve-deduction.tsx';
-import { BillFacts, VerdictMarks } from './bill-facts.tsx';
+import { ApproveProposals, approvalNeededBy } from './approve-proposals.tsx';
+import { BillFacts, Proposal, VerdictMarks } from './bill-facts.tsx';
+import { PaymentState, stoppedBillsOf } from './payment-state.tsx';
 import { UndecidedNotice, useUndecidedBills, VerifyTogetherButton } from './undecided-bills.tsx';
 import { BillDifference, householdOf, takesVerdict, VerdictButton } from './verdict-button.tsx';
 
@@ -43,7 +44,7 @@ export function BillsPage() {
     'comparison',
     'platformStationId',
   ]);
-  const { verifying, differences } = useTexts();
+  const { verifying, differences, proposals } = useTexts();
   // `part` is a part of the month's amount on the start page, such as PAYABLE. This list cannot filter by PROCESSING.
   const { PROCESSING: _processing, ...billParts } = parts;
   // The field "payment status" below sets `part`. `paymentStatus` comes only from the address, and is shown as a tag.
@@ -59,10 +60,11 @@ export function BillsPage() {
   const totals = useUndecidedBills(listFilters);
   const isClerk = useHasRole('clerk');
   const [tickedIds, setTickedIds] = useState<readonly string[]>([]);
+  const rows = query.data?.pages.flatMap(({ items }) => items) ?? [];
   // A tick counts only while its bill is in the list.
-  const ticked = (query.data?.pages.flatMap(({ items }) => items) ?? []).filter(
-    (bill) => tickedIds.includes(bill.id) && takesVerdict(bill),
-  );
+  const tickedRows = rows.filter((bill) => tickedIds.includes(bill.id) && canBeTicked(bill));
+  const ticked = tickedRows.filter(takesVerdict);
+  const stopped = stoppedBillsOf(tickedRows);
   const isAllDecided =
     filters.verification === 'VERIFIED' ||
     (totals !== undefined && Object.values(totals).every(({ bills }) => bills === 0));
@@ -77,6 +79,14 @@ export function BillsPage() {
               bills={ticked}
               label={verifying.chosen(String(ticked.length))}
               button={{ type: 'primary' }}
+              onSaved={() => setTickedIds([])}
+            />
+          )}
+          {stopped.length === 0 ? null : (
+            <ApproveProposals
+              bills={stopped}
+              label={proposals.chosen(String(stopped.length))}
+              button={{}}
               onSaved={() => setTickedIds([])}
             />
           )}
@@ -149,10 +159,10 @@ export function BillsPage() {
         {...(isClerk
           ? {
               rowSelection: {
-                selectedRowKeys: ticked.map(({ id }) => id),
+                selectedRowKeys: tickedRows.map(({ id }) => id),
                 onChange: (ids) => setTickedIds(ids.map(String)),
                 getCheckboxProps: (bill) => ({
-                  disabled: !takesVerdict(bill),
+                  disabled: !canBeTicked(bill),
                   'aria-label': verifying.tick(householdOf(bill), bill.billYearMonth),
                 }),
               },
@@ -163,6 +173,12 @@ export function BillsPage() {
           { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
           { title: words.month, dataIndex: 'billYearMonth' },
           { title: words.rent, align: 'right', render: (_, bill) => <Amount value={bill.rent} /> },
+          {
+            title: proposals.proposal,
+            hidden: rows.every(({ paymentBasis }) => paymentBasis === 'RENT'),
+            align: 'right',
+            render: (_, bill) => <Proposal bill={bill} />,
+          },
           {
             title: differences.difference,
             align: 'right',
@@ -184,15 +200,7 @@ export function BillsPage() {
               </>
             ),
           },
-          {
-            title: words.status,
-            render: (_, { id, paymentStatus }) => (
-              <>
-                <div>{paymentStatuses[paymentStatus]}</div>
-                {paymentStatus === 'PRE_RENT_FAILED' ? <ApproveDeduction partnerBillId={id} /> : null}
-              </>
-            ),
-          },
+          { title: words.status, render: (_, bill) => <PaymentState bill={bill} /> },
           {
             title: words.payable,
             align: 'right',
@@ -205,6 +213,10 @@ export function BillsPage() {
       />
     </Page>
   );
+}
+
+function canBeTicked(bill: PartnerBill): boolean {
+  return takesVerdict(bill) || approvalNeededBy(bill) === 'PROPOSAL';
 }
 
 /** The filter values with which this list can contain payable bills. Filters that are not named here do not matter. */

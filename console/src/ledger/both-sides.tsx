@@ -1,15 +1,27 @@
 /** The compared amounts of the partner's bill and our own. */
+import { Flex } from 'antd';
+import type { ReactNode } from 'react';
 import { AMOUNT_SUFFIXES } from '../../../src/domain/ledger/compared-amounts.ts';
-import type { BillComparison } from '../api/client.ts';
+import type { BillComparison, PaymentBasis } from '../api/client.ts';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
 
 type Sides = Omit<BillComparison, 'shown'>;
 export type Differences = Pick<Sides, 'status' | `diff${(typeof AMOUNT_SUFFIXES)[number]}`>;
 
-export function BothSides({ sides }: { sides: Sides }) {
-  const { differences: words } = useTexts();
-  return (
+const BESIDE_PROPOSAL = ['Settlement', 'Deduction', 'Freeze'] as const;
+
+interface BothSidesProps {
+  readonly sides: Sides;
+  readonly basis: PaymentBasis;
+  /** Replaces the proposal of `sides`, which is 0.00 also if the bill has none. */
+  readonly proposal?: ReactNode;
+}
+
+export function BothSides({ sides, basis, proposal }: BothSidesProps) {
+  const { differences: words, proposals } = useTexts();
+  const compared = basis === 'RENT' ? AMOUNT_SUFFIXES : (['Rent'] as const);
+  const table = (
     <table className="sides">
       <thead>
         <tr>
@@ -20,7 +32,7 @@ export function BothSides({ sides }: { sides: Sides }) {
         </tr>
       </thead>
       <tbody>
-        {AMOUNT_SUFFIXES.map((kind) => (
+        {compared.map((kind) => (
           <tr key={kind}>
             <th scope="row">{words.rows[kind]}</th>
             <td>
@@ -37,6 +49,29 @@ export function BothSides({ sides }: { sides: Sides }) {
       </tbody>
     </table>
   );
+  if (basis === 'RENT') return table;
+  const others = BESIDE_PROPOSAL.filter((kind) => sides[`partner${kind}`] !== '0.00');
+  return (
+    <Flex vertical gap={8} style={{ maxWidth: 380, whiteSpace: 'normal' }}>
+      {table}
+      {sides.status === 'PLATFORM_ONLY' ? null : (
+        <div>
+          {proposals.proposal} {proposal ?? <Amount value={sides.partnerPreRent} strong />}
+          <div className="soft">{proposals.onlyRentCompared}</div>
+        </div>
+      )}
+      {others.length === 0 ? null : (
+        <div className="soft">
+          {proposals.notTakenOff}
+          {others.map((kind) => (
+            <div key={kind}>
+              {words.rows[kind]} <Amount value={sides[`partner${kind}`]} />
+            </div>
+          ))}
+        </div>
+      )}
+    </Flex>
+  );
 }
 
 /** Such a bill must not be said to differ by 0.00. */
@@ -44,12 +79,12 @@ export function differsOnlyBesideRent({ status, diffRent }: Pick<Sides, 'status'
   return status === 'MISMATCHED' && diffRent === '0.00';
 }
 
-export function DifferingAmounts({ sides }: { sides: Differences }) {
+export function DifferingAmounts({ sides, basis }: { sides: Differences; basis: PaymentBasis }) {
   const { differences: words } = useTexts();
   return (
     <>
       {differsOnlyBesideRent(sides) ? words.sameRent : <Amount value={sides.diffRent} strong />}
-      <OtherAmounts sides={sides} />
+      {basis === 'RENT' ? <OtherAmounts sides={sides} /> : null}
     </>
   );
 }

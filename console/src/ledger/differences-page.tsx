@@ -123,7 +123,9 @@ export function DifferencesPage() {
         label={words.title}
         emptyText={words.empty}
         rowKey="id"
-        expandable={{ expandedRowRender: (difference) => <BothSides sides={difference} /> }}
+        expandable={{
+          expandedRowRender: (difference) => <BothSides sides={difference} basis={difference.paymentBasis} />,
+        }}
         columns={[
           { title: words.station, render: (_, row) => <StationCell {...row} month={row.billYearMonth} /> },
           { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
@@ -141,7 +143,7 @@ export function DifferencesPage() {
           {
             title: words.difference,
             align: 'right',
-            render: (_, row) => <DifferingAmounts sides={row} />,
+            render: (_, row) => <DifferingAmounts sides={row} basis={row.paymentBasis} />,
           },
           {
             title: words.status,

@@ -35,6 +35,7 @@ export const bills: typeof zh.bills = {
   station: 'Station',
   month: 'Month',
   rent: 'Rent',
+  rentOrProposal: 'Rent or proposal',
   verification: 'Verification',
   status: 'Payment status',
   payable: 'Payable',
@@ -91,6 +92,7 @@ export const verifying: typeof zh.verifying = {
 };
 
 export const deductions: typeof zh.deductions = {
+  held: 'Held: deductions exceed the pre-rent',
   approve: 'Approve deduction',
   title: 'Approve a deduction beyond the pre-rent',
   about:
@@ -100,4 +102,47 @@ export const deductions: typeof zh.deductions = {
   totalPreRent: 'All pre-rent',
   excess: 'Excess',
   approved: 'Approved. The bill will be payable in a moment.',
+};
+
+export const proposals: typeof zh.proposals = {
+  proposal: 'Proposal',
+  none: 'None',
+  onlyRentCompared: 'The proposal is paid. Only the rent is compared with ours.',
+  notTakenOff: 'The partner’s other amounts, which are not taken off the proposal:',
+
+  sum: 'By our own books',
+  opening: 'Opening balance',
+  ourRent: (month) => `Plus: our rent up to ${month}`,
+  noRentDue: 'Plus: our rent (no month is due)',
+  deductions: 'Less: deductions',
+  paid: 'Less: paid',
+  claimed: 'Less: claimed by other bills',
+  available: 'Covered by our books',
+  rest: 'This bill asks for',
+  excess: 'Excess',
+  comingRent: 'Our rent after the cut-off can be paid once it is due, so it is no excess.',
+  exceedsBy: (amount) => `Exceeds our books by ${amount}`,
+  dueIn: (month) => `Due in ${month}`,
+  dueWithOurBill: 'Due once we have our own bill for this month',
+
+  approve: 'Approve payment',
+  chosen: (count) => `Approve the ${count} selected…`,
+  oneTitle: (household, month) => `Approve the bill of ${household} for ${month}`,
+  manyTitle: (count) => `Approve ${count} bills that are held or not due`,
+  about:
+    'An approved bill is payable at once. The auditor of its order sees who approved it, and why. The approval ends if the bill or its excess grows.',
+  tooMany: (count) => `At most ${count} bills can be approved at once. Select fewer.`,
+  keepsExcess: 'The household keeps the excess',
+  keptEffect: 'The excess is added to the opening balance, and does not affect other months.',
+  notKeptEffect:
+    'Otherwise another unpaid bill of the station, even an earlier one, is held unless it asks for that much less.',
+  approved: (count) => `${counted(count, 'bill')} approved`,
+  leftOut: (approved, count) => `${approved} approved, ${count} left out`,
+  close: 'Close',
+
+  approvedExcess: 'Excess approved',
+  approvedEarly: 'Approved before it was due',
+  keptExcess: (amount) => `Exceeds our books by ${amount}, which the household keeps`,
+  inOrder: (count, amount) =>
+    `Includes ${counted(count, 'bill')} that a clerk approved although held or not due, ${amount} to pay`,
 };

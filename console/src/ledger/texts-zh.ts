@@ -33,6 +33,7 @@ export const bills = {
   station: '电站',
   month: '账期',
   rent: '租金',
+  rentOrProposal: '租金或拟付租金',
   verification: '校核',
   status: '付款状态',
   payable: '应付',
@@ -86,6 +87,7 @@ export const verifying = {
 };
 
 export const deductions = {
+  held: '暂缓：抵扣超过预付租金',
   approve: '批准抵扣',
   title: '批准超过预付租金的抵扣',
   about:
@@ -95,4 +97,45 @@ export const deductions = {
   totalPreRent: '累计预付租金',
   excess: '超出',
   approved: '已批准，账单即将变为应付。',
+};
+
+export const proposals = {
+  proposal: '拟付租金',
+  none: '未填写',
+  onlyRentCompared: '按拟付租金付款，只有租金与我方比对。',
+  notTakenOff: '合作方另填的金额，不从拟付租金中扣除：',
+
+  sum: '按我方账面计算',
+  opening: '期初余额',
+  ourRent: (month: string) => `加：截至${month}的我方租金`,
+  noRentDue: '加：我方租金（还没有到期的账期）',
+  deductions: '减：累计抵扣',
+  paid: '减：已付',
+  claimed: '减：其他账单待付',
+  available: '账面可付',
+  rest: '本账单待付',
+  excess: '超出我方账面',
+  comingRent: '截止账期之后的我方租金到期即可支付，不算作超出。',
+  exceedsBy: (amount: string) => `超出我方账面 ${amount}`,
+  dueIn: (month: string) => `${month}起可以付款`,
+  dueWithOurBill: '我方有了该账期的账单后可以付款',
+
+  approve: '批准付款',
+  chosen: (count: string) => `批准所选的 ${count} 张…`,
+  oneTitle: (household: string, month: string) => `批准 ${household} ${month}的账单`,
+  manyTitle: (count: string) => `批准 ${count} 张暂缓或未到付款期的账单`,
+  about: '批准后即可付款，付款单的审核人会看到批准人和原因。如果账单金额或超出的金额变大，批准即失效。',
+  tooMany: (count: string) => `每次最多批准 ${count} 张，请少选一些。`,
+  keepsExcess: '超出的金额归农户，以后不扣回',
+  keptEffect: '超出的金额会加入期初余额，不影响其他账期。',
+  notKeptEffect: '不勾选时，该电站的其他未付账单（包括更早的）要少付这笔钱，否则会暂缓。',
+  approved: (count: string) => `已批准 ${count} 张账单`,
+  leftOut: (approved: string, count: string) => `已批准 ${approved} 张，以下 ${count} 张未批准`,
+  close: '知道了',
+
+  approvedExcess: '批准超额付款',
+  approvedEarly: '批准提前付款',
+  keptExcess: (amount: string) => `超出我方账面 ${amount}，归农户`,
+  inOrder: (count: string, amount: string) =>
+    `其中 ${count} 张账单原为暂缓或未到付款期，经财务批准，应付 ${amount}`,
 };

@@ -9,7 +9,7 @@ import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
-import { BillFacts, PushChanges, VerdictMarks } from './bill-facts.tsx';
+import { BillFacts, Proposal, PushChanges, VerdictMarks } from './bill-facts.tsx';
 import { DifferingAmounts } from './both-sides.tsx';
 
 const DIALOG_WIDTH = 860;
@@ -119,7 +119,7 @@ function OneBill({ bill }: { bill: PartnerBill }) {
 }
 
 function ManyBills({ bills }: { bills: readonly PartnerBill[] }) {
-  const { differences: words, verifying } = useTexts();
+  const { differences: words, verifying, proposals } = useTexts();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
     <section aria-label={verifying.ticked} tabIndex={0} style={{ maxHeight: '45vh', overflow: 'auto' }}>
@@ -138,6 +138,12 @@ function ManyBills({ bills }: { bills: readonly PartnerBill[] }) {
           { title: words.partnerRent, align: 'right', render: (_, { rent }) => <Amount value={rent} /> },
           { title: words.ourRent, align: 'right', render: (_, bill) => <OurRent bill={bill} /> },
           { title: words.difference, align: 'right', render: (_, bill) => <BillDifference bill={bill} /> },
+          {
+            title: proposals.proposal,
+            hidden: bills.every(({ paymentBasis }) => paymentBasis === 'RENT'),
+            align: 'right',
+            render: (_, bill) => <Proposal bill={bill} />,
+          },
           {
             title: verifying.explanation,
             render: (_, bill) => (
@@ -158,9 +164,9 @@ function OurRent({ bill: { comparison } }: { bill: PartnerBill }) {
   return <Amount value={comparison?.status === 'PARTNER_ONLY' ? null : (comparison?.platformRent ?? null)} />;
 }
 
-export function BillDifference({ bill: { comparison } }: { bill: PartnerBill }) {
+export function BillDifference({ bill: { comparison, paymentBasis } }: { bill: PartnerBill }) {
   const { differenceStatuses } = useTexts();
   if (comparison === null) return '–';
   if (comparison.status !== 'MISMATCHED') return differenceStatuses[comparison.status];
-  return <DifferingAmounts sides={comparison} />;
+  return <DifferingAmounts sides={comparison} basis={paymentBasis} />;
 }

@@ -17,7 +17,10 @@ import { copyText } from '../copy-text.ts';
 import { useFilters } from '../filters.ts';
 import { type Formats, useFormats } from '../formats.ts';
 import { ApproveDeduction } from '../ledger/approve-deduction.tsx';
+import { ApproveProposals, approvalNeededBy } from '../ledger/approve-proposals.tsx';
+import { Proposal } from '../ledger/bill-facts.tsx';
 import { differsOnlyBesideRent } from '../ledger/both-sides.tsx';
+import { ProposalSum } from '../ledger/proposal-sum.tsx';
 import { billPath, orderPath, pushPath, unmatchedResultsPath } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -168,7 +171,7 @@ function formatOutcome(month: StationMonth, formats: Formats): OutcomeParameters
 }
 
 function Month({ month, answer }: { month: StationMonth; answer: StationMonths }) {
-  const { station: words, outcomes, actors, unmatched } = useTexts();
+  const { station: words, outcomes, actors, unmatched, proposals } = useTexts();
   const formats = useFormats();
   const { hash } = useLocation();
   const { message } = App.useApp();
@@ -180,15 +183,32 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
     setOpen(true);
     article.current?.scrollIntoView({ block: 'center' });
   }, [isLinked]);
-  const { outcome } = month;
+  const { outcome, partnerBill, payable, proposalCheck } = month;
   const aboutOverpayments = useOverpaymentSentences(answer.station.stationId, month.month);
   // A bill that was raised after its payment waits again, but not with its whole amount.
-  const paid = month.payable?.paidAmount ?? '0.00';
+  const paid = payable?.paidAmount ?? '0.00';
   const waitsAgain = paid !== '0.00' && outcome.code !== 'PAID' && month.verification?.status !== 'VERIFIED';
   const aboutPayment = waitsAgain ? words.paidBefore(formats.money(paid)) : '';
   const values = formatOutcome(month, formats);
+  const proposal = partnerBill?.paymentBasis === 'PROPOSAL' ? partnerBill.preRent : null;
+  const aboutProposal =
+    proposal !== null && outcome.code === 'WAITS_FOR_VERIFICATION'
+      ? words.proposed(formats.money(proposal))
+      : '';
+  const isNothingProposed = proposal !== null && outcome.code === 'NOTHING_DUE';
   const sentenceOf = (shown: OutcomeParameters) =>
-    outcomes[outcome.code](shown) + aboutPayment + aboutOverpayments;
+    (isNothingProposed ? words.nothingProposed : outcomes[outcome.code](shown)) +
+    aboutProposal +
+    aboutPayment +
+    aboutOverpayments;
+  const approval =
+    partnerBill === null || payable === null
+      ? null
+      : approvalNeededBy({
+          paymentStatus: payable.status,
+          paymentBasis: partnerBill.paymentBasis,
+          proposalCheck,
+        });
   // The copy goes to the household, and the reason of a rejection is internal (EVT-9).
   const { reason: _internal, ...withoutReason } = values;
   const copied = sentenceOf(outcome.code === 'UNQUALIFIED' ? withoutReason : values);
@@ -206,8 +226,13 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
           {outcome.actor === 'NOBODY' ? null : (
             <StateTag tone={TONES[outcome.actor]}>{actors[outcome.actor]}</StateTag>
           )}
-          {month.payable?.status === 'PRE_RENT_FAILED' ? (
-            <ApproveDeduction partnerBillId={month.partnerBill!.id} />
+          {approval === 'DEDUCTION' ? <ApproveDeduction partnerBillId={partnerBill!.id} /> : null}
+          {approval === 'PROPOSAL' ? (
+            <ApproveProposals
+              bills={[{ id: partnerBill!.id, household, month: month.month, check: proposalCheck! }]}
+              label={proposals.approve}
+              button={{ size: 'small' }}
+            />
           ) : null}
           {outcome.code === 'RESULT_UNMATCHED' ? (
             <Link to={unmatchedResultsPath(outcome.parameters.paymentOrderId)}>{unmatched.handle}</Link>
@@ -282,7 +307,7 @@ interface MonthHistoryProps {
 /** Everything that is known about the month: its pushes, amounts, bill lock and payments. */
 function MonthHistory({ month, station }: MonthHistoryProps) {
   const { platformStationId } = station;
-  const { verifying } = useTexts();
+  const { verifying, proposals } = useTexts();
   const { station: words, differences, verifications } = useTexts();
   const { partnerBill, platformBill, difference, verification, lock, payments, failedPayments } = month;
   return (
@@ -309,14 +334,27 @@ function MonthHistory({ month, station }: MonthHistoryProps) {
               {differences.difference} <Amount value={difference?.diffRent ?? null} />
             </span>
           )}
-          <Withheld label={differences.rows.Deduction} amount={partnerBill?.deductionAmount ?? null} />
-          <Withheld label={differences.rows.Freeze} amount={partnerBill?.freezeAmount ?? null} />
+          {partnerBill?.paymentBasis === 'PROPOSAL' ? (
+            <span>
+              {proposals.proposal} <Proposal bill={partnerBill} />
+            </span>
+          ) : (
+            <>
+              <Withheld label={differences.rows.Deduction} amount={partnerBill?.deductionAmount ?? null} />
+              <Withheld label={differences.rows.Freeze} amount={partnerBill?.freezeAmount ?? null} />
+            </>
+          )}
           {verification === null ? null : <span>{verifications[verification.status]}</span>}
           {partnerBill === null || station.platformStationId === null ? null : (
             <Link to={billPath({ ...station, billYearMonth: month.month })}>{verifying.toBill}</Link>
           )}
         </Flex>
       </Section>
+      {month.proposalCheck === null ? null : (
+        <Section title={proposals.sum}>
+          <ProposalSum check={month.proposalCheck} />
+        </Section>
+      )}
       {partnerBill === null && lock === null ? null : (
         <Section title={words.lock}>
           <Lock lock={lock} />

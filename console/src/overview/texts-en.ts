@@ -98,6 +98,8 @@ export const station: typeof zh.station = {
   noPayments: 'Nothing has been paid yet.',
   failedPayment: (reason) => (reason === null ? 'Payment failed' : `Payment failed: ${reason}`),
   notes: 'Notes',
+  nothingProposed: 'the partner proposes to pay nothing with this month’s bill',
+  proposed: (amount) => `; the partner proposes to pay ${amount}`,
   sentence: (household, month, outcome) => `${household}, ${month}: ${outcome}.`,
 };
 
@@ -120,10 +122,10 @@ export const outcomes: typeof zh.outcomes = {
   WAITS_FOR_VERIFICATION: (p) =>
     `${p.amount} received${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}; waits for our verification`,
   UNQUALIFIED: (p) => `waits for ${p.partnerName}: the bill was found unqualified${reasonSuffix(p.reason)}`,
-  PRE_RENT_NOT_CHECKED: (p) => `${p.amount} received; the deduction is being compared with the pre-rent`,
+  PRE_RENT_NOT_CHECKED: (p) => `${p.amount} received; the payable amount is being checked`,
   PRE_RENT_CHECK_FAILED: () => 'the deductions exceed the pre-rent; finance has to check',
   PROPOSAL_HELD: (p) =>
-    `the proposed ${p.amount} is held: it exceeds our books${p.difference === undefined ? '' : ` by ${p.difference}`}; finance has to check`,
+    `${p.amount} is held: it exceeds our books${p.difference === undefined ? '' : ` by ${p.difference}`}; finance has to check`,
   BILL_NOT_DUE: (p) =>
     `verified; ${p.amount} is not due until ${p.month ?? 'we have our own bill for this month'}`,
   NO_PROPOSAL: (p) => `waits for ${p.partnerName}: the bill proposes no amount to pay`,
@@ -155,7 +157,7 @@ export const attention: typeof zh.attention = {
     `${counted(count, 'settlement')} of overpayments to approve${amountSuffix(amount)}`,
   BILLS_UNQUALIFIED: (count, amount) => `${counted(count, 'unqualified bill')}${amountSuffix(amount)}`,
   BILLS_HELD: (count, amount) =>
-    `${counted(count, 'bill')} held because deductions exceed the pre-rent${amountSuffix(amount)}`,
+    `${counted(count, 'bill')} held for a correction or an approval${amountSuffix(amount)}`,
   BILLS_IN_PAYMENT: (count) => `${counted(count, 'bill')} waiting for an audit or a payment result`,
   RESULTS_UNMATCHED: (count, amount) =>
     `${counted(count, 'unmatched payment result')}${amountSuffix(amount)}`,

@@ -93,6 +93,8 @@ export const station = {
   noPayments: '还没有付款。',
   failedPayment: (reason: string | null) => (reason === null ? '付款失败' : `付款失败：${reason}`),
   notes: '备注',
+  nothingProposed: '合作方本账期的拟付租金为 0，没有应付金额',
+  proposed: (amount: string) => `；拟付租金 ${amount}`,
   sentence: (household: string, month: string, outcome: string) => `${household}，${month}：${outcome}。`,
 };
 
@@ -115,10 +117,10 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
     `收到账单 ${p.amount}${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}，等待我方校核`,
   UNQUALIFIED: (p) =>
     `等待${p.partnerName}更正：校核不合格${p.reason ? `（${WORDS.reason(p.reason)}）` : ''}`,
-  PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在核对抵扣与预付租金`,
+  PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在核对可付金额`,
   PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务核对',
   PROPOSAL_HELD: (p) =>
-    `拟付的 ${p.amount} 暂缓：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务核对`,
+    `${p.amount} 暂缓支付：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务核对`,
   BILL_NOT_DUE: (p) =>
     `已校核，${p.amount} 未到付款期，${p.month === undefined ? '我方有了该账期的账单后' : `${p.month}起`}可以付款`,
   NO_PROPOSAL: (p) => `等待${p.partnerName}：账单没有填写拟付租金`,
@@ -148,7 +150,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   SETTLEMENTS_PENDING: (count, amount) => `${count} 项多付处理等待批准，共 ${amount}`,
   BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单校核不合格${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_HELD: (count, amount) =>
-    `${count} 张账单因抵扣超过预付租金而暂缓${amount === null ? '' : `，租金共 ${amount}`}`,
+    `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_IN_PAYMENT: (count) => `${count} 张账单等待审核或付款结果`,
   RESULTS_UNMATCHED: (count, amount) =>
     `${count} 条付款结果与账面不符${amount === null ? '' : `，共 ${amount}`}`,

@@ -2,6 +2,7 @@
 import { Checkbox, Flex, Input } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
+import type { PaymentBasis, PaymentCycle } from '../../../src/domain/ledger/payment-terms.ts';
 import { PARTNER_NAME_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { createPartner } from '../api/client.ts';
 import { partnerPath } from '../links.ts';
@@ -9,6 +10,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { type Flow, FlowField } from './flow-field.tsx';
+import { BasisField, CycleField } from './payment-term-fields.tsx';
 import { areValid, VerdictFields } from './verdict-fields.tsx';
 
 /** `flow` says who pays the households (NONE: not decided). `versioned`: each pushed bill has a `dataVersion`. */
@@ -17,6 +19,8 @@ const EMPTY_FORM = {
   orgCode: '',
   name: '',
   flow: 'NONE' as Flow,
+  paymentBasis: 'RENT' as PaymentBasis,
+  paymentCycle: null as PaymentCycle | null,
   versioned: false,
   keepsVerdicts: false,
   autoVerifyUpTo: null as string | null,
@@ -76,10 +80,12 @@ export function CreatePartner() {
         )}
       </Field>
       <FlowField value={partner.flow} onChange={(flow) => set({ flow })} />
+      <BasisField value={partner.paymentBasis} onChange={(paymentBasis) => set({ paymentBasis })} />
+      <CycleField value={partner.paymentCycle} onChange={(paymentCycle) => set({ paymentCycle })} />
       <Checkbox checked={partner.versioned} onChange={({ target }) => set({ versioned: target.checked })}>
         {words.versioned}
       </Checkbox>
-      <VerdictFields value={partner} onChange={set} />
+      <VerdictFields basis={partner.paymentBasis} value={partner} onChange={set} />
     </Flex>
   );
   return (

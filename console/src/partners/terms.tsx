@@ -2,6 +2,7 @@
  * The terms that were agreed with a partner. Each term says what it means; its dialog says what a change will do.
  *
  * - Flow: whether we pay the households, or the partner does. NONE (null in the API) means not decided.
+ * - Basis and cycle: whether the rent or the partner's proposal is paid, and when it is due.
  * - Tolerance: by how much the partner's bill may differ from ours and still match.
  * - Verdicts: whether unchanged bills keep their verdict, and up to which rent matching bills are verified automatically.
  * - Caps: how many workers may work for the partner at once, at each stage.
@@ -16,7 +17,9 @@ import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
+import { ChangeBasis } from './change-basis.tsx';
 import { type Flow, FlowField } from './flow-field.tsx';
+import { CycleField } from './payment-term-fields.tsx';
 import { areValid, VerdictFields, type VerdictTerms } from './verdict-fields.tsx';
 
 interface PartnerProps {
@@ -24,8 +27,10 @@ interface PartnerProps {
 }
 
 export function Terms({ partner }: PartnerProps) {
-  const { partners: words } = useTexts();
+  const { partners: words, paymentTerms, paymentBases, paymentCycles } = useTexts();
   const formats = useFormats();
+  const { paymentBasis, paymentBasisFrom, paymentCycle } = partner;
+  const since = paymentBasisFrom === null ? '' : paymentTerms.since(formats.month(paymentBasisFrom));
   return (
     <Card title={words.terms} size="small">
       <dl className="terms">
@@ -35,9 +40,21 @@ export function Terms({ partner }: PartnerProps) {
           action={<ChangeFlow partner={partner} />}
         />
         <Term
+          name={paymentTerms.basis}
+          value={paymentBases[paymentBasis] + since}
+          about={paymentTerms.basisExamples[paymentBasis]}
+          action={<ChangeBasis partner={partner} />}
+        />
+        <Term
+          name={paymentTerms.cycle}
+          value={paymentCycle === null ? paymentTerms.noCycle : paymentCycles[paymentCycle]}
+          about={paymentTerms.cycleExamples[paymentCycle ?? 'NONE']}
+          action={<ChangeCycle partner={partner} />}
+        />
+        <Term
           name={words.tolerance}
           value={formats.money(partner.tolerance)}
-          about={words.toleranceAbout}
+          about={words.toleranceAbout[paymentBasis]}
           action={<ChangeTolerance partner={partner} />}
         />
         <Term
@@ -110,6 +127,31 @@ function ChangeFlow({ partner }: PartnerProps) {
   );
 }
 
+function ChangeCycle({ partner }: PartnerProps) {
+  const { paymentTerms: words } = useTexts();
+  const change = useChange(partner);
+  const [paymentCycle, setCycle] = useState(partner.paymentCycle);
+  const about = (
+    <Flex vertical gap={12}>
+      <span>{words.cycleEffect}</span>
+      <CycleField value={paymentCycle} onChange={setCycle} />
+    </Flex>
+  );
+  return (
+    <ActionButton
+      role="admin"
+      label={words.changeCycle}
+      title={words.changeCycle}
+      about={about}
+      reason="required"
+      ready={paymentCycle !== partner.paymentCycle}
+      button={{ size: 'small' }}
+      onOpen={() => setCycle(partner.paymentCycle)}
+      run={(reason) => change({ paymentCycle }, reason)}
+    />
+  );
+}
+
 function ChangeTolerance({ partner }: PartnerProps) {
   const { partners: words } = useTexts();
   const change = useChange(partner);
@@ -147,14 +189,16 @@ function ChangeTolerance({ partner }: PartnerProps) {
   );
 }
 
-function Verdicts({ partner: { keepsVerdicts, autoVerifyUpTo } }: PartnerProps) {
+function Verdicts({ partner: { keepsVerdicts, autoVerifyUpTo, paymentBasis } }: PartnerProps) {
   const { partners: words } = useTexts();
   const formats = useFormats();
   if (!keepsVerdicts && autoVerifyUpTo === null) return words.verdictsByHand;
   return (
     <>
       {keepsVerdicts ? <div>{words.keepsVerdicts}</div> : null}
-      {autoVerifyUpTo === null ? null : <div>{words.autoVerifyUpTo(formats.money(autoVerifyUpTo))}</div>}
+      {autoVerifyUpTo === null ? null : (
+        <div>{words.autoVerifyUpTo[paymentBasis](formats.money(autoVerifyUpTo))}</div>
+      )}
     </>
   );
 }
@@ -167,7 +211,7 @@ function ChangeVerdicts({ partner }: PartnerProps) {
   const about = (
     <Flex vertical gap={12}>
       <span>{words.verdictsEffect}</span>
-      <VerdictFields value={terms} onChange={setTerms} />
+      <VerdictFields basis={partner.paymentBasis} value={terms} onChange={setTerms} />
     </Flex>
   );
   return (

@@ -1,4 +1,5 @@
 /** English texts for partners, their terms and their API keys. */
+import { counted } from '../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
 
 export const partners: typeof zh.partners = {
@@ -53,8 +54,11 @@ export const partners: typeof zh.partners = {
   },
 
   tolerance: 'Tolerance',
-  toleranceAbout:
-    'The partner’s bill and ours count as equal if none of their amounts differ by more than the tolerance.',
+  toleranceAbout: {
+    RENT: 'The partner’s bill and ours count as equal if none of their amounts differ by more than the tolerance.',
+    PROPOSAL:
+      'The partner’s bill and ours count as equal if their rents differ by no more than the tolerance.',
+  },
   toleranceEffect:
     'The new tolerance is used from now on. Existing differences stay as they are until their bill is pushed or changed again.',
   toleranceWrong: 'Enter an amount such as 0.50',
@@ -66,9 +70,15 @@ export const partners: typeof zh.partners = {
     'This applies from the next push or change of our own bill. Existing verdicts stay. A person still audits every payment order.',
   keepsVerdicts: 'A bill that is pushed again unchanged keeps its verdict',
   autoVerify: 'Bills that equal ours exactly are verified automatically',
-  autoVerifyUpTo: (amount) =>
-    `Bills that equal ours exactly are verified automatically, up to a rent of ${amount}`,
-  autoVerifyLimit: 'Highest rent that is verified automatically (¥)',
+  autoVerifyUpTo: {
+    RENT: (amount) => `Bills that equal ours exactly are verified automatically, up to a rent of ${amount}`,
+    PROPOSAL: (amount) =>
+      `Bills with exactly our rent are verified automatically, up to a proposal of ${amount}`,
+  },
+  autoVerifyLimit: {
+    RENT: 'Highest rent that is verified automatically (¥)',
+    PROPOSAL: 'Highest proposal that is verified automatically (¥)',
+  },
   autoVerifyAbout: 'For each bill. A bill that was rejected or paid before is never verified automatically.',
   autoVerifyWrong: 'Enter an amount such as 500',
 
@@ -119,4 +129,45 @@ export const partners: typeof zh.partners = {
   copy: 'Copy',
   copied: 'Copied',
   close: 'I have kept it safe, close',
+};
+
+export const paymentTerms: typeof zh.paymentTerms = {
+  basis: 'Basis of payment',
+  basisExamples: {
+    RENT: 'We pay the rent less deduction and frozen amount. A rent of 100 with a deduction of 10 pays 90.',
+    PROPOSAL:
+      'We pay the amount that the partner proposes. Three rents of 100 with the proposals 0, 0 and 300 pay 300 in the third month.',
+  },
+  since: (month) => `, from ${month}`,
+  changeBasis: 'Change basis',
+  changesBasis: (from, to) => `From “${from}” to “${to}”`,
+  basisEffect:
+    'Earlier bills keep their basis. The others are compared and calculated again in the background, and some must be verified again.',
+  fromMonth: 'First month',
+  allMonths: 'All months',
+  anyMonth: 'The partner has no payment or order yet, so the basis can apply from any month.',
+  earliest: (month) => `${month} at the earliest, because the month before has a payment or an order.`,
+  nothingWithheld: 'This change leaves no withheld rent.',
+  withheld: (stations, amount) =>
+    `Withheld rent of ${amount} at ${counted(stations, 'station')} would be left without a bill`,
+  withheldAbout:
+    'With the basis “Rent”, no later bill pays it. First ask the partner to propose it in a bill before the first month.',
+  onlyLargest: (count) => `Only the ${count} largest amounts are listed.`,
+  confirmWithheld: (amount) => `I understand that Rooftally will not pay these ${amount}`,
+
+  cycle: 'Payment cycle',
+  noCycle: 'No cycle',
+  cycleExamples: {
+    NONE: 'A bill is due once it is verified. September’s rent can be paid in September.',
+    LAST_MONTH: 'September’s rent is due in October.',
+    LAST_QUARTER: 'The rent for July to September is due in October.',
+    THIS_QUARTER: 'The rent for July to September is due in September.',
+    QUARTER_AHEAD: 'The rent for July to September is due in July. Both sides’ bills may come that early.',
+    HALF_YEAR: 'The rent for January to June is due in June, and that for July to December in December.',
+    LAST_YEAR: 'The rent of a year is due in the next January.',
+    LAST_BILL: 'If our own bills of a station reach to August, its rent up to August is due.',
+  },
+  changeCycle: 'Change cycle',
+  cycleEffect:
+    'This applies to all unpaid bills; which of them are due is calculated again in the background. A station with a cycle of its own keeps it.',
 };

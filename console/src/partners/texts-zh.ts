@@ -50,7 +50,10 @@ export const partners = {
   },
 
   tolerance: '容差',
-  toleranceAbout: '合作方账单与我方账单的每项金额相差不超过容差时，视为一致。',
+  toleranceAbout: {
+    RENT: '合作方账单与我方账单的每项金额相差不超过容差时，视为一致。',
+    PROPOSAL: '合作方账单与我方账单的租金相差不超过容差时，视为一致。',
+  },
   toleranceEffect: '从现在起的比对使用新容差。已有差异保持不变，直到其账单再次推送或更改。',
   toleranceWrong: '请输入金额，例如 0.50',
 
@@ -60,8 +63,11 @@ export const partners = {
   verdictsEffect: '从下一次推送或我方账单变更起生效，已有的校核结果不变。付款单仍须人工审核。',
   keepsVerdicts: '重推但内容未变的账单保留校核结果',
   autoVerify: '与我方账单完全一致的账单自动校核',
-  autoVerifyUpTo: (amount: string) => `与我方账单完全一致、租金不超过 ${amount} 的账单自动校核`,
-  autoVerifyLimit: '自动校核的租金上限 (¥)',
+  autoVerifyUpTo: {
+    RENT: (amount: string) => `与我方账单完全一致、租金不超过 ${amount} 的账单自动校核`,
+    PROPOSAL: (amount: string) => `租金与我方完全一致、拟付租金不超过 ${amount} 的账单自动校核`,
+  },
+  autoVerifyLimit: { RENT: '自动校核的租金上限 (¥)', PROPOSAL: '自动校核的拟付租金上限 (¥)' },
   autoVerifyAbout: '按每张账单计。曾不合格或曾付款的账单不会自动校核。',
   autoVerifyWrong: '请输入金额，例如 500',
 
@@ -108,4 +114,42 @@ export const partners = {
   copy: '复制',
   copied: '已复制',
   close: '已安全保存，关闭',
+};
+
+export const paymentTerms = {
+  basis: '付款依据',
+  basisExamples: {
+    RENT: '支付租金减去抵扣和冻结金额。例如租金 100 元、抵扣 10 元，支付 90 元。',
+    PROPOSAL:
+      '支付合作方填写的拟付租金。例如三个月的租金各 100 元，拟付 0、0、300 元，只在第三个月支付 300 元。',
+  },
+  since: (month: string) => `（${month}账期起）`,
+  changeBasis: '更改付款依据',
+  changesBasis: (from: string, to: string) => `从“${from}”改为“${to}”`,
+  basisEffect: '更早的账单保留原来的付款依据。此后的账单会在后台重新比对和计算，有些需要再次校核。',
+  fromMonth: '起始账期',
+  allMonths: '全部账期',
+  anyMonth: '该合作方还没有付款或付款单，可以从任何账期起适用。',
+  earliest: (month: string) => `最早可从${month}起适用，因为上一个账期已有付款或付款单。`,
+  nothingWithheld: '此次更改不会留下暂扣未支付租金。',
+  withheld: (stations: string, amount: string) =>
+    `${stations} 个电站的暂扣未支付租金 ${amount} 将没有账单可以支付`,
+  withheldAbout: '按租金付款后，以后的账单不会补付这些租金。请先让合作方将其列入起始账期之前的拟付租金。',
+  onlyLargest: (count: string) => `这里只列出金额最大的 ${count} 个电站。`,
+  confirmWithheld: (amount: string) => `我已知道这 ${amount} 不会通过 Rooftally 支付`,
+
+  cycle: '付款周期',
+  noCycle: '不设周期',
+  cycleExamples: {
+    NONE: '账单校核后即可付款。例如 9 月的租金在 9 月就可以支付。',
+    LAST_MONTH: '例如 9 月的租金从 10 月起支付。',
+    LAST_QUARTER: '例如 7 至 9 月的租金从 10 月起支付。',
+    THIS_QUARTER: '例如 7 至 9 月的租金从 9 月起支付。',
+    QUARTER_AHEAD: '例如 7 至 9 月的租金从 7 月起支付，双方的账单可以提前送来。',
+    HALF_YEAR: '1 至 6 月的租金从 6 月起支付，7 至 12 月的从 12 月起支付。',
+    LAST_YEAR: '全年的租金从次年 1 月起支付。',
+    LAST_BILL: '例如某电站的我方账单到 8 月为止，就支付到 8 月的租金。',
+  },
+  changeCycle: '更改付款周期',
+  cycleEffect: '适用于所有未付的账单，系统会在后台重新计算哪些已到付款期。单独设有付款周期的电站不受影响。',
 };

@@ -1,6 +1,7 @@
 /** The fields for a partner's two terms about verdicts. */
 import { Checkbox, Flex, Input } from 'antd';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
+import type { PaymentBasis } from '../../../src/domain/ledger/payment-terms.ts';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -15,11 +16,13 @@ export function areValid({ autoVerifyUpTo }: VerdictTerms): boolean {
 }
 
 interface VerdictFieldsProps {
+  /** Says whether the limit is that of the rent or of the proposal. */
+  readonly basis: PaymentBasis;
   readonly value: VerdictTerms;
   readonly onChange: (terms: VerdictTerms) => void;
 }
 
-export function VerdictFields({ value, onChange }: VerdictFieldsProps) {
+export function VerdictFields({ basis, value, onChange }: VerdictFieldsProps) {
   const { partners: words } = useTexts();
   const { keepsVerdicts, autoVerifyUpTo } = value;
   const setLimit = (limit: string | null) => onChange({ keepsVerdicts, autoVerifyUpTo: limit });
@@ -39,7 +42,7 @@ export function VerdictFields({ value, onChange }: VerdictFieldsProps) {
       </Checkbox>
       {autoVerifyUpTo === null ? null : (
         <Field
-          label={words.autoVerifyLimit}
+          label={words.autoVerifyLimit[basis]}
           hint={areValid(value) ? words.autoVerifyAbout : words.autoVerifyWrong}
         >
           {(field) => (

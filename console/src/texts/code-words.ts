@@ -8,6 +8,7 @@ import {
   RELEASE_REASON_WORDS,
   VERIFICATION_WORDS,
 } from '../../../src/domain/ledger/bill-words.ts';
+import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
 import {
   AUDIT_STATUS_WORDS,
   EARLIER_PAYMENT_STATUS_WORDS,
@@ -67,6 +68,8 @@ export function codeWords(language: Language) {
     differenceStatuses: wordsIn(language, DIFFERENCE_STATUS_WORDS),
     verifications: wordsIn(language, VERIFICATION_WORDS),
     paymentStatuses: wordsIn(language, PAYMENT_STATUS_WORDS),
+    paymentBases: wordsIn(language, PAYMENT_BASIS_WORDS),
+    paymentCycles: wordsIn(language, PAYMENT_CYCLE_WORDS),
     parts: wordsIn(language, RECEIVED_PART_WORDS),
   };
 }

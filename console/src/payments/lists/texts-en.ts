@@ -14,7 +14,7 @@ export const paymentList: typeof zh.paymentList = {
   summary: (count, amount, person, time) =>
     `${counted(count, 'payment')}, ${amount} in total. Made by ${person} at ${time}.`,
   leftOut: (count) =>
-    `Approved bills that are not on the list: ${count}. When it was made, they were released, had a result from the bank, or failed the pre-rent check. They leave this order; once that is cleared up, pay them with a new one.`,
+    `Approved bills that are not on the list: ${count}. When it was made, they were released, had a result from the bank, were held, or were not due. They leave this order; once that is cleared up, pay them with a new one.`,
   atBank: 'The order cannot be revised or voided, unless another person states that the bank has not paid.',
   hasResults: 'Results were recorded. The list still has all its lines, so do not send it to the bank again.',
   download: 'Download the payment list',

@@ -19,7 +19,7 @@ import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { ImportButton } from '../../imports/import-button.tsx';
-import { DespiteDifference } from '../../ledger/bill-facts.tsx';
+import { DespiteDifference, ProposalApproved } from '../../ledger/bill-facts.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { StationsField } from '../../parts/filter-fields.tsx';
@@ -36,6 +36,7 @@ import { useReloadOnChange } from '../../use-reload-on-change.ts';
 import { DifferingNotice, useDifferingFilter } from '../differing-bills.tsx';
 import { PaymentListCard } from '../lists/payment-list.tsx';
 import { AuditResult, PaymentResults } from '../results/order-results.tsx';
+import { ApprovedNotice, useApprovedFilter } from './approved-bills.tsx';
 import { AuditorNotice } from './auditor-notice.tsx';
 import { OrderActions } from './order-actions.tsx';
 import { OrderBillState } from './order-bill-state.tsx';
@@ -92,6 +93,7 @@ function Order({ order }: { order: PaymentOrderDetail }) {
       <PauseNotice partnerOrgId={order.partnerOrgId} stages={PAYMENT_STAGES} />
       <OrderState order={order} />
       <DifferingNotice sum={order.differing} />
+      <ApprovedNotice order={order} />
       <AuditorNotice order={order} />
       <OrderDoubts order={order} />
       <Descriptions
@@ -158,6 +160,7 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
   const filters = {
     paymentOrderVersionId: version.paymentOrderVersionId,
     ...useDifferingFilter(),
+    ...useApprovedFilter(),
     otherName: otherName === 'true' ? ('true' as const) : undefined,
     stationSelection,
     projectCompanyId,
@@ -257,7 +260,12 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
           { title: bills.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
           {
             title: bills.verification,
-            render: (_, bill) => <DespiteDifference despite={bill.verifiedDespite} />,
+            render: (_, bill) => (
+              <>
+                <DespiteDifference despite={bill.verifiedDespite} />
+                <ProposalApproved approval={bill.proposalApproval} />
+              </>
+            ),
           },
           { title: words.result, render: (_, bill) => <OrderBillState bill={bill} /> },
         ]}

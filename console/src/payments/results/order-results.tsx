@@ -23,6 +23,7 @@ import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { DifferingInAudit } from '../differing-bills.tsx';
+import { ApprovedInAudit } from '../orders/approved-bills.tsx';
 import { DoubtfulBillsHint } from '../orders/order-doubts.tsx';
 
 interface ResultsProps {
@@ -84,6 +85,7 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
         <Flex vertical gap={12}>
           {words.auditAbout(formats.count(order.billCount ?? 0), formats.money(order.amount ?? '0.00'))}
           <DifferingInAudit order={order} />
+          <ApprovedInAudit order={order} />
           <DoubtfulBillsHint paymentOrderId={order.id} />
           <Radio.Group
             aria-label={words.auditTitle}

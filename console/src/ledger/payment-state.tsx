@@ -1,0 +1,44 @@
+/** The payment status of a bill in a list. A bill that is held or not due says why, and offers its approval. */
+import type { PartnerBill } from '../api/client.ts';
+import { useTexts } from '../texts/language.ts';
+import { ApproveDeduction } from './approve-deduction.tsx';
+import { ApproveProposals, approvalNeededBy, type StoppedBill } from './approve-proposals.tsx';
+import { ProposalResult } from './proposal-sum.tsx';
+import { householdOf } from './verdict-button.tsx';
+
+/** Those of the bills that the check of proposals holds, or that are not due. */
+export function stoppedBillsOf(bills: readonly PartnerBill[]): StoppedBill[] {
+  return bills
+    .filter((bill) => approvalNeededBy(bill) === 'PROPOSAL')
+    .map((bill) => ({
+      id: bill.id,
+      household: householdOf(bill),
+      month: bill.billYearMonth,
+      check: bill.proposalCheck!,
+    }));
+}
+
+export function PaymentState({ bill }: { bill: PartnerBill }) {
+  const { paymentStatuses, deductions, proposals } = useTexts();
+  if (approvalNeededBy(bill) === 'DEDUCTION')
+    return (
+      <>
+        <div>{deductions.held}</div>
+        <ApproveDeduction partnerBillId={bill.id} />
+      </>
+    );
+  const [stopped] = stoppedBillsOf([bill]);
+  return (
+    <>
+      <div>{paymentStatuses[bill.paymentStatus]}</div>
+      {stopped === undefined ? null : (
+        <>
+          <div className="soft marks">
+            <ProposalResult check={stopped.check} />
+          </div>
+          <ApproveProposals bills={[stopped]} label={proposals.approve} button={{ size: 'small' }} />
+        </>
+      )}
+    </>
+  );
+}
