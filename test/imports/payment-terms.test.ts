@@ -163,15 +163,13 @@ describe('terms of payment in files and pushes', () => {
 
     it('AMT-9 a pushed table is refused if its heading belongs to the other basis', async () => {
       const [proposing, renting] = [await makeRoof(PROPOSAL), await makeRoof({})];
-      for (const query of ['', '?strict=false']) {
+      for (const query of ['', '?strict=false'])
         expect((await proposing.pushTable(tableOf('预付租金', QUARTER), query)).status).to.equal(400);
-        const { status, text } = await renting.pushTable(tableOf('拟付租金', QUARTER), query);
-        expect(status).to.equal(400);
-        expect(text).to.contain('paymentBasis');
-      }
-      expect(
-        (await renting.pushTable(tableOf('拟付租金', { '2026-01': '100' }), '?strict=false')).status,
-      ).to.equal(202);
+      const { status, text } = await renting.pushTable(tableOf('拟付租金', QUARTER));
+      expect(status).to.equal(400);
+      expect(text).to.contain('paymentBasis');
+      // A partner's program that sends such a column beside its rent must keep working.
+      expect((await renting.pushTable(tableOf('拟付租金', QUARTER), '?strict=false')).status).to.equal(202);
     });
 
     it('AMT-9 templates and our own bills use the word of the basis', async () => {

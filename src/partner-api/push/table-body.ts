@@ -14,10 +14,8 @@ import type { PushEvents, SourceEvent } from '../../actions/pushes/accept/statio
 import { PUSH_COLUMNS, type PushColumn } from '../../actions/pushes/push-columns.ts';
 import { billRows, rowPointer, TableEvents } from '../../actions/pushes/table-events.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
-import { amount } from '../../domain/money.ts';
 import { andOthers, joinTexts, type Text } from '../../domain/text.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
-import { readCell } from '../../files/cell-values.ts';
 import { readTable } from '../../files/read-table.ts';
 import type { FileTable, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
@@ -158,27 +156,13 @@ function refuseWrongRow(
         zh: `列 ${heading} 有内容但没有标题。使用 ?strict=false 可忽略该列。`,
       });
     }
-    const shown = JSON.stringify(heading.slice(0, 40));
-    if (basis === 'RENT' && seemsProposal(heading) && proposesLess(row, row.written[at]))
-      throw malformedRow(row, {
-        en: `The column ${shown} proposes less than would be paid: ${RENT_IS_PAID.en}.`,
-        zh: `列 ${shown} 的金额低于将要支付的金额：${RENT_IS_PAID.zh}。`,
-      });
     if (!lowersPayment(heading) || !isAmountOtherThanZero(row.written[at])) continue;
+    const shown = JSON.stringify(heading.slice(0, 40));
     throw malformedRow(row, {
       en: `The unknown column ${shown} has an amount that may lower the payment. Name the column deductionAmount, freezeAmount or preRent, or remove it.`,
       zh: `无法识别的列 ${shown} 中的金额可能会减少应付金额。请将列名改为“抵扣金额”“冻结金额”或“${columnsFor(PUSH_COLUMNS, basis).preRent.heading.zh}”，或删除该列。`,
     });
   }
-}
-
-function proposesLess({ cells }: TableRow<PushColumn>, cell: string): boolean {
-  const proposal = readCell(cell, 'amount');
-  if (!('value' in proposal) || !proposal.value) return false;
-  return amount(cells.rent)
-    .minus(amount(cells.deductionAmount))
-    .minus(amount(cells.freezeAmount))
-    .greaterThan(proposal.value);
 }
 
 function lowersPayment(heading: string): boolean {
