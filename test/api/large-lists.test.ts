@@ -43,6 +43,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   code: ['PSB:1:S0'],
   diffAtLeast: ['100'],
   differenceId: ['1'],
+  fromMonth: ['2026-10'],
   idempotencyKey: ['key-1'],
   including: ['2020-01'],
   inMonthsOfOrder: ['1'],

@@ -9,7 +9,7 @@ import { SettlementEntry } from '../../entities/overpayment.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
-import { AS, alias, type Columns, joined, outerAlias, row, type Statement, sql } from '../../statement.ts';
+import { AS, alias, type Columns, joined, outerAlias, type Statement, sql } from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
 
 const earlier = alias(EarlierPayment, 'e');
@@ -74,7 +74,8 @@ export function listStationMovements(
       isLive(lock),
     ),
   ];
-  return db.many(row<Movement>(joined(parts, ' UNION ALL ')));
+  const [first, ...others] = parts;
+  return db.many<Movement>(sql`${first!} UNION ALL ${joined(others, ' UNION ALL ')}`);
 }
 
 /** Adds up the movements of one station and month, as this partner sees them. */
