@@ -148,6 +148,12 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'household-accounts',
+          lazy: async () => ({
+            Component: (await import('./ledger/household-accounts-page.tsx')).HouseholdAccountsPage,
+          }),
+        },
+        {
           path: 'operations',
           lazy: async () => ({ Component: (await import('./tasks/operations-page.tsx')).OperationsPage }),
         },

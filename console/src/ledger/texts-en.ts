@@ -2,6 +2,27 @@
 import { counted } from '../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
 
+export const householdAccounts: typeof zh.householdAccounts = {
+  title: 'Household accounts',
+  about: 'Opening balance + our rent to the cut-off − deductions − paid = withheld rent.',
+  empty:
+    'No household fits these filters. A household has no account if it has no station of ours, or if its partner pays it.',
+  one: 'Household account',
+  all: 'All household accounts',
+  cutOff: 'Cut-off month',
+  noCutOff: 'No month is due',
+  amounts: {
+    openingBalance: 'Opening balance',
+    ourRent: 'Our rent to the cut-off',
+    deductions: 'Deductions',
+    paid: 'Paid so far',
+    withheld: 'Withheld rent',
+  },
+  withheldAbout:
+    'Withheld rent is all unpaid rent up to the cut-off, also if it is frozen, not verified or in an order.',
+  paidAhead: 'It is negative because payments and deductions exceed our rent up to the cut-off.',
+};
+
 export const differences: typeof zh.differences = {
   title: 'Differences',
   about: 'The partner’s bill and ours for the same station and month.',

@@ -1,5 +1,24 @@
 /** Chinese texts for bills and differences. */
 
+export const householdAccounts = {
+  title: '农户账户',
+  about: '期初余额 + 我方累计租金 − 累计抵扣 − 累计已付 = 暂扣未支付租金。',
+  empty: '没有符合条件的农户。没有平台电站或由合作方自行付款的农户没有账户。',
+  one: '农户账户',
+  all: '全部农户账户',
+  cutOff: '截止账期',
+  noCutOff: '尚无到期账期',
+  amounts: {
+    openingBalance: '期初余额',
+    ourRent: '我方累计租金',
+    deductions: '累计抵扣',
+    paid: '累计已付',
+    withheld: '暂扣未支付租金',
+  },
+  withheldAbout: '暂扣未支付租金是到截止账期为止尚未付出的全部租金，包括已冻结、待校核和付款中的金额。',
+  paidAhead: '负数表示已付和抵扣超过了到截止账期为止的我方租金。',
+};
+
 export const differences = {
   title: '差异',
   about: '同一电站同一账期，合作方账单与我方账单的比对。',

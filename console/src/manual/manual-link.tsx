@@ -13,7 +13,7 @@ const EXPLAINS: Readonly<Record<string, readonly string[]>> = {
   returns: ['unmatched-results'],
   overpayments: ['overpayments', 'overpayment-settlements'],
   statement: ['statements'],
-  rent: ['stations'],
+  rent: ['stations', 'household-accounts'],
   files: ['imports'],
 };
 

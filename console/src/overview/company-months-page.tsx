@@ -26,7 +26,14 @@ const pathOf = (list: string, { projectCompanyId, billYearMonth }: CompanyMonth,
   withQuery(list, { projectCompanyId, billYearMonth, ...more });
 
 export function CompanyMonthsPage() {
-  const { companyMonths: words, ownStations, differences, bills, monthlyStatement } = useTexts();
+  const {
+    companyMonths: words,
+    ownStations,
+    differences,
+    bills,
+    monthlyStatement,
+    householdAccounts,
+  } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['projectCompanyId', 'billYearMonth']);
   const query = useInfiniteQuery({ ...listCompanyMonthsInfiniteOptions({ query: filters }), ...PAGED });
@@ -55,6 +62,9 @@ export function CompanyMonthsPage() {
             })}
           >
             {monthlyStatement.title}
+          </LinkButton>
+          <LinkButton to={withQuery('/household-accounts', { projectCompanyId: filters.projectCompanyId })}>
+            {householdAccounts.title}
           </LinkButton>
           <ExportButtons list="project-company-months" filters={filters} />
         </>

@@ -21,6 +21,7 @@ import { ApproveProposals, approvalNeededBy } from '../ledger/approve-proposals.
 import { Proposal } from '../ledger/bill-facts.tsx';
 import { differsOnlyBesideRent } from '../ledger/both-sides.tsx';
 import { ProposalSum } from '../ledger/proposal-sum.tsx';
+import { StationAccount } from '../ledger/station-account.tsx';
 import { billPath, orderPath, pushPath, unmatchedResultsPath } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -115,6 +116,7 @@ function Months({ answer }: { answer: StationMonths }) {
           <CompleteMapping mapping={station} />
         </Flex>
       ) : null}
+      <StationAccount stationId={station.stationId} />
       <StationOverpayments stationId={station.stationId} />
       <div className="months">
         {months.map((month) => (

@@ -3,6 +3,7 @@
 import { listLockReleasesRoute, listLocksRoute, releaseLocksRoute } from '../payments/locks/bill-locks.ts';
 import { fullRefreshRoute, listAccountsRoute } from './accounts.ts';
 import { listDifferencesRoute } from './differences.ts';
+import { listHouseholdAccountsRoute } from './household-accounts.ts';
 import { listPartnerBillsRoute, verificationTotalsRoute, verifyBillsRoute } from './partner-bills.ts';
 import { changePlatformBillsRoute, listPlatformBillsRoute } from './platform-bills.ts';
 import { approveDeductionRoute, showPreRentCheckRoute } from './pre-rent-checks.ts';
@@ -15,6 +16,7 @@ export const LEDGER_ROUTES = [
   listPlatformBillsRoute,
   changePlatformBillsRoute,
   listAccountsRoute,
+  listHouseholdAccountsRoute,
   listSnapshotsRoute,
   createSnapshotsRoute,
   listLocksRoute,

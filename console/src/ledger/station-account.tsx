@@ -1,0 +1,80 @@
+/** A household's account on its own page (AMT-7). */
+import { useQuery } from '@tanstack/react-query';
+import { Card, Flex, Skeleton } from 'antd';
+import type { ReactNode } from 'react';
+import { Link } from 'react-router';
+import { PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
+import { type HouseholdAccount, listHouseholdAccountsOptions } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
+import { withQuery } from '../links.ts';
+import { Amount } from '../parts/amount.tsx';
+import { LoadingFailed } from '../parts/loaded.tsx';
+import { useLanguage, useTexts } from '../texts/language.ts';
+
+/** In the order of the sum. */
+export const ACCOUNT_AMOUNTS = ['openingBalance', 'ourRent', 'deductions', 'paid', 'withheld'] as const;
+
+/** Shows nothing for a station without an account. */
+export function StationAccount({ stationId }: { stationId: string }) {
+  const { householdAccounts: words } = useTexts();
+  const query = useQuery(listHouseholdAccountsOptions({ query: { stationId } }));
+  if (query.isError) return <LoadingFailed error={query.error} retry={() => query.refetch()} />;
+  const account = query.data?.items[0];
+  if (query.isSuccess && account === undefined) return null;
+  const toAll = withQuery('/household-accounts', { partnerOrgId: account?.partnerOrgId });
+  return (
+    <section aria-label={words.one} aria-busy={account === undefined}>
+      <Card size="small" title={words.one} extra={<Link to={toAll}>{words.all}</Link>}>
+        {account === undefined ? (
+          <Skeleton active title={false} paragraph={{ rows: 2 }} />
+        ) : (
+          <Figures account={account} />
+        )}
+      </Card>
+    </section>
+  );
+}
+
+function Figures({ account }: { account: HouseholdAccount }) {
+  const { householdAccounts: words } = useTexts();
+  return (
+    <Flex vertical gap={8}>
+      <Flex component="dl" wrap style={{ margin: 0, gap: '8px 32px' }}>
+        <Figure label={words.cutOff}>
+          <CutOff account={account} />
+        </Figure>
+        {ACCOUNT_AMOUNTS.map((name) => (
+          <Figure key={name} label={words.amounts[name]}>
+            <Amount value={account[name]} strong={name === 'withheld'} />
+          </Figure>
+        ))}
+      </Flex>
+      <small className="soft">
+        {account.withheld.startsWith('-') ? words.paidAhead : words.withheldAbout}
+      </small>
+    </Flex>
+  );
+}
+
+function Figure({ label, children }: { label: string; children: ReactNode }) {
+  return (
+    <div>
+      <dt className="soft">{label}</dt>
+      <dd style={{ margin: 0 }}>{children}</dd>
+    </div>
+  );
+}
+
+/** The cut-off month, and the cycle from which it follows. */
+export function CutOff({ account: { cutOffMonth, paymentCycle } }: { account: HouseholdAccount }) {
+  const { language, texts } = useLanguage();
+  const formats = useFormats();
+  return (
+    <>
+      {cutOffMonth === null ? texts.householdAccounts.noCutOff : formats.month(cutOffMonth)}
+      {paymentCycle === null ? null : (
+        <div className="soft">{PAYMENT_CYCLE_WORDS[paymentCycle][language]}</div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+/** The list of households' accounts. Its figures are those of the check of proposals (AMT-7). */
+import { sumByToday } from '../../domain/ledger/proposal-check.ts';
+import { shanghaiMonth } from '../../domain/month.ts';
+import { readMonthTimeMs } from '../clock.ts';
+import type { Db } from '../db.ts';
+import { StationSelectionItem } from '../entities/console.ts';
+import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
+import { loadRows } from '../lists/load-rows.ts';
+import { joinByStationNo, namesOfMapping } from '../lists/names.ts';
+import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { findPartnerTerms } from './difference-inputs.ts';
+import { type Books, readStationBooks } from './station-books.ts';
+
+const item = alias(StationSelectionItem, 'item');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
+
+/** Properties that are null do not filter. */
+export interface HouseholdFilter {
+  readonly partnerOrgId: string | null;
+  readonly projectCompanyId: string | null;
+  /** The id of a station mapping. */
+  readonly stationId: string | null;
+  /** The id of a stored list of stations. */
+  readonly stationSelection: string | null;
+}
+
+export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, page: IdPageRequest) {
+  const { ids, nextCursor } = await findHouseholds(db, filter, page);
+  const households = await loadHouseholds(db, ids);
+  const currentMonth = shanghaiMonth(await readMonthTimeMs(db));
+  const booksOfPartners = new Map<string, Map<string, Books>>();
+  for (const [partnerOrgId, ofPartner] of Map.groupBy(households, (one) => one.partnerOrgId)) {
+    const terms = await findPartnerTerms(db, partnerOrgId);
+    if (terms === null) continue;
+    const cycleMonth = terms.cycleMonth ?? currentMonth;
+    const stationIds = ofPartner.map((one) => one.platformStationId);
+    booksOfPartners.set(partnerOrgId, await readStationBooks(db, { ...terms, cycleMonth }, stationIds));
+  }
+  const items = households.flatMap(({ id, ...household }) => {
+    const books = booksOfPartners.get(household.partnerOrgId)?.get(household.platformStationId);
+    // The mapping may have been changed since it was read.
+    return books === undefined ? [] : [{ ...household, stationId: id, ...accountOf(books) }];
+  });
+  return { items, nextCursor };
+}
+
+async function findHouseholds(db: Db, filter: HouseholdFilter, page: IdPageRequest) {
+  const { partnerOrgId, projectCompanyId, stationId, stationSelection } = filter;
+  const selfPaying = await db.many(
+    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} WHERE ${partner.paymentFlow} = 'DISABLED'`,
+  );
+  const conditions = [
+    sql`${mapping.platformStationId} IS NOT NULL`,
+    selfPaying.length === 0
+      ? null
+      : sql`${mapping.partnerOrgId} NOT IN (${selfPaying.map((one) => one.partnerOrgId)})`,
+    partnerOrgId === null ? null : sql`${mapping.partnerOrgId} = ${partnerOrgId}`,
+    projectCompanyId === null ? null : sql`${mapping.projectCompanyId} = ${projectCompanyId}`,
+    stationId === null ? null : sql`${mapping.id} = ${stationId}`,
+    stationSelection === null
+      ? null
+      : sql`${mapping.id} IN (SELECT ${item.stationMappingId} FROM ${item} WHERE ${item.selectionId} = ${stationSelection})`,
+  ];
+  const from = sql`${mapping} FORCE INDEX (${chooseIndex(filter)})`;
+  return findIdPage(db, { from, id: mapping.id }, conditions, page);
+}
+
+function chooseIndex({
+  partnerOrgId,
+  projectCompanyId,
+  stationId,
+  stationSelection,
+}: HouseholdFilter): Statement {
+  if (stationId !== null || stationSelection !== null) return sql`PRIMARY`;
+  if (projectCompanyId !== null) return sql`idx_mapping_company`;
+  return partnerOrgId === null ? sql`PRIMARY` : sql`uk_mapping_partner_platform`;
+}
+
+function loadHouseholds(db: Db, ids: readonly string[]) {
+  return loadRows(
+    db,
+    ids,
+    sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'partnerStationNo', 'projectCompanyId', 'projectCompanyName')},
+               ${mapping.platformStationId} ${AS.text('platformStationId')}, ${namesOfMapping}
+          FROM ${mapping} FORCE INDEX (PRIMARY) ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+         WHERE ${mapping.id} IN (${ids}) AND ${mapping.platformStationId} IS NOT NULL`,
+  );
+}
+
+function accountOf(books: Books) {
+  const { upToMonth, opening, ourRent, deductions, paid, available } = sumByToday(books);
+  return {
+    paymentCycle: books.cycle,
+    cutOffMonth: upToMonth,
+    openingBalance: opening,
+    ourRent,
+    deductions,
+    paid,
+    withheld: available,
+  };
+}
