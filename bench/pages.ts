@@ -19,6 +19,7 @@ export function billPages(partnerOrgId: string, month: string): string[] {
     `/partner-bills?${ofMonth}&verification=NOT_VERIFIED`,
     `/verification-totals?${ofMonth}&verification=NOT_VERIFIED`,
     '/differences',
+    `/partners/${partnerOrgId}/payable-months`,
     `/differences?${ofMonth}&status=MISMATCHED`,
   ];
 }

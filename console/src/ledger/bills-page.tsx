@@ -247,17 +247,12 @@ function PayThese({
         <Button disabled>{label}</Button>
       </Tooltip>
     );
-  const paymentFilters = ['partnerOrgId', 'billYearMonth', 'stationSelection'].flatMap((name) =>
-    filters[name] === undefined ? [] : [[name, filters[name]]],
+  const paymentFilters = ['partnerOrgId', 'billYearMonth', 'stationSelection', 'projectCompanyId'].flatMap(
+    (name) => (filters[name] === undefined ? [] : [[name, filters[name]]]),
   );
-  const ofCompany = filters.projectCompanyId !== undefined;
   return (
-    <Tooltip title={ofCompany ? payments.start.anyCompany : null}>
-      <span>
-        <LinkButton type={isMain ? 'primary' : 'default'} to={`/pay?${new URLSearchParams(paymentFilters)}`}>
-          {ofCompany ? payments.start.pay : label}
-        </LinkButton>
-      </span>
-    </Tooltip>
+    <LinkButton type={isMain ? 'primary' : 'default'} to={`/pay?${new URLSearchParams(paymentFilters)}`}>
+      {label}
+    </LinkButton>
   );
 }

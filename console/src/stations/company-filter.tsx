@@ -1,5 +1,5 @@
-/** The field by which a list is filtered by project company. The server searches. */
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+/** The fields in which project companies are chosen. The server searches. */
+import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query';
 import { Select } from 'antd';
 import { useDeferredValue, useState } from 'react';
 import { listProjectCompaniesOptions } from '../api/client.ts';
@@ -7,6 +7,37 @@ import type { FieldProps } from '../parts/filter-fields.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export function CompanyFilter({ value, onChange }: FieldProps) {
+  return (
+    <Select
+      {...useCompanySearch(value === undefined ? [] : [value])}
+      value={value ?? null}
+      onChange={(next) => onChange(next ?? null)}
+      style={{ width: 200 }}
+    />
+  );
+}
+
+interface CompaniesProps {
+  readonly value: readonly string[];
+  readonly placeholder: string;
+  readonly onChange: (projectCompanyIds: string[]) => void;
+}
+
+export function CompaniesField({ value, placeholder, onChange }: CompaniesProps) {
+  return (
+    <Select
+      {...useCompanySearch(value)}
+      mode="multiple"
+      placeholder={placeholder}
+      value={[...value]}
+      onChange={onChange}
+      style={{ minWidth: 200, maxWidth: '100%' }}
+    />
+  );
+}
+
+/** The properties of a `Select` that offers companies, and names the chosen ones. */
+function useCompanySearch(chosenIds: readonly string[]) {
   const { ownStations: words } = useTexts();
   const [typed, setTyped] = useState('');
   const [wasOpened, setWasOpened] = useState(false);
@@ -16,28 +47,24 @@ export function CompanyFilter({ value, onChange }: FieldProps) {
     placeholderData: keepPreviousData,
     enabled: wasOpened,
   });
-  const chosen = useQuery({
-    ...listProjectCompaniesOptions({ query: { search: value } }),
-    enabled: value !== undefined,
+  const chosen = useQueries({
+    queries: chosenIds.map((id) => listProjectCompaniesOptions({ query: { search: id } })),
   });
-  const known = [...(chosen.data?.items ?? []), ...(found.data?.items ?? [])];
-  return (
-    <Select
-      allowClear
-      showSearch={{ filterOption: false, onSearch: setTyped }}
-      onOpenChange={(isOpen) => (isOpen ? setWasOpened(true) : setTyped(''))}
-      aria-label={words.company}
-      placeholder={words.company}
-      loading={found.isFetching}
-      value={value ?? null}
-      labelRender={() => known.find((one) => one.projectCompanyId === value)?.projectCompanyName ?? value}
-      onChange={(next) => onChange(next ?? null)}
-      options={(found.data?.items ?? []).map((one) => ({
-        value: one.projectCompanyId,
-        label: one.projectCompanyName,
-      }))}
-      popupMatchSelectWidth={false}
-      style={{ width: 200 }}
-    />
-  );
+  const known = [...chosen, found].flatMap(({ data }) => data?.items ?? []);
+  return {
+    allowClear: true,
+    showSearch: { filterOption: false, onSearch: setTyped },
+    onOpenChange: (isOpen: boolean) => (isOpen ? setWasOpened(true) : setTyped('')),
+    onSelect: () => setTyped(''),
+    'aria-label': words.company,
+    placeholder: words.company,
+    loading: found.isFetching,
+    labelRender: ({ value }: { value: string | number }) =>
+      known.find((one) => one.projectCompanyId === value)?.projectCompanyName ?? value,
+    options: (found.data?.items ?? []).map((one) => ({
+      value: one.projectCompanyId,
+      label: one.projectCompanyName,
+    })),
+    popupMatchSelectWidth: false,
+  };
 }

@@ -24,6 +24,13 @@ export type PaymentStatus = (typeof PAYMENT_STATUSES)[number];
 /** Only a bill with one of these statuses can be paid (DEC-11). */
 export const PAYABLE_STATUSES: readonly PaymentStatus[] = ['PAYABLE', 'PARTIALLY_PAID'];
 
+/** A bill with one of these statuses has nothing to pay now, and nobody needs to act (PAY-21). */
+export const NOTHING_DUE_STATUSES = ['PAID', 'SETTLED', 'NOT_DUE'] as const satisfies PaymentStatus[];
+
+export function isNothingDue(status: string): boolean {
+  return NOTHING_DUE_STATUSES.some((one) => one === status);
+}
+
 export function isPayableStatus(status: string): boolean {
   return PAYABLE_STATUSES.some((payable) => payable === status);
 }

@@ -92,6 +92,7 @@ export const PartnerBill = defineEntity({
       ],
     },
     { name: 'idx_partner_bill_overpaid', properties: ['paidTooMuch', 'customerAccountId'] },
+    { name: 'idx_partner_bill_status', properties: ['paymentStatus', 'partnerOrgId', 'billYearMonth'] },
   ],
   properties: {
     id: id().primary(),

@@ -36,6 +36,8 @@ export const SelectionSessionTable = defineEntity({
     targetPaymentOrderId: id().strictNullable(),
     creatorUserId: text(64),
     months: p.json<readonly string[]>(),
+    /** Only bills of these project companies can be selected. Null: of all (PAY-19). */
+    projectCompanyIds: p.json<readonly string[]>().nullable(),
     /** The version of the current or last submit. */
     activeSubmitId: id().strictNullable(),
     /**

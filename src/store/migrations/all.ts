@@ -54,6 +54,7 @@ import { Migration20261228Statements } from './20261228-statements.ts';
 import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
 import { Migration20261229FormerCompanyNames } from './20261229-former-company-names.ts';
 import { Migration20261230PaymentTerms } from './20261230-payment-terms.ts';
+import { Migration20261231SelectionLimits } from './20261231-selection-limits.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -110,4 +111,5 @@ export const migrations = [
   Migration20261228UnusedIndexes,
   Migration20261229FormerCompanyNames,
   Migration20261230PaymentTerms,
+  Migration20261231SelectionLimits,
 ];

@@ -77,6 +77,7 @@ function loadSessions(db: Db, ids: readonly string[]) {
       'mode',
       'status',
       'creatorUserId',
+      'projectCompanyIds',
       'invalidatedFlag',
       'invalidatedReason',
       'failurePhase',

@@ -79,6 +79,16 @@ export async function loadProjectCompanies(db: Db, ids: readonly string[]) {
   }));
 }
 
+/** @returns by id */
+export async function listCompanyNames(db: Db, ids: readonly string[]): Promise<Map<string, string>> {
+  const rows = await loadRows(
+    db,
+    ids,
+    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} WHERE ${company.id} IN (${ids})`,
+  );
+  return new Map(rows.map(({ id, name }) => [id, name]));
+}
+
 /** Finds a text anywhere in the columns, in capital or small letters, or the whole id. */
 function matching(
   search: string | null,

@@ -86,6 +86,11 @@ describe('payment: selecting bills', () => {
         { reason: 'LOCKED_BY_ORDER', bills: 1, amount: '120.00' },
         { reason: 'NOT_VERIFIED', bills: 1, amount: '120.00' },
       ],
+      notPayable: [
+        { reason: 'LOCKED_BY_ORDER', bills: 1, amount: '110.00' },
+        { reason: 'NOT_VERIFIED', bills: 1, amount: '110.00' },
+      ],
+      nothingDue: [],
       differingChosen: { bills: 0, amount: '0.00' },
       blockedChosen: 0,
       known: true,
@@ -158,6 +163,8 @@ describe('payment: selecting bills', () => {
     expect(await get(`${path}/candidate-totals?billYearMonth=${JANUARY}`)).to.deep.equal({
       selectable: { bills: 2, amount: '220.00' },
       notSelectable: [],
+      notPayable: [],
+      nothingDue: [],
       differingChosen: { bills: 0, amount: '0.00' },
       blockedChosen: 0,
       known: true,

@@ -1,26 +1,30 @@
-/** The first step of a payment: a clerk chooses the partner and the months, and a selection of bills begins. */
+/** The first step of a payment: a clerk chooses the partner, months and project companies of a selection. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { Button, Card, Flex, Typography } from 'antd';
+import { Alert, Button, Card, Flex, Typography } from 'antd';
 import { useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import {
   listSessionsInfiniteOptions,
   openSession,
   type PaymentSession,
+  showPayableMonthsOptions,
   showTodayOptions,
 } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
-import { sessionPath } from '../../links.ts';
+import { sessionPath, withQuery } from '../../links.ts';
 import { PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { LoadingFailed } from '../../parts/loaded.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Page } from '../../parts/page.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
+import { CompaniesField } from '../../stations/company-filter.tsx';
 import { PauseNotice, SELECTION_STAGES } from '../../tasks/pause-notice.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useSingleMutation } from '../../use-single-mutation.ts';
+import { companyNamesOf } from './company-names.ts';
 import { MonthsField } from './months-field.tsx';
 
 export function PayPage() {
@@ -40,22 +44,34 @@ export function PayPage() {
 function NewSelection() {
   const { payments } = useTexts();
   const navigate = useNavigate();
-  const [filters, change] = useFilters(['partnerOrgId', 'billYearMonth', 'stationSelection']);
+  const [filters, change] = useFilters([
+    'partnerOrgId',
+    'billYearMonth',
+    'stationSelection',
+    'projectCompanyId',
+  ]);
+  const { partnerOrgId, stationSelection } = filters;
+  const companyIds = filters.projectCompanyId?.split(',') ?? [];
   // Null until the user changes the months.
   const [chosenMonths, setMonths] = useState<string[] | null>(null);
-  const today = useQuery(showTodayOptions());
-  const { partnerOrgId, stationSelection } = filters;
   // Not today's month, but the latest past month for which any partner has sent bills.
-  const newest = today.data?.month;
-  const defaultMonth = filters.billYearMonth ?? newest;
-  const months = chosenMonths ?? (defaultMonth === undefined ? [] : [defaultMonth]);
+  const newest = useQuery(showTodayOptions()).data?.month;
+  const payable = useQuery({
+    ...showPayableMonthsOptions({ path: { partnerOrgId: partnerOrgId ?? '' } }),
+    enabled: partnerOrgId !== undefined,
+  });
+  const months = chosenMonths ?? presetMonths(filters.billYearMonth, payable.data?.months ?? [], newest);
   const begin = useSingleMutation({
     mutationFn: (partner: string) =>
-      openSession({ throwOnError: true, body: { partnerOrgId: partner, months } }),
-    onSuccess: ({ data }) => {
-      const query = stationSelection === undefined ? '' : `?stationSelection=${stationSelection}`;
-      return navigate(`${sessionPath(data.id)}${query}`);
-    },
+      openSession({
+        throwOnError: true,
+        body: {
+          partnerOrgId: partner,
+          months,
+          ...(companyIds.length === 0 ? {} : { projectCompanyIds: companyIds }),
+        },
+      }),
+    onSuccess: ({ data }) => navigate(withQuery(sessionPath(data.id), { stationSelection })),
   });
   return (
     <Card>
@@ -63,15 +79,25 @@ function NewSelection() {
         <div className="filters">
           <PartnerField value={partnerOrgId} onChange={(partner) => change({ partnerOrgId: partner })} />
           {newest === undefined ? null : <MonthsField value={months} newest={newest} onChange={setMonths} />}
+          <CompaniesField
+            value={companyIds}
+            placeholder={payments.start.allCompanies}
+            onChange={(ids) => change({ projectCompanyId: ids.join(',') })}
+          />
           <StationsField
             value={stationSelection}
             onChange={(selection) => change({ stationSelection: selection })}
           />
         </div>
+        {payable.isError ? <LoadingFailed error={payable.error} retry={() => payable.refetch()} /> : null}
+        {payable.data === undefined ? null : (
+          <MonthsNotice payable={payable.data.months} months={months} onChange={setMonths} />
+        )}
         <Button
           type="primary"
-          disabled={partnerOrgId === undefined || months.length === 0}
-          loading={begin.isPending}
+          // While the payable months are loaded, the months in the field may still change.
+          disabled={partnerOrgId === undefined || months.length === 0 || payable.isFetching}
+          loading={begin.isPending || payable.isLoading}
           onClick={() => begin.mutate(partnerOrgId!)}
         >
           {payments.start.next}
@@ -82,9 +108,45 @@ function NewSelection() {
   );
 }
 
+/** The month that a link names; else all months with something to pay; else the newest one (PAY-20). */
+function presetMonths(
+  linked: string | undefined,
+  payable: readonly string[],
+  newest: string | undefined,
+): string[] {
+  if (linked !== undefined) return [linked];
+  if (payable.length > 0) return [...payable];
+  return newest === undefined ? [] : [newest];
+}
+
+interface MonthsNoticeProps {
+  readonly payable: readonly string[];
+  readonly months: readonly string[];
+  readonly onChange: (months: string[]) => void;
+}
+
+/** Says whether the chosen months include everything that can be paid, and offers to add the others. */
+function MonthsNotice({ payable, months, onChange }: MonthsNoticeProps) {
+  const { start: words } = useTexts().payments;
+  const formats = useFormats();
+  const leftOut = payable.filter((month) => !months.includes(month));
+  if (leftOut.length === 0)
+    return (
+      <span className="soft">{payable.length === 0 ? words.noPayableMonths : words.allPayableMonths}</span>
+    );
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={words.monthsLeftOut(leftOut.map(formats.month).join(', '))}
+      action={<Button onClick={() => onChange([...months, ...leftOut].sort())}>{words.addMonths}</Button>}
+    />
+  );
+}
+
 /** Selections that clerks have begun and not submitted yet. */
 function OpenSelections() {
-  const { payments, filters: labels, orders } = useTexts();
+  const { payments, filters: labels, orders, ownStations } = useTexts();
   const formats = useFormats();
   const query = useInfiniteQuery({
     ...listSessionsInfiniteOptions({ query: { status: 'SELECTING', limit: 20 } }),
@@ -104,6 +166,10 @@ function OpenSelections() {
         columns={[
           { title: labels.partner, dataIndex: 'partnerName' },
           { title: labels.month, render: (_, { months }) => months.join(', ') },
+          {
+            title: ownStations.company,
+            render: (_, session) => companyNamesOf(session) ?? payments.start.allCompanies,
+          },
           { title: orders.creator, dataIndex: 'creatorUserId' },
           { title: orders.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
           {

@@ -47,13 +47,15 @@ import { OverpaidAtStation, OverpaidTotal } from '../overpayments/overpayments.t
 /** Which candidates a tab shows. */
 const VIEWS = {
   payable: { selectable: 'true' },
-  others: { selectable: 'false' },
+  others: { selectable: 'false', nothingDue: 'false' },
+  nothingDue: { nothingDue: 'true' },
   selected: { chosen: 'true' },
 } as const;
 type View = keyof typeof VIEWS;
 
 export const REFRESH_MS = 1_000;
 
+type ByReasons = PaymentCandidateTotals['notPayable'];
 type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
 
 /**
@@ -103,7 +105,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
     ...(stationSelection === undefined ? {} : { stationSelection }),
   };
   const totals = useCandidateTotals(session.id, listFilters);
-  const notPayableCount = totals.data?.notSelectable.reduce((sum, { bills }) => sum + bills, 0);
+  const billsOf = (reasons: ByReasons | undefined) => reasons?.reduce((sum, { bills }) => sum + bills, 0);
   const count = (bills: number | undefined) => (bills === undefined ? '…' : formats.count(bills));
   const belongsToOtherClerk = useHasRole('clerk') && !maySelect;
   return (
@@ -120,10 +122,12 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
       <div className="filters">
         <Segmented<View>
           value={view}
+          style={{ maxWidth: '100%', overflowX: 'auto' }}
           onChange={(next) => change({ view: next })}
           options={[
             { value: 'payable', label: words.payable(count(totals.data?.selectable.bills)) },
-            { value: 'others', label: words.notPayable(count(notPayableCount)) },
+            { value: 'others', label: words.notPayable(count(billsOf(totals.data?.notPayable))) },
+            { value: 'nothingDue', label: words.nothingDue(count(billsOf(totals.data?.nothingDue))) },
             { value: 'selected', label: words.selected(count(session.selection.chosen)) },
           ]}
         />
@@ -146,7 +150,8 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
           <NothingPayable session={session} totals={totals.data} />
         </>
       )}
-      {view === 'others' ? <Reasons totals={totals.data} /> : null}
+      {view === 'others' ? <Reasons reasons={totals.data?.notPayable} /> : null}
+      {view === 'nothingDue' ? <Reasons reasons={totals.data?.nothingDue} /> : null}
       {view === 'payable' ? <SelectAll session={session} totals={totals.data} filter={listFilters} /> : null}
       <Candidates session={session} view={view} filter={listFilters} />
     </>
@@ -183,18 +188,20 @@ function NothingPayable({
   const { partnerOrgId } = session;
   const ofMonth = session.months.length > 1 ? '' : `&billYearMonth=${month}`;
   const hasBills = totals.notSelectable.length > 0;
+  const hasNotPayable = totals.notPayable.length > 0;
   return (
     <Alert
       type="info"
       showIcon
-      title={hasBills ? words.noPayable : words.noBills}
+      title={hasNotPayable ? words.noPayable : hasBills ? words.allDone : words.noBills}
       action={
         <Flex gap={8} wrap>
-          {hasBills ? (
+          {hasNotPayable ? (
             <LinkButton to={`/bills?partnerOrgId=${partnerOrgId}${ofMonth}&verification=NOT_VERIFIED`}>
               {words.toVerify}
             </LinkButton>
-          ) : (
+          ) : null}
+          {hasBills ? null : (
             <LinkButton to={`/missing?partnerOrgId=${partnerOrgId}&month=${month}`}>
               {words.toMissing}
             </LinkButton>
@@ -315,16 +322,20 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
   );
 }
 
-/** Why bills cannot be paid, with their number and amount for each reason. */
-function Reasons({ totals }: { totals: PaymentCandidateTotals | undefined }) {
+/** Why bills cannot be selected, with their number and their unpaid amount for each reason. */
+function Reasons({ reasons = [] }: { reasons: ByReasons | undefined }) {
   const { payments } = useTexts();
   const formats = useFormats();
-  if (totals === undefined || totals.notSelectable.length === 0) return null;
+  if (reasons.length === 0) return null;
   return (
     <ul style={{ margin: 0, paddingInlineStart: 20 }}>
-      {totals.notSelectable.map(({ reason, bills, amount }) => (
+      {reasons.map(({ reason, bills, amount }) => (
         <li key={reason}>
-          {payments.select.byReason(payments.reason(reason), formats.count(bills), formats.money(amount))}
+          {payments.select.byReason(
+            payments.reason(reason),
+            formats.count(bills),
+            amount === '0.00' ? null : formats.money(amount),
+          )}
         </li>
       ))}
     </ul>
@@ -385,8 +396,11 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
   const emptyTexts = {
     payable: words.emptyPayable,
     others: words.emptyOthers,
+    nothingDue: words.emptyNothingDue,
     selected: words.emptySelected,
   };
+  const hasProposals = list.data?.pages.some(({ items }) => items.some(({ proposal }) => proposal !== null));
+  const canTick = view === 'payable' || view === 'selected';
   return (
     <RecordTable<PaymentCandidate>
       query={list}
@@ -395,7 +409,7 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
       rowKey="id"
       actions={<ExportButtons list={`payment-sessions/${session.id}/candidates`} filters={query} />}
       columns={[
-        ...(view === 'others'
+        ...(!canTick
           ? []
           : [
               {
@@ -416,10 +430,19 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
         },
         { title: bills.month, dataIndex: 'billYearMonth' },
         { title: bills.rent, align: 'right', render: (_, bill) => <Amount value={bill.rent} /> },
+        ...(hasProposals
+          ? [
+              {
+                title: words.proposal,
+                align: 'right' as const,
+                render: (_: unknown, bill: PaymentCandidate) => <Amount value={bill.proposal} />,
+              },
+            ]
+          : []),
         {
           title: words.payableAmount,
           align: 'right',
-          render: (_, bill) => <Amount value={bill.currentPayable} strong={view !== 'others'} />,
+          render: (_, bill) => <Amount value={bill.currentPayable} strong={canTick} />,
         },
         {
           title: bills.verification,

@@ -11,6 +11,7 @@ import { PauseNotice, SELECTION_STAGES } from '../../tasks/pause-notice.tsx';
 import type { SessionStatus } from '../../texts/codes.ts';
 import { useTexts } from '../../texts/language.ts';
 import { useReloadOnChange } from '../../use-reload-on-change.ts';
+import { companyNamesOf } from './company-names.ts';
 import { REFRESH_MS, SelectBills } from './select-bills.tsx';
 import { SubmitState } from './submit-state.tsx';
 
@@ -39,7 +40,10 @@ export function SessionPage() {
   return (
     <Page
       title={session === undefined ? payments.start.title : titleOf(session, payments.select)}
-      about={session && payments.select.about(session.months.map(formats.month).join(', '))}
+      about={
+        session &&
+        payments.select.about(session.months.map(formats.month).join(', '), companyNamesOf(session))
+      }
     >
       <Loaded query={query}>
         {(loaded) => (

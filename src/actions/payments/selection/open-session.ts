@@ -21,6 +21,8 @@ export interface OpenSession {
   readonly mode: SessionMode;
   readonly partnerOrgId: string;
   readonly months: readonly string[];
+  /** Only bills of these project companies can be selected. Default: of all. */
+  readonly projectCompanyIds?: readonly string[] | undefined;
   readonly creatorUserId: string;
   /** The order to change; null for mode NEW. */
   readonly paymentOrderId: string | null;
@@ -32,13 +34,17 @@ export interface OpenedSession {
   readonly snapshotStations: number;
 }
 
-/** @throws RefusedError `REVISE_LIVE`, `ORDER_NOT_PUBLISHED`, `NOT_THE_CREATOR`, `SENT_TO_BANK` */
+/**
+ * @throws RefusedError `REVISE_LIVE`, `ORDER_NOT_PUBLISHED`, `NOT_THE_CREATOR`, `SENT_TO_BANK`,
+ * `REVISE_NAMES_COMPANIES`
+ */
 export async function openSession(
   store: Store,
   requested: OpenSession,
   actor: string,
 ): Promise<OpenedSession> {
   const { partnerOrgId, months } = requested;
+  if (requested.mode === 'REVISE' && requested.projectCompanyIds !== undefined) throw unexpectedCompanies();
   // The snapshots are requested first. If this fails, no session is left that would keep the order from being revised.
   const snapshotStations = await createSnapshots(store, { partnerOrgId, months, source: 'PAYMENT_SESSION' });
   const sessionId = await store.transaction('open session', async (tx) => {
@@ -56,8 +62,15 @@ export async function openSession(
   return { sessionId, snapshotStations };
 }
 
+function unexpectedCompanies(): RefusedError {
+  return new RefusedError('invalid', 'REVISE_NAMES_COMPANIES', {
+    en: 'A revision shows all bills of its order, and cannot be limited to project companies. Leave projectCompanyIds out.',
+    zh: '修改付款单时会显示其全部账单，不能限定项目公司。请不要填写 projectCompanyIds。',
+  });
+}
+
 async function insertSession(tx: Transaction, requested: OpenSession, actor: string): Promise<string> {
-  const { mode, partnerOrgId, months, creatorUserId, paymentOrderId } = requested;
+  const { mode, partnerOrgId, months, projectCompanyIds = null, creatorUserId, paymentOrderId } = requested;
   if ((await findPartner(tx, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
   if (mode === 'REVISE') await requireRevisable(tx, requested, actor);
   else if (paymentOrderId !== null) throw unexpectedOrder(await readOrderNo(tx, paymentOrderId));
@@ -65,7 +78,14 @@ async function insertSession(tx: Transaction, requested: OpenSession, actor: str
   const activeReviseKey = mode === 'REVISE' ? reviseKey(paymentOrderId!) : null;
   const activeScopeKey = activeReviseKey === null ? null : `${partnerOrgId}:${activeReviseKey}`;
   const keys = { activeReviseKey, activeScopeKey };
-  const session = { partnerOrgId, mode, months, creatorUserId, targetPaymentOrderId: paymentOrderId };
+  const session = {
+    partnerOrgId,
+    mode,
+    months,
+    projectCompanyIds,
+    creatorUserId,
+    targetPaymentOrderId: paymentOrderId,
+  };
   let id = '';
   const isAlreadyBeingRevised = await hitsUniqueKey(async () => {
     ({ id } = await tx.add(SelectionSession, { ...session, ...keys, status: 'SELECTING' }));

@@ -21,6 +21,8 @@ import {
   deselectNamed,
   deselectUnpayable,
   listNamedBills,
+  listStationsOfOtherCompanies,
+  type NamedBill,
   selectFiltered,
   selectHeld,
   selectNamed,
@@ -52,7 +54,8 @@ export type RequestedBills =
 
 /**
  * @returns how many bills are selected now.
- * @throws RefusedError `SESSION_NOT_OPEN`, `BILLS_NOT_SELECTABLE`, `OTHER_MONTHS`, `NO_ORDER_BILLS`, `ONLY_REMOVED`
+ * @throws RefusedError `SESSION_NOT_OPEN`, `BILLS_NOT_SELECTABLE`, `OTHER_MONTHS`, `OTHER_COMPANIES`, `NO_ORDER_BILLS`,
+ * `ONLY_REMOVED`
  */
 export async function selectBills(
   store: Store,
@@ -151,12 +154,12 @@ export async function getSelectingSession(
 
 /** `ownLocks` names the published version of the session's order. Its bills are locked, but may still be selected. */
 async function selectingSession(db: Db, session: SessionRow): Promise<SelectingSession> {
-  const { id: sessionId, partnerOrgId, targetPaymentOrderId } = session;
+  const { id: sessionId, partnerOrgId, projectCompanyIds, targetPaymentOrderId } = session;
   const order = targetPaymentOrderId === null ? null : await findOrder(db, targetPaymentOrderId);
   // The number (1, 2, …) of the order's version, not the `dataVersion` of a pushed bill.
   const dataVersion = order?.currentPublishVersion ?? null;
   const ownLocks = order === null || dataVersion === null ? null : { paymentOrderId: order.id, dataVersion };
-  return { sessionId, partnerOrgId, ownLocks };
+  return { sessionId, partnerOrgId, projectCompanyIds, ownLocks };
 }
 
 function monthsOf(session: SessionRow, requested: readonly string[] | null): readonly string[] {
@@ -172,6 +175,21 @@ function requireSessionMonth(session: SessionRow, month: string): void {
   });
 }
 
+async function requireSessionCompanies(
+  db: Db,
+  { partnerOrgId, projectCompanyIds }: SessionRow,
+  bills: readonly NamedBill[],
+): Promise<void> {
+  if (!projectCompanyIds || bills.length === 0) return;
+  const stationIds = bills.map(({ platformStationId }) => platformStationId);
+  const [stationNo] = await listStationsOfOtherCompanies(db, partnerOrgId, stationIds, projectCompanyIds);
+  if (stationNo === undefined) return;
+  throw new RefusedError('invalid', 'OTHER_COMPANIES', {
+    en: `Nothing was selected: station ${stationNo} belongs to a project company that the session does not include.`,
+    zh: `未选择任何账单：电站 ${stationNo} 所属的项目公司不在本次选单的范围内。`,
+  });
+}
+
 async function selectByIds(
   tx: Transaction,
   session: SessionRow,
@@ -184,6 +202,7 @@ async function selectByIds(
     (await listNamedBills(tx, selecting.partnerOrgId, distinct)).map((bill) => [bill.partnerBillId, bill]),
   );
   for (const bill of found.values()) requireSessionMonth(session, bill.billYearMonth);
+  await requireSessionCompanies(tx, session, [...found.values()]);
   const faults = distinct.flatMap((partnerBillId) => {
     const reason = reasonAgainst(found.get(partnerBillId), selecting.ownLocks);
     return reason === null ? [] : [{ partnerBillId, reason }];

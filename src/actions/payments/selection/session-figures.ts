@@ -131,14 +131,17 @@ export async function readCandidateFigures(
 ) {
   const { store } = reader;
   const { sessionId, partnerOrgId, months } = session;
+  // The bills of other project companies are read too, so they decide whether the totals are stored.
+  const countBillsToRead = () => countPartnerBills(store, { ...session, projectCompanyIds: null }, filter);
   const addUp = async () => {
     const groups = await sumCandidates(store, session, filter);
     const partnerBills = await countPartnerBills(store, session, filter);
-    return { figures: { groups, partnerBills }, billCount: partnerBills };
+    const billCount = session.projectCompanyIds ? await countBillsToRead() : partnerBills;
+    return { figures: { groups, partnerBills }, billCount };
   };
   const placeholder = async () => ({
     figures: { groups: [], partnerBills: 0 },
-    billCount: await countPartnerBills(store, session, filter),
+    billCount: await countBillsToRead(),
   });
   // The totals of a pasted list read only its stations. A filter has all months of the session, one, or none.
   const candidates =

@@ -6,6 +6,7 @@
  */
 
 import { z } from 'zod';
+import { noSuchPartner } from '../../../actions/ledger/refusals.ts';
 import { submitSession } from '../../../actions/payments/orders/start-submit.ts';
 import { noSuchSession } from '../../../actions/payments/refusals.ts';
 import { cancelPaymentSession } from '../../../actions/payments/selection/cancel-session.ts';
@@ -13,6 +14,7 @@ import { openSession } from '../../../actions/payments/selection/open-session.ts
 import type { FiguresReader } from '../../../actions/payments/selection/read-figures.ts';
 import { SELECTION_CHANGES, selectBills } from '../../../actions/payments/selection/select-bills.ts';
 import { readSelectionFigures } from '../../../actions/payments/selection/session-figures.ts';
+import { noSuchCompany } from '../../../actions/stations/change-companies.ts';
 import {
   BATCH_PHASES,
   BATCH_STATUSES,
@@ -24,7 +26,9 @@ import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { isoTimes } from '../../../store/instant.ts';
 import { countSnapshotsToCreate } from '../../../store/ledger/missing-snapshots.ts';
+import { findPartner } from '../../../store/partners/partners.ts';
 import { listBatches } from '../../../store/payments/orders/submit-batches.ts';
+import { listPayableMonths } from '../../../store/payments/selection/payable-months.ts';
 import { type ChosenGroup, totalOfChosen } from '../../../store/payments/selection/session-bill-lists.ts';
 import { findSession } from '../../../store/payments/selection/sessions.ts';
 import {
@@ -32,6 +36,7 @@ import {
   type ListedSession,
   listSessions,
 } from '../../../store/payments/session-and-order-lists.ts';
+import { listCompanyNames } from '../../../store/stations/station-lists.ts';
 import type { Operator } from '../../access/signed-in.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, money, month, namedSchema, partnerName, text, times } from '../../fields.ts';
@@ -46,6 +51,7 @@ import { listCandidatesRoute, listChosenRoute, outdated, showCandidateTotals } f
 
 const BILL_IDS_MAX = 5000;
 const BATCH_SIZE_MAX = 5000;
+const COMPANIES_MAX = 200;
 
 const sessionFields = {
   id,
@@ -58,6 +64,10 @@ const sessionFields = {
   orderNo: text.nullable(),
   creatorUserId: text,
   months: z.array(month),
+  projectCompanies: z
+    .array(z.strictObject({ projectCompanyId: id, projectCompanyName: text.nullable() }))
+    .nullable()
+    .meta({ description: 'Only bills of these project companies can be selected. Null: of all.' }),
   /** The version that the submit builds. Null: the session was not submitted. */
   paymentOrderVersionId: id.nullable(),
   /** True: the selection is no longer valid and cannot be submitted. */
@@ -137,7 +147,18 @@ const listRoute = list('GET /payment-sessions', {
   },
   async read({ store }, given, { cursor, limit }) {
     const { items, nextCursor } = await listSessions(store, given, { beforeId: readIdCursor(cursor), limit });
-    return { items: items.map(sessionView), nextCursor };
+    return { items: await sessionViews(store, items), nextCursor };
+  },
+});
+
+const payableMonthsRoute = show('GET /partners/{partnerOrgId}/payable-months', {
+  id: 'showPayableMonths',
+  summary: 'Show the months in which a partner has payable bills that are in no payment order',
+  ids: { partnerOrgId: noSuchPartner },
+  answer: namedSchema('PayableMonths', z.strictObject({ months: z.array(month) })),
+  async read({ store }, { path: { partnerOrgId } }) {
+    if ((await findPartner(store, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
+    return { months: await listPayableMonths(store, partnerOrgId) };
   },
 });
 
@@ -150,6 +171,16 @@ const openRoute = command('POST /payment-sessions', {
     mode: z.enum(SESSION_MODES).default('NEW'),
     partnerOrgId: fields.id,
     months: fields.months,
+    projectCompanyIds: z
+      .array(fields.id)
+      .min(1)
+      .max(COMPANIES_MAX)
+      // `BigInt` removes leading zeros, so that the ids equal those from the database.
+      .transform((ids) => [...new Set(ids.map((one) => String(BigInt(one))))])
+      .optional()
+      .meta({
+        description: 'With mode NEW: only bills of these project companies can be selected. Default: of all.',
+      }),
     /** The person who is responsible for the session. Default: the signed-in user. */
     creatorUserId: fields.userId.optional(),
     paymentOrderId: fields.id.optional(),
@@ -157,11 +188,18 @@ const openRoute = command('POST /payment-sessions', {
   // `snapshotStations` is the number of stations for which missing snapshots were requested.
   answer: namedSchema('OpenedPaymentSession', session.extend({ snapshotStations: count })),
   async run({ store, observer }, { creatorUserId, paymentOrderId = null, ...body }, { operator }) {
+    await requireCompanies(store, body.projectCompanyIds ?? []);
     const requested = { ...body, creatorUserId: creatorOf(operator, creatorUserId), paymentOrderId };
     const { sessionId, snapshotStations } = await openSession(store, requested, operator.name);
     return { ...(await showSession({ store, observer }, sessionId)), snapshotStations };
   },
 });
+
+async function requireCompanies(db: Db, ids: readonly string[]): Promise<void> {
+  const names = await listCompanyNames(db, ids);
+  const unknown = ids.find((one) => !names.has(one));
+  if (unknown !== undefined) throw noSuchCompany(unknown, 'invalid');
+}
 
 /** Only the admin token may act for somebody else: an order is revised by its responsible person (PAY-1). */
 function creatorOf({ name, userId }: Operator, requestedCreator: string | undefined): string {
@@ -272,6 +310,7 @@ const cancelRoute = command('POST /payment-sessions/{id}/cancel', {
 
 export const SESSION_ROUTES = [
   listRoute,
+  payableMonthsRoute,
   openRoute,
   showRoute,
   listCandidatesRoute,
@@ -312,8 +351,9 @@ async function showSession(reader: FiguresReader, id: string) {
     ...session,
     targetPaymentOrderId: paymentOrderId,
   });
+  const [view] = await sessionViews(db, [session]);
   return {
-    ...sessionView(session),
+    ...view!,
     selection: selectionView(figures.chosen),
     toSubmit: totalOfChosen(figures.chosen),
     outdated,
@@ -340,6 +380,13 @@ function selectionView(groups: readonly ChosenGroup[]) {
   };
 }
 
-function sessionView(row: ListedSession) {
-  return { ...row, invalidatedFlag: row.invalidatedFlag === 1, ...isoTimes(row) };
+async function sessionViews(db: Db, rows: readonly ListedSession[]) {
+  const names = await listCompanyNames(db, [...new Set(rows.flatMap((row) => row.projectCompanyIds ?? []))]);
+  const companyOf = (id: string) => ({ projectCompanyId: id, projectCompanyName: names.get(id) ?? null });
+  return rows.map(({ projectCompanyIds, ...row }) => ({
+    ...row,
+    projectCompanies: projectCompanyIds?.map(companyOf) ?? null,
+    invalidatedFlag: row.invalidatedFlag === 1,
+    ...isoTimes(row),
+  }));
 }

@@ -10,6 +10,7 @@ import { noSuchSession } from '../../../actions/payments/refusals.ts';
 import { getSelectingSession } from '../../../actions/payments/selection/select-bills.ts';
 import { readCandidateFigures } from '../../../actions/payments/selection/session-figures.ts';
 import { isId } from '../../../domain/ids.ts';
+import { isNothingDue } from '../../../domain/ledger/payment-status.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { isMonth } from '../../../domain/month.ts';
 import { REASON_AGAINST_WORDS } from '../../../domain/payments/payment-words.ts';
@@ -38,6 +39,7 @@ import { requireStationList } from '../../refusals.ts';
 import { type Answer, list, show } from '../../route.ts';
 
 const reason = namedSchema('ReasonAgainstPayment', z.enum(REASONS_AGAINST));
+const byReasons = z.array(z.strictObject({ reason, bills: count, amount: money }));
 const overpaidAtStation = money.nullable().meta({
   description: 'The open overpayments of this station and partner, in any month. Null: there is none.',
 });
@@ -58,6 +60,9 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
     differing: filter.flag(
       'True: only bills that were verified despite a difference; false: only the others.',
     ),
+    nothingDue: filter.flag(
+      'True: only bills that are paid, have nothing to pay or are not due; false: only the others.',
+    ),
   },
   item: namedSchema(
     'PaymentCandidate',
@@ -67,6 +72,10 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       billYearMonth: month,
       ...stationFields,
       rent: money,
+      proposal: money.nullable().meta({
+        description:
+          'The amount that the partner proposes to pay. Null: there is none, or the basis is RENT.',
+      }),
       currentPayable: money,
       paidAmount: money,
       chosen: z.boolean(),
@@ -88,17 +97,18 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       'reason',
       ...VERIFIED_DESPITE_COLUMNS,
       OVERPAID_COLUMN,
+      amountColumn('proposal', 'Proposal', '拟付租金'),
     ],
     words: { reason: REASON_AGAINST_WORDS },
   },
-  async read({ store }, { selectable, chosen, differing, ...given }, page, { path }) {
+  async read({ store }, { selectable, chosen, differing, nothingDue, ...given }, page, { path }) {
     const session = await getSelectingSession(store, path.id);
     const wanted = filterOf(session, given);
     const { rows, next } = await listCandidates(
       store,
       session,
       wanted,
-      { selectable, chosen, differing },
+      { selectable, chosen, differing, nothingDue },
       billPage(page),
     );
     const despite = await readVerifiedDespite(
@@ -112,6 +122,7 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       billYearMonth: row.billYearMonth,
       ...stationOf(row),
       rent: row.partnerRent,
+      proposal: row.proposal,
       currentPayable: row.currentPayable,
       paidAmount: row.paidAmount,
       chosen: Number(row.isChosen) === 1,
@@ -138,9 +149,17 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
     'PaymentCandidateTotals',
     z.strictObject({
       selectable: billsAndAmount,
-      notSelectable: z
-        .array(z.strictObject({ reason, bills: count, amount: money }))
-        .meta({ description: 'The amounts are rents, because these bills have no payable amount.' }),
+      notSelectable: byReasons.meta({
+        description: 'The bills of `notPayable` and `nothingDue`. The amounts are their rents.',
+      }),
+      notPayable: byReasons.meta({
+        description:
+          'Bills that something keeps from being paid. The amounts are their worth less what is paid.',
+      }),
+      nothingDue: byReasons.meta({
+        description:
+          'Bills that are paid, have nothing to pay or are not due, with amounts as in `notPayable`.',
+      }),
       differingChosen: billsAndAmount.meta({
         description: 'All selected bills that were verified despite a difference, whatever the filters.',
       }),
@@ -163,12 +182,17 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
     const wanted = filterOf(session, given);
     const figures = await readCandidateFigures({ store, observer }, session, wanted, wait ?? true);
     const { groups } = figures;
-    const byReason = Map.groupBy(groups, reasonOf);
+    const { nothingDue = [], others = [] } = Object.groupBy(groups, ({ paymentStatus }) =>
+      isNothingDue(paymentStatus) ? 'nothingDue' : 'others',
+    );
     return {
-      selectable: totalOf(byReason.get(null) ?? [], 'payable'),
-      notSelectable: [...byReason]
-        .flatMap(([reason, ofReason]) => (reason === null ? [] : { reason, ...totalOf(ofReason, 'rent') }))
-        .sort((one, other) => other.bills - one.bills),
+      selectable: totalOf(
+        groups.filter((group) => reasonOf(group) === null),
+        'payable',
+      ),
+      notSelectable: totalsByReason(groups, 'rent'),
+      notPayable: totalsByReason(others, 'rest'),
+      nothingDue: totalsByReason(nothingDue, 'rest'),
       differingChosen: figures.differingChosen,
       blockedChosen: groups.reduce(
         (sum, group) => sum + (reasonOf(group) === null ? 0 : Number(group.chosenBills)),
@@ -272,13 +296,20 @@ const NO_OWN_ORDER = null;
 function reasonOf({
   held,
   ...bill
-}: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent'>): ReasonAgainst | null {
+}: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent' | 'rest'>): ReasonAgainst | null {
   const lock = { lockOrderId: Number(held) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
   const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
   return reason === null ? null : codeOfReason(reason);
 }
 
-function totalOf(groups: readonly CandidateGroup[], money: 'payable' | 'rent') {
+/** Of the bills that cannot be selected, the most frequent reason first. */
+function totalsByReason(groups: readonly CandidateGroup[], money: 'rent' | 'rest') {
+  return [...Map.groupBy(groups, reasonOf)]
+    .flatMap(([reason, ofReason]) => (reason === null ? [] : { reason, ...totalOf(ofReason, money) }))
+    .sort((one, other) => other.bills - one.bills);
+}
+
+function totalOf(groups: readonly CandidateGroup[], money: 'payable' | 'rent' | 'rest') {
   return {
     bills: groups.reduce((sum, { bills }) => sum + Number(bills), 0),
     amount: moneyText(sumOf(groups.map((group) => group[money]))),

@@ -19,6 +19,8 @@ export interface SelectingSession {
   readonly partnerOrgId: string;
   /** Null for a NEW session, or if the order has no published version yet. */
   readonly ownLocks: OwnLocks | null;
+  /** Only bills of these project companies can be selected. Default: of all. */
+  readonly projectCompanyIds?: readonly string[] | null | undefined;
 }
 
 /** The order that is revised, and the number of its published version. Its locks do not prevent a selection. */
@@ -39,6 +41,7 @@ export const snapshot = alias(BillSnapshot, 's');
 const held = alias(BillLock, 'held');
 const item = alias(StationSelectionItem, 'item');
 const chosenMapping = alias(StationMappingTable, 'chosen_mapping');
+const companyMapping = alias(StationMappingTable, 'company_mapping');
 
 /** Whether another partner was paid for this station and month, and no approval allows a second payment. */
 export const paidToOther = isPaidToOther({
@@ -80,8 +83,20 @@ export function isSelectable(own: OwnLocks | null): Statement {
     AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
 }
 
-/** `FROM … WHERE …` for the snapshots of the partner's bills that match the filter. No other month is read. */
-export function candidatesOf(partnerOrgId: string, { months, stationSelection }: BillsOfFilter): Statement {
+/** The condition that the snapshot's station belongs to one of the session's project companies (PAY-19). */
+export function isOfCompanies({ projectCompanyIds }: Pick<SelectingSession, 'projectCompanyIds'>): Statement {
+  if (!projectCompanyIds) return sql`TRUE`;
+  return sql`(SELECT ${companyMapping.projectCompanyId} FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
+    WHERE ${companyMapping.partnerOrgId} = ${snapshot.partnerOrgId}
+      AND ${companyMapping.platformStationId} = ${snapshot.platformStationId}) IN (${projectCompanyIds})`;
+}
+
+/** `FROM … WHERE …` for the snapshots of the session's bills that match the filter. No other month is read. */
+export function candidatesOf(
+  session: SelectingSession,
+  { months, stationSelection }: BillsOfFilter,
+): Statement {
+  const { partnerOrgId } = session;
   const from =
     stationSelection === null
       ? sql`${snapshot} FORCE INDEX (idx_snapshot_list)`
@@ -89,7 +104,7 @@ export function candidatesOf(partnerOrgId: string, { months, stationSelection }:
           STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
              ON ${snapshot.platformStationId} = ${wanted.platformStationId}`;
   return sql`FROM ${from} WHERE ${snapshot.partnerOrgId} = ${partnerOrgId} AND ${snapshot.billYearMonth} IN (${months})
-    AND ${snapshot.partnerBillId} IS NOT NULL`;
+    AND ${snapshot.partnerBillId} IS NOT NULL AND ${isOfCompanies(session)}`;
 }
 
 /** The condition that a platform station is in the list of numbers that the user pasted; null without a list. */

@@ -6,25 +6,28 @@
  * order that is being revised; they do not keep a bill from being selected.
  */
 
+import { NOTHING_DUE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { BillSnapshot } from '../../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
-import { StationMappingTable } from '../../entities/partner.ts';
+import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { BillLock } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
 import { type BillPageRequest, readBillPage } from '../../ledger/bill-page.ts';
 import { SNAPSHOT_KEYS } from '../../ledger/bills.ts';
 import { holderColumns, joinHolder } from '../../ledger/holders.ts';
+import { payableValueOf } from '../../ledger/worth.ts';
 import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
-import { AS, alias, outerAlias, pick, sql, where } from '../../statement.ts';
+import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
 import { isDifferingCandidate } from '../differing-bills.ts';
 import {
   type BillsOfFilter,
   candidatesOf,
   heldByOther,
   isInSelection,
+  isOfCompanies,
   isSelectable,
   openResult,
   paidToOther,
@@ -40,6 +43,7 @@ const snapshotOfChosen = outerAlias(BillSnapshot, 'its_snapshot');
 const item = alias(StationSelectionItem, 'item');
 const lock = alias(BillLock, 'l');
 const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
 
 /** Up to this many chosen bills are found from the selection, and not by testing each candidate. */
 const FEW_CHOSEN_MAX = 1_000;
@@ -49,6 +53,23 @@ function countChosen(sessionId: string) {
   return sql`(SELECT COUNT(*) FROM ${sessionBill} FORCE INDEX (PRIMARY) WHERE ${sessionBill.sessionId} = ${sessionId}
     AND ${sessionBill.platformStationId} = ${snapshot.platformStationId}
     AND ${sessionBill.billYearMonth} = ${snapshot.billYearMonth})`;
+}
+
+/**
+ * A value of the snapshot's bill if its basis is PROPOSAL, otherwise null. A snapshot does not have the proposal, so the
+ * bill is read, but only for a partner that has ever had proposals.
+ */
+function ifProposal(partnerOrgId: string, value: Statement): Statement {
+  return sql`IF((SELECT ${partner.hasProposals} FROM ${partner} WHERE ${partner.partnerOrgId} = ${partnerOrgId}) = 1,
+    (SELECT ${value} FROM ${bill} FORCE INDEX (PRIMARY)
+      WHERE ${bill.id} = ${snapshot.partnerBillId} AND ${bill.paymentBasis} = 'PROPOSAL'), NULL)`;
+}
+
+/** The worth of the snapshot's bill less its paid amount, whether it can be paid now or not (AMT-1). */
+function restOf(partnerOrgId: string): Statement {
+  const byRent = sql`${snapshot.partnerRent} - ${snapshot.deductionAmount} - ${snapshot.freezeAmount}`;
+  const worth = sql`COALESCE(${ifProposal(partnerOrgId, payableValueOf(bill))}, ${byRent})`;
+  return sql`GREATEST(0.00, ${worth} - ${snapshot.paidAmount})`;
 }
 
 async function isChosenCandidate(db: Db, { sessionId, partnerOrgId }: SelectingSession) {
@@ -73,10 +94,12 @@ export async function listCandidates(
     selectable,
     chosen: isChosen,
     differing = null,
+    nothingDue = null,
   }: {
     readonly selectable: boolean | null;
     readonly chosen: boolean | null;
     readonly differing?: boolean | null;
+    readonly nothingDue?: boolean | null;
   },
   page: BillPageRequest,
 ) {
@@ -93,6 +116,7 @@ export async function listCandidates(
              ${snapshot.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
              ${openResult} ${AS.text('openResult')},
+             ${ifProposal(session.partnerOrgId, bill.preRent)} ${AS.textOrNull('proposal')},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
         FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
              ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
@@ -114,7 +138,11 @@ export async function listCandidates(
     sql`${snapshot.partnerBillId} IS NOT NULL`,
     differing === null ? null : sql`(${isDifferingCandidate}) = ${differing ? 1 : 0}`,
     selectable === null ? null : sql`${isSelectable(session.ownLocks)} = ${selectable ? 1 : 0}`,
-    isChosen === true ? await isChosenCandidate(db, session) : null,
+    nothingDue === null
+      ? null
+      : sql`(${snapshot.paymentStatus} IN (${NOTHING_DUE_STATUSES})) = ${nothingDue ? 1 : 0}`,
+    // A chosen bill is listed even if its station has moved to another company, because a submit takes it.
+    isChosen === true ? await isChosenCandidate(db, session) : isOfCompanies(session),
     isChosen === false ? sql`${countChosen(session.sessionId)} = 0` : null,
   ];
   return readBillPage(db, source, filter, filters, page);
@@ -131,22 +159,27 @@ export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOf
                  ${heldByOther(session.ownLocks)} ${AS.text('held')},
                  ${paidToOther} ${AS.text('paidToOther')}, ${openResult} ${AS.text('openResult')},
                COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
-               SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')}
-        ${candidatesOf(session.partnerOrgId, filter)}
+               SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')},
+               SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}
+        ${candidatesOf(session, filter)}
          GROUP BY 1, 2, 3, 4, 5, 6, 7`,
   );
 }
 
-/** Counts all of the partner's bills of these months, including those that have no snapshot and are no candidates. */
+/** Counts all of the session's bills of these months, including those that have no snapshot and are no candidates. */
 export async function countPartnerBills(
   db: Db,
-  { partnerOrgId }: SelectingSession,
+  { partnerOrgId, projectCompanyIds }: SelectingSession,
   { months, stationSelection }: BillsOfFilter,
 ): Promise<number> {
   const accounts = sql`SELECT ${account.id} FROM ${item} JOIN ${mapping} ON ${mapping.id} = ${item.stationMappingId}
     JOIN ${account}
       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
+  const companyOfBill = sql`(SELECT ${mapping.projectCompanyId} FROM ${account} FORCE INDEX (PRIMARY)
+    STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+       ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+    WHERE ${account.id} = ${bill.customerAccountId})`;
   const { bills } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}
           FROM ${bill} FORCE INDEX (${stationSelection === null ? sql`idx_partner_bill_list` : sql`uk_partner_bill`})
@@ -154,6 +187,7 @@ export async function countPartnerBills(
           sql`${bill.partnerOrgId} = ${partnerOrgId}`,
           sql`${bill.billYearMonth} IN (${months})`,
           stationSelection === null ? null : sql`${bill.customerAccountId} IN (${accounts})`,
+          projectCompanyIds ? sql`${companyOfBill} IN (${projectCompanyIds})` : null,
         ])}`,
   );
   return Number(bills);

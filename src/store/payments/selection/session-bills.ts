@@ -60,10 +60,11 @@ export async function clearSelection(db: Db, sessionId: string): Promise<void> {
 /** Adds all selectable bills that match the filter to the selection. */
 export async function selectFiltered(
   db: Db,
-  { sessionId, partnerOrgId, ownLocks }: SelectingSession,
+  session: SelectingSession,
   { months, stationSelection }: BillsOfFilter,
   billsAtOnce = BILLS_AT_ONCE,
 ): Promise<void> {
+  const { sessionId, partnerOrgId, ownLocks } = session;
   for (const month of months) {
     let afterId: string | null = '0';
     while (afterId !== null) {
@@ -77,7 +78,7 @@ export async function selectFiltered(
           (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
            ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
         SELECT ${sessionId}, ${snapshot.platformStationId}, ${snapshot.billYearMonth}, ${snapshot.partnerBillId}, 0
-          ${candidatesOf(partnerOrgId, { months: [month], stationSelection })} AND ${snapshot.id} > ${afterId}
+          ${candidatesOf(session, { months: [month], stationSelection })} AND ${snapshot.id} > ${afterId}
            ${lastId === null ? sql`` : sql`AND ${snapshot.id} <= ${lastId}`} AND ${isSelectable(ownLocks)}
         ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`);
       afterId = lastId;
@@ -182,6 +183,21 @@ export async function listNamedBills(
         AND ${partnerBill.delFlag} = 0
       ORDER BY ${partnerBill.id}`,
   );
+}
+
+/** Those of the stations that belong to none of these project companies. @returns the partner's station numbers */
+export async function listStationsOfOtherCompanies(
+  db: Db,
+  partnerOrgId: string,
+  platformStationIds: readonly string[],
+  projectCompanyIds: readonly string[],
+): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(mapping, 'partnerStationNo')} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+         WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${platformStationIds})
+           AND ${mapping.projectCompanyId} NOT IN (${projectCompanyIds}) ORDER BY ${mapping.platformStationId}`,
+  );
+  return rows.map(({ partnerStationNo }) => partnerStationNo);
 }
 
 export type SelectedBill = Picked<

@@ -19,6 +19,7 @@ export type SessionRow = Readonly<
     | 'targetPaymentOrderId'
     | 'creatorUserId'
     | 'months'
+    | 'projectCompanyIds'
     | 'activeSubmitId'
     | 'invalidatedFlag'
     | 'invalidatedReason'
@@ -31,7 +32,7 @@ const s = alias(SelectionSessionTable, 's');
 export async function findSession(db: Db, id: string): Promise<SessionRow | null> {
   return db.maybeOne(
     sql`SELECT ${pick(s, 'id', 'partnerOrgId', 'mode', 'status', 'targetPaymentOrderId', 'creatorUserId', 'months')},
-               ${pick(s, 'activeSubmitId', 'invalidatedFlag', 'invalidatedReason', 'stateVersion')}
+               ${pick(s, 'projectCompanyIds', 'activeSubmitId', 'invalidatedFlag', 'invalidatedReason', 'stateVersion')}
           FROM ${s} WHERE ${s.id} = ${id}`,
   );
 }
