@@ -32,7 +32,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 };
 
 const fileOf = (sections: readonly string[]) =>
-  `${['Written by `npm run contracts`. Do not edit.', ...sections].join('\n\n')}\n`;
+  `${['Written by `npm run generate`. Do not edit.', ...sections].join('\n\n')}\n`;
 const indented = (lines: readonly string[]) =>
   lines
     .map((line) => `\n${line}`)
