@@ -72,6 +72,7 @@ const actionsMayUse = {
   stations: ['ledger', 'statements'],
   bulk: ['ledger'],
   partners: ['ledger'],
+  imports: ['ledger'],
   inspection: ['ledger'],
   messages: ['inspection'],
   events: ['messages'],

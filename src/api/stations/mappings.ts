@@ -120,11 +120,9 @@ const mappingBody = z
     openingBalance: fields.signedAmount
       .optional()
       .meta({ description: 'It may be negative. A change needs a reason.' }),
-    seenOpeningBalance: fields.signedAmount
-      .optional()
-      .meta({
-        description: 'Refuses the change if the stored balance is another one, as after an approval.',
-      }),
+    seenOpeningBalance: fields.signedAmount.optional().meta({
+      description: 'Refuses the change if the stored balance is another one, as after an approval.',
+    }),
     reason: reasonForAudit.optional(),
   })
   .refine((body) => body.allowOverlap !== true || body.reason !== undefined, {
