@@ -8,11 +8,17 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { environmentSchema } from '../../config/settings.ts';
 import { buildProgram } from '../../src/cli/program.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { Place } from '../../src/domain/pushes/place.ts';
 import { addFigures } from '../../src/domain/statements/figures.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
 import { openApiDocument } from '../../src/partner-api/openapi.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
+import { StatementEntry } from '../../src/store/entities/monthly-statement.ts';
+import { PushedRowPlace } from '../../src/store/entities/push.ts';
+import { placeOfBill } from '../../src/store/inspection/work-under-way.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
+import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
 import { listTasks } from '../support/engine/tasks.ts';
@@ -63,13 +69,21 @@ for (const commit of RELEASES)
       expect(await process.exited, process.output()).to.equal(0);
     }
 
+    async function finishWork(): Promise<void> {
+      await askControlOrThrow(running.address, 'POST', '/stages/payment-submit/resume', {});
+      await until('all work to end', DEADLINE_MS, async () =>
+        (await listUnfinished()).length === 0 ? true : null,
+      );
+    }
+
     it('RUN-15 the migrations change no stored value', () => {
       expect([...dumped.values()].flatMap(({ rows }) => rows)).to.have.length.above(10_000);
       for (const [name, { rows }] of dumped) {
         // This row names the server, and the dump comes from another one (IDS-1).
         if (name === 'installation') continue;
         const now = new Set(migrated.get(name)!.rows);
-        expect(rows.filter((row) => !now.has(row)).slice(0, 3), name).to.deep.equal([]);
+        const expected = name === 'payment_order_counter' ? rows.map(skippedAhead) : rows;
+        expect(expected.filter((row) => !now.has(row)).slice(0, 3), name).to.deep.equal([]);
         if (name !== 'schema_migration') expect(now.size, name).to.equal(rows.length);
       }
     });
@@ -79,22 +93,39 @@ for (const commit of RELEASES)
         TaskStatus.PENDING,
         TaskStatus.RUNNING,
       ]);
-      await askControlOrThrow(running.address, 'POST', '/stages/payment-submit/resume', {});
-      await until('all work to end', DEADLINE_MS, async () =>
-        (await listUnfinished()).length === 0 ? true : null,
-      );
+      await finishWork();
       const orders = await askControlOrThrow(running.address, 'GET', '/payment-orders');
       expect(orders.items[0]!.currentPublishVersion, 'the latest order').to.not.equal(null);
       await run('verify');
     });
 
-    it('STM-6 the opening entry has each bill as a booking would, and begins the first statement', async () => {
-      expect(opening.stored).to.have.length.above(100);
-      expect(opening.missing.slice(0, 3)).to.deep.equal([]);
-      const { closing } = addFigures(opening.stored.map(({ figures }) => figures));
-      const { items, firstMonth } = await askControlOrThrow(running.address, 'GET', '/statement-lines');
-      expect(items[0]).to.include({ month: firstMonth, figure: 'opening', amount: closing });
-    });
+    const hasStatements = readDump(commit).some((text) =>
+      text.startsWith(`CREATE TABLE \`${tableName(StatementEntry).text}\``),
+    );
+
+    if (hasStatements)
+      it('STM-2 the release’s statement goes on: when the work has ended, each bill is booked', async () => {
+        await finishWork();
+        const { stored, missing } = await compareWithBooking(store);
+        expect(stored).to.have.length.above(100);
+        // The demo has an account whose refresh fails on purpose, and only a refresh books a bill.
+        const [bill, row] = [alias(PartnerBill, 'b'), alias(PushedRowPlace, 'w')];
+        const skipped = await store.many(
+          sql`SELECT ${pick(bill, 'rent')} FROM ${bill} JOIN ${placeOfBill(bill, row)}
+               WHERE ${row.place} = ${Place.SKIPPED}`,
+        );
+        expect(missing.map(({ figures }) => figures.unverified)).to.have.members(
+          skipped.map(({ rent }) => rent),
+        );
+      });
+    else
+      it('STM-6 the opening entry has each bill as a booking would, and begins the first statement', async () => {
+        expect(opening.stored).to.have.length.above(100);
+        expect(opening.missing.slice(0, 3)).to.deep.equal([]);
+        const { closing } = addFigures(opening.stored.map(({ figures }) => figures));
+        const { items, firstMonth } = await askControlOrThrow(running.address, 'GET', '/statement-lines');
+        expect(items[0]).to.include({ month: firstMonth, figure: 'opening', amount: closing });
+      });
 
     it('RUN-16 every route, field, command, flag, variable and metric of the release still exists', async () => {
       const program = await buildProgram(undefined);
@@ -119,6 +150,11 @@ for (const commit of RELEASES)
       expect(missingOffers(earlier, present)).to.deep.equal([]);
     });
   });
+
+/** On another server, the numbers of orders skip ahead (IDS-3). */
+function skippedAhead(row: string): string {
+  return row.replace(/(?<=number":")\d+/, (number) => String(Number(number) + 1_000));
+}
 
 /** Loads the release's dump into a new database. */
 async function restore(commit: string) {
