@@ -115,12 +115,12 @@ describe('control: all months', () => {
     expect(await companyMonths()).to.deep.equal(COMPANY_MONTHS);
     await expectListsOfCompany();
     const { text } = await plane.ask('GET', `/partner-bills?projectCompanyId=${COMPANY}&format=csv&lang=en`);
-    expect(
-      text
-        .trim()
-        .split('\r\n')
-        .map((line) => line.split(',').at(-1)),
-    ).to.deep.equal(['Project company', ...Array(3).fill('Hill company')]);
+    const [headings, ...rows] = text
+      .trim()
+      .split('\r\n')
+      .map((line) => line.split(','));
+    const fromEnd = headings!.indexOf('Project company') - headings!.length;
+    expect(rows.map((cells) => cells.at(fromEnd))).to.deep.equal(Array(3).fill('Hill company'));
     const preview = async (choice: object) =>
       (await plane.ask('POST', '/bulk-verifications', { billYearMonth: MAY, ...choice })).body.total.items;
     expect([await preview({}), await preview({ projectCompanyId: COMPANY })]).to.deep.equal([13, 2]);

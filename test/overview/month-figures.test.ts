@@ -533,9 +533,11 @@ describe('control: a month with bills in every state', () => {
           preRent: '1.00',
           freezeAmount: '2.00',
           deductionAmount: '4.00',
+          paymentBasis: 'RENT',
           pushId: '9',
           acceptNo: '5',
         },
+        proposalCheck: null,
         platformBill: {
           id: '6',
           settlementAmount: null,

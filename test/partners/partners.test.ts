@@ -160,7 +160,15 @@ describe('control: partners', () => {
       const { status, body } = await change({ tolerance: '1.5', paymentFlow: 'DISABLED' });
       expect(status).to.equal(200);
       expect(body).to.include({ tolerance: '1.50', paymentFlow: 'DISABLED', paused: false });
-      const unchanged = { paused: false, caps: {}, keepsVerdicts: false, autoVerifyUpTo: null };
+      const unchanged = {
+        paused: false,
+        caps: {},
+        keepsVerdicts: false,
+        autoVerifyUpTo: null,
+        paymentBasis: 'RENT',
+        paymentBasisFrom: null,
+        paymentCycle: null,
+      };
       // A change of the payment flow also requests a full refresh, which has its own entry.
       const [audited, refreshEntry, ...others] = await listAudit(testStore.store);
       expect(refreshEntry).to.include({ action: 'FULL_REFRESH', target: '7' });

@@ -69,7 +69,7 @@ describe('control: roles', () => {
     const subjects: readonly [RegExp, ...UserRole[]][] = [
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [
-        / \/(notes|overpayment-|earlier-payments|unmatched-results|partner-bills|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,
+        / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,
         'clerk',
       ],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],

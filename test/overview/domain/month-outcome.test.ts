@@ -188,6 +188,24 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     },
     ['PRE_RENT_CHECK_FAILED', 'CLERK', { reason: 'too much' }],
   ],
+  'a proposal that exceeds our books': [
+    {
+      bill: bill({ paymentStatus: 'PRE_RENT_FAILED', paymentBasis: 'PROPOSAL', preRent: '320.00' }),
+      proposalCheck: { result: 'HELD', excess: '20.00', dueMonth: null },
+    },
+    ['PROPOSAL_HELD', 'CLERK', { amount: '320.00', difference: '20.00' }],
+  ],
+  'a bill that is not due': [
+    {
+      bill: bill({ paymentStatus: 'NOT_DUE' }),
+      proposalCheck: { result: 'NOT_DUE', excess: '0.00', dueMonth: '2027-01' },
+    },
+    ['BILL_NOT_DUE', 'NOBODY', { amount: '120.00', month: '2027-01' }],
+  ],
+  'a bill without a proposal': [
+    { bill: bill({ paymentStatus: 'NO_PROPOSAL', paymentBasis: 'PROPOSAL' }) },
+    ['NO_PROPOSAL', 'PARTNER', { partnerName: '晴耕阳光' }],
+  ],
   'a deduction that was not compared with the pre-rent yet': [
     { bill: bill({ paymentStatus: 'PRE_RENT_NOT_CHECKED', deduction: '20.00' }) },
     ['PRE_RENT_NOT_CHECKED', 'NOBODY', { amount: '100.00' }],

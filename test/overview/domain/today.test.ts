@@ -74,9 +74,10 @@ describe('domain: the parts of a month', () => {
       'UNQUALIFIED',
       'WITHHELD',
       'NOT_PAID_BY_US',
+      'NOT_DUE',
       'PROCESSING',
     ]);
-    // Nine statuses with 2 bills and 10.00 each, and the one bill that is being processed.
-    expect(sumOfBills(parts)).to.deep.equal({ bills: 19, amount: '90.05' });
+    // Eleven statuses with 2 bills and 10.00 each, and the one bill that is being processed.
+    expect(sumOfBills(parts)).to.deep.equal({ bills: 23, amount: '110.05' });
   });
 });
