@@ -13,6 +13,7 @@
 
 import { applyTerms } from '../src/actions/ledger/apply-terms.ts';
 import type { AccountToRefresh } from '../src/actions/ledger/read-accounts.ts';
+import { recheckStations } from '../src/actions/ledger/recheck-stations.ts';
 import {
   planSnapshotRequests,
   type RequestedSnapshot,
@@ -170,6 +171,13 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
       const loaded = await withOutdatedChecks(tx, terms.partnerOrgId, await applyTerms(tx, terms, named));
       for (const step of group) loadedSteps.push({ ...step, loaded: loaded.splice(0, step.accounts.length) });
     }
+    // A lowered opening balance also counts for the station's other partners (AMT-4, AMT-5).
+    if (terms.basisChanges !== null)
+      await recheckStations(
+        tx,
+        loadedSteps.flatMap(({ loaded }) => loaded),
+        terms.partnerOrgId,
+      );
     return { terms, loadedSteps };
   }
 

@@ -14,6 +14,7 @@
 
 import { moveSummariesAtEnd } from '../src/actions/ledger/move-summaries.ts';
 import { findOutdatedChecks, requestChecks } from '../src/actions/ledger/recheck-pre-rent.ts';
+import { recheckStations } from '../src/actions/ledger/recheck-stations.ts';
 import { acceptRefreshes } from '../src/actions/ledger/refresh-accounts.ts';
 import { tryRefreshAtOnce } from '../src/actions/ledger/refresh-at-once.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../src/actions/ledger/request-snapshots.ts';
@@ -188,6 +189,8 @@ class DiffActor implements StageHandler {
     };
     // After a change of our own bills, no pushed bill waits for a task (ACC-17).
     const left = isPartnerRequest(request) ? scopes : await tryRefreshAtOnce(tx, source, scopes);
+    // Our rent also counts for the station's other partners (AMT-4).
+    if (!isPartnerRequest(request)) await recheckStations(tx, scopes, task.partnerOrgId);
     const accepted = await acceptRefreshes(tx, source, left);
     const taskIdByDifference = new Map<string, string>();
     for (const { id, scopes: ofTask } of accepted)

@@ -36,3 +36,7 @@ export function sumOf(texts: Iterable<string | null | undefined>): Amount {
 export function maxOfZeroAnd(value: Amount): Amount {
   return value.isNegative() ? ZERO : value;
 }
+
+export function lesserOf(a: Amount, b: Amount): Amount {
+  return a.lessThan(b) ? a : b;
+}

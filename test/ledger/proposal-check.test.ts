@@ -49,6 +49,13 @@ describe('the check of proposals', () => {
   const monthsOf = ({ mapping }: Household, month: number) => [
     { ...mapping, platformStationId: mapping.platformStationId!, billYearMonth: monthOf(month) },
   ];
+  const setOpening = (openingBalance: string) =>
+    ask(world, '/station-mappings', {
+      partnerOrgId: home.partnerOrgId,
+      partnerStationNo: home.mapping.partnerStationNo,
+      openingBalance,
+      reason: 'Old rent',
+    });
   async function findOutdated(reader: Parameters<typeof runRules>[0]) {
     const codes = [
       'PROPOSAL_CHECK_OUTDATED',
@@ -178,6 +185,35 @@ describe('the check of proposals', () => {
     expect(await home.states(), 'withdrawn').to.deep.equal(['SETTLED', HELD]);
   });
 
+  it('AMT-4 a second payment that PAY-8 has approved for another partner does not hold the next month', async () => {
+    const other = await makeHousehold(world, {}, home);
+    await home.receive({ 7: [100, 100], 8: [100, 100] });
+    await other.receive({ 7: [100, null] });
+    await home.report(await home.order(7), paid('100.00'));
+    await ask(world, '/double-payment-approvals', {
+      partnerBillId: (await other.bill(7)).id,
+      reason: 'Two halves',
+    });
+    await other.report(await other.order(7), paid('100.00'));
+    expect(await home.states()).to.deep.equal(['PAID', 100]);
+  });
+
+  it('AMT-4 after a hand-over, months that the former partner has paid in advance are not paid again', async () => {
+    await home.changeTerms({ paymentCycle: 'QUARTER_AHEAD' });
+    await home.setOurRents({ 8: 100, 9: 100 });
+    await home.receive({ 7: [100, 300] });
+    const next = await makeHousehold(world, { paymentBasis: 'PROPOSAL' }, home);
+    await next.receive({ 8: [100, 100], 9: [100, 100] });
+    await home.report(await home.order(7), paid('300.00'));
+    await next.settle();
+    expect(await next.states()).to.deep.equal([HELD, HELD]);
+    await home.setOurRents({ 6: 100 });
+    await next.settle();
+    expect(await next.states(), 'a third of it was June’s rent').to.deep.equal([HELD, 100]);
+    await setOpening('100.00');
+    expect(await next.states(), 'and a third was older rent').to.deep.equal([100, 100]);
+  });
+
   it('AMT-4 INV-1 the inspection finds a result that no longer follows from the books', async () => {
     await home.receive({ 8: [100, 100] });
     await withRollback(world.store, async (tx) => {
@@ -227,6 +263,74 @@ describe('the check of proposals', () => {
     await home.approve(7, { keepsExcess: true });
     expect(await home.states()).to.deep.equal([130, 100, HELD]);
     expect((await home.bill(9)).proposalCheck).to.include({ opening: '30.00' });
+  });
+
+  it('AMT-5 the largest excess can be kept', async () => {
+    await home.receive({ 8: [100, 999_999_999_999] });
+    await setOpening('-9999999999999999.99');
+    expect(await home.approve(8, { keepsExcess: true })).to.include({ approved: 1 });
+  });
+
+  describe('AMT-5 a kept excess leaves the opening balance', () => {
+    const findOpening = async () => (await home.bill(8)).proposalCheck!.opening;
+    beforeEach(async () => {
+      await home.receive({ 7: [100, 600], 8: [100, 600] });
+      await home.approve(7, { keepsExcess: true });
+    });
+
+    it('as far as the proposal is lowered', async () => {
+      await home.receive({ 7: [100, 120] });
+      expect([await home.states(), await findOpening()]).to.deep.equal([[120, HELD], '20.00']);
+      const [operation] = await listOperations(world, 'KEPT_EXCESS_END', (await home.bill(7)).id);
+      expect(operation!.after).to.include({ openingBalance: '20.00' });
+    });
+
+    it('when the approval ends before the bill is paid', async () => {
+      await home.receive({ 7: [100, 601] });
+      expect([await home.states(), await findOpening()]).to.deep.equal([[HELD, HELD], '0.00']);
+    });
+
+    it('when the bill is rejected', async () => {
+      await home.judge([7], 'UNQUALIFIED');
+      expect([await home.states(), await findOpening()]).to.deep.equal([['UNQUALIFIED', HELD], '0.00']);
+    });
+
+    it('when our own bills cover the proposal after all', async () => {
+      await home.setOurRents({ 6: 500 });
+      expect([await home.states(), await findOpening()]).to.deep.equal([[600, HELD], '0.00']);
+    });
+
+    it('when the paid excess is written off, but not before', async () => {
+      await home.report(await home.order(7), paid('600.00'));
+      await home.receive({ 7: [100, 100] });
+      expect(await findOpening()).to.equal('500.00');
+      const request = {
+        partnerBillId: (await home.bill(7)).id,
+        kind: 'WRITTEN_OFF',
+        amount: '500.00',
+        reason: 'Kept',
+      };
+      const { id } = (await postAs('Lin', '/overpayment-settlements', request)).body;
+      await postAs('Wang', `/overpayment-settlements/${id}/approve`);
+      expect([await home.states(), await findOpening()]).to.deep.equal([['PAID', HELD], '0.00']);
+    });
+  });
+
+  it('AMT-5 an approval to pay early does not cover an excess that arises later', async () => {
+    await home.changeTerms({ paymentCycle: 'LAST_QUARTER' });
+    await home.receive({ 7: [100, 100] });
+    await home.approve(7);
+    await home.changeTerms({ paymentCycle: null });
+    await home.receive({ 8: [100, 0, 200] });
+    expect(await home.states()).to.deep.equal([HELD, 'SETTLED']);
+  });
+
+  it('AMT-5 later bills that are only ordered early are no excess of an earlier one', async () => {
+    await home.receive({ 6: [100, 100], 7: [100, 100], 8: [100, 100] });
+    await home.order(6, 7, 8);
+    await home.changeTerms({ paymentCycle: 'LAST_QUARTER' });
+    await home.settle();
+    expect((await home.bill(6)).proposalCheck).to.include({ result: 'HELD', excess: '0.00' });
   });
 
   it('AMT-5 the household never keeps rent that is only not due yet', async () => {

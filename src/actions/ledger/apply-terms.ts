@@ -21,6 +21,7 @@ import { writeProposalApproval, writeProposalChecks } from '../../store/ledger/s
 import type { Transaction } from '../../store/transaction.ts';
 import { acceptDifferenceRequest } from './accept-difference-request.ts';
 import { checkStations, isOutdated, type JudgedBill } from './check-stations.ts';
+import { takeBackLapsed } from './kept-excess.ts';
 import type { AccountToRefresh } from './read-accounts.ts';
 
 /** @returns the same accounts, with all differences whose bill has changed */
@@ -42,7 +43,10 @@ export async function applyTerms(
     tx,
     outdated.map(({ partnerBillId, judgement }) => ({ partnerBillId, result: judgement?.result ?? null })),
   );
-  for (const bill of outdated) if (bill.hasApprovalEnded) await endApproval(tx, bill);
+  for (const bill of outdated) {
+    await takeBackLapsed(tx, terms.partnerOrgId, bill);
+    if (bill.hasApprovalEnded) await endApproval(tx, bill);
+  }
   return withChangedBills(tx, terms.partnerOrgId, accounts, [...rebased, ...outdated]);
 }
 

@@ -23,7 +23,8 @@ import { keepOrderApprovals } from '../../store/payments/orders/order-approvals.
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { checkStations, type JudgedBill } from './check-stations.ts';
-import { recheck } from './recheck-stations.ts';
+import { takeBackLapsed } from './kept-excess.ts';
+import { recheck, recheckStations } from './recheck-stations.ts';
 import { noSuchBill } from './refusals.ts';
 
 /** The check by the present books, by bill id. A bill that takes no part in it has no entry. */
@@ -94,6 +95,12 @@ export function approveProposals(store: Store, request: ProposalApprovals): Prom
       else refusals.set(partnerBillId, refusal);
     }
     await recheck(tx, stations);
+    // An opening balance also counts for the station's other partners.
+    if (request.keepsExcess)
+      await recheckStations(
+        tx,
+        stations.map(({ stationId }) => ({ platformStationId: stationId })),
+      );
     return [...refusals].map(([partnerBillId, { code, detail }]) => ({
       partnerBillId,
       code,
@@ -127,6 +134,7 @@ async function approve(
   const { excess, rest } = bill.judgement!;
   const keepsExcess = request.keepsExcess && !amount(excess).isZero();
   const opening = keepsExcess ? moneyText(amount(bill.books.opening).plus(excess)) : bill.books.opening;
+  await takeBackLapsed(tx, partnerOrgId, bill);
   if (keepsExcess) await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, excess);
   const approved = ofStation.filter((one) => one === bill || one.judgement?.result === 'APPROVED');
   const judgements = judgeBills({ ...bill.books, opening }, ({ month }) =>
@@ -134,7 +142,9 @@ async function approve(
   );
   for (const one of approved) {
     const given: Omit<ProposalApproval, keyof ApprovedFigures> =
-      one === bill ? { excess, keepsExcess, by: actor, at, reason } : one.approval!;
+      one === bill
+        ? { excess, keepsExcess, kept: keepsExcess ? excess : '0.00', by: actor, at, reason }
+        : one.approval!;
     await writeProposalApproval(tx, one.partnerBillId, { ...given, ...judgements.get(one.month)!.figures });
   }
   if (bill.isInOrder) await keepOrderApprovals(tx, [bill.partnerBillId]);

@@ -12,6 +12,8 @@ export interface JudgedBill extends BookedBill {
   readonly books: Books;
   readonly judgement: Judgement | null;
   readonly hasApprovalEnded: boolean;
+  /** The part of its kept excess that is still stored in the opening balance, but no longer counts (AMT-5). */
+  readonly lapsed: string | null;
   /** The partner's basis has changed, and the bill still has the old one (AMT-2). */
   readonly hasOldBasis: boolean;
 }
@@ -28,13 +30,14 @@ export async function checkStations(
     ...new Set(stationIds),
   ]);
   for (const [platformStationId, books] of stations) {
-    const { judgements, endedApprovals } = checkStation(books);
+    const { judgements, endedApprovals, lapsed, opening } = checkStation(books);
     for (const bill of books.bills)
       judged.set(bill.partnerBillId, {
         ...bill,
         platformStationId,
         billYearMonth: bill.month,
-        books,
+        books: { ...books, opening },
+        lapsed: lapsed.get(bill.month) ?? null,
         judgement: judgements.get(bill.month) ?? null,
         hasApprovalEnded: endedApprovals.has(bill.month),
         // An order that was built during the change has fixed its amount, so its bills keep their basis.
@@ -49,5 +52,10 @@ export async function checkStations(
 
 /** Whether a refresh would change the bill. */
 export function isOutdated(bill: JudgedBill): boolean {
-  return bill.hasOldBasis || bill.hasApprovalEnded || bill.proposalCheck !== (bill.judgement?.result ?? null);
+  return (
+    bill.hasOldBasis ||
+    bill.hasApprovalEnded ||
+    bill.lapsed !== null ||
+    bill.proposalCheck !== (bill.judgement?.result ?? null)
+  );
 }

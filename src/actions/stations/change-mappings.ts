@@ -30,7 +30,7 @@ import {
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { moveToCompanies } from '../ledger/move-to-companies.ts';
-import { recheck } from '../ledger/recheck-stations.ts';
+import { recheck, recheckStations } from '../ledger/recheck-stations.ts';
 import { companyOf, findCompanies } from './find-companies.ts';
 import { NOTHING_PENDING, readMappingFacts } from './read-mapping-facts.ts';
 
@@ -248,5 +248,10 @@ async function followTerms(
   await recheck(
     tx,
     stationIds.map((stationId) => ({ partnerOrgId, stationId })),
+  );
+  await recheckStations(
+    tx,
+    stationIds.map((platformStationId) => ({ platformStationId })),
+    partnerOrgId,
   );
 }

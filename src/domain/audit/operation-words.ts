@@ -19,6 +19,10 @@ const WORDS = {
     en: 'An approval has ended, because its figures grew',
     zh: '金额增加，批准已失效',
   },
+  KEPT_EXCESS_END: {
+    en: 'A kept excess has left the opening balance, because its cause has gone',
+    zh: '超出金额已不存在，从期初余额中扣回',
+  },
   DOUBLE_PAYMENT_APPROVE: { en: 'Approve a second payment for a month', zh: '批准同一账期再次付款' },
   DOUBLE_PAYMENT_WITHDRAW: { en: 'Withdraw the approval of a second payment', zh: '撤回再次付款的批准' },
   EARLIER_PAYMENT_REVERSE: { en: 'Reverse an earlier payment', zh: '冲销历史付款' },

@@ -5,7 +5,7 @@
  * The check is made for one partner and one of our stations. It takes the bills with an unpaid rest, oldest first, and
  * compares each rest with two sums: what the station had earned by the bill's month, and what it has earned by today.
  */
-import { type Amount, amount, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
+import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { laterMonth } from '../month.ts';
 import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
 import { lacksProposal, remainderOf, type ValuedBill, worthOf } from './worth.ts';
@@ -25,6 +25,8 @@ export interface ApprovedFigures {
   readonly worth: string;
   readonly overByMonth: string;
   readonly overByToday: string;
+  /** The part of `overByToday` that no later cut-off will cover. */
+  readonly overForGood: string;
 }
 
 export interface ProposalApproval extends ApprovedFigures {
@@ -32,6 +34,8 @@ export interface ProposalApproval extends ApprovedFigures {
   readonly excess: string;
   /** Whether the excess was added to the opening balance. */
   readonly keepsExcess: boolean;
+  /** How much of the excess is still in the opening balance. */
+  readonly kept: string;
   readonly by: string;
   /** ISO 8601. */
   readonly at: string;
@@ -60,7 +64,7 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly ourRents: readonly MonthAmount[];
   /** Oldest first. */
   readonly bills: readonly Bill[];
-  /** What counts as paid (`countedAsPaid`). */
+  /** What counts as paid (`counted-as-paid.ts`). */
   readonly payments: readonly MonthAmount[];
 }
 
@@ -92,6 +96,10 @@ export interface StationVerdict {
   readonly judgements: ReadonlyMap<string, Judgement>;
   /** The months whose approval has ended. */
   readonly endedApprovals: ReadonlySet<string>;
+  /** By month: the part of a kept excess that has to leave the opening balance. */
+  readonly lapsed: ReadonlyMap<string, string>;
+  /** The opening balance without those parts. The judgements use it. */
+  readonly opening: string;
 }
 
 export function checkStation(books: StationBooks): StationVerdict {
@@ -99,13 +107,50 @@ export function checkStation(books: StationBooks): StationVerdict {
   // The end of an approval lets other bills pass, whose claims can end further approvals.
   for (;;) {
     const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
-    const judgements = judgeBills(books, isApproved);
+    const lapsed = findLapsed(books, isApproved);
+    const opening = moneyText(amount(books.opening).minus(sumOf(lapsed.values())));
+    const judgements = judgeBills({ ...books, opening }, isApproved);
     const grown = books.bills.filter(
       (bill) => isApproved(bill) && hasGrown(bill.approval!, judgements.get(bill.month)?.figures),
     );
-    if (grown.length === 0) return { judgements, endedApprovals };
+    if (grown.length === 0) return { judgements, endedApprovals, lapsed, opening };
     for (const { month } of grown) endedApprovals.add(month);
   }
+}
+
+/**
+ * A kept excess stays in the opening balance only as far as its own month or a later one would be short without it.
+ * Otherwise it would be a credit that later proposals could spend (AMT-5).
+ */
+function findLapsed(books: StationBooks, isApproved: (bill: CheckedBill) => boolean): Map<string, string> {
+  const keeping = books.bills.filter(({ approval }) => !amount(approval?.kept).isZero());
+  const lapsed = new Map<string, string>();
+  // With LAST_BILL, each new bill of ours would seem to cover the excess, although its own proposal is still to come.
+  const cycle = books.cycle === 'LAST_BILL' ? null : books.cycle;
+  let opening = amount(books.opening).minus(sumOf(keeping.map(({ approval }) => approval!.kept)));
+  for (const bill of keeping) {
+    const claiming = books.bills.filter(
+      (one) => isOpen(one) && (one.month < bill.month || one.isInOrder || isApproved(one)),
+    );
+    const without = { ...books, cycle, opening: moneyText(opening) };
+    let unneeded = amount(bill.approval!.kept);
+    for (const { month } of [...books.bills, ...books.payments].filter((one) => one.month >= bill.month)) {
+      const claimed = sumOfRests(claiming.filter((one) => one.month <= month));
+      const { available } = sumByMonth(without, month, claimed);
+      unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.approval!.kept).plus(available)));
+    }
+    if (!unneeded.isZero()) lapsed.set(bill.month, moneyText(unneeded));
+    opening = opening.plus(bill.approval!.kept).minus(unneeded);
+  }
+  return lapsed;
+}
+
+function isOpen(bill: CheckedBill): boolean {
+  return (!bill.isRejected || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero();
+}
+
+function sumOfRests(bills: readonly CheckedBill[]): Amount {
+  return bills.reduce((sum, bill) => sum.plus(remainderOf(bill)), amount(null));
 }
 
 /** @param isApproved an approved bill passes, whatever its figures */
@@ -114,9 +159,7 @@ export function judgeBills(
   isApproved: (bill: CheckedBill) => boolean,
 ): Map<string, Judgement> {
   const hasProposals = books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
-  const open = books.bills.filter(
-    (bill) => (!bill.isRejected || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero(),
-  );
+  const open = books.bills.filter(isOpen);
   const cutOff = cutOffIn(books, books.currentMonth);
   const judgements = new Map<string, Judgement>();
   let claimed = amount(null);
@@ -126,10 +169,7 @@ export function judgeBills(
       (later) => later.month > bill.month && (later.isInOrder || isApproved(later)),
     );
     const byMonth = sumByMonth(books, bill.month, claimed);
-    const byToday = sumByToday(
-      books,
-      reserved.reduce((sum, later) => sum.plus(remainderOf(later)), claimed),
-    );
+    const byToday = sumByToday(books, claimed.plus(sumOfRests(reserved)));
     const overOf = (sum: EarnedSum) => maxOfZeroAnd(hasProposals ? rest.minus(sum.available) : amount(null));
     const [overByMonth, overByToday] = [overOf(byMonth), overOf(byToday)];
     const isAfterCutOff = !isUpTo(bill.month, cutOff);
@@ -141,7 +181,14 @@ export function judgeBills(
     else if (!overByToday.isZero()) result = rest.lessThanOrEqualTo(comingRent) ? 'NOT_DUE' : 'HELD';
     else if (bill.paymentBasis === 'RENT' && isAfterCutOff) result = 'NOT_DUE';
 
-    const overForGood = maxOfZeroAnd(overByToday.minus(comingRent));
+    // Later bills that are paid or ordered before they are due get their own rent too.
+    const isEarly = (month: string) => month > bill.month && !isUpTo(month, cutOff);
+    const takenEarly = sumOfRests(reserved.filter(({ month }) => isEarly(month))).plus(
+      sumWhere(books.payments, isEarly),
+    );
+    const overForGood = maxOfZeroAnd(
+      overByToday.minus(comingRent).minus(lesserOf(takenEarly, sumWhere(books.ourRents, isEarly))),
+    );
     const isTodayDecisive = overByMonth.isZero() || overForGood.greaterThan(overByMonth);
     judgements.set(bill.month, {
       result,
@@ -152,6 +199,7 @@ export function judgeBills(
         worth: moneyText(worthOf(bill)),
         overByMonth: moneyText(overByMonth),
         overByToday: moneyText(overByToday),
+        overForGood: moneyText(overForGood),
       },
     });
     if (bill.isInOrder || result === 'PASSED' || result === 'APPROVED') claimed = claimed.plus(rest);
@@ -161,7 +209,7 @@ export function judgeBills(
 
 function hasGrown(approved: ApprovedFigures, now: ApprovedFigures | undefined): boolean {
   if (now === undefined) return false;
-  return (['worth', 'overByMonth', 'overByToday'] as const).some((name) =>
+  return (['worth', 'overByMonth', 'overByToday', 'overForGood'] as const).some((name) =>
     amount(now[name]).greaterThan(approved[name]),
   );
 }
@@ -182,7 +230,7 @@ export function sumByToday(books: StationBooks, claimed: Amount = amount(null)):
   // of that month is lower than the partner's, it covers less.
   const uncoveredOf = ({ month, deduction, rent }: CheckedBill) => {
     const ours = books.ourRents.find((one) => one.month === month)?.amount ?? rent;
-    return maxOfZeroAnd(amount(deduction).minus(amount(ours).lessThan(rent) ? ours : rent));
+    return maxOfZeroAnd(amount(deduction).minus(lesserOf(amount(ours), amount(rent))));
   };
   const deductions = books.bills.reduce(
     (sum, bill) => sum.plus(isUpTo(bill.month, cutOff) ? amount(bill.deduction) : uncoveredOf(bill)),
@@ -210,31 +258,6 @@ function sumOfParts(
   };
 }
 
-/** The money that has left, or may have left, for one month of a station. */
-export interface MonthPayments {
-  readonly paid: string;
-  readonly writtenOff: string;
-  /** Reported payments that wait for a person (RES-3). */
-  readonly unmatched: string;
-  /** Paid, unmatched or in an order through other partners. */
-  readonly throughOthers: string;
-  /** The part of `throughOthers` that a clerk has approved as a second payment (PAY-8). */
-  readonly approvedThroughOthers: string;
-}
-
-/** @param bill the partner's bill of the month, if there is one */
-export function countedAsPaid(
-  month: MonthPayments,
-  bill: ValuedBill | undefined,
-  hasOurBill: boolean,
-): string {
-  const overpaid = bill === undefined ? amount(null) : maxOfZeroAnd(amount(month.paid).minus(worthOf(bill)));
-  const writtenOff = overpaid.lessThan(month.writtenOff) ? overpaid : amount(month.writtenOff);
-  const throughOthers = maxOfZeroAnd(amount(month.throughOthers).minus(month.approvedThroughOthers));
-  const own = amount(month.paid).minus(writtenOff).plus(month.unmatched);
-  return moneyText(hasOurBill ? own.plus(throughOthers) : own);
-}
-
 function cutOffIn({ cycle, ourRents }: StationBooks, month: string): string | null {
   return cutOffOf(cycle, month, ourRents.at(-1)?.month ?? null);
 }
@@ -243,6 +266,6 @@ function isUpTo(month: string, last: string | null): boolean {
   return last !== null && month <= last;
 }
 
-function sumWhere(amounts: readonly MonthAmount[], includes: (month: string) => boolean): Amount {
+export function sumWhere(amounts: readonly MonthAmount[], includes: (month: string) => boolean): Amount {
   return sumOf(amounts.filter(({ month }) => includes(month)).map((one) => one.amount));
 }

@@ -3,15 +3,16 @@
  * the figures that a refresh has derived, so it is right even while a refresh is due. The caller holds the stations'
  * guards, unless it only shows the result.
  */
-import {
-  type CheckedBill,
-  countedAsPaid,
-  type ProposalApproval,
-  type ProposalResult,
-  type StationBooks,
+
+import { countedAsPaid, paidBeyondOwnMonths } from '../../domain/ledger/counted-as-paid.ts';
+import type {
+  CheckedBill,
+  ProposalApproval,
+  ProposalResult,
+  StationBooks,
 } from '../../domain/ledger/proposal-check.ts';
 import { worthOf } from '../../domain/ledger/worth.ts';
-import { amount } from '../../domain/money.ts';
+import { amount, lesserOf, moneyText, sumOf } from '../../domain/money.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
@@ -52,16 +53,27 @@ export async function readStationBooks(
   const mappings = await listMappings(db, partnerOrgId, stationIds);
   const bills = byStation(await listBills(db, partnerOrgId, stationIds));
   const ourRents = byStation(await listOurRents(db, partnerOrgId, stationIds));
-  const movements = byStation(await listStationMovements(db, stationIds));
+  const allMovements = await listStationMovements(db, stationIds);
+  const ofOthers = allMovements.filter((one) => one.partnerOrgId !== partnerOrgId);
+  const movements = byStation([...allMovements, ...(await listApprovedSecondPayments(db, ofOthers))]);
+  const others = byStation(await listOtherBooks(db, ofOthers));
   return new Map(
     mappings.map(({ stationId, paymentCycle, openingBalance }) => {
       const rents = ourRents.get(stationId) ?? [];
+      const own = withPayments(
+        partnerOrgId,
+        bills.get(stationId) ?? [],
+        rents,
+        movements.get(stationId) ?? [],
+      );
+      const beyond = (others.get(stationId) ?? []).flatMap((other) => paidBeyondOwnMonths(other, rents));
       const books = {
         cycle: paymentCycle ?? terms.paymentCycle,
         currentMonth: terms.cycleMonth,
         opening: openingBalance,
         ourRents: rents,
-        ...withPayments(partnerOrgId, bills.get(stationId) ?? [], rents, movements.get(stationId) ?? []),
+        bills: own.bills,
+        payments: [...own.payments, ...beyond],
       };
       return [stationId, books];
     }),
@@ -95,6 +107,51 @@ function withPayments(
     return { month, amount: countedAsPaid({ ...sum, approvedThroughOthers }, ofMonth, hasOurBill) };
   });
   return { bills, payments };
+}
+
+/** For those of these movements that PAY-8 has approved as second payments, movements that cancel them. */
+async function listApprovedSecondPayments(db: Pick<Db, 'many'>, movements: readonly Movement[]) {
+  const cancelling: Movement[] = [];
+  for (const [partnerOrgId, ofPartner] of Map.groupBy(movements, (one) => one.partnerOrgId)) {
+    const bills = await listBills(db, partnerOrgId, [...new Set(ofPartner.map((one) => one.stationId))]);
+    for (const { stationId, month, approvedWorth } of bills.filter((one) => one.approvedWorth !== null)) {
+      const ofMonth = ofPartner.filter((one) => one.stationId === stationId && one.month === month);
+      const moved = sumOf(ofMonth.filter(({ kind }) => kind !== 'writtenOff').map((one) => one.amount));
+      const approved = lesserOf(moved, amount(approvedWorth));
+      cancelling.push({
+        stationId,
+        month,
+        partnerOrgId,
+        kind: 'paid',
+        amount: moneyText(approved.negated()),
+      });
+    }
+  }
+  return cancelling;
+}
+
+/** The books of the partners with proposals among those that have made these movements. Usually there are none. */
+async function listOtherBooks(db: Pick<Db, 'many'>, movements: readonly Movement[]) {
+  const books = [];
+  for (const partnerOrgId of movements.length === 0 ? [] : await listPartnersWithProposals(db)) {
+    const ofPartner = movements.filter((one) => one.partnerOrgId === partnerOrgId);
+    if (ofPartner.length === 0) continue;
+    const stationIds = [...new Set(ofPartner.map(({ stationId }) => stationId))];
+    const mappings = await listMappings(db, partnerOrgId, stationIds);
+    const rents = await listOurRents(db, partnerOrgId, stationIds);
+    for (const stationId of stationIds) {
+      const isHere = (one: { readonly stationId: string }) => one.stationId === stationId;
+      books.push({
+        stationId,
+        opening: mappings.find(isHere)?.openingBalance ?? '0.00',
+        ourRents: rents.filter(isHere),
+        payments: ofPartner
+          .filter((one) => isHere(one) && one.kind !== 'writtenOff')
+          .map((one) => ({ month: one.month, amount: one.amount ?? '0.00' })),
+      });
+    }
+  }
+  return books;
 }
 
 const isMappingOf = (partnerOrgId: string, stationIds: readonly string[]) =>
@@ -140,7 +197,7 @@ function listOurRents(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: re
 }
 
 /** The partners whose proposals we pay. Without any, this reads no row. */
-export async function listPartnersWithProposals(db: Db): Promise<string[]> {
+export async function listPartnersWithProposals(db: Pick<Db, 'many'>): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} FORCE INDEX (idx_partner_proposals)
          WHERE ${partner.hasProposals} = 1 AND ${partner.paymentFlow} = 'ENABLED'`,
@@ -207,8 +264,8 @@ export async function addToOpeningBalance(
 ): Promise<void> {
   await db.changeExactly(
     1,
-    'raising an opening balance',
-    sql`UPDATE ${mapping} SET ${mapping.openingBalance} = ${mapping.openingBalance} + CAST(${added} AS DECIMAL(18, 2)),
+    'changing an opening balance',
+    sql`UPDATE ${mapping} SET ${mapping.openingBalance} = ${mapping.openingBalance} + CAST(${added} AS DECIMAL(20, 2)),
                ${mapping.stateVersion} = ${mapping.stateVersion} + 1, ${mapping.updateTime} = NOW(3)
          WHERE ${isMappingOf(partnerOrgId, [stationId])}`,
   );

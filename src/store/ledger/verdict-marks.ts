@@ -35,7 +35,7 @@ export interface VerdictMarks {
     readonly reason: string | null;
   } | null;
   readonly preRentApproval: { readonly by: string; readonly at: string; readonly reason: string } | null;
-  readonly proposalApproval: Omit<ProposalApproval, keyof ApprovedFigures> | null;
+  readonly proposalApproval: Omit<ProposalApproval, keyof ApprovedFigures | 'kept'> | null;
 }
 
 export function withVerdictMarks<Row extends MarkColumns & { readonly paymentStatus: string }>(

@@ -2,7 +2,7 @@
  * All money that has left for some stations, or is about to, in all months and through all partners (AMT-4).
  * `paid-amounts.ts` has the same paid amounts for single months; this reads each table once for a whole station.
  */
-import type { MonthPayments } from '../../../domain/ledger/proposal-check.ts';
+import type { MonthPayments } from '../../../domain/ledger/counted-as-paid.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { SettlementEntry } from '../../entities/overpayment.ts';
