@@ -118,10 +118,22 @@ describe('console: a quarterly partner with proposals', () => {
     await settle(page);
   }
 
+  /** Opens the details of a row, which must leave its table as wide as it was. */
+  async function expectDetailsToFit(row: Locator): Promise<void> {
+    const widthOfRow = async () => (await row.boundingBox())!.width;
+    const before = await widthOfRow();
+    await row.locator('.ant-table-row-expand-icon').click();
+    await row.locator('+ .ant-table-expanded-row').waitFor();
+    await settle(page);
+    expect(await widthOfRow()).to.be.closeTo(before, 1);
+  }
+
   async function verifyListed(count: number): Promise<void> {
     await page.getByRole('checkbox').first().check();
     await button(`核对所选的 ${count} 张…`).click();
     await dialog().getByRole('columnheader', { name: '拟付租金' }).waitFor();
+    await settle(page);
+    await expectDetailsToFit(dialog().locator('.ant-table-row').first());
     await confirm('保存结论');
   }
 
@@ -163,6 +175,7 @@ describe('console: a quarterly partner with proposals', () => {
     await openBills('2025-09', ['PAYABLE', 'PRE_RENT_FAILED', 'PAYABLE']);
     const held = rowOf('农户乙', '2025-09');
     await sees('超出我方账面 ¥20.00', held);
+    await expectDetailsToFit(held);
     await held.getByRole('link').first().click();
     const sum = page.getByRole('article').getByRole('table');
     await sum.waitFor();
