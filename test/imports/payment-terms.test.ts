@@ -138,10 +138,35 @@ describe('terms of payment in files and pushes', () => {
       const file = tableOf('垫付', { '2026-01': '1200' });
       const { id } = await imports.check(roof.query('bills'), file);
       await imports.checkAgain(id, { columns: [{ heading: '垫付', name: 'preRent' }] });
+      const started = await world.plane.ask('POST', `/imports/${id}/start`, {});
       await roof.change(PROPOSAL);
-      await imports.start(id);
+      await imports.settle(started);
       expect(await outcomesOf(id)).to.deep.equal(['INVALID_FIELD']);
       expect(lastColumnOf(await imports.check(roof.query('bills'), file))).to.equal(null);
+    });
+
+    it('AMT-9 a file that was checked before a change of the basis must be uploaded again', async () => {
+      const roof = await makeRoof({});
+      const file = tableOf('拟付租金', QUARTER);
+      const waiting = [
+        await imports.check(roof.query('bills'), file),
+        await imports.check(roof.query('own-bills'), file),
+      ];
+      await roof.change(PROPOSAL);
+      for (const { id } of waiting) {
+        for (const request of ['start', 'checks']) {
+          const { status, body, text } = await world.plane.ask('POST', `/imports/${id}/${request}`, {});
+          expect([status, body.code], request).to.deep.equal([409, 'BASIS_CHANGED']);
+          expect(text).to.contain('Upload the file again');
+        }
+        expect(await imports.show(id)).to.include({ state: 'CHECKED', startedBy: null });
+      }
+      expect(await roof.bills()).to.deep.equal([]);
+
+      const { id } = await imports.check(roof.query('bills'), file);
+      await roof.change({ paymentCycle: 'LAST_MONTH' });
+      await imports.start(id);
+      expect(await roof.proposals()).to.deep.equal(['0.00', null, '300.00']);
     });
 
     it('AMT-9 a file is read by the basis of its newest month, and a row of the other basis needs a heading that fits', async () => {

@@ -71,8 +71,9 @@ async function checkTable(
   write: Write,
 ): Promise<void> {
   const kind = KINDS[stored.kind];
-  const { layout, basis } = table;
-  const ofBasis = basis === undefined ? {} : { basis, warnings: kind.warningsOf?.(layout, basis) ?? [] };
+  const { layout, basis, basisChanges = null } = table;
+  const ofBasis =
+    basis === undefined ? {} : { basis, basisChanges, warnings: kind.warningsOf?.(layout, basis) ?? [] };
   await write((tx) => recordLayoutIfChecking(tx, stored, { ...layout, ...ofBasis }, table.rowCount));
   requireColumns(table, kind.columns);
   const toRow = rowNumbering(stored, table);

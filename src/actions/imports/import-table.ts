@@ -2,7 +2,7 @@
 
 import { NO_PARTNER } from '../../domain/ids.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
-import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readTable } from '../../files/read-table.ts';
@@ -28,8 +28,8 @@ export function contextOf(stored: StoredImport): ImportContext {
   };
 }
 
-/** `basis` is present for the bills of one partner. */
-export type ImportTable = Table & { readonly basis?: PaymentBasis };
+/** `basis` and `basisChanges` are present for the bills of one partner. */
+export type ImportTable = Table & { readonly basis?: PaymentBasis; readonly basisChanges?: BasisChanges };
 
 /** @throws RefusedError */
 export async function readImportTable(
@@ -43,14 +43,16 @@ export async function readImportTable(
   const { columns } = KINDS[stored.kind];
   const terms = await findTermsOfBills(db, stored);
   if (terms === null) return await readTable({ file }, columns, { ...options, assignments, remembered });
-  return await readBillTable({
+  const { basisChanges } = terms;
+  const table = await readBillTable({
     columns,
-    basisChanges: terms.basisChanges,
-    // The basis may have changed since the preview, but the columns must keep the meaning that was confirmed.
+    basisChanges,
+    // The basis may have changed since the start, but the columns must keep the meaning that was confirmed.
     basis: stored.startedBy === null ? undefined : (stored.layout?.basis ?? 'RENT'),
     read: (ofBasis, basis) =>
       readTable({ file }, ofBasis, { ...options, assignments, remembered: recalled(remembered, basis) }),
   });
+  return { ...table, basisChanges };
 }
 
 /** Null unless the file has bills of one partner. */

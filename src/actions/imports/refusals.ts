@@ -29,6 +29,13 @@ export function checkedAgain(): RefusedError {
   });
 }
 
+export function basisChanged(): RefusedError {
+  return new RefusedError('conflict', 'BASIS_CHANGED', {
+    en: 'Nothing was imported: the partner’s basis of payment has changed since this file was checked, so its columns may mean something else. Upload the file again.',
+    zh: '未导入任何内容：检查此文件之后，该合作方的付款依据已更改，各列的含义可能不同。请重新上传文件。',
+  });
+}
+
 export function changedSinceCheck(rowNo: number): RefusedError {
   return new RefusedError('conflict', 'CHANGED_MEANWHILE', {
     en: `Nothing was imported: the data has changed since the check, and row ${rowNo} would now have another effect than was shown. Upload the file again.`,

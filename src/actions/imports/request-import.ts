@@ -1,5 +1,6 @@
 /** Requests the check of an import's file, and starts the import (IMP-2). */
 
+import { isDeepStrictEqual } from 'node:util';
 import { routeOf } from '../../../queues/route.ts';
 import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
@@ -23,6 +24,7 @@ import type { Importer } from './import-kind.ts';
 import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import {
+  basisChanged,
   checkedAgain,
   fileNotKept,
   noSuchColumn,
@@ -48,10 +50,23 @@ export async function requestCheck(
     if (stored === null) throw noSuchImport(importId);
     if (stored.startedBy !== null) throw startedAlready(stored.startedBy);
     if (stored.fileDigest === null) throw fileNotKept();
+    await requireSameBasis(tx, stored);
     const checkNo = stored.checkNo + 1;
     await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
     await acceptImportTask(tx, checkTaskOf(importId, checkNo), { importId, checkNo });
   });
+}
+
+/**
+ * The columns were read and assigned for the basis at the time of the check. With another basis, a proposal would stay
+ * unread, or a column that was assigned as an advance would be paid (AMT-9).
+ * @throws RefusedError
+ */
+async function requireSameBasis(db: Db, stored: StoredImport): Promise<void> {
+  if (stored.layout === null) return;
+  const terms = await findTermsOfBills(db, stored);
+  if (!isDeepStrictEqual(terms?.basisChanges ?? null, stored.layout.basisChanges ?? null))
+    throw basisChanged();
 }
 
 /** Remembers the new assignments for the partner and kind (IMP-3). @returns all choices for the next check */
@@ -127,6 +142,7 @@ export async function startWith(
     }
     if (checkNo !== undefined && checkNo !== stored.checkNo) throw checkedAgain();
     if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
+    await requireSameBasis(tx, stored);
     await startIfChecked(tx, importId, {
       startedBy: importer.name,
       isAdminToken: importer.isAdminToken ? 1 : 0,

@@ -1,7 +1,7 @@
 /** Statements on an import itself. Every change of it, or of its rows, is made while its row is locked. */
 
 import type { ImportChoices, ImportKindName, RowGroup, RowRefusal } from '../../domain/imports/import.ts';
-import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Db } from '../db.ts';
 import { FileImport } from '../entities/import.ts';
@@ -27,6 +27,8 @@ export interface StoredLayout {
   /** For the bills of one partner: the basis by which the headings were read, and the warnings about it (AMT-9). */
   readonly basis?: PaymentBasis;
   readonly warnings?: readonly Text[];
+  /** The partner's bases at the time of the check. */
+  readonly basisChanges?: BasisChanges;
 }
 
 export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isAdminToken')},
