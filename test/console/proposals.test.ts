@@ -186,6 +186,10 @@ describe('console: a quarterly partner with proposals', () => {
     await button('批准付款').click();
     await confirm('批准付款', '含青苗补偿');
     await sees('已校核，¥320.00 将在下次付款中支付');
+    await page
+      .getByRole('article')
+      .getByText(/^林会计 · .+ · 含青苗补偿$/)
+      .waitFor();
 
     await openBills('2025-09', ['PAYABLE', 'PAYABLE', 'PAYABLE']);
     await page.goto(`/console/pay?partnerOrgId=${PARTNER_ID}&billYearMonth=2025-09`);

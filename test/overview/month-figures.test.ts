@@ -538,6 +538,7 @@ describe('control: a month with bills in every state', () => {
           acceptNo: '5',
         },
         proposalCheck: null,
+        proposalApproval: null,
         platformBill: {
           id: '6',
           settlementAmount: null,

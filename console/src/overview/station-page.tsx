@@ -18,7 +18,7 @@ import { useFilters } from '../filters.ts';
 import { type Formats, useFormats } from '../formats.ts';
 import { ApproveDeduction } from '../ledger/approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy } from '../ledger/approve-proposals.tsx';
-import { Proposal } from '../ledger/bill-facts.tsx';
+import { Proposal, ProposalApproved } from '../ledger/bill-facts.tsx';
 import { differsOnlyBesideRent } from '../ledger/both-sides.tsx';
 import { ProposalSum } from '../ledger/proposal-sum.tsx';
 import { StationAccount } from '../ledger/station-account.tsx';
@@ -355,6 +355,11 @@ function MonthHistory({ month, station }: MonthHistoryProps) {
       {month.proposalCheck === null ? null : (
         <Section title={proposals.sum}>
           <ProposalSum check={month.proposalCheck} />
+        </Section>
+      )}
+      {month.proposalApproval === null ? null : (
+        <Section title={words.approval}>
+          <ProposalApproved approval={month.proposalApproval} />
         </Section>
       )}
       {partnerBill === null && lock === null ? null : (

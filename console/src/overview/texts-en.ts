@@ -95,6 +95,7 @@ export const station: typeof zh.station = {
     `Payment order ${order} (${by}) has held it since ${since}. It cannot be pushed again until that ends.`,
   payments: 'Payments',
   paidBefore: (amount) => `; ${amount} was paid before`,
+  approval: 'Approval',
   noPayments: 'Nothing has been paid yet.',
   failedPayment: (reason) => (reason === null ? 'Payment failed' : `Payment failed: ${reason}`),
   notes: 'Notes',

@@ -90,6 +90,7 @@ export const station = {
     `付款单 ${order}（${by}）自${since}起占用。占用期间不能重推。`,
   payments: '付款',
   paidBefore: (amount: string) => `；此前已付 ${amount}`,
+  approval: '批准',
   noPayments: '还没有付款。',
   failedPayment: (reason: string | null) => (reason === null ? '付款失败' : `付款失败：${reason}`),
   notes: '备注',

@@ -11,6 +11,7 @@ import {
   orderFields,
   paymentBasis,
   paymentStatus,
+  verdictMarks,
   verification,
 } from '../ledger/fields.ts';
 import { proposalCheck } from '../ledger/proposal-checks.ts';
@@ -84,6 +85,7 @@ export const stationMonth = namedSchema(
     pushes: z.array(monthPush).meta({ description: 'Newest first.' }),
     partnerBill: z.strictObject({ id, ...amounts, paymentBasis, pushId: id, acceptNo: id }).nullable(),
     proposalCheck,
+    proposalApproval: verdictMarks.proposalApproval,
     platformBill: z.strictObject({ id, ...amounts }).nullable(),
     difference: z.strictObject({ id, status: differenceStatus, diffRent: money }).nullable(),
     verification: z.strictObject({ status: verification, reason: text.nullable() }).nullable(),

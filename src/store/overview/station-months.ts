@@ -74,7 +74,8 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
   const partnerBills = await db.many(
     sql`SELECT ${pick(partnerBill, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId')},
                ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus', 'paymentBasis', 'proposalCheck')},
-               ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')}
+               ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')},
+               ${pick(partnerBill, 'proposalApproval')}
           FROM ${partnerAccount} JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
          WHERE ${partnerAccount.partnerOrgId} = ${partnerOrgId}
            AND ${partnerAccount.partnerStationNo} = ${partnerStationNo}
