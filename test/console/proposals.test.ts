@@ -239,6 +239,19 @@ describe('console: a quarterly partner with proposals', () => {
     expect(browserErrors).to.deep.equal([]);
   });
 
+  it('AMT-9 the confirmation of an import says that its total is the rent', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const file = `合作方站号,账期,租金,拟付租金\n${stations[0]!.partnerStationNo},2025-11,100,0`;
+    await page.goto(`/console/imports/new?kind=bills&partner=${PARTNER_ID}`);
+    const choosing = page.waitForEvent('filechooser');
+    await button('选择文件').click();
+    await (await choosing).setFiles({ name: 'bills.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
+    await button('确认导入').click();
+    await sees('导入 1 行，租金合计 ¥100.00？', dialog());
+    await sees('付款按拟付租金', dialog());
+    expect(browserErrors).to.deep.equal([]);
+  });
+
   it('AMT-2 AMT-3 an admin changes the cycle, and the basis after confirming the withheld rent that it leaves', async function () {
     this.timeout(TEST_TIMEOUT_MS);
     await page.goto(`/console/partners/${PARTNER_ID}`);

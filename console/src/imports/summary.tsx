@@ -22,6 +22,8 @@ interface SummaryProps {
 const rowsToWrite = ({ rows }: Import) => rows.CREATED + rows.CHANGED;
 /** Refused rows that a person must correct. */
 const rowsLeftOut = ({ rows, keptRows }: Import) => rows.REFUSED - keptRows;
+/** The import's amount is then the rent, and not the amount that will be paid. */
+const hasProposals = ({ kind, paymentBasis }: Import) => kind === 'bills' && paymentBasis === 'PROPOSAL';
 
 export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
   const { language, texts } = useLanguage();
@@ -105,8 +107,9 @@ function Working({ one: { state, progress } }: { one: Import }) {
 function useExtent(one: Import): string {
   const { imports: words } = useTexts();
   const formats = useFormats();
+  const extent = hasProposals(one) ? words.extentOfRent : words.extent;
   // The amount of a bank's file leaves out its failed payments.
-  return (one.kind === 'results' ? words.extentOfResults : words.extent)(
+  return (one.kind === 'results' ? words.extentOfResults : extent)(
     formats.count(rowsToWrite(one)),
     one.amount === null ? null : formats.money(one.amount),
   );
@@ -197,6 +200,7 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
           {keepsOnly ? null : (
             <span>{words.confirmAbout(formats.count(rows.CREATED), formats.count(rows.CHANGED))}</span>
           )}
+          {hasProposals(one) ? <span>{words.proposalsArePaid}</span> : null}
           {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
           {leftOut === 0 ? null : <span>{words.refusedToo(formats.count(leftOut))}</span>}
           <KeptRows one={one} />

@@ -101,6 +101,8 @@ export const imports: typeof zh.imports = {
   running: (done, total) => `Importing: ${done} of ${counted(total, 'row')}. You can close this page.`,
   extentOfResults: (rows, amount) =>
     `${counted(rows, 'row')}${amount === null ? '' : ` with ${amount} paid`}`,
+  extentOfRent: (rows, amount) =>
+    `${counted(rows, 'row')}${amount === null ? '' : ` with a rent of ${amount}`}`,
   extent: (rows, amount) => `${counted(rows, 'row')}${amount === null ? '' : ` with ${amount}`}`,
   checked: (extent) => `Nothing is saved yet. Confirm to import ${extent}.`,
   done: (extent) => `Imported ${extent}.`,
@@ -122,6 +124,7 @@ export const imports: typeof zh.imports = {
   keepTitle: (rows) => `Keep ${counted(rows, 'row')} for a person to decide?`,
   confirmAbout: (created, changed) =>
     `${created} new, ${changed} changed. Each row is checked again when it is saved.`,
+  proposalsArePaid: 'The proposals are paid. Their total may differ from the total rent.',
   billsReplaced: 'A changed bill replaces the former one and must be verified again.',
   unreadMoney: (headings) =>
     `Not read, but it looks like money: ${headings.map((heading) => `“${heading}”`).join(', ')}.`,

@@ -93,6 +93,8 @@ export const imports = {
   running: (done: string, total: string) => `正在导入：${done} / ${total} 行。可以关闭此页面，导入会继续。`,
   extentOfResults: (rows: string, amount: string | null) =>
     `${rows} 行${amount === null ? '' : `，其中已付 ${amount}`}`,
+  extentOfRent: (rows: string, amount: string | null) =>
+    `${rows} 行${amount === null ? '' : `，租金合计 ${amount}`}`,
   extent: (rows: string, amount: string | null) => `${rows} 行${amount === null ? '' : `，共 ${amount}`}`,
   checked: (extent: string) => `检查完毕，尚未写入。确认后将导入 ${extent}。`,
   done: (extent: string) => `已导入 ${extent}。`,
@@ -112,6 +114,7 @@ export const imports = {
   keepTitle: (rows: string) => `保留这 ${rows} 行，等待人工处理？`,
   confirmAbout: (created: string, changed: string) =>
     `新建 ${created} 行，更改 ${changed} 行。写入时会再检查一次。`,
+  proposalsArePaid: '付款按拟付租金，金额可能与租金合计不同。',
   billsReplaced: '被更改的账单将替换原账单，需要重新校核。',
   unreadMoney: (headings: readonly string[]) =>
     `${headings.map((heading) => `“${heading}”`).join('')}看起来是金额，但不会被读取。`,
