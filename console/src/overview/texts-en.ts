@@ -99,7 +99,8 @@ export const station: typeof zh.station = {
   noPayments: 'Nothing has been paid yet.',
   failedPayment: (reason) => (reason === null ? 'Payment failed' : `Payment failed: ${reason}`),
   notes: 'Notes',
-  nothingProposed: 'the partner proposes to pay nothing with this month’s bill',
+  nothingProposed:
+    'the partner proposes to pay nothing with this month’s bill; any unpaid rent stays on the household’s account for a later proposal',
   proposed: (amount) => `; the partner proposes to pay ${amount}`,
   sentence: (household, month, outcome) => `${household}, ${month}: ${outcome}.`,
 };

@@ -94,7 +94,7 @@ export const station = {
   noPayments: '还没有付款。',
   failedPayment: (reason: string | null) => (reason === null ? '付款失败' : `付款失败：${reason}`),
   notes: '备注',
-  nothingProposed: '合作方本账期的拟付租金为 0，没有应付金额',
+  nothingProposed: '合作方本账期的拟付租金为 0，尚未支付的租金留在农户账上，待以后的账单拟付',
   proposed: (amount: string) => `；拟付租金 ${amount}`,
   sentence: (household: string, month: string, outcome: string) => `${household}，${month}：${outcome}。`,
 };
