@@ -118,10 +118,22 @@ describe('console: a quarterly partner with proposals', () => {
     await settle(page);
   }
 
+  /** Opens the details of a row, which must leave its table as wide as it was. */
+  async function expectDetailsToFit(row: Locator): Promise<void> {
+    const widthOfRow = async () => (await row.boundingBox())!.width;
+    const before = await widthOfRow();
+    await row.locator('.ant-table-row-expand-icon').click();
+    await row.locator('+ .ant-table-expanded-row').waitFor();
+    await settle(page);
+    expect(await widthOfRow()).to.be.closeTo(before, 1);
+  }
+
   async function verifyListed(count: number): Promise<void> {
     await page.getByRole('checkbox').first().check();
     await button(`核对所选的 ${count} 张…`).click();
     await dialog().getByRole('columnheader', { name: '拟付租金' }).waitFor();
+    await settle(page);
+    await expectDetailsToFit(dialog().locator('.ant-table-row').first());
     await confirm('保存结论');
   }
 
@@ -163,6 +175,7 @@ describe('console: a quarterly partner with proposals', () => {
     await openBills('2025-09', ['PAYABLE', 'PRE_RENT_FAILED', 'PAYABLE']);
     const held = rowOf('农户乙', '2025-09');
     await sees('超出我方账面 ¥20.00', held);
+    await expectDetailsToFit(held);
     await held.getByRole('link').first().click();
     const sum = page.getByRole('article').getByRole('table');
     await sum.waitFor();
@@ -173,6 +186,11 @@ describe('console: a quarterly partner with proposals', () => {
     await button('批准付款').click();
     await confirm('批准付款', '含青苗补偿');
     await sees('已校核，¥320.00 将在下次付款中支付');
+    await page
+      .getByRole('article')
+      .getByText(/^林会计 · .+ · 含青苗补偿$/)
+      .waitFor();
+    await sees('拟付租金为 0，尚未支付的租金留在农户账上，待以后的账单拟付');
 
     await openBills('2025-09', ['PAYABLE', 'PAYABLE', 'PAYABLE']);
     await page.goto(`/console/pay?partnerOrgId=${PARTNER_ID}&billYearMonth=2025-09`);
@@ -219,6 +237,19 @@ describe('console: a quarterly partner with proposals', () => {
     await sees('农户丙 · 2025年10月', dialog());
     await button('知道了').click();
     await sees('超出我方账面 ¥20.00，归农户', rowOf('农户乙', '2025-10'));
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('AMT-9 the confirmation of an import says that its total is the rent', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const file = `合作方站号,账期,租金,拟付租金\n${stations[0]!.partnerStationNo},2025-11,100,0`;
+    await page.goto(`/console/imports/new?kind=bills&partner=${PARTNER_ID}`);
+    const choosing = page.waitForEvent('filechooser');
+    await button('选择文件').click();
+    await (await choosing).setFiles({ name: 'bills.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
+    await button('确认导入').click();
+    await sees('导入 1 行，租金合计 ¥100.00？', dialog());
+    await sees('付款按拟付租金', dialog());
     expect(browserErrors).to.deep.equal([]);
   });
 

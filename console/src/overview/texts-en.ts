@@ -95,10 +95,12 @@ export const station: typeof zh.station = {
     `Payment order ${order} (${by}) has held it since ${since}. It cannot be pushed again until that ends.`,
   payments: 'Payments',
   paidBefore: (amount) => `; ${amount} was paid before`,
+  approval: 'Approval',
   noPayments: 'Nothing has been paid yet.',
   failedPayment: (reason) => (reason === null ? 'Payment failed' : `Payment failed: ${reason}`),
   notes: 'Notes',
-  nothingProposed: 'the partner proposes to pay nothing with this month’s bill',
+  nothingProposed:
+    'the partner proposes to pay nothing with this month’s bill; any unpaid rent stays on the household’s account for a later proposal',
   proposed: (amount) => `; the partner proposes to pay ${amount}`,
   sentence: (household, month, outcome) => `${household}, ${month}: ${outcome}.`,
 };
