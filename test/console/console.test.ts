@@ -400,10 +400,10 @@ describe('console', () => {
       }));
       await askControlOrThrow(url, 'POST', '/verifications', { verifications });
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
-      // The legend's entry 抵扣、冻结与暂缓 is "deducted, frozen or held", and 可以付款 below is "payable".
+      // The legend's entry below is "deducted, frozen, held or nothing due", and 可以付款 is "payable".
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
-        return (await page.locator('ul.legend').getByText('抵扣、冻结与暂缓').count()) > 0 ? true : null;
+        return (await page.locator('ul.legend').getByText('抵扣、冻结、暂缓或无应付').count()) > 0 ? true : null;
       });
       const cents = (text: string) => Number(/¥([\d,.]+)/.exec(text)![1]!.replace(/[,.]/g, ''));
       const parts = await page.locator('ul.legend li').allTextContents();

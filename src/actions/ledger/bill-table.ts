@@ -123,8 +123,8 @@ export function seemsProposal(heading: string): boolean {
 function rentIsPaidInstead(heading: string): Text {
   const { RENT, PROPOSAL: proposal } = PAYMENT_BASIS_WORDS;
   return {
-    en: `The rent will be paid, not “${heading}”: the partner’s basis of payment is “${RENT.en}”. To pay proposals, an admin must first change it to “${proposal.en}”.`,
-    zh: `将按租金付款，而不是按“${heading}”：该合作方的付款依据是“${RENT.zh}”。如需按拟付租金付款，请先由管理员将付款依据改为“${proposal.zh}”。`,
+    en: `The rent will be paid, not “${heading}”: the partner’s basis of payment is “${RENT.en}”. To pay proposals, an admin must first change it to “${proposal.en}”. Then upload the file again.`,
+    zh: `将按租金付款，而不是按“${heading}”：该合作方的付款依据是“${RENT.zh}”。如需按拟付租金付款，请先由管理员将付款依据改为“${proposal.zh}”，再重新上传文件。`,
   };
 }
 

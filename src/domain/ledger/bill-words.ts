@@ -43,7 +43,7 @@ export const RECEIVED_PART_WORDS: Words<ReceivedPart> = {
   PAYABLE: { en: 'Can be paid', zh: '可以付款' },
   NOT_VERIFIED: { en: 'Waits for verification', zh: '等待校核' },
   UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
-  WITHHELD: { en: 'Deducted, frozen or held', zh: '抵扣、冻结与暂缓' },
+  WITHHELD: { en: 'Deducted, frozen, held or nothing due', zh: '抵扣、冻结、暂缓或无应付' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NOT_PAID_BY_US: { en: 'Paid by the partner', zh: '合作方自行付款' },
   PROCESSING: { en: 'In progress', zh: '正在处理' },
