@@ -36,7 +36,7 @@ describe('control: number of rows that lists read', () => {
   let other: string;
 
   before(async () => {
-    testStore = await openToyStore();
+    testStore = await openToyStore({ isNew: true });
     plane = await startControlPlane({ engine: makeEngine(testStore.store).engine });
     oldest = (await makePartner(testStore.store)).partnerOrgId;
     other = (await makePartner(testStore.store)).partnerOrgId;

@@ -14,7 +14,7 @@ import type { SlotKey } from '../../../src/store/tasks/slots.ts';
 import type { TaskSeed } from '../../../src/store/tasks/tasks.ts';
 import type { Store } from '../../../src/store/transaction.ts';
 import { type Observer, silentObserver } from '../../../src/telemetry/metrics/observer.ts';
-import { openTestStore, type TestStore } from '../database/database.ts';
+import { openTestStore, type TestStore, type TestStoreOptions } from '../database/database.ts';
 import { plain } from '../database/plain-sql.ts';
 import { Slots, Tasks } from '../database/tables.ts';
 import type { AnyColumns, Columns } from '../rows/factory.ts';
@@ -110,8 +110,8 @@ export function makeEngine(store: Store, parts: EngineParts = {}): TestEngine {
 }
 
 /** Opens the database of a test file, with the toy's tables. */
-export async function openToyStore(): Promise<TestStore> {
-  const testStore = await openTestStore();
+export async function openToyStore(options: TestStoreOptions = {}): Promise<TestStore> {
+  const testStore = await openTestStore({}, options);
   await makeToyTables(testStore.store);
   return testStore;
 }
