@@ -403,7 +403,9 @@ describe('console', () => {
       // The legend's entry below is "deducted, frozen, held or nothing due", and 可以付款 is "payable".
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
-        return (await page.locator('ul.legend').getByText('抵扣、冻结、暂缓或无应付').count()) > 0 ? true : null;
+        return (await page.locator('ul.legend').getByText('抵扣、冻结、暂缓或无应付').count()) > 0
+          ? true
+          : null;
       });
       const cents = (text: string) => Number(/¥([\d,.]+)/.exec(text)![1]!.replace(/[,.]/g, ''));
       const parts = await page.locator('ul.legend li').allTextContents();
