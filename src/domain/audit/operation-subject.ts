@@ -30,6 +30,7 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['BILL_VERIFICATION', 'BILL'],
   ['DEDUCTION_APPROVE', 'BILL'],
   ['PROPOSAL_', 'BILL'],
+  ['KEPT_EXCESS_END', 'BILL'],
   ['DOUBLE_PAYMENT_', 'BILL'],
   ['OVERPAYMENT_', 'BILL'],
   ['PAYMENT_SESSION_', 'SESSION'],

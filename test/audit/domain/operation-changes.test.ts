@@ -120,6 +120,7 @@ describe('domain: changes in an entry of the audit', () => {
       STATION_MAPPING_CREATE: 'STATION',
       BILL_VERIFICATION: 'BILL',
       DOUBLE_PAYMENT_APPROVE: 'BILL',
+      KEPT_EXCESS_END: 'BILL',
       PAYMENT_SESSION_CANCEL: 'SESSION',
       PAYMENT_RESULTS: 'ORDER',
       LOCK_RELEASE: 'RELEASE',
