@@ -3,6 +3,7 @@
 import { FIELD_WORDS } from '../pushes/pushed-field-words.ts';
 import type { Language, Text } from '../text.ts';
 import type { PaymentBasis } from './payment-terms.ts';
+import { PROPOSAL_WORD } from './term-words.ts';
 
 /** These fields explain a bill. They are not compared with our own bill. */
 export const BILL_DETAILS = [
@@ -50,7 +51,6 @@ function textOf(field: TrackedField, stored: string | number | null = null): str
   return String(field === 'isSupplement' ? Number(stored) === 1 : stored);
 }
 
-const PROPOSAL: Text = { en: 'Proposal', zh: '拟付租金' };
 const YES: Text = { en: 'Yes', zh: '是' };
 const NO: Text = { en: 'No', zh: '否' };
 
@@ -73,6 +73,6 @@ export function describePushChange(
   basis: PaymentBasis = 'RENT',
 ): string {
   const [from, to] = [before, after].map((value) => describeValue(field, value, language));
-  const name = field === 'preRent' && basis === 'PROPOSAL' ? PROPOSAL : FIELD_WORDS[field];
+  const name = field === 'preRent' && basis === 'PROPOSAL' ? PROPOSAL_WORD : FIELD_WORDS[field];
   return `${name[language]}: ${from} → ${to}`;
 }

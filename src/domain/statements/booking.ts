@@ -6,7 +6,7 @@
 import type { PaymentStatus } from '../ledger/payment-status.ts';
 import type { PaymentBasis } from '../ledger/payment-terms.ts';
 import { worthOf } from '../ledger/worth.ts';
-import { type Amount, amount, maxOfZeroAnd, moneyText } from '../money.ts';
+import { amount, lesserOf, maxOfZeroAnd, moneyText } from '../money.ts';
 import {
   addFigures,
   BALANCES,
@@ -96,7 +96,7 @@ function amountsOf(facts: BillFacts) {
   const paidNet = plus(minus(minus(plus(paid, earlierPayments), returned), refunded), offsets);
   const worth = worthOf({ ...facts, deduction: deductionAmount, freeze: freezeAmount, paid: paidNet });
   const rent = facts.paymentBasis === 'RENT' ? amount(facts.rent) : worth;
-  const deductions = smallerOf(amount(deductionAmount), rent.minus(worth));
+  const deductions = lesserOf(amount(deductionAmount), rent.minus(worth));
   return { rent, deductions, frozen: rent.minus(worth).minus(deductions), worth, paidNet: amount(paidNet) };
 }
 
@@ -106,7 +106,7 @@ function figuresOf(facts: BillFacts): Figures {
   const { rent, deductions, frozen, worth, paidNet } = amountsOf(facts);
   const excess = maxOfZeroAnd(paidNet.minus(worth));
   // A correction upwards does not pay again what was written off, so it takes the write-off back (OVP-4).
-  const writtenOff = smallerOf(amount(facts.writtenOff), excess);
+  const writtenOff = lesserOf(amount(facts.writtenOff), excess);
 
   const isPaidByUs = facts.paymentStatus !== 'NOT_APPLICABLE';
   const isVerified = isPaidByUs && partnerQueryStatus === 'VERIFIED';
@@ -150,8 +150,4 @@ function movementsUpTo(due: Figures, booked: Figures, countedBefore: boolean): F
     offsets: minus(due.offsets, booked.offsets),
     writtenOff: minus(due.writtenOff, booked.writtenOff),
   };
-}
-
-function smallerOf(one: Amount, other: Amount): Amount {
-  return one.lessThan(other) ? one : other;
 }
