@@ -5,6 +5,7 @@ import {
   isStopped,
   judgeBills,
   type ProposalApproval,
+  type ProposalResult,
 } from '../../domain/ledger/proposal-check.ts';
 import { amount, moneyText } from '../../domain/money.ts';
 import type { Text } from '../../domain/text.ts';
@@ -27,8 +28,14 @@ import { takeBackLapsed } from './kept-excess.ts';
 import { recheck, recheckStations } from './recheck-stations.ts';
 import { noSuchBill } from './refusals.ts';
 
-/** The check by the present books, by bill id. A bill that takes no part in it has no entry. */
-export async function readProposalChecks(db: Db, partnerBillIds: readonly string[]) {
+/** The check by the present books, by bill id, for the bills whose stored result is held, not due or approved. */
+export async function readProposalChecks(
+  db: Db,
+  stored: readonly { readonly id: string; readonly proposalCheck: ProposalResult | null }[],
+) {
+  const partnerBillIds = stored
+    .filter(({ proposalCheck }) => proposalCheck !== null && proposalCheck !== 'PASSED')
+    .map(({ id }) => id);
   const checks = new Map<string, NonNullable<ReturnType<typeof checkOf>>>();
   const stations = partnerBillIds.length === 0 ? [] : await listStationsOfBills(db, partnerBillIds);
   for (const [partnerOrgId, wanted] of Map.groupBy(stations, (one) => one.partnerOrgId)) {

@@ -111,12 +111,9 @@ export async function withBillDetails<
     db,
     rejected.map(({ id }) => id),
   );
-  const checked = bills.filter(
-    ({ proposalResult }) => proposalResult !== null && proposalResult !== 'PASSED',
-  );
   const checks = await readProposalChecks(
     db,
-    checked.map(({ id }) => id),
+    bills.map(({ id, proposalResult }) => ({ id, proposalCheck: proposalResult })),
   );
   return bills.map((row) => {
     const { previousValues, comparedId, shown, isSupplement, proposalResult: _stored, ...others } = row;

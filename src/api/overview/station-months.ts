@@ -87,13 +87,7 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
         ? defaultMonths
         : monthsUpTo(including, MONTHS_SHOWN);
     const records = await readStationMonths(db, station, months);
-    const checked = records.partnerBills.filter(
-      ({ proposalCheck }) => proposalCheck !== null && proposalCheck !== 'PASSED',
-    );
-    const checks = await readProposalChecks(
-      db,
-      checked.map(({ id }) => id),
-    );
+    const checks = await readProposalChecks(db, records.partnerBills);
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
     );
