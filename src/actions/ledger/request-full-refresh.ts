@@ -99,7 +99,7 @@ export async function requestFullRefresh(
   return created;
 }
 
-/** Whatever the partner's cycle is now, a mapping's cycle or an earlier one may have allowed bills ahead (AMT-3). */
+/** Bills can reach to the end of the quarter if the partner or a mapping has, or once had, QUARTER_AHEAD (AMT-3). */
 async function readLastBillMonth(tx: Transaction, partnerOrgId: string, month: string): Promise<string> {
   const terms = await findPartnerTerms(tx, partnerOrgId);
   return terms?.cycleMonth == null ? month : lastBillMonthOf('QUARTER_AHEAD', month);

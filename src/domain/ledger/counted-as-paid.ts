@@ -1,4 +1,4 @@
-/** What the check of proposals counts as paid for a station (AMT-4). */
+/** Calculates the paid amounts that the check of proposals subtracts from a station's rent (AMT-4). */
 import { amount, lesserOf, maxOfZeroAnd, moneyText } from '../money.ts';
 import { type MonthAmount, type StationBooks, sumWhere } from './proposal-check.ts';
 import { type ValuedBill, worthOf } from './worth.ts';

@@ -64,7 +64,7 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly ourRents: readonly MonthAmount[];
   /** Oldest first. */
   readonly bills: readonly Bill[];
-  /** What counts as paid (`counted-as-paid.ts`). */
+  /** The paid amounts, as `counted-as-paid.ts` calculates them. */
   readonly payments: readonly MonthAmount[];
 }
 

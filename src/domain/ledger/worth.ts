@@ -1,6 +1,6 @@
 /**
  * Says what a partner's bill is worth (AMT-1). Everything that is paid, owed or overpaid follows from this.
- * `src/store/ledger/worth.ts` has the same rule for statements.
+ * `src/store/ledger/worth.ts` has the same rule in SQL.
  */
 import { type Amount, amount, maxOfZeroAnd } from '../money.ts';
 import type { PaymentBasis } from './payment-terms.ts';

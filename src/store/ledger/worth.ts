@@ -1,4 +1,4 @@
-/** What a partner's bill is worth, in statements. `src/domain/ledger/worth.ts` has the same rule (AMT-1). */
+/** The worth of a partner's bill, as SQL expressions. `src/domain/ledger/worth.ts` has the same rule (AMT-1). */
 import { type Columns, type Statement, sql } from '../statement.ts';
 
 type ValuedColumns = Columns<

@@ -1,4 +1,4 @@
-/** What clerks and auditors are shown of bills with proposals. A bill is [rent, proposal]; today is in September. */
+/** The API shows proposals and their approvals to clerks and auditors. A bill is [rent, proposal]; today is in September. */
 import { expect } from 'chai';
 import { type Household, makeHousehold, monthOf } from '../../support/worlds/household.ts';
 import { openPayments, type Payments, submitAll } from '../../support/worlds/payments.ts';
