@@ -68,8 +68,8 @@ const mayImport = {
 const actionsMayUse = {
   pushes: ['ledger'],
   ledger: ['events', 'statements'],
-  payments: ['ledger', 'stations', 'events'],
-  stations: ['ledger', 'statements'],
+  payments: ['ledger', 'stations', 'events', 'payees'],
+  stations: ['ledger', 'statements', 'payees'],
   bulk: ['ledger'],
   partners: ['ledger'],
   imports: ['ledger'],

@@ -260,6 +260,7 @@ async function openParts(
     },
   );
   cleanups.push({ what: 'database', step: () => closeStore(store) });
+  store.secretKeys = config.signing.secretKeys;
   // These two throw if the database is not usable, or has the data of an installation with another number.
   await checkDatabase(store);
   await claimInstallation(store, config.installation);

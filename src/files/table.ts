@@ -26,6 +26,8 @@ export interface TableColumn {
   readonly otherHeadings?: readonly string[];
   /** Whether every row must have a value. If not, the file may also lack the column. */
   readonly required?: boolean;
+  /** The column has account numbers. Its values are stored and shown only masked (SEC-2). */
+  readonly isSecret?: boolean;
 }
 
 export type TableColumns<Name extends string = string> = Readonly<Record<Name, TableColumn>>;

@@ -29,6 +29,7 @@ import { traceStatement, traceTransaction } from '../telemetry/tracing/spans.ts'
 import { type Db, type DeferredKind, SqlRunner } from './db.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { type IdWatch, OldCountersError, UniqueIds } from './installation/unique-ids.ts';
+import type { SecretKey } from './secret-box.ts';
 import { identifier, type Statement, sql } from './statement.ts';
 import { insertOf, type LockedRow, lockingSelect, markAsLocked, type RowKey } from './unit-of-work.ts';
 
@@ -62,6 +63,7 @@ interface Outermost {
   /** Checks that new ids were not assigned before a restore. Null in the transaction that raises the id counters. */
   readonly ids: IdWatch | null;
   readonly combining?: StageCombining | null;
+  readonly secretKeys?: readonly SecretKey[];
   /** Set while the transaction defers its writes. */
   deferred?: DeferredWrites | undefined;
 }
@@ -97,6 +99,10 @@ export class Transaction extends SqlRunner implements Db {
 
   get combining(): StageCombining | null {
     return this.#outermost.combining ?? null;
+  }
+
+  get secretKeys(): readonly SecretKey[] {
+    return this.#outermost.secretKeys ?? [];
   }
 
   /**
@@ -303,6 +309,8 @@ export class Store extends SqlRunner implements Db {
   #waker: StageWaker | null = null;
   /** Null: verdicts and payments leave the refresh of their accounts to tasks. */
   combining: StageCombining | null = null;
+  /** Encrypt account numbers and uploaded files. The first key encrypts, and all can decrypt. */
+  secretKeys: readonly SecretKey[] = [];
 
   constructor(orm: MikroORM, hooks: StoreHooks = {}) {
     super(orm.em.fork());
@@ -354,7 +362,12 @@ export class Store extends SqlRunner implements Db {
   ): Promise<T> {
     for (let attempt = 0; ; attempt++) {
       const followUps: (AfterCommit | NewWork)[] = [];
-      const outermost: Outermost = { abortedBy: null, ids: watchIds(), combining: this.combining };
+      const outermost: Outermost = {
+        abortedBy: null,
+        ids: watchIds(),
+        combining: this.combining,
+        secretKeys: this.secretKeys,
+      };
       try {
         const result = await traceTransaction(name, () => this.#runOnce(work, followUps, outermost));
         await this.#runAfterCommit(followUps);

@@ -1,6 +1,8 @@
 /** Every table, in one list, for the ORM's configuration and the schema check. */
+
 import { EntitySchema } from '@mikro-orm/core';
 import * as approvedOrderBill from './approved-order-bill.ts';
+import * as bankAccount from './bank-account.ts';
 import * as bulk from './bulk.ts';
 import * as console from './console.ts';
 import * as difference from './difference.ts';
@@ -24,6 +26,7 @@ import * as paymentResult from './payment-result.ts';
 import * as push from './push.ts';
 import * as selection from './selection.ts';
 import * as selectionFigures from './selection-figures.ts';
+import * as stationHistory from './station-history.ts';
 import * as unmatchedResult from './unmatched-result.ts';
 import * as user from './user.ts';
 
@@ -33,6 +36,8 @@ export const entities = [
   ...Object.values(installation),
   ...Object.values(numbers),
   ...Object.values(partner),
+  ...Object.values(stationHistory),
+  ...Object.values(bankAccount),
   ...Object.values(push),
   ...Object.values(income),
   ...Object.values(difference),

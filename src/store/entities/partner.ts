@@ -62,6 +62,8 @@ export const PartnerTable = defineEntity({
      * mappings has ever had a cycle or proposals. Its stations then need no check.
      */
     cycleMonth: month().strictNullable(),
+    /** 1: a bill needs an approved payee and a paying account to be paid (PYT-1). */
+    paysToPayees: flag(),
     /** The `accept_no` of the partner's last accepted push (ING-6). */
     acceptSeq: id().defaultRaw('0'),
     paused: flag(),

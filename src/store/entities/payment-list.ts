@@ -22,6 +22,11 @@ export const OrderBillNames = defineEntity({
     partnerHouseholdName: text(64).nullable(),
     projectCompanyId: id().nullable(),
     projectCompanyName: text(120).nullable(),
+    /** The owner whom the order pays (`OwnerChange`). */
+    ownerId: id().defaultRaw('0'),
+    /** Versions of bank accounts. Both are null unless the partner had the term `paysToPayees`. */
+    payeeId: id().nullable(),
+    payingAccountId: id().nullable(),
   },
 });
 

@@ -5,11 +5,13 @@
  * are outer, so a name may be null. The prefix "its" means "of the list's row", and keeps the aliases apart from the
  * list's own.
  */
+
 import { StationNote } from '../entities/console.ts';
 import { PartnerAccount } from '../entities/income.ts';
-import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
+import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
 import { AS, type Columns, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
+import { companyIdOf, formerNameOf } from '../stations/periods.ts';
 
 /** `stationId` is the id of the station mapping. */
 export type StationNames = RowOf<typeof stationNames>;
@@ -19,6 +21,7 @@ const mapping = outerAlias(StationMappingTable, 'its_mapping');
 const account = outerAlias(PartnerAccount, 'its_account');
 const station = outerAlias(PropStation, 'its_station');
 const ownStation = outerAlias(PropStation, 'own_station');
+const company = outerAlias(ProjectCompanyTable, 'its_company');
 const lastNote = outerAlias(StationNote, 'its_note');
 const aNote = outerAlias(StationNote, 'a_note');
 
@@ -57,6 +60,22 @@ export const itsHousehold = householdOf(mapping, account, station.householdName)
 /** The name that the partner has pushed, if it differs from ours; otherwise null. */
 export const itsPartnerHousehold = sql`NULLIF(NULLIF(${account.householdName}, ${itsHousehold}), '')`;
 export const ITS_COMPANY = { id: mapping.projectCompanyId, name: mapping.projectCompanyName };
+
+/** The household that owned the station in this month (HIS-1). */
+export function itsHouseholdIn(month: Statement): Statement {
+  return sql`NULLIF(COALESCE(${formerNameOf(mapping.platformStationId, month)}, ${itsHousehold}), '')`;
+}
+
+/** The project company of this month (HIS-1). The mapping has the name of its present company only. */
+export function itsCompanyIn(month: Statement): { readonly id: Statement; readonly name: Statement } {
+  const id = companyIdOf(mapping, month);
+  const formerName = sql`(SELECT ${company.name} FROM ${company} WHERE ${company.id} = ${id})`;
+  return {
+    id,
+    name: sql`IF(${id} = ${mapping.projectCompanyId}, ${mapping.projectCompanyName}, ${formerName})`,
+  };
+}
+
 export const itsStationNumbers = sql`${mapping.partnerStationNo.as('partnerStationNo')},
   ${station.stationNo.as('platformStationNo')}`;
 

@@ -55,6 +55,9 @@ import { Migration20261228UnusedIndexes } from './20261228-unused-indexes.ts';
 import { Migration20261229FormerCompanyNames } from './20261229-former-company-names.ts';
 import { Migration20261230PaymentTerms } from './20261230-payment-terms.ts';
 import { Migration20261231SelectionLimits } from './20261231-selection-limits.ts';
+import { Migration20270101StationHistory } from './20270101-station-history.ts';
+import { Migration20270102BankAccounts } from './20270102-bank-accounts.ts';
+import { Migration20270103AccountsInOrders } from './20270103-accounts-in-orders.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -112,4 +115,7 @@ export const migrations = [
   Migration20261229FormerCompanyNames,
   Migration20261230PaymentTerms,
   Migration20261231SelectionLimits,
+  Migration20270101StationHistory,
+  Migration20270102BankAccounts,
+  Migration20270103AccountsInOrders,
 ];

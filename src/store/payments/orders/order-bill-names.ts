@@ -1,14 +1,21 @@
 /** Writes and reads the names that the bills of an order keep (LST-7). */
+
 import type { Db } from '../../db.ts';
 import { OrderBill } from '../../entities/payment.ts';
 import { OrderBillNames } from '../../entities/payment-list.ts';
-import { ITS_COMPANY, itsHousehold, itsPartnerHousehold, joinByPlatformStation } from '../../lists/names.ts';
+import {
+  itsCompanyIn,
+  itsHouseholdIn,
+  itsPartnerHousehold,
+  joinByPlatformStation,
+} from '../../lists/names.ts';
 import { AS, alias, columnNames, outerAlias, type Statement, sql, tableName } from '../../statement.ts';
+import { ownerIdOf } from '../../stations/periods.ts';
 
 const bill = alias(OrderBill, 'o');
 export const keptNames = outerAlias(OrderBillNames, 'kept_names');
 
-/** Copies today's names for the version's bills on these stations. */
+/** Copies the owner and the company of each bill's month, for the version's bills on these stations. */
 export async function keepNames(
   db: Db,
   versionId: string,
@@ -16,14 +23,15 @@ export async function keepNames(
   billCount: number,
 ): Promise<void> {
   if (billCount === 0) return;
+  const company = itsCompanyIn(bill.billYearMonth);
   await db.changeExactly(
     billCount,
     'keeping the names of order bills',
     sql`INSERT INTO ${tableName(OrderBillNames)}
           (${columnNames(OrderBillNames, 'orderBillId', 'paymentOrderVersionId', 'householdName')},
-           ${columnNames(OrderBillNames, 'partnerHouseholdName', 'projectCompanyId', 'projectCompanyName')})
-        SELECT ${bill.id}, ${bill.paymentOrderVersionId}, ${itsHousehold}, ${itsPartnerHousehold},
-               ${ITS_COMPANY.id}, ${ITS_COMPANY.name}
+           ${columnNames(OrderBillNames, 'partnerHouseholdName', 'projectCompanyId', 'projectCompanyName', 'ownerId')})
+        SELECT ${bill.id}, ${bill.paymentOrderVersionId}, ${itsHouseholdIn(bill.billYearMonth)}, ${itsPartnerHousehold},
+               ${company.id}, ${company.name}, ${ownerIdOf(bill.platformStationId, bill.billYearMonth)}
           FROM ${bill} FORCE INDEX (uk_order_bill) ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})`,
   );

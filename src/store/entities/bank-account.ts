@@ -1,0 +1,39 @@
+/**
+ * A version of a bank account: a household's payee, or the paying account of a project company (PYE-1). Holder, bank
+ * and number are never changed. A payee's version is added, decided or held only under the guard of its station.
+ */
+import { defineEntity } from '@mikro-orm/core';
+import type { AccountKind, AccountStatus } from '../../domain/payees/bank-account.ts';
+import { createdAt, digest, id, instant, month, text } from './columns.ts';
+
+export const BankAccount = defineEntity({
+  name: 'BankAccount',
+  tableName: 'bank_account',
+  indexes: [
+    { name: 'idx_bank_account_subject', properties: ['kind', 'subjectId', 'ownerId', 'id'] },
+    { name: 'idx_bank_account_fingerprint', properties: ['fingerprint'] },
+  ],
+  properties: {
+    id: id().primary(),
+    kind: text(8).$type<AccountKind>(),
+    /** The platform station of a payee, or the project company of a paying account. */
+    subjectId: id(),
+    /** The station's owner in `fromMonth`, when the version was entered. 0 for a paying account. */
+    ownerId: id().defaultRaw('0'),
+    /** Null for a paying account. */
+    fromMonth: month().nullable(),
+    holder: text(120),
+    bankName: text(120),
+    bankCode: text(12).nullable(),
+    sealedNumber: text(255),
+    fingerprint: digest(),
+    lastFour: text(4),
+    status: text(12).$type<AccountStatus>(),
+    enteredBy: text(80),
+    createTime: createdAt(),
+    decidedBy: text(80).nullable(),
+    decidedTime: instant().nullable(),
+    /** Who has blamed the account for a failure or a return. Null unless the status is `HELD`. */
+    heldBy: text(80).nullable(),
+  },
+});

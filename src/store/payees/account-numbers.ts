@@ -1,0 +1,37 @@
+/** Encrypts account numbers, and compares them without decrypting (SEC-1). */
+import { createHmac, hkdfSync } from 'node:crypto';
+import { lastFourOf } from '../../domain/masked.ts';
+import { openSecret, type SecretKey, sealSecret } from '../secret-box.ts';
+
+/** A number is encrypted before its row exists, when its file is checked. So it is bound to its purpose only. */
+const CONTEXT = 'account number';
+const KEY_BYTES = 32;
+
+export interface SealedNumber {
+  readonly sealedNumber: string;
+  readonly fingerprint: string;
+  readonly lastFour: string;
+}
+
+/** @param keys the first one encrypts */
+export function sealNumber(keys: readonly [SecretKey, ...SecretKey[]], accountNo: string): SealedNumber {
+  return {
+    sealedNumber: sealSecret(keys, Buffer.from(accountNo), CONTEXT),
+    fingerprint: fingerprintOf(keys[0], accountNo),
+    lastFour: lastFourOf(accountNo),
+  };
+}
+
+/** @throws Failure `SECRET_KEY_MISSING` */
+export function openNumber(keys: readonly SecretKey[], sealedNumber: string): string {
+  return openSecret(keys, sealedNumber, CONTEXT).toString();
+}
+
+/**
+ * Equal numbers have equal fingerprints under one key. Without the key, trying all card numbers finds nothing. While
+ * one key replaces another, stored rows may have the fingerprint of either.
+ */
+export function fingerprintOf({ key }: SecretKey, accountNo: string): string {
+  const ownKey = Buffer.from(hkdfSync('sha256', key, '', 'fingerprint of an account number', KEY_BYTES));
+  return createHmac('sha256', ownKey).update(accountNo).digest('hex');
+}

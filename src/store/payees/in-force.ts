@@ -1,0 +1,36 @@
+/** Finds the version of a bank account that is in force: the newest one that was not rejected (PYE-2). */
+import type { AccountKind } from '../../domain/payees/bank-account.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { alias, type Statement, sql } from '../statement.ts';
+import { ownerIdOf } from '../stations/periods.ts';
+
+const version = alias(BankAccount, 'in_force');
+
+function newest(selected: Statement, kind: AccountKind, subjectId: Statement, ownerId: Statement): Statement {
+  return sql`(SELECT ${selected} FROM ${version} FORCE INDEX (idx_bank_account_subject)
+    WHERE ${version.kind} = ${kind} AND ${version.subjectId} = ${subjectId} AND ${version.ownerId} = ${ownerId}
+      AND ${version.status} <> 'REJECTED'
+    ORDER BY ${version.id} DESC LIMIT 1)`;
+}
+
+/**
+ * The id of the version that takes all unpaid months of this month's owner, or null. Its status may still forbid a
+ * payment.
+ *
+ * If a sale was recorded later, and the version's own month has passed to another owner, nobody knows whose account it
+ * is. Then neither owner has a payee, and no older version returns.
+ */
+export function payeeIdOf(platformStationId: Statement, month: Statement): Statement {
+  const isOwners = sql`${ownerIdOf(version.subjectId, version.fromMonth)} = ${version.ownerId}`;
+  return newest(
+    sql`IF(${isOwners}, ${version.id}, NULL)`,
+    'PAYEE',
+    platformStationId,
+    ownerIdOf(platformStationId, month),
+  );
+}
+
+/** The id of the project company's version, or null. Its status may still forbid a payment. */
+export function payingAccountIdOf(projectCompanyId: Statement): Statement {
+  return newest(version.id, 'PAYING', projectCompanyId, sql`0`);
+}

@@ -1,0 +1,63 @@
+/** Reads who owned a station in a month, and to which project company it belonged (HIS-1). */
+import type { Db } from '../db.ts';
+import { CompanyChange, OwnerChange } from '../entities/station-history.ts';
+import { alias, type Columns, pick, type Statement, sql } from '../statement.ts';
+
+const owner = alias(OwnerChange, 'owner_period');
+const company = alias(CompanyChange, 'company_period');
+
+/** The same as `ownerIdIn`, for statements. */
+export function ownerIdOf(platformStationId: Statement, month: Statement): Statement {
+  return sql`COALESCE((SELECT ${owner.id} FROM ${owner} FORCE INDEX (uk_owner_change)
+    WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.fromMonth} <= ${month}
+    ORDER BY ${owner.fromMonth} DESC LIMIT 1), 0)`;
+}
+
+/** The name of the month's owner if the station has changed hands since, and otherwise null. Empty if it had none. */
+export function formerNameOf(platformStationId: Statement, month: Statement): Statement {
+  return sql`(SELECT COALESCE(${owner.formerName}, '') FROM ${owner} FORCE INDEX (uk_owner_change)
+    WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.fromMonth} > ${month}
+    ORDER BY ${owner.fromMonth} LIMIT 1)`;
+}
+
+/** The project company that owes the mapping's rent of this month. */
+export function companyIdOf(
+  mapping: Columns<'partnerOrgId' | 'platformStationId' | 'projectCompanyId'>,
+  month: Statement,
+): Statement {
+  return sql`COALESCE((SELECT ${company.formerCompanyId} FROM ${company} FORCE INDEX (PRIMARY)
+    WHERE ${company.partnerOrgId} = ${mapping.partnerOrgId}
+      AND ${company.platformStationId} = ${mapping.platformStationId} AND ${company.fromMonth} > ${month}
+    ORDER BY ${company.fromMonth} LIMIT 1), ${mapping.projectCompanyId})`;
+}
+
+/** @returns by platform station, oldest first; a station that never changed hands has no entry */
+export async function listOwnerChanges(db: Pick<Db, 'many'>, stationIds: readonly string[]) {
+  const rows =
+    stationIds.length === 0
+      ? []
+      : await db.many(
+          sql`SELECT ${pick(owner, 'id', 'platformStationId', 'fromMonth', 'formerName')}
+                FROM ${owner} FORCE INDEX (uk_owner_change)
+               WHERE ${owner.platformStationId} IN (${stationIds}) ORDER BY ${owner.fromMonth}`,
+        );
+  return Map.groupBy(rows, (row) => row.platformStationId);
+}
+
+/** @returns by platform station, oldest first; a station that never changed its company has no entry */
+export async function listCompanyChanges(
+  db: Pick<Db, 'many'>,
+  partnerOrgId: string,
+  stationIds: readonly string[],
+) {
+  const rows =
+    stationIds.length === 0
+      ? []
+      : await db.many(
+          sql`SELECT ${pick(company, 'platformStationId', 'fromMonth', 'formerCompanyId')}
+                FROM ${company} FORCE INDEX (PRIMARY)
+               WHERE ${company.partnerOrgId} = ${partnerOrgId} AND ${company.platformStationId} IN (${stationIds})
+               ORDER BY ${company.fromMonth}`,
+        );
+  return Map.groupBy(rows, (row) => row.platformStationId);
+}
