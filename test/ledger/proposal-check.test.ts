@@ -94,6 +94,7 @@ describe('the check of proposals', () => {
       claimed: '100.00',
       available: '90.00',
       excess: '60.00',
+      early: '0.00',
       dueMonth: null,
     });
     await home.judge([7], 'UNQUALIFIED');
@@ -102,6 +103,19 @@ describe('the check of proposals', () => {
     expect(await home.states()).to.deep.equal(['NOT_VERIFIED', HELD]);
     await home.setOurRents({ 6: 1 });
     expect(await home.states()).to.deep.equal(['NOT_VERIFIED', 150]);
+  });
+
+  it('AMT-5 a held bill names the part that an approval would pay early, and when that is due', async () => {
+    home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'LAST_MONTH' });
+    await home.receive({ 8: [100, 130], 9: [100, 100] });
+    expect(await home.states()).to.deep.equal([HELD, 100]);
+    await home.report(await home.order(9), paid('100.00'));
+    const waiting = { result: 'HELD', early: '100.00', dueMonth: monthOf(10) };
+    expect((await home.bill(8)).proposalCheck).to.include({ ...waiting, excess: '30.00' });
+    await home.receive({ 8: [100, 100] });
+    expect((await home.bill(8)).proposalCheck).to.include({ ...waiting, excess: '0.00' });
+    await home.beginMonth(10);
+    expect(await home.states()).to.deep.equal([100, 'PAID']);
   });
 
   it('AMT-4 an earlier payment counts also for a month without any bill, until it is reversed', async () => {

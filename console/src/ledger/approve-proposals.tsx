@@ -96,7 +96,7 @@ export function ApproveProposals({ bills, label, button, onSaved }: ApproveProps
           {shown.length > APPROVALS_MAX ? (
             <strong>{words.tooMany(formats.count(APPROVALS_MAX))}</strong>
           ) : null}
-          {only?.check.result === 'NOT_DUE' ? (
+          {only !== null && only.check.early !== '0.00' ? (
             <strong>
               <ProposalResult check={only.check} />
             </strong>

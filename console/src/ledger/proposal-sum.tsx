@@ -4,12 +4,12 @@ import { useFormats } from '../formats.ts';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
 
+const NOTHING = '0.00';
+
 export function ProposalSum({ check }: { check: NonNullable<ProposalCheck> }) {
   const { proposals: words } = useTexts();
   const formats = useFormats();
-  const { upToMonth, available, rest, excess } = check;
-  // The excess leaves out rent that is only not due yet, so it can be less than the sum falls short.
-  const hasComingRent = amountInFen(rest) - amountInFen(available) > amountInFen(excess);
+  const { upToMonth, available, rest, excess, early } = check;
   return (
     <div>
       <table className="sum" aria-label={words.sum}>
@@ -24,17 +24,13 @@ export function ProposalSum({ check }: { check: NonNullable<ProposalCheck> }) {
           <Line label={words.claimed} amount={check.claimed} />
           <Line label={words.available} amount={available} isResult />
           <Line label={words.rest} amount={rest} />
+          {early === NOTHING ? null : <Line label={words.early} amount={early} isResult />}
           <Line label={words.excess} amount={excess} isResult />
         </tbody>
       </table>
-      {hasComingRent ? <div className="soft">{words.comingRent}</div> : null}
+      {early === NOTHING ? null : <div className="soft">{words.comingRent}</div>}
     </div>
   );
-}
-
-/** The API writes each amount with two decimals. */
-function amountInFen(amount: string): bigint {
-  return BigInt(amount.replace('.', ''));
 }
 
 function Line({ label, amount, isResult = false }: { label: string; amount: string; isResult?: boolean }) {
@@ -50,12 +46,13 @@ function Line({ label, amount, isResult = false }: { label: string; amount: stri
 
 /** In a few words: by how much a held bill exceeds our books, or when a bill will be due. */
 export function ProposalResult({
-  check: { result, excess, dueMonth },
+  check: { excess, early, dueMonth },
 }: {
   check: NonNullable<ProposalCheck>;
 }) {
   const { proposals: words } = useTexts();
   const formats = useFormats();
-  if (result !== 'NOT_DUE') return words.exceedsBy(formats.money(excess));
+  if (early === NOTHING) return words.exceedsBy(formats.money(excess));
+  if (excess !== NOTHING) return words.exceedsAndEarly(formats.money(excess), formats.money(early));
   return dueMonth === null ? words.dueWithOurBill : words.dueIn(formats.month(dueMonth));
 }

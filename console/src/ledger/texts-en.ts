@@ -141,7 +141,10 @@ export const proposals: typeof zh.proposals = {
   available: 'Covered by our books',
   rest: 'This bill asks for',
   excess: 'Excess',
-  comingRent: 'Our rent after the cut-off can be paid once it is due, so it is no excess.',
+  early: 'Not due yet',
+  comingRent:
+    'Our rent after the cut-off covers the amount that is not due yet. It needs no approval once it is due; an approval now pays it early.',
+  exceedsAndEarly: (excess, early) => `Exceeds our books by ${excess}; a further ${early} is not due yet`,
   exceedsBy: (amount) => `Exceeds our books by ${amount}`,
   dueIn: (month) => `Due in ${month}`,
   dueWithOurBill: 'Due once we have our own bill for this month',

@@ -55,9 +55,9 @@ export async function readProposalChecks(
 
 function checkOf(bill: JudgedBill | undefined) {
   if (bill?.judgement == null) return null;
-  const { result, rest, sum, excess } = bill.judgement;
-  const dueMonth = result === 'NOT_DUE' ? dueMonthOf(bill.books.cycle, bill.month) : null;
-  return { result, rest, ...sum, excess, dueMonth };
+  const { result, rest, sum, excess, early, waitsFor } = bill.judgement;
+  const dueMonth = amount(early).isZero() ? null : dueMonthOf(bill.books.cycle, waitsFor);
+  return { result, rest, ...sum, excess, early, dueMonth };
 }
 
 export interface ProposalApprovals {

@@ -27,9 +27,12 @@ export const proposalCheck = namedSchema(
       excess: money.meta({
         description: 'The part of `rest` that our books do not cover, even once the bill is due.',
       }),
+      early: money.meta({
+        description: 'The part of `rest` that is not due yet. An approval pays it early.',
+      }),
       dueMonth: month.nullable().meta({
         description:
-          'With NOT_DUE: the month in which the bill becomes due. Null if it waits for our own bill.',
+          'The month in which `early` becomes due. Null without such a part, or if it waits for our own bill.',
       }),
     })
     .meta({ description: 'By the present books. Only a bill that is held, not due or approved has one.' }),

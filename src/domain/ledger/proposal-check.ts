@@ -88,6 +88,10 @@ export interface Judgement {
   readonly sum: EarnedSum;
   /** By how much the rest exceeds our books for good: the part that no later cut-off will cover. */
   readonly excess: string;
+  /** The part of the rest that our books cover only after a later cut-off. An approval pays it early. */
+  readonly early: string;
+  /** The last month whose rent covers `early`. */
+  readonly waitsFor: string;
   readonly figures: ApprovedFigures;
 }
 
@@ -190,11 +194,19 @@ export function judgeBills(
       overByToday.minus(comingRent).minus(lesserOf(takenEarly, sumWhere(books.ourRents, isEarly))),
     );
     const isTodayDecisive = overByMonth.isZero() || overForGood.greaterThan(overByMonth);
+    const excess = result === 'NOT_DUE' ? amount(null) : isTodayDecisive ? overForGood : overByMonth;
+    const notCovered = bill.paymentBasis === 'RENT' && isAfterCutOff ? rest : lesserOf(rest, overByToday);
+    const taken = [...reserved, ...books.payments.filter((one) => !amount(one.amount).isZero())];
     judgements.set(bill.month, {
       result,
       rest: moneyText(rest),
       sum: isTodayDecisive ? byToday : byMonth,
-      excess: result === 'NOT_DUE' ? '0.00' : moneyText(isTodayDecisive ? overForGood : overByMonth),
+      excess: moneyText(excess),
+      early: moneyText(maxOfZeroAnd(notCovered.minus(excess))),
+      waitsFor: taken
+        .map(({ month }) => month)
+        .filter(isEarly)
+        .reduce(laterMonth, bill.month),
       figures: {
         worth: moneyText(worthOf(bill)),
         overByMonth: moneyText(overByMonth),

@@ -219,11 +219,16 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
     case 'NO_PROPOSAL':
       return outcome('NO_PROPOSAL', 'PARTNER', { partnerName });
     case 'NOT_DUE':
-      return outcome('BILL_NOT_DUE', 'NOBODY', {
-        amount: moneyText(unpaidOf(bill)),
-        month: proposalCheck?.dueMonth ?? undefined,
-      });
     case 'PRE_RENT_FAILED':
+      // A bill that is held without an excess only waits for the next cut-off.
+      if (
+        bill.paymentStatus === 'NOT_DUE' ||
+        (proposalCheck?.result === 'HELD' && proposalCheck.excess === '0.00')
+      )
+        return outcome('BILL_NOT_DUE', 'NOBODY', {
+          amount: moneyText(unpaidOf(bill)),
+          month: proposalCheck?.dueMonth ?? undefined,
+        });
       if (proposalCheck?.result === 'HELD')
         return outcome('PROPOSAL_HELD', 'CLERK', {
           amount: moneyText(unpaidOf(bill)),

@@ -195,6 +195,13 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     },
     ['PROPOSAL_HELD', 'CLERK', { amount: '320.00', difference: '20.00' }],
   ],
+  'a proposal whose rent a later bill has taken early': [
+    {
+      bill: bill({ paymentStatus: 'PRE_RENT_FAILED', paymentBasis: 'PROPOSAL', preRent: '300.00' }),
+      proposalCheck: { result: 'HELD', excess: '0.00', dueMonth: '2027-01' },
+    },
+    ['BILL_NOT_DUE', 'NOBODY', { amount: '300.00', month: '2027-01' }],
+  ],
   'a bill that is not due': [
     {
       bill: bill({ paymentStatus: 'NOT_DUE' }),
