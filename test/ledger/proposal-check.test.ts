@@ -94,6 +94,8 @@ describe('the check of proposals', () => {
       claimed: '100.00',
       available: '90.00',
       excess: '60.00',
+      fromMonth: null,
+      crossesPeriods: false,
       early: '0.00',
       dueMonth: null,
     });

@@ -11,7 +11,7 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { useTexts } from '../texts/language.ts';
-import { ACCOUNT_AMOUNTS, CutOff } from './station-account.tsx';
+import { ACCOUNT_AMOUNTS, CutOff, Period } from './station-account.tsx';
 
 export function HouseholdAccountsPage() {
   const { householdAccounts: words, payments, filters: labels, ownStations } = useTexts();
@@ -38,9 +38,17 @@ export function HouseholdAccountsPage() {
         query={query}
         label={words.title}
         emptyText={words.empty}
-        rowKey="stationId"
+        rowKey={({ stationId, fromMonth }) => `${stationId} ${fromMonth}`}
         columns={[
-          { title: payments.select.household, render: (_, account) => <StationCell {...account} /> },
+          {
+            title: payments.select.household,
+            render: (_, account) => (
+              <>
+                <StationCell {...account} />
+                <Period account={account} />
+              </>
+            ),
+          },
           { title: labels.partner, dataIndex: 'partnerName' },
           { title: ownStations.company, dataIndex: 'projectCompanyName' },
           { title: words.cutOff, render: (_, account) => <CutOff account={account} /> },

@@ -36,7 +36,9 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
           <div className="soft marks">
             <ProposalResult check={stopped.check} />
           </div>
-          <ApproveProposals bills={[stopped]} label={proposals.approve} button={{ size: 'small' }} />
+          {stopped.check.crossesPeriods ? null : (
+            <ApproveProposals bills={[stopped]} label={proposals.approve} button={{ size: 'small' }} />
+          )}
         </>
       )}
     </>

@@ -28,6 +28,9 @@ export function ProposalSum({ check }: { check: NonNullable<ProposalCheck> }) {
           <Line label={words.excess} amount={excess} isResult />
         </tbody>
       </table>
+      {check.fromMonth === null ? null : (
+        <div className="soft">{words.sinceChange(formats.month(check.fromMonth))}</div>
+      )}
       {early === NOTHING ? null : <div className="soft">{words.comingRent}</div>}
     </div>
   );
@@ -46,12 +49,13 @@ function Line({ label, amount, isResult = false }: { label: string; amount: stri
 
 /** In a few words: by how much a held bill exceeds our books, or when a bill will be due. */
 export function ProposalResult({
-  check: { excess, early, dueMonth },
+  check: { excess, early, dueMonth, crossesPeriods },
 }: {
   check: NonNullable<ProposalCheck>;
 }) {
   const { proposals: words } = useTexts();
   const formats = useFormats();
+  if (crossesPeriods) return words.crossesPeriods(formats.money(excess));
   if (early === NOTHING) return words.exceedsBy(formats.money(excess));
   if (excess !== NOTHING) return words.exceedsAndEarly(formats.money(excess), formats.money(early));
   return dueMonth === null ? words.dueWithOurBill : words.dueIn(formats.month(dueMonth));

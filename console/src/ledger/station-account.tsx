@@ -28,7 +28,11 @@ export function StationAccount({ stationId }: { stationId: string }) {
         {account === undefined ? (
           <Skeleton active title={false} paragraph={{ rows: 2 }} />
         ) : (
-          <Figures account={account} />
+          <Flex vertical gap={16}>
+            {query.data!.items.map((one) => (
+              <Figures key={one.fromMonth} account={one} />
+            ))}
+          </Flex>
         )}
       </Card>
     </section>
@@ -39,6 +43,14 @@ function Figures({ account }: { account: HouseholdAccount }) {
   const { householdAccounts: words } = useTexts();
   return (
     <Flex vertical gap={8}>
+      {(account.fromMonth ?? account.toMonth) === null ? null : (
+        <div>
+          <strong>
+            {account.householdName} · {account.projectCompanyName}
+          </strong>
+          <Period account={account} />
+        </div>
+      )}
       <Flex component="dl" wrap style={{ margin: 0, gap: '8px 32px' }}>
         <Figure label={words.cutOff}>
           <CutOff account={account} />
@@ -77,4 +89,13 @@ export function CutOff({ account: { cutOffMonth, paymentCycle } }: { account: Ho
       )}
     </>
   );
+}
+
+/** The months of an account, if its station has had another owner or project company. */
+export function Period({ account: { fromMonth, toMonth } }: { account: HouseholdAccount }) {
+  const { householdAccounts: words } = useTexts();
+  const formats = useFormats();
+  const from = fromMonth === null ? [] : words.since(formats.month(fromMonth));
+  const to = toMonth === null ? [] : words.until(formats.month(toMonth));
+  return <div className="soft">{[from, to].flat().join(' ')}</div>;
 }

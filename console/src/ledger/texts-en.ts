@@ -9,6 +9,8 @@ export const householdAccounts: typeof zh.householdAccounts = {
     'No household fits these filters. A household has no account if it has no station of ours, or if its partner pays it.',
   one: 'Household account',
   all: 'All household accounts',
+  since: (month) => `from ${month}`,
+  until: (month) => `until ${month}`,
   cutOff: 'Cut-off month',
   noCutOff: 'No month is due',
   amounts: {
@@ -141,6 +143,10 @@ export const proposals: typeof zh.proposals = {
   available: 'Covered by our books',
   rest: 'This bill asks for',
   excess: 'Excess',
+  sinceChange: (month) =>
+    `Only the months from ${month} count. Earlier ones had another owner or project company.`,
+  crossesPeriods: (amount) =>
+    `${amount} of it concerns another owner or project company. The partner must propose the months apart`,
   early: 'Not due yet',
   comingRent:
     'Our rent after the cut-off covers the amount that is not due yet. It needs no approval once it is due; an approval now pays it early.',

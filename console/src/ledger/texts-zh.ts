@@ -6,6 +6,8 @@ export const householdAccounts = {
   empty: '没有符合条件的农户。没有平台电站或由合作方自行付款的农户没有账户。',
   one: '农户账户',
   all: '全部农户账户',
+  since: (month: string) => `${month}起`,
+  until: (month: string) => `至${month}`,
   cutOff: '截止账期',
   noCutOff: '尚无到期账期',
   amounts: {
@@ -134,6 +136,9 @@ export const proposals = {
   available: '账面可付',
   rest: '本账单待付',
   excess: '超出我方账面',
+  sinceChange: (month: string) => `只计算${month}起的账期。此前是另一位户主或另一个项目公司。`,
+  crossesPeriods: (amount: string) =>
+    `其中 ${amount} 涉及其他户主或项目公司的租金，请合作方按账期分开填写拟付租金`,
   early: '尚未到期',
   comingRent: '尚未到期的金额要用截止账期之后的我方租金支付，到期后不必批准。现在批准，就是提前支付。',
   exceedsAndEarly: (excess: string, early: string) => `超出我方账面 ${excess}，另有 ${early} 尚未到期`,

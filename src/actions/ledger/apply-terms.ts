@@ -17,7 +17,7 @@ import {
   listDifferencesOfBills,
 } from '../../store/ledger/difference-of-bill.ts';
 import { resetVerification, setPaymentBasis } from '../../store/ledger/partner-bills.ts';
-import { writeProposalApproval, writeProposalChecks } from '../../store/ledger/station-books.ts';
+import { writeProposalApproval, writeProposalChecks } from '../../store/ledger/proposal-results.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { acceptDifferenceRequest } from './accept-difference-request.ts';
 import { checkStations, isOutdated, type JudgedBill } from './check-stations.ts';

@@ -1,25 +1,18 @@
 /** Shows the check of proposals for some bills, and lets a clerk approve those that are held or not due (AMT-5). */
+import { withKept } from '../../domain/ledger/books-by-period.ts';
+import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import { dueMonthOf } from '../../domain/ledger/payment-terms.ts';
-import {
-  type ApprovedFigures,
-  isStopped,
-  judgeBills,
-  type ProposalApproval,
-  type ProposalResult,
-} from '../../domain/ledger/proposal-check.ts';
-import { amount, moneyText } from '../../domain/money.ts';
+import { isStopped, judgeBills, type ProposalResult } from '../../domain/ledger/proposal-check.ts';
+import { amount } from '../../domain/money.ts';
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readClock } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
+import { listStationsOfBills } from '../../store/ledger/checked-stations.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
-import {
-  addToOpeningBalance,
-  listStationsOfBills,
-  writeProposalApproval,
-} from '../../store/ledger/station-books.ts';
+import { addToOpeningBalance, writeProposalApproval } from '../../store/ledger/proposal-results.ts';
 import { keepOrderApprovals } from '../../store/payments/orders/order-approvals.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
@@ -55,9 +48,9 @@ export async function readProposalChecks(
 
 function checkOf(bill: JudgedBill | undefined) {
   if (bill?.judgement == null) return null;
-  const { result, rest, sum, excess, early, waitsFor } = bill.judgement;
+  const { result, rest, sum, excess, early, waitsFor, crossesPeriods } = bill.judgement;
   const dueMonth = amount(early).isZero() ? null : dueMonthOf(bill.books.cycle, waitsFor);
-  return { result, rest, ...sum, excess, early, dueMonth };
+  return { result, rest, ...sum, excess, early, dueMonth, crossesPeriods };
 }
 
 export interface ProposalApprovals {
@@ -103,10 +96,13 @@ export function approveProposals(store: Store, request: ProposalApprovals): Prom
     }
     await recheck(tx, stations);
     // An opening balance also counts for the station's other partners.
-    if (request.keepsExcess)
+    for (const [partnerOrgId, own] of request.keepsExcess
+      ? Map.groupBy(stations, (one) => one.partnerOrgId)
+      : [])
       await recheckStations(
         tx,
-        stations.map(({ stationId }) => ({ platformStationId: stationId })),
+        own.map(({ stationId }) => ({ platformStationId: stationId })),
+        partnerOrgId,
       );
     return [...refusals].map(([partnerBillId, { code, detail }]) => ({
       partnerBillId,
@@ -122,7 +118,12 @@ function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): Refu
       en: 'Only a verified bill that is held or not due can be approved.',
       zh: '只有已校核且暂缓或未到付款期的账单可以批准。',
     });
-  const { excess } = bill.judgement!;
+  const { excess, crossesPeriods } = bill.judgement!;
+  if (crossesPeriods)
+    return new RefusedError('conflict', 'PROPOSAL_CROSSES_PERIODS', {
+      en: `The bill for ${bill.month} asks for rent of another owner or project company. The partner must propose the months apart.`,
+      zh: `${bill.month} 账期的拟付租金包含其他户主或项目公司的租金。请合作方按账期分开填写拟付租金。`,
+    });
   if (amount(excess).equals(shownExcess)) return null;
   return new RefusedError('conflict', 'CHANGED_SINCE', {
     en: `The bill for ${bill.month} now exceeds our books by ${excess}. Check it again.`,
@@ -140,13 +141,11 @@ async function approve(
 ): Promise<void> {
   const { excess, rest } = bill.judgement!;
   const keepsExcess = request.keepsExcess && !amount(excess).isZero();
-  const opening = keepsExcess ? moneyText(amount(bill.books.opening).plus(excess)) : bill.books.opening;
+  const books = keepsExcess ? withKept(bill.books, bill.month, amount(excess)) : bill.books;
   await takeBackLapsed(tx, partnerOrgId, bill);
   if (keepsExcess) await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, excess);
   const approved = ofStation.filter((one) => one === bill || one.judgement?.result === 'APPROVED');
-  const judgements = judgeBills({ ...bill.books, opening }, ({ month }) =>
-    approved.some((one) => one.month === month),
-  );
+  const judgements = judgeBills(books, ({ month }) => approved.some((one) => one.month === month));
   for (const one of approved) {
     const given: Omit<ProposalApproval, keyof ApprovedFigures> =
       one === bill
@@ -160,7 +159,7 @@ async function approve(
     action: 'PROPOSAL_APPROVE',
     target: bill.partnerBillId,
     before: { proposalCheck: bill.judgement!.result, openingBalance: bill.books.opening },
-    after: { proposalCheck: 'APPROVED', amount: rest, proposalExcess: excess, openingBalance: opening },
+    after: { proposalCheck: 'APPROVED', amount: rest, proposalExcess: excess, openingBalance: books.opening },
     reason,
   });
 }

@@ -1,15 +1,16 @@
 /** Makes the check of proposals for some stations, and says which bills it changes. It writes nothing (AMT-4). */
+import type { StationBooks } from '../../domain/ledger/earned-sums.ts';
 import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
 import { checkStation, type Judgement } from '../../domain/ledger/proposal-check.ts';
 import { amount } from '../../domain/money.ts';
 import type { Db } from '../../store/db.ts';
 import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
-import { type BookedBill, type Books, readStationBooks } from '../../store/ledger/station-books.ts';
+import { type BookedBill, readStationBooks } from '../../store/ledger/station-books.ts';
 
 export interface JudgedBill extends BookedBill {
   readonly platformStationId: string;
   readonly billYearMonth: string;
-  readonly books: Books;
+  readonly books: StationBooks;
   readonly judgement: Judgement | null;
   readonly hasApprovalEnded: boolean;
   /** The part of its kept excess that is still stored in the opening balance, but no longer counts (AMT-5). */
@@ -30,13 +31,13 @@ export async function checkStations(
     ...new Set(stationIds),
   ]);
   for (const [platformStationId, books] of stations) {
-    const { judgements, endedApprovals, lapsed, opening } = checkStation(books);
+    const { judgements, endedApprovals, lapsed, books: checked } = checkStation(books);
     for (const bill of books.bills)
       judged.set(bill.partnerBillId, {
         ...bill,
         platformStationId,
         billYearMonth: bill.month,
-        books: { ...books, opening },
+        books: checked,
         lapsed: lapsed.get(bill.month) ?? null,
         judgement: judgements.get(bill.month) ?? null,
         hasApprovalEnded: endedApprovals.has(bill.month),

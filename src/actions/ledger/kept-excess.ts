@@ -1,7 +1,7 @@
 /** Takes a kept excess out of the opening balance when its cause has gone (AMT-5). The caller holds the station's guard. */
 import { amount, moneyText } from '../../domain/money.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
-import { addToOpeningBalance, writeProposalApproval } from '../../store/ledger/station-books.ts';
+import { addToOpeningBalance, writeProposalApproval } from '../../store/ledger/proposal-results.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { JudgedBill } from './check-stations.ts';
 

@@ -2,9 +2,10 @@
  * Repeats the check of proposals after a change that refreshes no bill by itself: a released lock, an unmatched payment,
  * a payment through another partner, an opening balance (AMT-4). Only bills whose result changes are refreshed.
  */
+
+import { listMappedStations, listPartnersWithProposals } from '../../store/ledger/checked-stations.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { listDifferencesOfBills } from '../../store/ledger/difference-of-bill.ts';
-import { listMappedStations, listPartnersWithProposals } from '../../store/ledger/station-books.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { checkStations, isOutdated } from './check-stations.ts';
 import { refreshAccounts } from './refresh-accounts.ts';

@@ -26,6 +26,11 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
       stationId: id,
       projectCompanyId: id,
       projectCompanyName: text,
+      fromMonth: month.nullable().meta({
+        description:
+          'A station has an account for each period of owner and project company. Null: the first period.',
+      }),
+      toMonth: month.nullable().meta({ description: 'Null: the present period.' }),
       paymentCycle: z.enum(PAYMENT_CYCLES).nullable().meta({
         description: 'The cycle of the mapping, or else of the partner. Null: there is none.',
       }),
@@ -48,6 +53,8 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
     columns: [
       ...STATION,
       'projectCompanyName',
+      column('fromMonth', 'From month', '起始账期'),
+      column('toMonth', 'To month', '结束账期'),
       column('paymentCycle', 'Payment cycle', '付款周期'),
       column('cutOffMonth', 'Cut-off month', '截止账期'),
       amountColumn('openingBalance', 'Opening balance', '期初余额'),

@@ -15,6 +15,10 @@ export const proposalCheck = namedSchema(
     .strictObject({
       result: z.enum(PROPOSAL_RESULTS),
       rest: money.meta({ description: 'What the bill is worth, less what is paid.' }),
+      fromMonth: month.nullable().meta({
+        description:
+          'The sums begin with this month, in which owner or project company changed. Null: with the first month.',
+      }),
       upToMonth: month
         .nullable()
         .meta({ description: 'The last month of `ourRent`. Null: no month is due.' }),
@@ -29,6 +33,9 @@ export const proposalCheck = namedSchema(
       }),
       early: money.meta({
         description: 'The part of `rest` that is not due yet. An approval pays it early.',
+      }),
+      crossesPeriods: z.boolean().meta({
+        description: 'The bill asks for rent of another owner or project company. It cannot be approved.',
       }),
       dueMonth: month.nullable().meta({
         description:

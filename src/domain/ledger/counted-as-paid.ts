@@ -1,6 +1,6 @@
 /** Calculates the paid amounts that the check of proposals subtracts from a station's rent (AMT-4). */
 import { amount, lesserOf, maxOfZeroAnd, moneyText } from '../money.ts';
-import { type MonthAmount, type StationBooks, sumWhere } from './proposal-check.ts';
+import { type MonthAmount, type StationBooks, sumWhere } from './earned-sums.ts';
 import { type ValuedBill, worthOf } from './worth.ts';
 
 /** The money that has left, or may have left, for one month of a station. */

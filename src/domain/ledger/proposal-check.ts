@@ -2,13 +2,28 @@
  * The check of proposals: a station with proposals is never paid more than our own books say it has earned, unless a
  * person has approved the excess (AMT-4). It also finds the bills that are not due under a payment cycle (AMT-3).
  *
- * The check is made for one partner and one of our stations. It takes the bills with an unpaid rest, oldest first, and
- * compares each rest with two sums: what the station had earned by the bill's month, and what it has earned by today.
+ * The check is made for one partner, one of our stations, and each period of owner and project company (AMT-10). It
+ * takes the bills with an unpaid rest, oldest first, and compares each rest with two sums: what the period had earned
+ * by the bill's month, and what it has earned by today.
  */
-import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
+import { amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { laterMonth } from '../month.ts';
-import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
-import { lacksProposal, remainderOf, type ValuedBill, worthOf } from './worth.ts';
+import { asOnePeriod, periodsOf, withKept } from './books-by-period.ts';
+import {
+  type ApprovedFigures,
+  type CheckedBill,
+  cutOffIn,
+  type EarnedSum,
+  isOpen,
+  isUpTo,
+  type PeriodBooks,
+  type StationBooks,
+  sumByMonth,
+  sumByToday,
+  sumOfRests,
+  sumWhere,
+} from './earned-sums.ts';
+import { remainderOf, worthOf } from './worth.ts';
 
 export const PROPOSAL_RESULTS = ['PASSED', 'HELD', 'NOT_DUE', 'APPROVED'] as const;
 export type ProposalResult = (typeof PROPOSAL_RESULTS)[number];
@@ -18,67 +33,6 @@ export const STOPPED_RESULTS: readonly ProposalResult[] = ['HELD', 'NOT_DUE'];
 /** Whether the bill needs an approval to be paid now. */
 export function isStopped(result: ProposalResult | null | undefined): boolean {
   return STOPPED_RESULTS.some((stopped) => stopped === result);
-}
-
-/** The figures that an approval covers. It ends when one of them grows (AMT-5). */
-export interface ApprovedFigures {
-  readonly worth: string;
-  readonly overByMonth: string;
-  readonly overByToday: string;
-  /** The part of `overByToday` that no later cut-off will cover. */
-  readonly overForGood: string;
-}
-
-export interface ProposalApproval extends ApprovedFigures {
-  /** The excess that the clerk saw. */
-  readonly excess: string;
-  /** Whether the excess was added to the opening balance. */
-  readonly keepsExcess: boolean;
-  /** How much of the excess is still in the opening balance. */
-  readonly kept: string;
-  readonly by: string;
-  /** ISO 8601. */
-  readonly at: string;
-  readonly reason: string;
-}
-
-export interface CheckedBill extends ValuedBill {
-  readonly month: string;
-  readonly isRejected: boolean;
-  readonly isInOrder: boolean;
-  readonly approval: ProposalApproval | null;
-}
-
-export interface MonthAmount {
-  readonly month: string;
-  readonly amount: string;
-}
-
-/** Everything that the books say about one partner at one of our stations. */
-export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
-  readonly cycle: PaymentCycle | null;
-  /** The month whose cut-off applies. */
-  readonly currentMonth: string;
-  readonly opening: string;
-  /** The rents of our own bills, oldest first. */
-  readonly ourRents: readonly MonthAmount[];
-  /** Oldest first. */
-  readonly bills: readonly Bill[];
-  /** The paid amounts, as `counted-as-paid.ts` calculates them. */
-  readonly payments: readonly MonthAmount[];
-}
-
-/** opening + ourRent − deductions − paid − claimed = available */
-export interface EarnedSum {
-  /** The last month of `ourRent`; null if no month is due. */
-  readonly upToMonth: string | null;
-  readonly opening: string;
-  readonly ourRent: string;
-  readonly deductions: string;
-  readonly paid: string;
-  /** The rests of other bills, which come first. */
-  readonly claimed: string;
-  readonly available: string;
 }
 
 export interface Judgement {
@@ -92,6 +46,8 @@ export interface Judgement {
   readonly early: string;
   /** The last month whose rent covers `early`. */
   readonly waitsFor: string;
+  /** The bill is held because it asks for rent of another owner or project company. */
+  readonly crossesPeriods: boolean;
   readonly figures: ApprovedFigures;
 }
 
@@ -102,8 +58,8 @@ export interface StationVerdict {
   readonly endedApprovals: ReadonlySet<string>;
   /** By month: the part of a kept excess that has to leave the opening balance. */
   readonly lapsed: ReadonlyMap<string, string>;
-  /** The opening balance without those parts. The judgements use it. */
-  readonly opening: string;
+  /** The books without those parts. The judgements use them. */
+  readonly books: StationBooks;
 }
 
 export function checkStation(books: StationBooks): StationVerdict {
@@ -111,13 +67,16 @@ export function checkStation(books: StationBooks): StationVerdict {
   // The end of an approval lets other bills pass, whose claims can end further approvals.
   for (;;) {
     const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
-    const lapsed = findLapsed(books, isApproved);
-    const opening = moneyText(amount(books.opening).minus(sumOf(lapsed.values())));
-    const judgements = judgeBills({ ...books, opening }, isApproved);
+    const lapsed = new Map(periodsOf(books).flatMap((period) => [...findLapsed(period, isApproved)]));
+    const rest = [...lapsed].reduce(
+      (one, [month, gone]) => withKept(one, month, amount(gone).negated()),
+      books,
+    );
+    const judgements = judgeBills(rest, isApproved);
     const grown = books.bills.filter(
       (bill) => isApproved(bill) && hasGrown(bill.approval!, judgements.get(bill.month)?.figures),
     );
-    if (grown.length === 0) return { judgements, endedApprovals, lapsed, opening };
+    if (grown.length === 0) return { judgements, endedApprovals, lapsed, books: rest };
     for (const { month } of grown) endedApprovals.add(month);
   }
 }
@@ -126,35 +85,27 @@ export function checkStation(books: StationBooks): StationVerdict {
  * A kept excess stays in the opening balance only as far as its own month or a later one would be short without it.
  * Otherwise it would be a credit that later proposals could spend (AMT-5).
  */
-function findLapsed(books: StationBooks, isApproved: (bill: CheckedBill) => boolean): Map<string, string> {
-  const keeping = books.bills.filter(({ approval }) => !amount(approval?.kept).isZero());
+function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boolean): Map<string, string> {
+  const keeping = books.bills.filter(({ kept }) => !amount(kept).isZero());
   const lapsed = new Map<string, string>();
   // With LAST_BILL, each new bill of ours would seem to cover the excess, although its own proposal is still to come.
   const cycle = books.cycle === 'LAST_BILL' ? null : books.cycle;
-  let opening = amount(books.opening).minus(sumOf(keeping.map(({ approval }) => approval!.kept)));
+  let opening = amount(books.opening).minus(sumOf(keeping.map(({ kept }) => kept)));
   for (const bill of keeping) {
     const claiming = books.bills.filter(
       (one) => isOpen(one) && (one.month < bill.month || one.isInOrder || isApproved(one)),
     );
     const without = { ...books, cycle, opening: moneyText(opening) };
-    let unneeded = amount(bill.approval!.kept);
+    let unneeded = amount(bill.kept);
     for (const { month } of [...books.bills, ...books.payments].filter((one) => one.month >= bill.month)) {
       const claimed = sumOfRests(claiming.filter((one) => one.month <= month));
       const { available } = sumByMonth(without, month, claimed);
-      unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.approval!.kept).plus(available)));
+      unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.kept).plus(available)));
     }
     if (!unneeded.isZero()) lapsed.set(bill.month, moneyText(unneeded));
-    opening = opening.plus(bill.approval!.kept).minus(unneeded);
+    opening = opening.plus(bill.kept).minus(unneeded);
   }
   return lapsed;
-}
-
-function isOpen(bill: CheckedBill): boolean {
-  return (!bill.isRejected || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero();
-}
-
-function sumOfRests(bills: readonly CheckedBill[]): Amount {
-  return bills.reduce((sum, bill) => sum.plus(remainderOf(bill)), amount(null));
 }
 
 /** @param isApproved an approved bill passes, whatever its figures */
@@ -162,7 +113,17 @@ export function judgeBills(
   books: StationBooks,
   isApproved: (bill: CheckedBill) => boolean,
 ): Map<string, Judgement> {
-  const hasProposals = books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
+  const judgements = new Map(periodsOf(books).flatMap((period) => [...judgePeriod(period, isApproved)]));
+  if (books.periodStarts.length === 0) return judgements;
+  const together = judgePeriod(asOnePeriod(books), isApproved);
+  for (const [month, one] of judgements)
+    if (one.result === 'HELD' && amount(together.get(month)!.excess).lessThan(one.excess))
+      judgements.set(month, { ...one, crossesPeriods: true });
+  return judgements;
+}
+
+function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => boolean): Map<string, Judgement> {
+  const { hasProposals } = books;
   const open = books.bills.filter(isOpen);
   const cutOff = cutOffIn(books, books.currentMonth);
   const judgements = new Map<string, Judgement>();
@@ -207,6 +168,7 @@ export function judgeBills(
         .map(({ month }) => month)
         .filter(isEarly)
         .reduce(laterMonth, bill.month),
+      crossesPeriods: false,
       figures: {
         worth: moneyText(worthOf(bill)),
         overByMonth: moneyText(overByMonth),
@@ -224,60 +186,4 @@ function hasGrown(approved: ApprovedFigures, now: ApprovedFigures | undefined): 
   return (['worth', 'overByMonth', 'overByToday', 'overForGood'] as const).some((name) =>
     amount(now[name]).greaterThan(approved[name]),
   );
-}
-
-function sumByMonth(books: StationBooks, billMonth: string, claimed: Amount): EarnedSum {
-  const upToMonth = laterMonth(billMonth, cutOffIn(books, billMonth) ?? billMonth);
-  const deductions = sumOf(
-    books.bills.filter(({ month }) => month <= billMonth).map((bill) => bill.deduction),
-  );
-  const paid = sumWhere(books.payments, (month) => month <= billMonth);
-  return sumOfParts(books, upToMonth, deductions, paid, claimed);
-}
-
-/** Without claims, this is the household's account: `available` is the rent that is withheld (AMT-7). */
-export function sumByToday(books: StationBooks, claimed: Amount = amount(null)): EarnedSum {
-  const cutOff = cutOffIn(books, books.currentMonth);
-  // A deduction after the cut-off is first taken from the rent of its own month, which does not count yet. If our rent
-  // of that month is lower than the partner's, it covers less.
-  const uncoveredOf = ({ month, deduction, rent }: CheckedBill) => {
-    const ours = books.ourRents.find((one) => one.month === month)?.amount ?? rent;
-    return maxOfZeroAnd(amount(deduction).minus(lesserOf(amount(ours), amount(rent))));
-  };
-  const deductions = books.bills.reduce(
-    (sum, bill) => sum.plus(isUpTo(bill.month, cutOff) ? amount(bill.deduction) : uncoveredOf(bill)),
-    amount(null),
-  );
-  return sumOfParts(books, cutOff, deductions, sumOf(books.payments.map((one) => one.amount)), claimed);
-}
-
-function sumOfParts(
-  { opening, ourRents }: StationBooks,
-  upToMonth: string | null,
-  deductions: Amount,
-  paid: Amount,
-  claimed: Amount,
-): EarnedSum {
-  const ourRent = sumWhere(ourRents, (month) => isUpTo(month, upToMonth));
-  return {
-    upToMonth,
-    opening,
-    ourRent: moneyText(ourRent),
-    deductions: moneyText(deductions),
-    paid: moneyText(paid),
-    claimed: moneyText(claimed),
-    available: moneyText(ourRent.plus(opening).minus(deductions).minus(paid).minus(claimed)),
-  };
-}
-
-function cutOffIn({ cycle, ourRents }: StationBooks, month: string): string | null {
-  return cutOffOf(cycle, month, ourRents.at(-1)?.month ?? null);
-}
-
-function isUpTo(month: string, last: string | null): boolean {
-  return last !== null && month <= last;
-}
-
-export function sumWhere(amounts: readonly MonthAmount[], includes: (month: string) => boolean): Amount {
-  return sumOf(amounts.filter(({ month }) => includes(month)).map((one) => one.amount));
 }

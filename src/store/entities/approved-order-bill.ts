@@ -1,6 +1,6 @@
 /** The approvals with which held bills, or bills that are not due, stand in a payment order (AMT-5). */
 import { defineEntity, p } from '@mikro-orm/core';
-import type { ProposalApproval } from '../../domain/ledger/proposal-check.ts';
+import type { ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import { id } from './columns.ts';
 
 /** A copy, because the bill loses its approval when that ends. */

@@ -8,8 +8,9 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import type { ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
-import type { ProposalApproval, ProposalResult } from '../../domain/ledger/proposal-check.ts';
+import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import type { LostVerification, Rejecter, Verification } from '../../domain/ledger/verification.ts';
 import { alias } from '../statement.ts';
 import {

@@ -1,6 +1,8 @@
-/** The list of households' accounts. Its figures are those of the check of proposals (AMT-7). */
-import { sumByToday } from '../../domain/ledger/proposal-check.ts';
+/** The list of households' accounts, one for each period of a mapping. Its figures are those of the check of proposals (AMT-7). */
+import { periodsOf } from '../../domain/ledger/books-by-period.ts';
+import { type PeriodBooks, sumByToday } from '../../domain/ledger/earned-sums.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
+import { changeAfter } from '../../domain/stations/periods.ts';
 import { readMonthTimeMs } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { StationSelectionItem } from '../entities/console.ts';
@@ -9,6 +11,8 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByStationNo, namesOfMapping } from '../lists/names.ts';
 import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
+import { listCompanies } from '../stations/project-companies.ts';
 import { findPartnerTerms } from './difference-inputs.ts';
 import { type Books, readStationBooks } from './station-books.ts';
 
@@ -38,11 +42,16 @@ export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, pag
     const stationIds = ofPartner.map((one) => one.platformStationId);
     booksOfPartners.set(partnerOrgId, await readStationBooks(db, { ...terms, cycleMonth }, stationIds));
   }
-  const items = households.flatMap(({ id, ...household }) => {
-    const books = booksOfPartners.get(household.partnerOrgId)?.get(household.platformStationId);
+  const items = [];
+  for (const { id, ...household } of households) {
     // The mapping may have been changed since it was read.
-    return books === undefined ? [] : [{ ...household, stationId: id, ...accountOf(books) }];
-  });
+    const books = booksOfPartners.get(household.partnerOrgId)?.get(household.platformStationId);
+    const periods = books === undefined ? [] : periodsOf(books).toReversed();
+    for (const period of periods) {
+      const former = await findFormerNames(db, household, period.toMonth);
+      items.push({ ...household, ...former, stationId: id, ...accountOf(period) });
+    }
+  }
   return { items, nextCursor };
 }
 
@@ -89,9 +98,29 @@ function loadHouseholds(db: Db, ids: readonly string[]) {
   );
 }
 
-function accountOf(books: Books) {
+/** The household and the company of a period that has ended, as far as they differ from today's. */
+async function findFormerNames(
+  db: Db,
+  { partnerOrgId, platformStationId }: { readonly partnerOrgId: string; readonly platformStationId: string },
+  lastMonth: string | null,
+) {
+  if (lastMonth === null) return {};
+  const owners = await listOwnerChanges(db, [platformStationId]);
+  const companies = await listCompanyChanges(db, partnerOrgId, [platformStationId]);
+  const sale = changeAfter(owners.get(platformStationId) ?? [], lastMonth);
+  const move = changeAfter(companies.get(platformStationId) ?? [], lastMonth);
+  const [company] = move === null ? [] : await listCompanies(db, [move.formerCompanyId]);
+  return {
+    ...(sale === null ? {} : { householdName: sale.formerName }),
+    ...(company === undefined ? {} : { projectCompanyId: company.id, projectCompanyName: company.name }),
+  };
+}
+
+function accountOf(books: PeriodBooks) {
   const { upToMonth, opening, ourRent, deductions, paid, available } = sumByToday(books);
   return {
+    fromMonth: books.fromMonth,
+    toMonth: books.toMonth,
     paymentCycle: books.cycle,
     cutOffMonth: upToMonth,
     openingBalance: opening,

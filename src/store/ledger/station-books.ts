@@ -1,25 +1,22 @@
 /**
- * Reads what the check of proposals needs, and stores its results (AMT-4). It reads bills and payments themselves, not
+ * Reads what the check of proposals needs (AMT-4). It reads bills and payments themselves, not
  * the figures that a refresh has derived, so it is right even while a refresh is due. The caller holds the stations'
  * guards, unless it only shows the result.
  */
 
 import { countedAsPaid, paidBeyondOwnMonths } from '../../domain/ledger/counted-as-paid.ts';
-import type {
-  CheckedBill,
-  ProposalApproval,
-  ProposalResult,
-  StationBooks,
-} from '../../domain/ledger/proposal-check.ts';
+import type { CheckedBill, StationBooks } from '../../domain/ledger/earned-sums.ts';
+import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import { worthOf } from '../../domain/ledger/worth.ts';
 import { amount, lesserOf, moneyText, sumOf } from '../../domain/money.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
-import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { StationMappingTable } from '../entities/partner.ts';
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { listStationMovements, type Movement, sumMovements } from '../payments/results/station-movements.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
-import { jsonOrNull } from '../text-in-sql.ts';
+import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
+import { listPartnersWithProposals } from './checked-stations.ts';
 import type { PartnerTerms } from './difference-inputs.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -27,7 +24,6 @@ const bill = alias(PartnerBill, 'b');
 const mapping = alias(StationMappingTable, 'm');
 const ourAccount = alias(PlatformAccount, 'our_account');
 const ourBill = alias(PlatformBill, 'our_bill');
-const partner = alias(PartnerTable, 'p');
 const secondPayment = outerAlias(DoublePaymentApproval, 'second_payment');
 
 export interface BookedBill extends CheckedBill {
@@ -57,6 +53,8 @@ export async function readStationBooks(
   const ofOthers = allMovements.filter((one) => one.partnerOrgId !== partnerOrgId);
   const movements = byStation([...allMovements, ...(await listApprovedSecondPayments(db, ofOthers))]);
   const others = byStation(await listOtherBooks(db, ofOthers));
+  const owners = await listOwnerChanges(db, stationIds);
+  const companies = await listCompanyChanges(db, partnerOrgId, stationIds);
   return new Map(
     mappings.map(({ stationId, paymentCycle, openingBalance }) => {
       const rents = ourRents.get(stationId) ?? [];
@@ -67,6 +65,7 @@ export async function readStationBooks(
         movements.get(stationId) ?? [],
       );
       const beyond = (others.get(stationId) ?? []).flatMap((other) => paidBeyondOwnMonths(other, rents));
+      const changes = [...(owners.get(stationId) ?? []), ...(companies.get(stationId) ?? [])];
       const books = {
         cycle: paymentCycle ?? terms.paymentCycle,
         currentMonth: terms.cycleMonth,
@@ -74,6 +73,7 @@ export async function readStationBooks(
         ourRents: rents,
         bills: own.bills,
         payments: [...own.payments, ...beyond],
+        periodStarts: [...new Set(changes.map(({ fromMonth }) => fromMonth))].sort(),
       };
       return [stationId, books];
     }),
@@ -96,6 +96,7 @@ function withPayments(
     isVerified: row.partnerQueryStatus === 'VERIFIED',
     isVerifiedByRule: row.verifiedByRule === 1,
     approval: row.proposalApproval ?? null,
+    kept: row.proposalApproval?.kept ?? '0.00',
   }));
   const payments = [...sums].map(([month, sum]) => {
     const ofMonth = bills.find((one) => one.month === month);
@@ -193,80 +194,5 @@ function listOurRents(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: re
          WHERE ${ourAccount.partnerOrgId} = ${partnerOrgId} AND ${ourAccount.smallStationId} IN (${stationIds})
            AND ${ourAccount.delFlag} = 0
          GROUP BY ${ourAccount.smallStationId}, ${ourBill.billYearMonth} ORDER BY ${ourBill.billYearMonth}`,
-  );
-}
-
-/** The partners whose proposals we pay. Without any, this reads no row. */
-export async function listPartnersWithProposals(db: Pick<Db, 'many'>): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} FORCE INDEX (idx_partner_proposals)
-         WHERE ${partner.hasProposals} = 1 AND ${partner.paymentFlow} = 'ENABLED'`,
-  );
-  return rows.map(({ partnerOrgId }) => partnerOrgId);
-}
-
-/** Those of the stations that one of these partners has mapped. */
-export function listMappedStations(db: Db, partnerOrgIds: readonly string[], stationIds: readonly string[]) {
-  return db.many(
-    sql`SELECT ${pick(mapping, 'partnerOrgId')}, ${mapping.platformStationId} ${AS.text('stationId')}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-         WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${mapping.partnerOrgId} IN (${partnerOrgIds})`,
-  );
-}
-
-/** Bills whose station has no platform station are left out. */
-export function listStationsOfBills(db: Db, partnerBillIds: readonly string[]) {
-  return db.many(
-    sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${bill.billYearMonth.as('month')},
-               ${mapping.platformStationId} ${AS.text('stationId')}
-          FROM ${bill} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
-          STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
-             ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
-            AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-         WHERE ${bill.id} IN (${partnerBillIds}) AND ${bill.delFlag} = 0 AND ${mapping.platformStationId} IS NOT NULL`,
-  );
-}
-
-export async function writeProposalChecks(
-  db: Db,
-  results: readonly { readonly partnerBillId: string; readonly result: ProposalResult | null }[],
-): Promise<void> {
-  for (const [result, group] of Map.groupBy(results, (one) => one.result))
-    await db.changeExactly(
-      group.length,
-      'writing checks of proposals',
-      sql`UPDATE ${bill} FORCE INDEX (PRIMARY) SET ${bill.proposalCheck} = ${result}
-           WHERE ${bill.id} IN (${group.map(({ partnerBillId }) => partnerBillId)})`,
-    );
-}
-
-/** @param approval null ends the bill's approval */
-export async function writeProposalApproval(
-  db: Db,
-  partnerBillId: string,
-  approval: ProposalApproval | null,
-): Promise<void> {
-  await db.changeExactly(
-    1,
-    'writing the approval of a proposal',
-    sql`UPDATE ${bill} SET ${bill.proposalApproval} = ${jsonOrNull(approval)}, ${bill.updateTime} = NOW(3)
-         WHERE ${bill.id} = ${partnerBillId}`,
-  );
-}
-
-/** The caller holds the guard of the platform station, without which no opening balance changes. */
-export async function addToOpeningBalance(
-  db: Db,
-  partnerOrgId: string,
-  stationId: string,
-  added: string,
-): Promise<void> {
-  await db.changeExactly(
-    1,
-    'changing an opening balance',
-    sql`UPDATE ${mapping} SET ${mapping.openingBalance} = ${mapping.openingBalance} + CAST(${added} AS DECIMAL(20, 2)),
-               ${mapping.stateVersion} = ${mapping.stateVersion} + 1, ${mapping.updateTime} = NOW(3)
-         WHERE ${isMappingOf(partnerOrgId, [stationId])}`,
   );
 }

@@ -3,7 +3,7 @@
  * verification, and the approval of a held bill. A list selects `verdictMarkColumns` and passes each row
  * to `withVerdictMarks`.
  */
-import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/proposal-check.ts';
+import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import type { Rejecter } from '../../domain/ledger/verification.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { isoInstant } from '../instant.ts';

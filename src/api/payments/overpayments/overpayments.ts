@@ -120,7 +120,7 @@ const offsetMonthsRoute = show('GET /overpayments/{partnerBillId}/offset-months'
         billYearMonth: bill.billYearMonth,
         available: moneyText(offsettableOf(bill, 'request')),
         warnings: warningsOf(overpaid, bill),
-        obstacle: obstacleToOffset(bill)?.message[language] ?? null,
+        obstacle: obstacleToOffset(overpaid, bill)?.message[language] ?? null,
       })),
     };
   },

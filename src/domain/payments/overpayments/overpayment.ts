@@ -37,8 +37,11 @@ export interface SettlingBill {
   readonly pendingOffsets: string;
   /** The household's name in the push that wrote the bill; null if it is not known. */
   readonly pushedName: string | null;
-  /** Whether an order has paid the bill under another name than the household has now. */
+  /** Whether an order has paid the bill under another name than its household has now. */
   readonly wasPaidUnderOtherName: boolean;
+  /** The owner of the bill's month, and the one whom its last order has paid; without an order, the same (HIS-1). */
+  readonly ownerId: string;
+  readonly paidOwnerId: string;
   readonly isPaidToOther: boolean;
   readonly hasOpenResult: boolean;
   /** The number of the payment order that has locked the month. */
@@ -84,7 +87,7 @@ export function refuseSettlement(
       `${month} 账期只剩 ${open} 可处理，不能处理 ${asked}。`,
     );
   if (target === null) return null;
-  const obstacle = obstacleToOffset(target);
+  const obstacle = obstacleToOffset(overpaid, target);
   const payable = moneyText(offsettableOf(target, step));
   if (obstacle !== null || !amount(asked).greaterThan(payable)) return obstacle;
   return refusal(
@@ -98,8 +101,14 @@ export function refuseSettlement(
  * An offset counts as a payment of its month, so the month must be one that an order could pay now. It may also be held
  * or not due by the check of proposals: an offset pays nothing out, and the overpayment may be what holds it (AMT-4).
  */
-export function obstacleToOffset(target: SettlingBill): SettlementRefusal | null {
+export function obstacleToOffset(overpaid: SettlingBill, target: SettlingBill): SettlementRefusal | null {
   const month = target.billYearMonth;
+  if (overpaid.paidOwnerId !== target.ownerId)
+    return refusal(
+      'OTHER_OWNER',
+      `The rent for ${month} belongs to another owner than the one who was paid too much. Ask for a refund instead.`,
+      `${month} 账期的租金属于另一位户主，不是多收款项的户主。请改为要求退回。`,
+    );
   if (target.lockedBy !== null) return monthIsLocked(target);
   if (
     target.partnerQueryStatus !== 'VERIFIED' ||

@@ -8,8 +8,9 @@ import { OrderBillNames } from '../../entities/payment-list.ts';
 import { PaymentFact } from '../../entities/payment-result.ts';
 import { PushedRow } from '../../entities/push.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
-import { householdNameOf } from '../../lists/names.ts';
+import { householdOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { formerNameOf, ownerIdOf } from '../../stations/periods.ts';
 import { lockingOrderNo } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
 import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
@@ -31,10 +32,15 @@ const MONTH = {
   bill: bill.id,
 };
 
-/** The household's name in the order that has paid the bill last. */
-const PAID_NAME = sql`(SELECT ${names.householdName} FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+/** A column of the names that the order has kept which has paid the bill last. */
+const lastPaid = (
+  column: Statement,
+) => sql`(SELECT ${column} FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
   STRAIGHT_JOIN ${names} ON ${names.orderBillId} = ${payment.orderBillId}
   WHERE ${payment.partnerBillId} = ${bill.id} AND ${payment.amount} > 0 ORDER BY ${payment.id} DESC LIMIT 1)`;
+
+const OWNER = ownerIdOf(MONTH.station, MONTH.month);
+const HOUSEHOLD = sql`COALESCE(${formerNameOf(MONTH.station, MONTH.month)}, ${householdOf(mapping, account)})`;
 
 /** Null also if the bill's station has no platform station. Such a bill was never paid. */
 export async function findSettlingBill(db: Db, partnerBillId: string): Promise<SettlingBill | null> {
@@ -76,8 +82,10 @@ async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> 
                ${paidForMonth(MONTH)} ${AS.text('paid')}, ${writtenOffForMonth(MONTH)} ${AS.text('writtenOff')},
                ${pendingSettlementsOf(MONTH, 'billYearMonth')} ${AS.text('pending')},
                ${pendingSettlementsOf(MONTH, 'offsetMonth')} ${AS.text('pendingOffsets')},
-               ${pushedRow.householdName.as('pushedName')}, ${householdNameOf(mapping, account)},
-               ${PAID_NAME} ${AS.textOrNull('paidName')},
+               ${pushedRow.householdName.as('pushedName')}, ${HOUSEHOLD} ${AS.textOrNull('householdName')},
+               ${lastPaid(names.householdName)} ${AS.textOrNull('paidName')},
+               CAST(${OWNER} AS CHAR) ${AS.text('ownerId')},
+               CAST(COALESCE(${lastPaid(names.ownerId)}, ${OWNER}) AS CHAR) ${AS.text('paidOwnerId')},
                ${isPaidToOther(MONTH)} ${AS.numeric('isPaidToOther')},
                ${hasOpenResult(MONTH)} ${AS.numeric('hasOpenResult')},
                ${lockingOrderNo(MONTH)} ${AS.textOrNull('lockedBy')}

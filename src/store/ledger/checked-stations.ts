@@ -1,0 +1,42 @@
+/** Finds the partners and stations for which the check of proposals is made (AMT-4). */
+import type { Db } from '../db.ts';
+import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { AS, alias, pick, sql } from '../statement.ts';
+
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
+
+/** The partners whose proposals we pay. Without any, this reads no row. */
+export async function listPartnersWithProposals(db: Pick<Db, 'many'>): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} FORCE INDEX (idx_partner_proposals)
+         WHERE ${partner.hasProposals} = 1 AND ${partner.paymentFlow} = 'ENABLED'`,
+  );
+  return rows.map(({ partnerOrgId }) => partnerOrgId);
+}
+
+/** Those of the stations that one of these partners has mapped. */
+export function listMappedStations(db: Db, partnerOrgIds: readonly string[], stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(mapping, 'partnerOrgId')}, ${mapping.platformStationId} ${AS.text('stationId')}
+          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+         WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${mapping.partnerOrgId} IN (${partnerOrgIds})`,
+  );
+}
+
+/** Bills whose station has no platform station are left out. */
+export function listStationsOfBills(db: Db, partnerBillIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${bill.billYearMonth.as('month')},
+               ${mapping.platformStationId} ${AS.text('stationId')}
+          FROM ${bill} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
+          STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+             ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+            AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+         WHERE ${bill.id} IN (${partnerBillIds}) AND ${bill.delFlag} = 0 AND ${mapping.platformStationId} IS NOT NULL`,
+  );
+}

@@ -1,0 +1,124 @@
+/**
+ * Proposals and offsets after a change of owner or project company (AMT-10). A bill is [rent, proposal], and a state is
+ * its payable amount or its status. Today is in September.
+ */
+import { expect } from 'chai';
+import { recheck } from '../../src/actions/ledger/recheck-stations.ts';
+import { CompanyChange, OwnerChange } from '../../src/store/entities/station-history.ts';
+import { insertInto } from '../../src/store/statement.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { type Household, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
+import { ask, openPayments, type Payments } from '../support/worlds/payments.ts';
+
+const HELD = 'PRE_RENT_FAILED';
+
+describe('proposals by period', () => {
+  let world: Payments;
+  let home: Household;
+
+  before(async () => {
+    world = await openPayments({ combineStages: true });
+  });
+  after(() => world.close());
+  beforeEach(async () => {
+    home = await makeHousehold(world, { paymentBasis: 'PROPOSAL' });
+  });
+  afterEach(() => assertNoFindings(world.store, ['OVERPAID']));
+
+  async function change(what: 'owner' | 'company', month: number) {
+    const { partnerOrgId } = home;
+    const row = { platformStationId: home.mapping.platformStationId!, fromMonth: monthOf(month) };
+    await world.store.transaction('test', async (tx) => {
+      await tx.change(
+        what === 'owner'
+          ? insertInto(OwnerChange, { ...row, formerName: '张三' })
+          : insertInto(CompanyChange, { ...row, partnerOrgId, formerCompanyId: '1' }),
+      );
+      await recheck(tx, [{ partnerOrgId, stationId: row.platformStationId }]);
+    });
+    await home.settle();
+  }
+  const withheld = async () =>
+    (await world.plane.ask('GET', `/household-accounts?partnerOrgId=${home.partnerOrgId}`)).body.items.map(
+      (one) => one.withheld,
+    );
+  const setOpening = (openingBalance: string) =>
+    ask(world, '/station-mappings', {
+      partnerOrgId: home.partnerOrgId,
+      partnerStationNo: home.mapping.partnerStationNo,
+      openingBalance,
+      reason: 'Old rent',
+    });
+
+  for (const what of ['owner', 'company'] as const)
+    it(`AMT-10 a quarter's proposal across a change of ${what} is held until the months are proposed apart`, async () => {
+      await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
+      await change(what, 8);
+      expect(await home.states()).to.deep.equal(['SETTLED', 'SETTLED', HELD]);
+      const check = { crossesPeriods: true, excess: '100.00', ourRent: '200.00', fromMonth: monthOf(8) };
+      expect((await home.bill(9)).proposalCheck).to.include(check);
+      expect((await home.approve(9)).leftOut[0]).to.include({ code: 'PROPOSAL_CROSSES_PERIODS' });
+      expect(await withheld()).to.deep.equal(['200.00', '100.00']);
+      await home.receive({ 7: [100, 100], 9: [100, 200] });
+      expect(await home.states()).to.deep.equal([100, 'SETTLED', 200]);
+    });
+
+  it('AMT-10 the seller is not paid the months of the buyer in advance', async () => {
+    home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'QUARTER_AHEAD' });
+    await home.receive({ 7: [100, 300], 8: [100, 0], 9: [100, 0] });
+    await change('owner', 9);
+    expect((await home.bill(7)).proposalCheck).to.include({ crossesPeriods: true, excess: '100.00' });
+  });
+
+  it('AMT-10 months that a proposal has paid before the sale was recorded are not paid again', async () => {
+    await home.receive({ 6: [100, 0], 7: [100, 0], 8: [100, 300] });
+    await home.report(await home.order(8), paid('300.00'));
+    await change('owner', 7);
+    expect(await withheld()).to.deep.equal(['0.00', '0.00']);
+    await home.receive({ 6: [100, 100], 9: [100, 100] });
+    expect(await home.states()).to.deep.equal([HELD, 'SETTLED', 'PAID', 100]);
+  });
+
+  it('AMT-10 months that were paid in advance, or are in an order, are not paid again', async () => {
+    home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'QUARTER_AHEAD' });
+    await home.receive({ 7: [100, 300], 8: [100, 0], 9: [100, 0] });
+    const order = await home.order(7);
+    await change('owner', 9);
+    await home.receive({ 9: [100, 100] });
+    expect((await home.states())[2]).to.equal(HELD);
+    await home.report(order, paid('300.00'));
+    expect(await home.states()).to.deep.equal(['PAID', 'SETTLED', HELD]);
+  });
+
+  it('AMT-10 the opening balance belongs to the seller, and an excess to the owner who got it', async () => {
+    await home.receive({ 7: [100, 150], 8: [100, 130] });
+    await setOpening('50.00');
+    await change('owner', 8);
+    expect(await home.states()).to.deep.equal([150, HELD]);
+    await home.approve(8);
+    await home.report(await home.order(8), paid('130.00'));
+    await home.receive({ 9: [100, 100] });
+    expect(await home.states()).to.deep.equal([150, 'PAID', HELD]);
+    await home.approve(9, { keepsExcess: true });
+    expect(await withheld()).to.deep.equal(['100.00', '150.00']);
+  });
+
+  it('AMT-10 OVP-3 an overpayment of the seller neither holds a bill of the buyer nor is offset against it', async () => {
+    await home.receive({ 7: [100, 100], 8: [100, 100], 9: [100, 100] });
+    await home.report(await home.order(7), paid('100.00'));
+    await change('owner', 9);
+    await home.receive({ 7: [70, 70] });
+    expect(await home.states()).to.deep.equal(['PAID', HELD, 100]);
+    const { id: partnerBillId } = await home.bill(7);
+    const offset = (month: number) =>
+      world.plane.ask('POST', '/overpayment-settlements', {
+        partnerBillId,
+        kind: 'OFFSET',
+        amount: '30.00',
+        offsetMonth: monthOf(month),
+        reason: 'Corrected',
+      });
+    expect((await offset(9)).body).to.include({ code: 'OTHER_OWNER' });
+    expect((await offset(8)).status).to.equal(201);
+  });
+});
