@@ -18,6 +18,7 @@ import { showStationMonths } from './overview/station-months.ts';
 import { showToday } from './overview/today.ts';
 import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
+import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
 import { ORDER_ROUTES } from './payments/orders/payment-orders.ts';
 import { OVERPAYMENT_ROUTES } from './payments/overpayments/overpayments.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/results/earlier-payments.ts';
@@ -81,6 +82,7 @@ const DECLARED = [
   ...STATEMENT_ROUTES,
   ...OWN_STATION_ROUTES,
   ...COMPANY_ROUTES,
+  ...BANK_ACCOUNT_ROUTES,
   ...IMPORT_KIND_ROUTES,
   ...IMPORT_ROUTES,
   ...IMPORT_ROW_ROUTES,

@@ -168,7 +168,7 @@ async function getStation(db: Db, stationId: string): Promise<Answer<typeof stat
   return stationView(found);
 }
 
-function notFound(stationId: string): RefusedError {
+export function notFound(stationId: string): RefusedError {
   const { kind, code, message } = noSuchStation(stationId);
   return new RefusedError(kind, code, message);
 }

@@ -16,6 +16,7 @@ import {
 } from '../ledger/bill-words.ts';
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS, PROPOSAL_RESULT_WORDS } from '../ledger/term-words.ts';
 import { isMonth } from '../month.ts';
+import { ACCOUNT_WARNING_WORDS } from '../payees/account-words.ts';
 import { OFFSET_WARNING_WORDS, SETTLEMENT_KIND_WORDS } from '../payments/overpayments/overpayment-words.ts';
 import {
   APPROVAL_STATUS_WORDS,
@@ -86,6 +87,10 @@ const YES: Text = { en: 'yes', zh: '是' };
 const NO: Text = { en: 'no', zh: '否' };
 
 export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
+  accountFromMonth: field('from month', '起始账期'),
+  accountHolder: field('holder', '户名'),
+  accountNo: field('account number', '账号'),
+  accountWarnings: field('warnings', '提醒', ACCOUNT_WARNING_WORDS),
   activation: field('work', '运行', ACTIVATION),
   activeFromMonth: field('active from', '启用账期'),
   activeToMonth: field('active to', '结束账期'),
@@ -93,6 +98,8 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   amount: money('amount', '金额'),
   auditStatus: field('audit', '审核', AUDIT_STATUS_WORDS),
   autoVerifyUpTo: money('verified automatically up to', '自动校核上限'),
+  bankCode: field('bank code', '联行号'),
+  bankName: field('bank', '开户行'),
   billYearMonth: field('month', '账期'),
   bills: field('selected bills', '所选账单'),
   caps: field('slots', '并发数'),

@@ -27,6 +27,8 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['EARLIER_PAYMENT_', 'STATION'],
   ['PLATFORM_STATION_', 'OWN_STATION'],
   ['PROJECT_COMPANY_', 'COMPANY'],
+  ['PAYEE_', 'OWN_STATION'],
+  ['PAYING_ACCOUNT_', 'COMPANY'],
   ['BILL_VERIFICATION', 'BILL'],
   ['DEDUCTION_APPROVE', 'BILL'],
   ['PROPOSAL_', 'BILL'],

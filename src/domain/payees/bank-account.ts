@@ -1,9 +1,51 @@
 /** The bank accounts of households and project companies (PYE-1). */
+import { isSamePerson, personOf, readUserName, TOKEN_NAME_PREFIX } from '../users/user-name.ts';
 
 /** `PAYEE`: the account that gets a station's rent. `PAYING`: the account from which a project company pays. */
 export const ACCOUNT_KINDS = ['PAYEE', 'PAYING'] as const;
 export type AccountKind = (typeof ACCOUNT_KINDS)[number];
 
-/** The newest version that is not `REJECTED` is in force. Money moves only while it is `APPROVED`. */
-export const ACCOUNT_STATUSES = ['WAITING', 'APPROVED', 'REJECTED', 'HELD'] as const;
+/**
+ * The newest version that is not `REJECTED` is in force. Money moves only while it is `APPROVED`. A withdrawn version
+ * is `REJECTED` too. A version becomes `REPLACED` when a newer one is approved, so it is never in force.
+ */
+export const ACCOUNT_STATUSES = ['WAITING', 'APPROVED', 'REJECTED', 'HELD', 'REPLACED'] as const;
 export type AccountStatus = (typeof ACCOUNT_STATUSES)[number];
+
+/** The versions that are in force, or will be again if a waiting change is rejected. */
+export const LIVE_STATUSES: readonly AccountStatus[] = ['WAITING', 'APPROVED', 'HELD'];
+
+/** Why an approver should look twice (PYE-6). Each is stored as the bit of its position, so add only at the end. */
+export const ACCOUNT_WARNINGS = ['CHANGED', 'SHARED', 'OTHER_HOLDER', 'DOUBTFUL_NUMBER'] as const;
+export type AccountWarning = (typeof ACCOUNT_WARNINGS)[number];
+
+export function bitsOf(warnings: readonly AccountWarning[]): number {
+  return warnings.reduce((bits, warning) => bits | (1 << ACCOUNT_WARNINGS.indexOf(warning)), 0);
+}
+
+export function warningsOf(bits: number): AccountWarning[] {
+  return ACCOUNT_WARNINGS.filter((warning) => (bits & bitsOf([warning])) !== 0);
+}
+
+export interface AccountDetails {
+  readonly holder: string;
+  /** Digits only. */
+  readonly accountNo: string;
+  readonly bankName: string;
+  readonly bankCode: string | null;
+}
+
+/** The people who count as having entered a version. Only a version from a file has an uploader. */
+export interface Enterers {
+  readonly enteredBy: string;
+  readonly uploadedBy: string | null;
+}
+
+export function hasEntered({ enteredBy, uploadedBy }: Enterers, name: string): boolean {
+  return [enteredBy, uploadedBy].some((one) => one !== null && isSamePerson(one, name));
+}
+
+/** False for the admin token, also with a typed name: its holder can type any name. A program token has its creator. */
+export function namesUser(name: string): boolean {
+  return !name.startsWith(TOKEN_NAME_PREFIX) && readUserName(personOf(name)) !== null;
+}

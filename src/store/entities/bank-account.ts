@@ -4,14 +4,16 @@
  */
 import { defineEntity } from '@mikro-orm/core';
 import type { AccountKind, AccountStatus } from '../../domain/payees/bank-account.ts';
-import { createdAt, digest, id, instant, month, text } from './columns.ts';
+import { code, createdAt, digest, id, instant, month, text } from './columns.ts';
 
 export const BankAccount = defineEntity({
   name: 'BankAccount',
   tableName: 'bank_account',
   indexes: [
     { name: 'idx_bank_account_subject', properties: ['kind', 'subjectId', 'ownerId', 'id'] },
-    { name: 'idx_bank_account_fingerprint', properties: ['fingerprint'] },
+    { name: 'idx_bank_account_fingerprint', properties: ['fingerprint', 'warnings', 'status'] },
+    { name: 'idx_bank_account_status', properties: ['status', 'id', 'kind', 'warnings'] },
+    { name: 'idx_bank_account_import', properties: ['importId', 'id', 'status', 'warnings'] },
   ],
   properties: {
     id: id().primary(),
@@ -29,7 +31,12 @@ export const BankAccount = defineEntity({
     fingerprint: digest(),
     lastFour: text(4),
     status: text(12).$type<AccountStatus>(),
+    /** The bits of `ACCOUNT_WARNINGS`. A warning is never removed. */
+    warnings: code().default(0),
+    /** For a version from a file: who has started its import. */
     enteredBy: text(80),
+    importId: id().nullable(),
+    uploadedBy: text(80).nullable(),
     createTime: createdAt(),
     decidedBy: text(80).nullable(),
     decidedTime: instant().nullable(),

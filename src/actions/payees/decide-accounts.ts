@@ -1,0 +1,180 @@
+/** Approves, rejects, holds, frees and reveals versions of bank accounts (PYE-5 to PYE-9). */
+import {
+  ACCOUNT_KINDS,
+  type AccountWarning,
+  bitsOf,
+  hasEntered,
+  namesUser,
+  warningsOf,
+} from '../../domain/payees/bank-account.ts';
+import { isOwners } from '../../domain/payees/judge-entry.ts';
+import { isSamePerson } from '../../domain/users/user-name.ts';
+import type { RefusedError } from '../../errors/errors.ts';
+import { openNumber } from '../../store/payees/account-numbers.ts';
+import {
+  decideIfWaiting,
+  freeIfHeld,
+  getSealedNumber,
+  holdIfApproved,
+  listLiveVersions,
+  listVersions,
+  lockSubjects,
+  replaceIfApprovedOrHeld,
+  type StoredVersion,
+} from '../../store/payees/versions.ts';
+import { listOwnerChanges } from '../../store/stations/periods.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import { type Author, recordVersions } from './account-audit.ts';
+import { renewWarnings } from './enter-accounts.ts';
+import * as refusals from './refusals.ts';
+
+export interface Approval extends Author {
+  /** The warnings that the approver has seen. A version with any other one is not approved. */
+  readonly acceptedWarnings: readonly AccountWarning[];
+}
+
+export interface Rejection extends Author {
+  /** Other people can only withdraw what they have entered. */
+  readonly isClerk: boolean;
+}
+
+/** @throws RefusedError */
+export async function approveAccount(store: Store, id: string, approval: Approval): Promise<void> {
+  const [refusal] = await store.transaction('approve bank account', async (tx) =>
+    approveVersions(tx, [await lockVersion(tx, id)], approval),
+  );
+  // Thrown after the commit, because a warning that was found only now must be stored for the next look.
+  if (refusal !== undefined) throw refusal;
+}
+
+/**
+ * Approves those of the locked versions that may be approved. The others stay as they are.
+ * @returns why versions were left out
+ */
+export async function approveVersions(
+  tx: Transaction,
+  versions: readonly StoredVersion[],
+  approval: Approval,
+): Promise<RefusedError[]> {
+  if (!namesUser(approval.actor)) throw refusals.userNeeded();
+  const stationIds = versions.flatMap(({ kind, subjectId }) => (kind === 'PAYEE' ? subjectId : []));
+  const changesOf = await listOwnerChanges(tx, stationIds);
+  const obstacleOf = (version: StoredVersion): RefusedError | null => {
+    if (version.status !== 'WAITING') return refusals.wrongStatus(version.status);
+    if (hasEntered(version, approval.actor)) return refusals.enteredYourself();
+    if (!isOwners(version, changesOf.get(version.subjectId) ?? [])) return refusals.ownerUnclear();
+    const unseen = warningsOf(version.warnings & ~bitsOf(approval.acceptedWarnings));
+    return unseen.length === 0 ? null : refusals.warningsNotAccepted(unseen);
+  };
+  // A household may have been renamed, or the same number entered elsewhere in the same moment.
+  const renewed = await renewWarnings(
+    tx,
+    versions.filter(({ status }) => status === 'WAITING'),
+  );
+  const all = [...renewed, ...versions.filter(({ status }) => status !== 'WAITING')];
+  const obstacles = all.map(obstacleOf);
+  const approved = all.filter((_, at) => obstacles[at] === null);
+  await replaceIfApprovedOrHeld(tx, idsOf(await listPredecessors(tx, approved)));
+  await decideIfWaiting(tx, idsOf(approved), 'APPROVED', approval.actor);
+  await recordVersions(tx, 'APPROVE', approved, approval);
+  return obstacles.filter((obstacle) => obstacle !== null);
+}
+
+async function listPredecessors(
+  tx: Transaction,
+  waiting: readonly StoredVersion[],
+): Promise<StoredVersion[]> {
+  const ownerOf = ({ kind, subjectId, ownerId }: StoredVersion) => `${kind}:${subjectId}:${ownerId}`;
+  const changes = waiting.filter(({ warnings }) => warningsOf(warnings).includes('CHANGED'));
+  const owners = new Set(changes.map(ownerOf));
+  const live: StoredVersion[] = [];
+  for (const kind of ACCOUNT_KINDS)
+    live.push(...(await listLiveVersions(tx, kind, subjectsOf(changes, kind))));
+  return live.filter((version) => version.status !== 'WAITING' && owners.has(ownerOf(version)));
+}
+
+/** The version before it is in force again. @throws RefusedError */
+export async function rejectAccount(store: Store, id: string, rejection: Rejection): Promise<void> {
+  await store.transaction('reject bank account', async (tx) => {
+    const version = await lockVersion(tx, id);
+    if (!rejection.isClerk && !hasEntered(version, rejection.actor)) throw refusals.notYours();
+    if (version.status !== 'WAITING') throw refusals.wrongStatus(version.status);
+    await rejectVersions(tx, [version], rejection);
+  });
+}
+
+/** Rejects those of the locked versions that wait. The audit calls it a withdrawal if the author has entered them. */
+export async function rejectVersions(
+  tx: Transaction,
+  versions: readonly StoredVersion[],
+  author: Author,
+): Promise<void> {
+  const waiting = versions.filter(({ status }) => status === 'WAITING');
+  await decideIfWaiting(tx, idsOf(waiting), 'REJECTED', author.actor);
+  for (const [isOwn, some] of Map.groupBy(waiting, (version) => hasEntered(version, author.actor)))
+    await recordVersions(tx, isOwn ? 'WITHDRAW' : 'REJECT', some, author);
+}
+
+/**
+ * Stops payments to or from these versions, until a newer one is approved or another person frees them. Versions that
+ * are held already, or were replaced, stay as they are. It locks the stations' guards, unless the caller has them.
+ * @returns the ids of the versions that it has held
+ */
+export async function holdPayees(tx: Transaction, ids: readonly string[], author: Author): Promise<string[]> {
+  const approved = (await lockVersions(tx, ids)).filter(({ status }) => status === 'APPROVED');
+  await holdIfApproved(tx, idsOf(approved), author.actor);
+  await recordVersions(tx, 'HOLD', approved, author);
+  return idsOf(approved);
+}
+
+/** For a clerk who learns without a payment that an account is wrong. @throws RefusedError */
+export async function holdAccount(store: Store, id: string, author: Author): Promise<void> {
+  await store.transaction('hold bank account', async (tx) => {
+    const { status } = await lockVersion(tx, id);
+    if (status !== 'APPROVED') throw refusals.wrongStatus(status);
+    await holdPayees(tx, [id], author);
+  });
+}
+
+/** @throws RefusedError */
+export async function freeAccount(store: Store, id: string, author: Author): Promise<void> {
+  await store.transaction('free bank account', async (tx) => {
+    const version = await lockVersion(tx, id);
+    if (version.status !== 'HELD') throw refusals.wrongStatus(version.status);
+    if (!namesUser(author.actor)) throw refusals.userNeeded();
+    if (isSamePerson(version.heldBy!, author.actor)) throw refusals.heldYourself();
+    await freeIfHeld(tx, id);
+    await recordVersions(tx, 'FREE', [version], author);
+  });
+}
+
+/** The number is returned only after the audit's entry is committed. @throws RefusedError */
+export function revealNumber(store: Store, id: string, author: Author): Promise<string> {
+  return store.transaction('reveal account number', async (tx) => {
+    const versions = await listVersions(tx, [id]);
+    if (versions.length === 0) throw refusals.noSuchAccount();
+    await recordVersions(tx, 'REVEAL', versions, author);
+    return openNumber(tx.secretKeys, await getSealedNumber(tx, id));
+  });
+}
+
+/** Locks the subjects of these versions, and reads the versions again under the lock. */
+export async function lockVersions(tx: Transaction, ids: readonly string[]): Promise<StoredVersion[]> {
+  const seen = await listVersions(tx, ids);
+  for (const kind of ACCOUNT_KINDS) await lockSubjects(tx, kind, subjectsOf(seen, kind));
+  return listVersions(tx, ids);
+}
+
+async function lockVersion(tx: Transaction, id: string): Promise<StoredVersion> {
+  const [version] = await lockVersions(tx, [id]);
+  if (version === undefined) throw refusals.noSuchAccount();
+  return version;
+}
+
+function subjectsOf(versions: readonly StoredVersion[], kind: StoredVersion['kind']): string[] {
+  return versions.filter((version) => version.kind === kind).map(({ subjectId }) => subjectId);
+}
+
+function idsOf(versions: readonly StoredVersion[]): string[] {
+  return versions.map(({ id }) => id);
+}

@@ -1,0 +1,227 @@
+/**
+ * Enters payees and paying accounts, from a page, the API or a file. Each entry that differs from the version in force
+ * becomes a new version, which waits for another person (PYE-1).
+ */
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import { shanghaiMonth } from '../../domain/month.ts';
+import { faultsOfDetails, isDoubtful, readDetails } from '../../domain/payees/account-checks.ts';
+import {
+  type AccountDetails,
+  type AccountKind,
+  type AccountWarning,
+  bitsOf,
+} from '../../domain/payees/bank-account.ts';
+import { type EntryVerdict, judgeEntry } from '../../domain/payees/judge-entry.ts';
+import { RefusedError } from '../../errors/errors.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import type { Db } from '../../store/db.ts';
+import { fingerprintOf, sealNumber } from '../../store/payees/account-numbers.ts';
+import {
+  decideIfWaiting,
+  insertVersions,
+  listLiveVersions,
+  listVersions,
+  lockSubjects,
+  type StoredVersion,
+} from '../../store/payees/versions.ts';
+import {
+  addWarning,
+  listNewlyShared,
+  listWithOtherHolder,
+  renewFingerprints,
+} from '../../store/payees/warnings.ts';
+import type { SecretKey } from '../../store/secret-box.ts';
+import { listOwnerChanges } from '../../store/stations/periods.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import { type Author, recordVersions } from './account-audit.ts';
+import { monthNeeded, noSecretKey } from './refusals.ts';
+
+export interface AccountEntry extends AccountDetails {
+  /** A platform station or a project company that exists. */
+  readonly subjectId: string;
+  /** Names the owner of a station. Null for a paying account. */
+  readonly fromMonth: string | null;
+}
+
+export interface Enterer extends Author {
+  readonly file?: { readonly importId: string; readonly uploadedBy: string };
+}
+
+export type Refused = { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal };
+export type Judged = Refused | Exclude<EntryVerdict<StoredVersion>, { readonly outcome: 'MONTH_NEEDED' }>;
+export type Entered = { readonly outcome: 'CREATED' | 'CHANGED' | 'UNCHANGED'; readonly id: string };
+
+type WithKeys = Db & { readonly secretKeys: readonly SecretKey[] };
+
+/** @throws RefusedError */
+export function requireKeys({
+  secretKeys: [first, ...others],
+}: WithKeys): readonly [SecretKey, ...SecretKey[]] {
+  if (first === undefined) throw noSecretKey();
+  return [first, ...others];
+}
+
+/** Checks and enters what a person has written. @throws RefusedError */
+export async function enterAccount(
+  store: Store,
+  kind: AccountKind,
+  written: AccountEntry,
+  author: Author,
+): Promise<Entered> {
+  const refuse = ({ code, message }: RowRefusal) => new RefusedError('invalid', code, message);
+  const entry = { ...written, ...readDetails(written) };
+  const [fault] = faultsOfDetails(entry);
+  if (fault !== undefined) throw refuse(fault);
+  return store.transaction('enter bank account', async (tx) => {
+    const end = (await enterAccounts(tx, kind, [entry], author))[0]!;
+    if (end.outcome === 'REFUSED') throw refuse(end.refusal);
+    return end;
+  });
+}
+
+/** Says what would become of each entry, and writes nothing. @throws RefusedError without a key */
+export async function judgeEntries(
+  db: WithKeys,
+  kind: AccountKind,
+  entries: readonly AccountEntry[],
+): Promise<Judged[]> {
+  if (entries.length === 0) return [];
+  const keys = requireKeys(db);
+  const subjectIds = entries.map(({ subjectId }) => subjectId);
+  const live = Map.groupBy(await listLiveVersions(db, kind, subjectIds), ({ subjectId }) => subjectId);
+  const changesOf = await listOwnerChanges(db, kind === 'PAYEE' ? subjectIds : []);
+  const currentMonth = shanghaiMonth(await readMonthTimeMs(db));
+  return entries.map((entry) => {
+    const changes = changesOf.get(entry.subjectId) ?? [];
+    const fingerprints = keys.map((key) => fingerprintOf(key, entry.accountNo));
+    const verdict = judgeEntry(
+      { ...entry, fingerprints },
+      live.get(entry.subjectId) ?? [],
+      changes,
+      currentMonth,
+    );
+    return verdict.outcome === 'MONTH_NEEDED'
+      ? { outcome: 'REFUSED', refusal: monthNeeded(changes) }
+      : verdict;
+  });
+}
+
+/**
+ * @param entries have passed `faultsOfDetails`
+ * @returns an end for each entry, in their order
+ */
+export async function enterAccounts(
+  tx: Transaction,
+  kind: AccountKind,
+  entries: readonly AccountEntry[],
+  enterer: Enterer,
+): Promise<(Entered | Refused)[]> {
+  await lockSubjects(
+    tx,
+    kind,
+    entries.map(({ subjectId }) => subjectId),
+  );
+  const ends = new Map<AccountEntry, Entered | Refused>();
+  // A further entry for the same subject must see the version of the one before it.
+  for (let open = entries; open.length > 0; open = open.filter((entry) => !ends.has(entry))) {
+    const round = [...Map.groupBy(open, ({ subjectId }) => subjectId).values()].map(([first]) => first!);
+    for (const [at, end] of (await enterRound(tx, kind, round, enterer)).entries()) ends.set(round[at]!, end);
+  }
+  return entries.map((entry) => ends.get(entry)!);
+}
+
+async function enterRound(
+  tx: Transaction,
+  kind: AccountKind,
+  entries: readonly AccountEntry[],
+  enterer: Enterer,
+): Promise<(Entered | Refused)[]> {
+  const verdicts = await judgeEntries(tx, kind, entries);
+  const adding = verdicts.flatMap((verdict, at) =>
+    'before' in verdict ? { ...entries[at]!, ...verdict } : [],
+  );
+  const added = adding.length === 0 ? [] : await addVersions(tx, kind, adding, enterer);
+  const idOf = new Map(added.map(({ subjectId, id }) => [subjectId, id]));
+  return verdicts.map((verdict, at) => {
+    if (verdict.outcome === 'REFUSED') return verdict;
+    const id = verdict.outcome === 'UNCHANGED' ? verdict.inForce.id : idOf.get(entries[at]!.subjectId)!;
+    return { outcome: verdict.outcome, id };
+  });
+}
+
+type Adding = AccountEntry & { readonly ownerId: string; readonly before: readonly StoredVersion[] };
+
+async function addVersions(
+  tx: Transaction,
+  kind: AccountKind,
+  adding: readonly Adding[],
+  enterer: Enterer,
+): Promise<StoredVersion[]> {
+  const keys = requireKeys(tx);
+  // An owner has at most one waiting version, so that a rejection leads back to the approved one.
+  const outdated = adding.flatMap(({ before }) => before.filter(({ status }) => status === 'WAITING'));
+  await decideIfWaiting(
+    tx,
+    outdated.map(({ id }) => id),
+    'REJECTED',
+    enterer.actor,
+  );
+  await recordVersions(tx, 'WITHDRAW', outdated, enterer);
+
+  const renewed = adding.flatMap(({ accountNo }) =>
+    keys.slice(1).map((key) => [fingerprintOf(key, accountNo), fingerprintOf(keys[0], accountNo)] as const),
+  );
+  await renewFingerprints(tx, new Map(renewed));
+  await insertVersions(
+    tx,
+    adding.map((entry) => ({
+      kind,
+      subjectId: entry.subjectId,
+      ownerId: entry.ownerId,
+      fromMonth: kind === 'PAYEE' ? entry.fromMonth : null,
+      holder: entry.holder,
+      bankName: entry.bankName,
+      bankCode: entry.bankCode,
+      ...sealNumber(keys, entry.accountNo),
+      warnings: bitsOf(warningsOfEntry(kind, entry)),
+      enteredBy: enterer.actor,
+      importId: enterer.file?.importId ?? null,
+      uploadedBy: enterer.file?.uploadedBy ?? null,
+    })),
+  );
+
+  const ownerOf = new Map(adding.map(({ subjectId, ownerId }) => [subjectId, ownerId]));
+  const live = await listLiveVersions(tx, kind, [...ownerOf.keys()]);
+  const added = await renewWarnings(
+    tx,
+    live.filter(
+      ({ status, subjectId, ownerId }) => status === 'WAITING' && ownerOf.get(subjectId) === ownerId,
+    ),
+  );
+  await recordVersions(tx, 'ENTER', added, enterer);
+  return added;
+}
+
+function warningsOfEntry(kind: AccountKind, { before, accountNo }: Adding): AccountWarning[] {
+  const warnings: AccountWarning[] = [];
+  if (before.some(({ status }) => status !== 'WAITING')) warnings.push('CHANGED');
+  // The account of a company is no card, and has no Luhn digit.
+  if (kind === 'PAYEE' && isDoubtful(accountNo)) warnings.push('DOUBTFUL_NUMBER');
+  return warnings;
+}
+
+/**
+ * Adds the warnings that depend on other data. The other versions with the same number get `SHARED` too.
+ * @returns the versions with their warnings
+ */
+export async function renewWarnings(
+  tx: Transaction,
+  versions: readonly StoredVersion[],
+): Promise<StoredVersion[]> {
+  if (versions.length === 0) return [];
+  const ids = versions.map(({ id }) => id);
+  const fingerprints = [...new Set(versions.map(({ fingerprint }) => fingerprint))];
+  await addWarning(tx, await listWithOtherHolder(tx, ids), 'OTHER_HOLDER');
+  await addWarning(tx, await listNewlyShared(tx, fingerprints), 'SHARED');
+  return listVersions(tx, ids);
+}

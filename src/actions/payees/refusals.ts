@@ -1,0 +1,84 @@
+/** Why a bank account is not entered or decided. No text quotes a number. */
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import { ACCOUNT_STATUS_WORDS, ACCOUNT_WARNING_WORDS } from '../../domain/payees/account-words.ts';
+import type { AccountStatus, AccountWarning } from '../../domain/payees/bank-account.ts';
+import type { Change } from '../../domain/stations/periods.ts';
+import { RefusedError } from '../../errors/errors.ts';
+
+export function noSuchAccount(): RefusedError {
+  return new RefusedError('not-found', 'NO_SUCH_BANK_ACCOUNT', {
+    en: 'There is no version of a bank account with this id.',
+    zh: '该编号的账户记录不存在。',
+  });
+}
+
+export function noSecretKey(): RefusedError {
+  return new RefusedError('conflict', 'SECRET_KEY_NOT_CONFIGURED', {
+    en: 'Account numbers are stored only encrypted, and no secret key is configured. Ask an admin to set ROOFTALLY_SECRET_KEYS and restart, and then try again.',
+    zh: '账号必须加密保存，但系统尚未配置主密钥。请管理员设置 ROOFTALLY_SECRET_KEYS 并重启后再试。',
+  });
+}
+
+export function monthNeeded(changes: readonly Change[]): RowRefusal {
+  const months = changes.map(({ fromMonth }) => fromMonth);
+  return {
+    code: 'PAYEE_MONTH_NEEDED',
+    message: {
+      en: `The station has a new owner from ${months.join(' and from ')}. Give the payee’s month, so that it is clear whose account this is.`,
+      zh: `该电站自 ${months.join('、')} 起已过户。请填写“收款起始账期”，以确定这是哪位户主的账户。`,
+    },
+  };
+}
+
+export function wrongStatus(status: AccountStatus): RefusedError {
+  const { en, zh } = ACCOUNT_STATUS_WORDS[status];
+  return new RefusedError('conflict', 'ACCOUNT_STATUS_CHANGED', {
+    en: `This is not possible, because the version has the status “${en}”. Load it again.`,
+    zh: `该账户记录的状态为“${zh}”，无法执行此操作。请刷新后查看。`,
+  });
+}
+
+export function userNeeded(): RefusedError {
+  return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
+    en: 'The admin token names no person, so it cannot approve or free a bank account. Sign in as a user with the role “clerk”.',
+    zh: '管理令牌无法证明操作人身份，不能批准或恢复账户。请以具有“财务”角色的用户登录。',
+  });
+}
+
+export function enteredYourself(): RefusedError {
+  return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
+    en: 'You entered this yourself, or uploaded or started its import. Ask another clerk to approve it.',
+    zh: '这是您录入的，或由您上传、启动导入的。请由其他财务人员批准。',
+  });
+}
+
+export function heldYourself(): RefusedError {
+  return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
+    en: 'You held this account, so you cannot free it. Ask another clerk.',
+    zh: '该账户由您暂停，您不能恢复它。请由其他财务人员恢复。',
+  });
+}
+
+export function notYours(): RefusedError {
+  const detail = {
+    en: 'You can withdraw only what you have entered. Rejecting needs the role “clerk”.',
+    zh: '您只能撤回自己录入的账户。驳回需要“财务”角色。',
+  };
+  return new RefusedError('forbidden', 'ROLE_MISSING', detail, { role: 'clerk' });
+}
+
+export function ownerUnclear(): RefusedError {
+  return new RefusedError('conflict', 'PAYEE_OWNER_UNCLEAR', {
+    en: 'The month of this version has passed to another owner since it was entered. Reject it, and enter the account again for the right owner.',
+    zh: '录入后，该记录的起始账期已归属另一位户主。请驳回，并为正确的户主重新录入。',
+  });
+}
+
+export function warningsNotAccepted(warnings: readonly AccountWarning[]): RefusedError {
+  const words = warnings.map((warning) => ACCOUNT_WARNING_WORDS[warning]);
+  const detail = {
+    en: `The version has warnings that you have not accepted: ${words.map(({ en }) => en).join(', ')}. Load it again, and check them.`,
+    zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后核对。`,
+  };
+  return new RefusedError('conflict', 'WARNINGS_NOT_ACCEPTED', detail, { warnings });
+}

@@ -1,0 +1,74 @@
+/** A version of a bank account, as every answer shows it: with the last four digits of its number (SEC-1). */
+import { z } from 'zod';
+import { noSuchAccount } from '../../actions/payees/refusals.ts';
+import { maskedAccount } from '../../domain/masked.ts';
+import {
+  ACCOUNT_KINDS,
+  ACCOUNT_STATUSES,
+  ACCOUNT_WARNINGS,
+  warningsOf,
+} from '../../domain/payees/bank-account.ts';
+import type { Db } from '../../store/db.ts';
+import { instantOrNull, isoInstant } from '../../store/instant.ts';
+import { type ListedAccount, loadAccounts } from '../../store/payees/account-lists.ts';
+import { id, instant, month, namedSchema, text } from '../fields.ts';
+import type { Answer } from '../route.ts';
+
+export const accountWarning = namedSchema('AccountWarning', z.enum(ACCOUNT_WARNINGS));
+
+export const bankAccount = namedSchema(
+  'BankAccount',
+  z.strictObject({
+    id,
+    kind: z.enum(ACCOUNT_KINDS),
+    status: z.enum(ACCOUNT_STATUSES).meta({
+      description:
+        'A withdrawn version is `REJECTED` too. An `APPROVED` one is paid nothing while a newer one waits.',
+    }),
+    holder: text,
+    accountNo: text.meta({ examples: ['****1234'] }),
+    bankName: text,
+    bankCode: text.nullable(),
+    warnings: z.array(accountWarning),
+    platformStationId: id.nullable(),
+    platformStationNo: text.nullable(),
+    stationId: id
+      .nullable()
+      .meta({ description: 'A mapping of the station, for /stations/{stationId}/months.' }),
+    fromMonth: month.nullable().meta({ description: 'The payee belongs to the owner of this month.' }),
+    householdName: text.nullable().meta({ description: 'The household of `fromMonth`.' }),
+    isOwnerUnclear: z.boolean().meta({
+      description:
+        '`fromMonth` has passed to another owner since the version was entered, so it counts for nobody.',
+    }),
+    projectCompanyId: id.nullable().meta({ description: 'Only for a paying account.' }),
+    projectCompanyName: text.nullable(),
+    enteredBy: text,
+    importId: id.nullable(),
+    uploadedBy: text.nullable().meta({ description: 'Counts as having entered it too.' }),
+    createTime: instant,
+    decidedBy: text.nullable(),
+    decidedTime: instant.nullable(),
+    heldBy: text.nullable(),
+  }),
+);
+
+export function accountView(listed: ListedAccount): Answer<typeof bankAccount> {
+  const { subjectId, ownerId, lastFour, fingerprint, isOwners, ...shown } = listed;
+  return {
+    ...shown,
+    accountNo: maskedAccount(lastFour),
+    warnings: warningsOf(listed.warnings),
+    platformStationId: listed.kind === 'PAYEE' ? subjectId : null,
+    projectCompanyId: listed.kind === 'PAYING' ? subjectId : null,
+    isOwnerUnclear: Number(isOwners) === 0,
+    createTime: isoInstant(listed.createTime),
+    decidedTime: instantOrNull(listed.decidedTime),
+  };
+}
+
+export async function getAccount(db: Db, accountId: string): Promise<Answer<typeof bankAccount>> {
+  const [found] = await loadAccounts(db, [accountId]);
+  if (found === undefined) throw noSuchAccount();
+  return accountView(found);
+}

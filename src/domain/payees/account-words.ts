@@ -1,0 +1,23 @@
+/** Words for the codes of bank accounts. */
+import type { Words } from '../words.ts';
+import type { AccountKind, AccountStatus, AccountWarning } from './bank-account.ts';
+
+export const ACCOUNT_KIND_WORDS: Words<AccountKind> = {
+  PAYEE: { en: 'payee', zh: '收款账户' },
+  PAYING: { en: 'paying account', zh: '付款账户' },
+};
+
+export const ACCOUNT_STATUS_WORDS: Words<AccountStatus> = {
+  WAITING: { en: 'waits for approval', zh: '待批准' },
+  APPROVED: { en: 'approved', zh: '已批准' },
+  REJECTED: { en: 'rejected or withdrawn', zh: '已驳回或撤回' },
+  HELD: { en: 'held', zh: '已暂停' },
+  REPLACED: { en: 'replaced', zh: '已被替换' },
+};
+
+export const ACCOUNT_WARNING_WORDS: Words<AccountWarning> = {
+  CHANGED: { en: 'changed account', zh: '账户有变更' },
+  SHARED: { en: 'shared account', zh: '多站共用账号' },
+  OTHER_HOLDER: { en: 'other holder', zh: '户名不一致' },
+  DOUBTFUL_NUMBER: { en: 'doubtful number', zh: '账号可能有误' },
+};

@@ -1,0 +1,68 @@
+/** Decides whose account an entry is, and whether it is a new version (PYE-1, PYE-2). */
+import { type Change, ownerIdIn } from '../stations/periods.ts';
+import type { AccountDetails, AccountStatus } from './bank-account.ts';
+
+export interface Version extends Omit<AccountDetails, 'accountNo'> {
+  readonly id: string;
+  readonly ownerId: string;
+  readonly fromMonth: string | null;
+  readonly fingerprint: string;
+  readonly status: AccountStatus;
+}
+
+export interface Entry extends Omit<AccountDetails, 'accountNo'> {
+  /** The number's fingerprints under all keys. */
+  readonly fingerprints: readonly string[];
+  /** Null if the person has named none. */
+  readonly fromMonth: string | null;
+}
+
+export type OwnerChanges = readonly (Change & { readonly id: string })[];
+
+export type EntryVerdict<Stored> =
+  | { readonly outcome: 'MONTH_NEEDED' }
+  | { readonly outcome: 'UNCHANGED'; readonly inForce: Stored }
+  | {
+      readonly outcome: 'CREATED' | 'CHANGED';
+      readonly ownerId: string;
+      readonly fromMonth: string;
+      /** The owner's live versions, oldest first. */
+      readonly before: readonly Stored[];
+    };
+
+/**
+ * Without a month, an account is known to be the owner's only today. So it gets the current month, and a sale that is
+ * recorded late does not leave the buyer's account with the seller.
+ * @param live the subject's versions with a live status, oldest first
+ */
+export function judgeEntry<Stored extends Version>(
+  entry: Entry,
+  live: readonly Stored[],
+  changes: OwnerChanges,
+  currentMonth: string,
+): EntryVerdict<Stored> {
+  const fromMonth = entry.fromMonth ?? currentMonth;
+  const ownerId = ownerIdIn(changes, fromMonth);
+  const inForce = [...new Map(live.map((one) => [one.ownerId, one])).values()].find(
+    (one) =>
+      (entry.fromMonth === null || one.ownerId === ownerId) && isOwners(one, changes) && isSame(one, entry),
+  );
+  if (inForce !== undefined) return { outcome: 'UNCHANGED', inForce };
+  if (entry.fromMonth === null && changes.length > 0) return { outcome: 'MONTH_NEEDED' };
+  const before = live.filter((one) => one.ownerId === ownerId);
+  return { outcome: before.length === 0 ? 'CREATED' : 'CHANGED', ownerId, fromMonth, before };
+}
+
+/** False if the version's month has passed to another owner since it was entered. Then it counts for nobody. */
+export function isOwners(version: Pick<Version, 'ownerId' | 'fromMonth'>, changes: OwnerChanges): boolean {
+  return version.fromMonth === null || ownerIdIn(changes, version.fromMonth) === version.ownerId;
+}
+
+function isSame(version: Version, entry: Entry): boolean {
+  return (
+    entry.fingerprints.includes(version.fingerprint) &&
+    version.holder === entry.holder &&
+    version.bankName === entry.bankName &&
+    version.bankCode === entry.bankCode
+  );
+}

@@ -1,0 +1,135 @@
+/** Lists and counts the versions of bank accounts for people. No statement here reads a number. */
+import {
+  type AccountKind,
+  type AccountStatus,
+  type AccountWarning,
+  bitsOf,
+} from '../../domain/payees/bank-account.ts';
+import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { StationMappingTable } from '../entities/partner.ts';
+import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
+import { loadRows } from '../lists/load-rows.ts';
+import { stationsOfSelection } from '../lists/of-stations.ts';
+import type { Page } from '../lists/page.ts';
+import { AS, alias, pick, picked, type RowOf, type Statement, sql } from '../statement.ts';
+import { ownerIdOf } from '../stations/periods.ts';
+import { VERSION } from './versions.ts';
+import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } from './warnings.ts';
+
+const v = alias(BankAccount, 'v');
+const like = alias(BankAccount, 'alike');
+const mapping = alias(StationMappingTable, 'm');
+const wanted = picked(StationMappingTable, 'wanted');
+
+export interface AccountFilter {
+  readonly kind: AccountKind | null;
+  readonly status: AccountStatus | null;
+  readonly warning: AccountWarning | null;
+  readonly importId: string | null;
+  readonly platformStationId: string | null;
+  readonly projectCompanyId: string | null;
+  readonly stationSelection: string | null;
+  /** The id of a version. */
+  readonly sameNumberAs: string | null;
+}
+
+const LISTED = sql`${VERSION}, ${itsStation.stationNo.as('platformStationNo')},
+  ${itsCompany.name.as('projectCompanyName')}, ${ITS_HOUSEHOLD} ${AS.textOrNull('householdName')},
+  ${ownerIdOf(itsStation.id, v.fromMonth)} = ${v.ownerId} ${AS.numeric('isOwners')},
+  (SELECT MAX(${mapping.id}) FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+    WHERE ${mapping.platformStationId} = ${itsStation.id}) ${AS.textOrNull('stationId')}`;
+export type ListedAccount = RowOf<typeof LISTED>;
+
+export async function listAccounts(
+  db: Db,
+  filter: AccountFilter,
+  page: IdPageRequest,
+): Promise<Page<ListedAccount>> {
+  const given = <Value>(value: Value | null, condition: (value: Value) => Statement) =>
+    value === null ? null : condition(value);
+  const { ids, nextCursor } = await findIdPage(
+    db,
+    { from: sourceOf(filter), id: v.id },
+    [
+      given(filter.kind, (kind) => sql`${v.kind} = ${kind}`),
+      given(filter.status, (status) => sql`${v.status} = ${status}`),
+      given(filter.warning, (warning) => sql`${v.warnings} & ${bitsOf([warning])} <> 0`),
+      given(filter.importId, (id) => sql`${v.importId} = ${id}`),
+      given(filter.platformStationId, (id) => sql`${v.kind} = 'PAYEE' AND ${v.subjectId} = ${id}`),
+      given(filter.projectCompanyId, (id) => sql`${v.kind} = 'PAYING' AND ${v.subjectId} = ${id}`),
+      given(
+        filter.sameNumberAs,
+        (id) => sql`${v.fingerprint} = (SELECT ${like.fingerprint} FROM ${like} WHERE ${like.id} = ${id})`,
+      ),
+    ],
+    page,
+  );
+  return { items: await loadAccounts(db, ids), nextCursor };
+}
+
+/** The index of the narrowest filter. It is named, because the statistics lag behind an import. */
+function sourceOf(filter: AccountFilter): Statement {
+  const bySubject = sql`${v} FORCE INDEX (idx_bank_account_subject)`;
+  if (filter.stationSelection !== null)
+    return sql`(SELECT DISTINCT ${wanted.platformStationId} FROM ${stationsOfSelection(filter.stationSelection)}) wanted
+      STRAIGHT_JOIN ${bySubject} ON ${v.kind} = 'PAYEE' AND ${v.subjectId} = ${wanted.platformStationId}`;
+  if ((filter.platformStationId ?? filter.projectCompanyId) !== null || filter.kind === 'PAYING')
+    return bySubject;
+  if (filter.sameNumberAs !== null) return sql`${v} FORCE INDEX (idx_bank_account_fingerprint)`;
+  if (filter.importId !== null) return sql`${v} FORCE INDEX (idx_bank_account_import)`;
+  return filter.status === null
+    ? sql`${v} FORCE INDEX (PRIMARY)`
+    : sql`${v} FORCE INDEX (idx_bank_account_status)`;
+}
+
+export function loadAccounts(db: Db, ids: readonly string[]): Promise<ListedAccount[]> {
+  return loadRows(
+    db,
+    ids,
+    sql`SELECT ${LISTED} FROM ${v} FORCE INDEX (PRIMARY) ${JOIN_SUBJECT} WHERE ${v.id} IN (${ids})`,
+  );
+}
+
+/** Null if there is no such station. */
+export function findLastHousehold(
+  db: Db,
+  platformStationId: string,
+): Promise<{ readonly householdName: string | null } | null> {
+  return db.maybeOne(
+    sql`SELECT ${LAST_HOUSEHOLD} ${AS.textOrNull('householdName')} FROM ${itsStation}
+         WHERE ${itsStation.id} = ${platformStationId}`,
+  );
+}
+
+export async function countAccounts(db: Db, status: AccountStatus): Promise<number> {
+  const { versions } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('versions')} FROM ${v} FORCE INDEX (idx_bank_account_status)
+         WHERE ${v.status} = ${status}`,
+  );
+  return Number(versions);
+}
+
+/** The versions of an import, in groups with equal status and warnings. */
+export function groupImportedPayees(db: Db, importId: string) {
+  return db.many(
+    sql`SELECT ${pick(v, 'status', 'warnings')}, COUNT(*) ${AS.text('versions')}, MAX(${v.id}) ${AS.text('lastId')}
+          FROM ${v} FORCE INDEX (idx_bank_account_import) WHERE ${v.importId} = ${importId}
+         GROUP BY ${v.status}, ${v.warnings} ORDER BY ${v.status}, ${v.warnings}`,
+  );
+}
+
+/** The next waiting versions of an import, oldest first. */
+export async function listWaitingOfImport(
+  db: Db,
+  importId: string,
+  { afterId, lastId }: { readonly afterId: string; readonly lastId: string },
+  limit: number,
+): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(v, 'id')} FROM ${v} FORCE INDEX (idx_bank_account_import)
+         WHERE ${v.importId} = ${importId} AND ${v.id} > ${afterId} AND ${v.id} <= ${lastId} AND ${v.status} = 'WAITING'
+         ORDER BY ${v.id} LIMIT ${limit}`,
+  );
+  return rows.map(({ id }) => id);
+}

@@ -1,0 +1,99 @@
+/** Reads and writes the versions of bank accounts. The writer holds the lock of their subjects (`lockSubjects`). */
+import { type AccountKind, type AccountStatus, LIVE_STATUSES } from '../../domain/payees/bank-account.ts';
+import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { ProjectCompanyTable } from '../entities/partner.ts';
+import { alias, insertInto, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { lockGuards, platformStationGuard } from '../tasks/guards.ts';
+
+const v = alias(BankAccount, 'v');
+const company = alias(ProjectCompanyTable);
+
+export const VERSION = sql`${pick(v, 'id', 'kind', 'subjectId', 'ownerId', 'fromMonth', 'status', 'warnings')},
+  ${pick(v, 'holder', 'bankName', 'bankCode', 'lastFour', 'fingerprint')},
+  ${pick(v, 'enteredBy', 'uploadedBy', 'importId', 'createTime', 'decidedBy', 'decidedTime', 'heldBy')}`;
+export type StoredVersion = RowOf<typeof VERSION>;
+
+export type NewVersion = Omit<
+  StoredVersion,
+  'id' | 'status' | 'createTime' | 'decidedBy' | 'decidedTime' | 'heldBy'
+> & { readonly sealedNumber: string };
+
+/** Locks the guards of stations, or the rows of project companies. */
+export async function lockSubjects(db: Db, kind: AccountKind, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return;
+  if (kind === 'PAYEE')
+    return lockGuards(
+      db,
+      ids.map((id) => ({ key: platformStationGuard(id) })),
+    );
+  await db.many(
+    sql`SELECT ${pick(company, 'id')} FROM ${company} WHERE ${company.id} IN (${ids}) ORDER BY ${company.id} FOR UPDATE`,
+  );
+}
+
+export async function listVersions(db: Db, ids: readonly string[]): Promise<StoredVersion[]> {
+  if (ids.length === 0) return [];
+  return db.many(
+    sql`SELECT ${VERSION} FROM ${v} FORCE INDEX (PRIMARY) WHERE ${v.id} IN (${ids}) ORDER BY ${v.id}`,
+  );
+}
+
+/** Oldest first. An owner has at most two: one that waits, and the one that it would replace. */
+export async function listLiveVersions(
+  db: Db,
+  kind: AccountKind,
+  subjectIds: readonly string[],
+): Promise<StoredVersion[]> {
+  if (subjectIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${VERSION} FROM ${v} FORCE INDEX (idx_bank_account_subject)
+         WHERE ${v.kind} = ${kind} AND ${v.subjectId} IN (${subjectIds}) AND ${v.status} IN (${LIVE_STATUSES})
+         ORDER BY ${v.subjectId}, ${v.ownerId}, ${v.id}`,
+  );
+}
+
+export async function getSealedNumber(db: Db, id: string): Promise<string> {
+  return (await db.one(sql`SELECT ${pick(v, 'sealedNumber')} FROM ${v} WHERE ${v.id} = ${id}`)).sealedNumber;
+}
+
+export async function insertVersions(db: Db, versions: readonly NewVersion[]): Promise<void> {
+  const rows = versions.map((version) => ({ ...version, status: 'WAITING' }));
+  await db.changeExactly(rows.length, 'adding versions of bank accounts', insertInto(BankAccount, rows));
+}
+
+export function decideIfWaiting(
+  db: Db,
+  ids: readonly string[],
+  status: 'APPROVED' | 'REJECTED',
+  actor: string,
+): Promise<void> {
+  const set = sql`${v.status} = ${status}, ${v.decidedBy} = ${actor}, ${v.decidedTime} = NOW(3)`;
+  return changeStatus(db, ids, ['WAITING'], set);
+}
+
+export function replaceIfApprovedOrHeld(db: Db, ids: readonly string[]): Promise<void> {
+  return changeStatus(db, ids, ['APPROVED', 'HELD'], sql`${v.status} = 'REPLACED', ${v.heldBy} = NULL`);
+}
+
+export function holdIfApproved(db: Db, ids: readonly string[], actor: string): Promise<void> {
+  return changeStatus(db, ids, ['APPROVED'], sql`${v.status} = 'HELD', ${v.heldBy} = ${actor}`);
+}
+
+export function freeIfHeld(db: Db, id: string): Promise<void> {
+  return changeStatus(db, [id], ['HELD'], sql`${v.status} = 'APPROVED', ${v.heldBy} = NULL`);
+}
+
+async function changeStatus(
+  db: Db,
+  ids: readonly string[],
+  from: readonly AccountStatus[],
+  set: Statement,
+): Promise<void> {
+  if (ids.length === 0) return;
+  await db.changeExactly(
+    ids.length,
+    'changing the status of bank accounts',
+    sql`UPDATE ${v} FORCE INDEX (PRIMARY) SET ${set} WHERE ${v.id} IN (${ids}) AND ${v.status} IN (${from})`,
+  );
+}
