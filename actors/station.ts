@@ -46,8 +46,9 @@ import {
   moveRanges,
   type PlaceMove,
 } from '../src/store/pushes/places.ts';
-import { listLockedMonths } from '../src/store/pushes/station-units.ts';
+import { listLockedMonths, listMappedStations } from '../src/store/pushes/station-units.ts';
 import { chunkRanges, type RowRange } from '../src/store/row-ranges.ts';
+import { findRenumbered } from '../src/store/stations/number-changes.ts';
 import {
   type GuardKey,
   type GuardWithFence,
@@ -97,6 +98,7 @@ class StationActor implements StageHandler {
     // Rare: leave out stations that an earlier run has written, and those with a month that a payment has locked.
     // Normally `writable` has all units.
     const unwritten = await withoutCommitted(tx, units);
+    await refuseFormerNumbers(tx, unwritten);
     const blocked = await findBlockedStations(tx, unwritten);
     const writable = unwritten.filter((unit) => !blocked.has(unit.data.partnerStationNo));
 
@@ -233,6 +235,22 @@ async function withoutCommitted(
   const uncommitted = await listUncommitted(tx, ranges);
   const committed = repeated.filter((_unit, index) => !uncommitted.includes(ranges[index]!));
   return units.filter((unit) => !committed.includes(unit));
+}
+
+/**
+ * Rare: a number was changed between the check of a push and its commit. The bills must not open a second account
+ * (NUM-3). The engine halves the batch until that station fails alone.
+ */
+async function refuseFormerNumbers(tx: Transaction, units: readonly StationUnit[]): Promise<void> {
+  const unmapped = units.filter(({ station }) => station.platformStationId === null);
+  if (unmapped.length === 0) return;
+  const { partnerOrgId } = unmapped[0]!.task;
+  const stationNos = unmapped.map(({ data }) => data.partnerStationNo);
+  const renumbered = await findRenumbered(tx, partnerOrgId, stationNos);
+  const inUse = await listMappedStations(tx, partnerOrgId, [...renumbered.keys()]);
+  for (const [formerNo, { partnerStationNo }] of renumbered)
+    if (!inUse.has(formerNo))
+      throw new TaskFailure('STATION_RENUMBERED', { partnerStationNo }, { retryable: false });
 }
 
 /**

@@ -34,6 +34,7 @@ import { MAPPING_ROUTES } from './stations/mappings.ts';
 import { NOTE_ROUTES } from './stations/notes.ts';
 import { COMPANY_ROUTES } from './stations/project-companies.ts';
 import { STATION_LIST_ROUTES } from './stations/station-lists.ts';
+import { STATION_NUMBER_ROUTES } from './stations/station-numbers.ts';
 import { OWN_STATION_ROUTES } from './stations/stations.ts';
 import { CONCURRENCY_ROUTES } from './tasks/concurrency.ts';
 import { MANUAL_RUN_ROUTES } from './tasks/manual-runs.ts';
@@ -66,6 +67,7 @@ const DECLARED = [
   listEvents,
   ...CALLBACK_ROUTES,
   ...MAPPING_ROUTES,
+  ...STATION_NUMBER_ROUTES,
   ...PUSH_ROUTES,
   ...LEDGER_ROUTES,
   ...BULK_COMMAND_ROUTES,

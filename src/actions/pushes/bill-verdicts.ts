@@ -37,19 +37,25 @@ interface ReadRow extends BillRow {
   readonly faults: readonly Refusal[];
 }
 
+type BillKey = Pick<ReadRow['values'], 'partnerStationNo' | 'billYearMonth'>;
+
 export async function* billVerdicts(
   db: Db,
   judged: JudgedTable,
 ): AsyncGenerator<CheckedRow<PushColumn, null>[]> {
   const keepsVerdicts = (await findPartner(db, judged.partnerOrgId))?.keepsVerdicts === true;
+  const storedKeyOf = ({ index, values }: ReadRow): BillKey => ({
+    partnerStationNo: judged.rowResults.stationNoOf(index),
+    billYearMonth: values.billYearMonth,
+  });
   let index = 0;
   for await (const batch of billRows(db, judged.partnerOrgId, judged.table)) {
     const rows = batch.map((row) => readRow(row, index++, judged.rules));
     const accepted = rows.filter((row) => judged.rowResults.isAccepted(row.index));
-    const bills = await loadCurrentBills(db, judged.partnerOrgId, accepted);
+    const bills = await loadCurrentBills(db, judged.partnerOrgId, accepted.map(storedKeyOf));
     yield rows.map((read) => {
       const verdict = judged.rowResults.isAccepted(read.index)
-        ? acceptedVerdict(read.values, bills.get(keyOf(read.values)), judged.rules, keepsVerdicts)
+        ? acceptedVerdict(read.values, bills.get(keyOf(storedKeyOf(read))), judged.rules, keepsVerdicts)
         : ({ outcome: 'REFUSED', refusal: refusalOf(read, judged) } as const);
       return { row: read.row, verdict: { ...verdict, amount: read.values.rent as string | null } };
     });
@@ -70,9 +76,9 @@ function readRow(row: BillRow, index: number, rules: RowRules): ReadRow {
 async function loadCurrentBills(
   db: Db,
   partnerOrgId: string,
-  rows: readonly ReadRow[],
+  keys: readonly BillKey[],
 ): Promise<Map<string, CurrentBill>> {
-  const distinct = (name: PushColumn) => [...new Set(rows.map(({ values }) => values[name] as string))];
+  const distinct = (name: keyof BillKey) => [...new Set(keys.map((key) => key[name] as string))];
   const bills = await listCurrentBills(
     db,
     partnerOrgId,
@@ -82,7 +88,7 @@ async function loadCurrentBills(
   return new Map(bills.map((bill) => [keyOf(bill), bill]));
 }
 
-function keyOf(bill: Pick<ReadRow['values'], 'partnerStationNo' | 'billYearMonth'>): string {
+function keyOf(bill: BillKey): string {
   return `${bill.billYearMonth} ${bill.partnerStationNo}`;
 }
 
@@ -143,6 +149,9 @@ function mappingFault({ values, index }: ReadRow, { rowResults, rules }: JudgedT
 
 /** The messages of a push address the partner's engineers. Those that a clerk could not act on are replaced. */
 function forClerks(fault: Refusal, { values, bill, index }: ReadRow, judged: JudgedTable): Text {
+  const isOutdated =
+    judged.rowResults.mappingOf(index)?.renumbered && fault.pointer.endsWith('/partnerStationNo');
+  if (fault.reason === 'UNKNOWN_STATION' && isOutdated) return fault.message;
   if (fault.reason === 'UNKNOWN_STATION') {
     const month = fault.pointer.endsWith('/billYearMonth') ? values.billYearMonth : null;
     return {

@@ -25,7 +25,7 @@ import { checkRows, type ReadPush } from './accept/check-rows.ts';
 import { checkTotals } from './accept/check-totals.ts';
 import { checkAcceptance } from './accept/judge-rows.ts';
 import { databaseLockCheck } from './accept/payment-lock-check.ts';
-import { orderRows, type RowOrder } from './accept/row-order.ts';
+import type { RowOrder } from './accept/row-order.ts';
 import { billVerdicts, type JudgedTable } from './bill-verdicts.ts';
 import { PUSH_COLUMNS, type PushColumn } from './push-columns.ts';
 import { billRows, type PushTable, TableEvents } from './table-events.ts';
@@ -108,8 +108,7 @@ async function judgeTable(store: Store, context: ImportContext, table: PushTable
     await checkRows({ pointers: events, batches: batches() }, NO_TOTALS, rules, limits),
   );
   checkTotals(push);
-  const order = orderRows(push);
-  const rowResults = await checkAcceptance(push, order, {
+  const { order, rowResults } = await checkAcceptance(push, {
     db: store,
     partnerOrgId,
     lockCheck: databaseLockCheck(store),

@@ -15,11 +15,13 @@ import {
   missingFields,
   requestedMapping,
 } from '../../domain/stations/station-mapping.ts';
+import { formerNumberOf, wasNumberOf } from '../../domain/stations/station-numbers.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { beginCycles } from '../../store/partners/payment-terms.ts';
 import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
+import { findRenumbered } from '../../store/stations/number-changes.ts';
 import { insertMissingCompanies, listCompanies } from '../../store/stations/project-companies.ts';
 import {
   insertMappings,
@@ -100,8 +102,13 @@ export async function judgeMappings(
   const needsCheck = ({ before, after, missing }: (typeof plans)[number]) =>
     missing.length === 0 && (before === null || changedFields(before, after).length > 0);
   const facts = await readMappingFacts(db, partnerOrgId, plans.filter(needsCheck), pending);
+  const newNos = plans.flatMap(({ before, after }) => (before === null ? after.partnerStationNo : []));
+  const renumbered = await findRenumbered(db, partnerOrgId, newNos);
   return plans.map((plan): MappingOutcome => {
     const { requested, before, missing, after } = plan;
+    const former = renumbered.get(after.partnerStationNo);
+    if (former !== undefined && wasNumberOf(former, former.formerNo))
+      return { kind: 'REFUSED', before, refusal: formerNumberOf(former.formerNo, former.partnerStationNo) };
     if (missing.length > 0) return { kind: 'REFUSED', before, refusal: fieldsMissing(missing) };
     if (before !== null && !needsCheck(plan)) return { kind: 'UNCHANGED', before };
     if (hasChangedSince(before, requested)) return { kind: 'REFUSED', before, refusal: CHANGED_MEANWHILE };

@@ -338,9 +338,14 @@ function remember(row: Row, outcome: MappingOutcome | null, { repeatedNos, accep
   const station = accepted.get(key) ?? { first: { cells, company, rowNo: row.row.rowNo }, mappings: [] };
   accepted.set(key, station);
   if (outcome === null) return;
-  const { partnerOrgId, partnerStationNo, activeFromMonth, activeToMonth } =
-    'after' in outcome ? outcome.after : outcome.before!;
-  const period = { activeFromMonth, activeToMonth };
+  const {
+    partnerOrgId,
+    partnerStationNo,
+    activeFromMonth,
+    activeToMonth,
+    absentMonths = null,
+  } = 'after' in outcome ? outcome.after : outcome.before!;
+  const period = { activeFromMonth, activeToMonth, absentMonths };
   station.mappings.push({
     partnerOrgId,
     partnerName: partner!.name,

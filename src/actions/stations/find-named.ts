@@ -6,6 +6,7 @@ import { isPositiveId } from '../../domain/ids.ts';
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import { isActive } from '../../domain/stations/mapping-period.ts';
 import * as faults from '../../domain/stations/naming-faults.ts';
+import { whyNumberIsOutdated } from '../../domain/stations/station-numbers.ts';
 import type { TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
 import {
@@ -16,6 +17,7 @@ import {
   type NamedPartner,
   type StoredStation,
 } from '../../store/stations/named.ts';
+import { listRenumbered } from '../../store/stations/number-changes.ts';
 
 /** `found` is null if there are faults, or if the row names nothing. */
 export interface Named<Thing> {
@@ -95,13 +97,16 @@ export async function findMappings(
 ): Promise<Named<NamedMapping>[]> {
   const partners = await findPartners(db, partnerOrgId, rows);
   const stations = await findStations(db, rows);
+  const givenNos = distinct(rows.map((row) => row.partnerStationNo));
+  const renumbered = Map.groupBy(await listRenumbered(db, givenNos), (station) => station.formerNo);
   const mappings = await listMappingsNamed(
     db,
     distinct(stations.map(({ found }) => found?.id)),
-    distinct(rows.map((row) => row.partnerStationNo)),
+    distinct([...givenNos, ...[...renumbered.values()].flat().map((station) => station.partnerStationNo)]),
   );
   const byStation = Map.groupBy(mappings, (mapping) => mapping.platformStationId);
   const byPartnerNo = Map.groupBy(mappings, (mapping) => mapping.partnerStationNo);
+  const byId = new Map(mappings.map((mapping) => [mapping.stationId, mapping]));
   return rows.map(({ partnerStationNo = null, billYearMonth = null }, at) => {
     const { found: partner, faults: partnerFaults } = partners[at]!;
     const { found: station, faults: stationFaults } = stations[at]!;
@@ -110,9 +115,21 @@ export async function findMappings(
     if (partnerFaults.length + stationFaults.length > 0) return refused(...partnerFaults, ...stationFaults);
 
     const all = partnerStationNo === null ? byStation.get(station!.id) : byPartnerNo.get(partnerStationNo);
-    const ofPartner = (all ?? []).filter(
-      (mapping) => partner === null || mapping.partnerOrgId === partner.partnerOrgId,
-    );
+    const isOfPartner = ({ partnerOrgId }: { readonly partnerOrgId: string }) =>
+      partner === null || partnerOrgId === partner.partnerOrgId;
+    // A former number names its station in its own months, unless another station has taken it (NUM-4).
+    const former = (renumbered.get(partnerStationNo ?? '') ?? [])
+      .filter((old) => isOfPartner(old) && !all?.some((mapping) => mapping.partnerOrgId === old.partnerOrgId))
+      .map((old) => ({
+        mapping: byId.get(old.stationId),
+        outdated: billYearMonth === null ? null : whyNumberIsOutdated(old, old.formerNo, billYearMonth),
+      }));
+    const ofPartner = [
+      ...(all ?? []).filter(isOfPartner),
+      ...former.flatMap(({ mapping, outdated }) => (outdated === null ? (mapping ?? []) : [])),
+    ];
+    const outdated = former[0]?.outdated;
+    if (ofPartner.length === 0 && outdated) return refused({ code: 'FORMER_STATION_NO', message: outdated });
     const stationNo = partnerStationNo ?? station!.stationNo;
     if (ofPartner.length === 0) return refused(faults.notMapped(stationNo, partner?.name ?? null));
     const agreeing = ofPartner.filter(

@@ -223,7 +223,7 @@ export function changesOfMapping(
       .map((field) =>
         field === 'platformStationId'
           ? ['platformStationNo', stationNos]
-          : [field, [before?.[field] || null, after[field]]],
+          : [field, [before?.[field] || null, after[field] ?? null]],
       ),
   );
 }

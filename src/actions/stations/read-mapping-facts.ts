@@ -2,6 +2,8 @@
  * Reads the data that `judgeMapping` needs (its *facts*), for many station mappings of one partner at once: who else is
  * mapped to the same platform stations, and which bills depend on the mappings.
  */
+
+import type { Place } from '../../domain/pushes/place.ts';
 import { isMoving, type MappingFacts, type OtherMapping } from '../../domain/stations/judge-mapping.ts';
 import { reachesBeyond } from '../../domain/stations/mapping-period.ts';
 import type { MappingFields } from '../../domain/stations/station-mapping.ts';
@@ -124,13 +126,15 @@ async function readDependentData(db: Db, partnerOrgId: string, plans: readonly P
   };
 }
 
-async function readMonthsInProgress(
+/** @param places by default, those in which a row may still change its bill's amount */
+export async function readMonthsInProgress(
   db: Db,
   partnerOrgId: string,
   stationNos: readonly string[],
+  places?: readonly Place[],
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   if (stationNos.length === 0) return new Map();
-  const rows = await listRowsInProgress(db, await listUnfinishedPushes(db, partnerOrgId), stationNos);
+  const rows = await listRowsInProgress(db, await listUnfinishedPushes(db, partnerOrgId), stationNos, places);
   const months = new Map<string, string[]>();
   for (const row of rows) {
     // A row is `<station number>/<month>`, and the station number may contain slashes itself.

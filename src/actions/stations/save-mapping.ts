@@ -2,6 +2,8 @@
  * Creates one station mapping, or changes the given fields of an existing one (DEC-3, DEC-23, DEC-28). Bills that failed
  * because the mapping was incomplete must be retried by a person.
  */
+
+import type { MappingRefusal } from '../../domain/stations/judge-mapping.ts';
 import { type MappingRequest, OVERLAP_REASON_MAX } from '../../domain/stations/station-mapping.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
@@ -14,7 +16,7 @@ import {
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { type Author, getOrCreateCompany } from './change-companies.ts';
-import { changeMappings, type MappingOutcome } from './change-mappings.ts';
+import { changeMappings } from './change-mappings.ts';
 import { companyOf, findCompanies } from './find-companies.ts';
 import { findStations } from './find-named.ts';
 
@@ -38,7 +40,7 @@ export function saveMapping(
       allowOverlap === true ? { overlapAllowedBecause: fields.reason!.slice(0, OVERLAP_REASON_MAX) } : {};
     const named = { ...(await findStation(tx, requested)), ...(await findCompany(tx, requested, actor)) };
     const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...named, ...overlap }], actor);
-    throwIfRefused(outcome!);
+    if (outcome!.kind === 'REFUSED') throw errorOf(outcome!.refusal);
     const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
     const withHousehold =
       householdName === undefined
@@ -76,13 +78,10 @@ async function findCompany(tx: Transaction, requested: SentMapping, actor: strin
   };
 }
 
-/** @throws RefusedError if the mapping was refused */
-function throwIfRefused(outcome: MappingOutcome): void {
-  if (outcome.kind !== 'REFUSED') return;
-  const { kind, code, fault, remedy, members = {} } = outcome.refusal;
+export function errorOf({ kind, code, fault, remedy, members = {} }: MappingRefusal): RefusedError {
   const detail = { en: `${fault.en} ${remedy.en}`.trim(), zh: fault.zh + remedy.zh };
   // All faults of the body itself share one code.
-  throw new RefusedError(kind, kind === 'malformed' ? 'MALFORMED_BODY' : code, detail, members);
+  return new RefusedError(kind, kind === 'malformed' ? 'MALFORMED_BODY' : code, detail, members);
 }
 
 /**

@@ -36,7 +36,7 @@ export const searchBody = z.strictObject({
     .max(TEXT_LENGTH_MAX)
     .meta({
       description:
-        'A household’s name (whole, its beginning or its end; other words may stand beside it), the partner’s or our station number or its beginning, a part of a partner’s name or code, a push’s number or id, a trace id, or a payment order’s number.',
+        'A household’s name (whole, its beginning or its end; other words may stand beside it), the partner’s or our station number or its beginning, a part of a partner’s name or code, a push’s number or id, a trace id, a payment order’s number, or a payment reference. Former names and numbers are found too.',
       examples: ['杨桂英'],
     }),
 });
@@ -54,6 +54,9 @@ const searchResults = namedSchema(
           projectCompanyName: text,
           lastMonth: month.nullable(),
           matchedBy: z.enum(MATCHED_BY),
+          matched: text
+            .optional()
+            .meta({ description: 'The former name or number, or the payment reference.' }),
         }),
       ),
     ),

@@ -27,6 +27,7 @@ import { listStageStates } from '../../store/tasks/pauses.ts';
 import { id, instant, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { type Answer, show } from '../route.ts';
+import { absentMonths, withAbsentMonths } from '../stations/fields.ts';
 import { stationMonth } from './station-month-schema.ts';
 
 const MONTHS_SHOWN = 12;
@@ -48,6 +49,7 @@ const station = namedSchema(
     activeFromMonth: month,
     /** Null: the mapping has no end. */
     activeToMonth: month.nullable(),
+    absentMonths,
   }),
 );
 
@@ -93,7 +95,7 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     );
     const { partnerPaused: _paused, paymentCycle: _own, partnerCycle: _ofPartner, ...shown } = station;
     return {
-      station: shown,
+      station: withAbsentMonths(shown),
       asOf: new Date(nowMs).toISOString(),
       lastMonth,
       months: months.map((month) =>

@@ -1,11 +1,26 @@
 /** Fields that the bodies for stations, project companies and mappings share. */
 
 import { z } from 'zod';
+import { absentMonthsOf, type MappingPeriod } from '../../domain/stations/mapping-period.ts';
 import { id } from '../body-fields.ts';
+import { month } from '../fields.ts';
 import { column } from '../headings.ts';
 import { IS_BLANK } from '../schema-texts.ts';
 
 export const PROJECT_COMPANY_ID_COLUMN = column('projectCompanyId', 'Project company id', '项目公司编号');
+
+export const absentMonths = z
+  .array(month)
+  .optional()
+  .meta({ description: 'Only after a return: the months in which the station was not with this partner.' });
+
+/** A stored mapping as the API shows it. */
+export function withAbsentMonths<Mapping extends MappingPeriod>({
+  absentMonths: stored = null,
+  ...mapping
+}: Mapping): Omit<Mapping, 'absentMonths'> & { readonly absentMonths?: string[] } {
+  return stored === null ? mapping : { ...mapping, absentMonths: absentMonthsOf({ absentMonths: stored }) };
+}
 
 export const shortText = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
 

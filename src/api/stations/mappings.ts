@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { saveMapping } from '../../actions/stations/save-mapping.ts';
 import { PAYMENT_CYCLES } from '../../domain/ledger/payment-terms.ts';
 import { PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
+import { ABSENT_MONTHS_MAX } from '../../domain/stations/mapping-period.ts';
 import {
   HOUSEHOLD_NAME_LENGTH_MAX,
   NAME_LENGTH_MAX,
@@ -25,7 +26,7 @@ import { noSuchStation } from '../overview/station-months.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { command, list, show } from '../route.ts';
 import { message } from '../schema-texts.ts';
-import { PROJECT_COMPANY_ID_COLUMN, plainId, shortText } from './fields.ts';
+import { absentMonths, PROJECT_COMPANY_ID_COLUMN, plainId, shortText, withAbsentMonths } from './fields.ts';
 
 const STATIONS_SHOWN_MAX = 20;
 
@@ -41,6 +42,7 @@ const mappingFields = {
   activeFromMonth: month,
   /** Null: the mapping has no end. */
   activeToMonth: month.nullable(),
+  absentMonths,
   householdName: text.nullable(),
   /** Why another partner may have the same platform station in the same months. Null: this is not allowed. */
   overlapReason: text.nullable(),
@@ -84,7 +86,10 @@ const listRoute = list('GET /station-mappings', {
   },
   async read({ store }, given, { cursor, limit }) {
     const { items, nextCursor } = await listMappings(store, given, { beforeId: readIdCursor(cursor), limit });
-    return { items: items.map((row) => ({ ...row, updateTime: isoInstant(row.updateTime) })), nextCursor };
+    return {
+      items: items.map((row) => ({ ...withAbsentMonths(row), updateTime: isoInstant(row.updateTime) })),
+      nextCursor,
+    };
   },
 });
 
@@ -108,6 +113,13 @@ const mappingBody = z
     activeFromMonth: fields.billMonth.optional(),
     /** The last month of the mapping. Null means no end. */
     activeToMonth: fields.billMonth.nullable().optional(),
+    returnFromMonth: fields.billMonth.optional().meta({
+      description:
+        'The station returns to this partner in this month. Its ended mapping keeps its months, and has no end again.',
+    }),
+    absentMonths: z.array(fields.billMonth).max(ABSENT_MONTHS_MAX).optional().meta({
+      description: 'Corrects the months between a hand-over and a return.',
+    }),
     /** Replaces the name that the partner pushes. Null shows the pushed name again. */
     householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
     /** The months may overlap another partner's mapping of the same platform station. */
@@ -139,7 +151,7 @@ const saveRoute = command('POST /station-mappings', {
   async run({ store }, requested, { operator, response }) {
     const { isNew, mapping } = await saveMapping(store, requested, operator.name);
     if (isNew) response.status(201);
-    return { ...mapping, updateTime: isoInstant(mapping.updateTime) };
+    return { ...withAbsentMonths(mapping), updateTime: isoInstant(mapping.updateTime) };
   },
 });
 

@@ -16,7 +16,7 @@ import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { type Answer, command, list, show } from '../route.ts';
 import { IS_BLANK } from '../schema-texts.ts';
-import { givenId, plainId, shortText } from './fields.ts';
+import { absentMonths, givenId, plainId, shortText, withAbsentMonths } from './fields.ts';
 
 const FOUND_AT_ONCE = 50;
 
@@ -37,6 +37,7 @@ const station = namedSchema(
         partnerStationNo: text,
         activeFromMonth: month,
         activeToMonth: month.nullable(),
+        absentMonths,
       }),
     ),
   }),
@@ -181,14 +182,24 @@ function stationView(stored: Awaited<ReturnType<typeof loadStations>>[number]): 
     platformStationName: name,
     ...fields,
     mappings: mappings.map(
-      ({ stationId, partnerOrgId, partnerName, partnerStationNo, activeFromMonth, activeToMonth }) => ({
+      ({
         stationId,
         partnerOrgId,
         partnerName,
         partnerStationNo,
         activeFromMonth,
         activeToMonth,
-      }),
+        absentMonths,
+      }) =>
+        withAbsentMonths({
+          stationId,
+          partnerOrgId,
+          partnerName,
+          partnerStationNo,
+          activeFromMonth,
+          activeToMonth,
+          absentMonths,
+        }),
     ),
   };
 }

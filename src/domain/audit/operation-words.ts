@@ -86,6 +86,8 @@ const WORDS = {
   STATION_MAPPING_CREATE: { en: 'Create a station mapping', zh: '新建电站映射' },
   STATION_MAPPING_IMPORT: { en: 'Import station mappings', zh: '导入电站映射' },
   STATION_MAPPING_NAME: { en: 'Name a household', zh: '登记户主姓名' },
+  STATION_NUMBER_CHANGE: { en: 'Give a station a new partner’s number', zh: '变更合作方站号' },
+  STATION_NUMBER_CORRECT: { en: 'Correct a partner’s station number', zh: '更正合作方站号' },
   TASK_CANCEL: { en: 'Cancel a task', zh: '取消任务' },
   TASK_RESUME: { en: 'Resume a task', zh: '恢复任务' },
   TASK_RUN: { en: 'Run a task manually', zh: '手动执行任务' },

@@ -8,6 +8,9 @@ export const MATCHED_BY = [
   'PARTNER_STATION_ID',
   'PLATFORM_STATION_NO',
   'PLATFORM_STATION_ID',
+  'FORMER_HOUSEHOLD_NAME',
+  'FORMER_STATION_NO',
+  'PAYMENT_REFERENCE',
 ] as const;
 export type MatchedBy = (typeof MATCHED_BY)[number];
 

@@ -87,6 +87,10 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
     en: 'This month was paid to another partner',
     zh: '该账期已付给另一合作方',
   },
+  MONTH_NOT_MAPPED: {
+    en: 'The station is not with this partner in this month',
+    zh: '该账期电站不属于此合作方',
+  },
   UNMATCHED_RESULT: { en: 'An unmatched payment result is open', zh: '有不符的付款结果待处理' },
   LOCKED_BY_ORDER: { en: 'In another payment order', zh: '已在其他付款单中' },
 };

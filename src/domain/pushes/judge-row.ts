@@ -4,6 +4,7 @@
  */
 import type { PaymentCycle } from '../ledger/payment-terms.ts';
 import { isActive, type MappingPeriod, periodText } from '../stations/mapping-period.ts';
+import { type StationNumbers, whyNumberIsOutdated } from '../stations/station-numbers.ts';
 import { type MonthRules, refuseMonth } from './check-row.ts';
 import { pointerTo, type Refusal, refusal } from './refusal.ts';
 
@@ -14,6 +15,8 @@ export interface MappedStation extends MappingPeriod {
   readonly platformStationId: string | null;
   /** Null: the cycle of the partner. */
   readonly paymentCycle?: PaymentCycle | null;
+  /** Only if the station was found by a former number (NUM-3). */
+  readonly renumbered?: StationNumbers | undefined;
 }
 
 /**
@@ -71,6 +74,9 @@ export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
       zh: `电站 "${row.stationNo}" 未登记。请更正合作方站号，或联系我方登记该电站。`,
     });
   }
+  const outdated = mapping.renumbered && whyNumberIsOutdated(mapping.renumbered, row.stationNo, row.month);
+  if (outdated)
+    return refusal('UNKNOWN_STATION', pointerTo(row.stationPointer, 'partnerStationNo'), outdated);
   if (!isActive(mapping, row.month)) {
     const period = periodText(mapping);
     return refusal('UNKNOWN_STATION', pointerTo(row.billPointer, 'billYearMonth'), {

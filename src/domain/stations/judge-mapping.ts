@@ -8,7 +8,15 @@
 
 import type { RefusalKind } from '../refusal-kind.ts';
 import { joinTexts, type Text } from '../text.ts';
-import { isActive, type MappingPeriod, overlapOf, periodText, reachesBeyond } from './mapping-period.ts';
+import {
+  ABSENT_MONTHS_MAX,
+  absentMonthsOf,
+  isActive,
+  type MappingPeriod,
+  overlapOf,
+  periodText,
+  reachesBeyond,
+} from './mapping-period.ts';
 import { changesTerms, type MappingFields, type MappingRequest } from './station-mapping.ts';
 
 export interface MappingRefusal {
@@ -67,7 +75,8 @@ export function judgeMapping(
 ): Judgement {
   const refusal =
     refuseNoStation(requested, facts) ??
-    refuseMonths(after) ??
+    refuseMonths(after, requested) ??
+    refuseAbsence(after) ??
     (before === null ? null : refuseLeavingBills(before, after, requested.reason ?? null, facts)) ??
     refuseTerms(before, after, requested);
   if (refusal !== null) return { refusal };
@@ -91,8 +100,11 @@ function refuseNoStation({ platformStationId }: MappingRequest, facts: MappingFa
   };
 }
 
-function refuseMonths({ activeFromMonth, activeToMonth }: MappingFields): MappingRefusal | null {
-  if (activeToMonth === null || activeToMonth >= activeFromMonth) return null;
+function refuseMonths(after: MappingFields, requested: MappingRequest): MappingRefusal | null {
+  const { returnFromMonth, activeToMonth } = requested;
+  const endsBeforeReturn =
+    returnFromMonth !== undefined && (activeToMonth ?? returnFromMonth) < returnFromMonth;
+  if (isActive(after, after.activeFromMonth) && !endsBeforeReturn) return null;
   return {
     kind: 'malformed',
     code: 'END_BEFORE_BEGINNING',
@@ -101,6 +113,19 @@ function refuseMonths({ activeFromMonth, activeToMonth }: MappingFields): Mappin
       zh: 'activeToMonth 不能早于 activeFromMonth。',
     },
     remedy: { en: 'Correct the months.', zh: '请更正月份。' },
+  };
+}
+
+function refuseAbsence(after: MappingFields): MappingRefusal | null {
+  if (absentMonthsOf(after).length <= ABSENT_MONTHS_MAX) return null;
+  return {
+    kind: 'invalid',
+    code: 'ABSENCE_TOO_LONG',
+    fault: {
+      en: `A station can be away from a partner for at most ${ABSENT_MONTHS_MAX} months.`,
+      zh: `电站离开合作方的时间不能超过 ${ABSENT_MONTHS_MAX} 个月。`,
+    },
+    remedy: { en: 'Check the month of the return.', zh: '请核对回归月份。' },
   };
 }
 
@@ -132,8 +157,8 @@ function refuseTaken(station: string | null, { takenBy }: MappingFacts): Mapping
       zh: `该合作方的另一电站 ${takenBy} 已映射到平台电站 ${station}。`,
     },
     remedy: {
-      en: 'Check both stations; two stations of a partner cannot have the same platform station.',
-      zh: '请核对两个电站；同一合作方的两个电站不能映射到同一平台电站。',
+      en: 'Two stations of a partner cannot have the same platform station. If the partner has renumbered it, change the number of the existing mapping.',
+      zh: '同一合作方的两个电站不能映射到同一平台电站。如合作方更换了站号，请更改现有映射的站号。',
     },
     members: { partnerStationNo: takenBy },
   };
@@ -159,7 +184,11 @@ function judgeOverlap(
   if (shared.length === 0) return { overlapReason: null };
   // The old months count only if the mapping stays with the same platform station.
   const previous = before?.platformStationId === platformStationId ? before : null;
-  const newlyShared = shared.filter(({ period }) => previous === null || reachesBeyond(period, previous));
+  const sinceReturn = { activeFromMonth: requested.returnFromMonth ?? '', activeToMonth: null };
+  const newlyShared = shared
+    .filter(({ period }) => previous === null || reachesBeyond(period, previous))
+    // The other mapping must end before the return, and not before an overlap that was allowed earlier.
+    .map(({ other, period }) => ({ other, period: overlapOf(period, sinceReturn) ?? period }));
   if (newlyShared.length === 0) return { overlapReason: previous?.overlapReason ?? null };
   if (requested.overlapAllowedBecause !== undefined)
     return { overlapReason: requested.overlapAllowedBecause };
@@ -244,8 +273,8 @@ function refuseMove(
       zh: `电站 ${partnerStationNo} 在平台电站 ${platformStationId} 下已有账单，不能改为映射到其他电站。`,
     },
     remedy: {
-      en: 'End this mapping (activeToMonth), and map the correct platform station to a new station number of the partner.',
-      zh: '请结束此映射（activeToMonth），并将正确的平台电站映射到合作方的新站号。',
+      en: 'If the number is wrong, correct it (POST /station-numbers). If the partner has no such station, also end this mapping (activeToMonth). The correct platform station can then get the number, and the partner must send the bills again.',
+      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此映射（activeToMonth）。之后即可把原站号用于正确的平台电站，并请合作方重新推送账单。',
     },
   };
 }

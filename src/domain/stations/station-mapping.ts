@@ -1,6 +1,6 @@
 /** A station mapping: which platform station a partner's station is, and in which months (DEC-3). */
 import type { PaymentCycle } from '../ledger/payment-terms.ts';
-import type { MappingPeriod } from './mapping-period.ts';
+import { absentMonthsOf, type MappingPeriod, periodOf, returnedIn } from './mapping-period.ts';
 
 export interface MappingFields extends MappingPeriod {
   readonly partnerOrgId: string;
@@ -35,6 +35,10 @@ export interface MappingRequest {
   readonly activeFromMonth?: string | undefined;
   /** Null if the mapping has no end. */
   readonly activeToMonth?: string | null | undefined;
+  /** The station returns to the partner in this month. The mapping keeps its earlier months (NUM-6). */
+  readonly returnFromMonth?: string | undefined;
+  /** Replaces the months between a hand-over and a return. */
+  readonly absentMonths?: readonly string[] | undefined;
   /**
    * Why the mapping may share months with another partner's mapping of the same platform station. If absent, it may
    * not.
@@ -80,15 +84,32 @@ export function requestedMapping(
     platformStationId: requested.platformStationId ?? before?.platformStationId ?? null,
     projectCompanyId: (requested.projectCompanyId ?? before?.projectCompanyId)!,
     projectCompanyName: (requested.projectCompanyName ?? before?.projectCompanyName)!,
-    activeFromMonth: (requested.activeFromMonth ?? before?.activeFromMonth)!,
-    activeToMonth:
-      requested.activeToMonth === undefined ? (before?.activeToMonth ?? null) : requested.activeToMonth,
+    ...requestedPeriod(before, requested),
     // `judgeMapping` replaces this by `overlapAllowedBecause` if the change leads to newly shared months.
     overlapReason: before?.overlapReason ?? null,
     paymentCycle:
       requested.paymentCycle === undefined ? (before?.paymentCycle ?? null) : requested.paymentCycle,
     openingBalance: requested.openingBalance ?? before?.openingBalance ?? NO_OPENING_BALANCE,
   };
+}
+
+/** A period without any month is returned as it was requested, and `judgeMapping` refuses it. */
+function requestedPeriod(before: MappingPeriod | null, requested: MappingRequest): MappingPeriod {
+  const { returnFromMonth } = requested;
+  const kept =
+    before === null || returnFromMonth === undefined ? before : returnedIn(before, returnFromMonth);
+  const activeFromMonth = (requested.activeFromMonth ?? kept?.activeFromMonth)!;
+  const activeToMonth =
+    requested.activeToMonth === undefined ? (kept?.activeToMonth ?? null) : requested.activeToMonth;
+  const absent = requested.absentMonths ?? absentMonthsOf(kept ?? {});
+  if (absent.length === 0) return { activeFromMonth, activeToMonth };
+  return (
+    periodOf(activeFromMonth, activeToMonth, absent) ?? {
+      activeFromMonth,
+      activeToMonth,
+      absentMonths: absent.join(','),
+    }
+  );
 }
 
 export type MappingField = Exclude<keyof MappingFields, 'partnerOrgId' | 'partnerStationNo'>;
@@ -100,6 +121,7 @@ export const MAPPING_FIELDS: readonly MappingField[] = [
   'projectCompanyName',
   'activeFromMonth',
   'activeToMonth',
+  'absentMonths',
   'overlapReason',
   'paymentCycle',
   'openingBalance',
@@ -107,7 +129,7 @@ export const MAPPING_FIELDS: readonly MappingField[] = [
 
 export function changedFields(before: MappingFields | null, after: MappingFields): MappingField[] {
   const stored: Partial<MappingFields> = before ?? { openingBalance: NO_OPENING_BALANCE };
-  return MAPPING_FIELDS.filter((field) => (stored[field] ?? null) !== after[field]);
+  return MAPPING_FIELDS.filter((field) => (stored[field] ?? null) !== (after[field] ?? null));
 }
 
 export function changesTerms(before: MappingFields, after: MappingFields): boolean {

@@ -29,6 +29,10 @@ export const TASK_TEXTS = {
     'A payment submit has locked {months}; the whole station waits until the lock is released',
     '付款提交正占用 {months}，整个电站等待其释放',
   ],
+  STATION_RENUMBERED: [
+    'The station got the number {partnerStationNo} while this push arrived; cancel this task, and ask the partner to send the bills again',
+    '接收此推送期间，该电站的站号已改为 {partnerStationNo}。请取消此任务，并请合作方重新推送账单',
+  ],
   NO_PLATFORM_STATION: [
     'The station mapping names no platform station; complete the mapping, then run this task again',
     '电站映射缺少平台电站。请补全映射，然后重新执行此任务',

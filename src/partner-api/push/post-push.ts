@@ -29,7 +29,7 @@ import {
   withErrorReporting,
 } from '../../actions/pushes/accept/payment-lock-check.ts';
 import { judgedReceipts, storedReceipts } from '../../actions/pushes/accept/receipts.ts';
-import { orderRows, type RowOrder } from '../../actions/pushes/accept/row-order.ts';
+import type { RowOrder } from '../../actions/pushes/accept/row-order.ts';
 import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
 import { eventsOf } from '../../actions/pushes/accept/station-source.ts';
 import { monthTimeMs } from '../../domain/clocks.ts';
@@ -200,9 +200,7 @@ async function judge(
   requestIdentity: RequestedIdentity,
   ingest: Ingest,
 ): Promise<Omit<JudgedPush, 'traceId'>> {
-  // The order in which the rows get their numbers: by station, then by month.
-  const order = orderRows(push);
-  const rowResults = await checkAcceptance(push, order, {
+  const { order, rowResults } = await checkAcceptance(push, {
     db: ingest.store,
     partnerOrgId: requestIdentity.partnerOrgId,
     lockCheck: ingest.lockCheck,

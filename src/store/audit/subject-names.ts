@@ -15,6 +15,7 @@ import { PaymentOrderTable, PaymentOrderVersionTable } from '../entities/payment
 import { SelectionSessionTable } from '../entities/selection.ts';
 import { householdOfStation } from '../lists/names.ts';
 import { AS, alias, joined, pick, type Statement, sql } from '../statement.ts';
+import { listRenumbered } from '../stations/number-changes.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -105,7 +106,25 @@ function listTargetNames(db: Db, kind: SubjectKind, targets: readonly string[]):
 }
 
 /** Each target is `partner:station number`. */
-function listStations(db: Db, targets: readonly string[]): Promise<TargetName[]> {
+async function listStations(db: Db, targets: readonly string[]): Promise<TargetName[]> {
+  const named = await listPresentStations(db, targets);
+  const unnamed = new Set(targets);
+  for (const { target } of named) unnamed.delete(target);
+  // An entry keeps the number of its time (NUM-5).
+  const renumbered = await listRenumbered(
+    db,
+    [...unnamed].map((target) => target.slice(target.indexOf(':') + 1)),
+  );
+  const presentTargets = renumbered.map((one) => `${one.partnerOrgId}:${one.partnerStationNo}`);
+  const present = new Map((await listPresentStations(db, presentTargets)).map((one) => [one.target, one]));
+  const formerlyNamed = renumbered.flatMap(({ partnerOrgId, formerNo }, at) => {
+    const [target, station] = [`${partnerOrgId}:${formerNo}`, present.get(presentTargets[at]!)];
+    return station !== undefined && unnamed.has(target) ? { ...station, target } : [];
+  });
+  return [...named, ...formerlyNamed];
+}
+
+function listPresentStations(db: Db, targets: readonly string[]): Promise<TargetName[]> {
   const pairs = targets.flatMap((target) => {
     const [, partnerOrgId, stationNo] = /^(\d+):(.+)$/.exec(target) ?? [];
     if (partnerOrgId === undefined) return [];

@@ -22,8 +22,9 @@ import { wanted } from '../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByStationNo, mappedStationColumn, stationNames } from '../lists/names.ts';
-import { stationsOfSelection } from '../lists/of-stations.ts';
+import { numbersOfSelection } from '../lists/of-stations.ts';
 import { AS, alias, narrowed, outerAlias, pick, sql, where } from '../statement.ts';
+import { presentNoOf } from '../stations/number-changes.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { STORED_GROUPS, sumItems } from './item-sums.ts';
 
@@ -120,7 +121,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
   // Only items that were left out have a reason.
   const state = filter.state ?? (filter.reason === null ? null : 'LEFT_OUT');
   const index = state === null ? sql`PRIMARY` : sql`idx_bulk_item_state`;
-  // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
+  // `numbersOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const conditions = [
     sql`${item.actionId} = ${actionId} AND ${item.itemNo} > ${page.afterItemNo}`,
     state === null ? null : sql`${item.state} = ${ItemState[state]}`,
@@ -129,7 +130,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
       ? null
       : sql`(${item.partnerOrgId}, ${item.partnerStationNo}) IN
           (SELECT ${wanted.partnerOrgId}, ${wanted.partnerStationNo}
-             FROM ${stationsOfSelection(filter.stationSelection)})`,
+             FROM ${numbersOfSelection(filter.stationSelection)})`,
   ];
   // The page is cut before the names are joined. The subquery is named `i` like its table, so `item` fits both.
   const rows = await db.many(
@@ -138,7 +139,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
                ${stationNames}, ${mappedStationColumn}
           FROM (SELECT * FROM ${item} FORCE INDEX (${index}) ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${page.limit + 1}) i
-          ${joinByStationNo(item.partnerOrgId, item.partnerStationNo)} ORDER BY ${item.itemNo}`,
+          ${joinByStationNo(item.partnerOrgId, presentNoOf(item.partnerOrgId, item.partnerStationNo))} ORDER BY ${item.itemNo}`,
   );
   const items = rows.slice(0, page.limit);
   return { items, nextCursor: rows.length > page.limit ? String(items.at(-1)!.itemNo) : null };

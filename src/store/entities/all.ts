@@ -16,6 +16,7 @@ import * as installation from './installation.ts';
 import * as message from './message.ts';
 import * as monthCount from './month-count.ts';
 import * as monthlyStatement from './monthly-statement.ts';
+import * as numberChange from './number-change.ts';
 import * as numbers from './numbers.ts';
 import * as orderFigures from './order-figures.ts';
 import * as overpayment from './overpayment.ts';
@@ -36,6 +37,7 @@ export const entities = [
   ...Object.values(installation),
   ...Object.values(numbers),
   ...Object.values(partner),
+  ...Object.values(numberChange),
   ...Object.values(stationHistory),
   ...Object.values(bankAccount),
   ...Object.values(push),

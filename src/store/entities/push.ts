@@ -131,7 +131,10 @@ export const PushedRow = defineEntity({
     /** The partner's own id of the bill, if it sent one. */
     rowId: text(64).nullable(),
     contentHash: digest(),
+    /** The number that the station had when the push arrived. */
     partnerStationNo: text(64).nullable(),
+    /** Null unless the partner has sent a former number of the station (NUM-3). */
+    sentStationNo: text(64).nullable(),
     partnerStationId: text(64).nullable(),
     householdName: text(64).nullable(),
     rentPayMethod: text(32).nullable(),

@@ -16,7 +16,7 @@ import { pushNoOf } from '../installation/short-numbers.ts';
 import { wanted } from '../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
-import { stationsOfSelection } from '../lists/of-stations.ts';
+import { numbersOfSelection } from '../lists/of-stations.ts';
 import { AS, alias, joined, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 import { mayBeAttempted } from '../tasks/task-conditions.ts';
 import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
@@ -128,7 +128,7 @@ export async function listImportRows(
   },
   page: { readonly afterRowNo: number; readonly limit: number },
 ) {
-  // `stationsOfSelection` is the subquery `wanted`. Station numbers are unique only within a partner, so the join with
+  // `numbersOfSelection` is the subquery `wanted`. Station numbers are unique only within a partner, so the join with
   // the import keeps the stations of its partner, if it has one.
   const conditions: (Statement | null)[] = [
     sql`${r.importId} = ${filter.importId}`,
@@ -137,7 +137,7 @@ export async function listImportRows(
     filter.stationSelection === null
       ? null
       : sql`${r.partnerStationNo} IN (SELECT ${wanted.partnerStationNo}
-                                        FROM ${stationsOfSelection(filter.stationSelection)}
+                                        FROM ${numbersOfSelection(filter.stationSelection)}
           JOIN ${i} ON ${i.id} = ${filter.importId} AND ${i.partnerOrgId} IN (${wanted.partnerOrgId}, 0))`,
   ];
   if (filter.outcome !== null) {

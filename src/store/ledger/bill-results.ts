@@ -16,6 +16,7 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { isValidFor, paidForMonth } from '../payments/results/paid-amounts.ts';
 import { AS, alias, outerAlias, pick, picked, type Statement, sql } from '../statement.ts';
+import { presentNoOf } from '../stations/number-changes.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -45,7 +46,7 @@ export interface BillResultFilter {
 export async function listBillResults(db: Db, filter: BillResultFilter, page: IdPageRequest) {
   const { partnerOrgId, billIds, partnerStationNo, month, verdict } = filter;
   const ofStation = sql`${b.customerAccountId} = (SELECT ${a.id} FROM ${a} FORCE INDEX (uk_partner_account)
-    WHERE ${a.partnerOrgId} = ${partnerOrgId} AND ${a.partnerStationNo} = ${partnerStationNo})`;
+    WHERE ${a.partnerOrgId} = ${partnerOrgId} AND ${a.partnerStationNo} = ${presentNoOf(sql`${partnerOrgId}`, sql`${partnerStationNo}`)})`;
   const conditions = [
     sql`${b.partnerOrgId} = ${partnerOrgId} AND ${b.delFlag} = 0`,
     billIds === null ? null : sql`${b.id} IN (${billIds})`,

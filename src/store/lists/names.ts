@@ -11,6 +11,8 @@ import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
 import { AS, type Columns, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
+import { isActiveIn } from '../stations/mapped-months.ts';
+import { numberOf } from '../stations/number-changes.ts';
 import { companyIdOf, formerNameOf } from '../stations/periods.ts';
 
 /** `stationId` is the id of the station mapping. */
@@ -76,7 +78,15 @@ export function itsCompanyIn(month: Statement): { readonly id: Statement; readon
   };
 }
 
-export const itsStationNumbers = sql`${mapping.partnerStationNo.as('partnerStationNo')},
+/** Whether the mapping lacks this month (NUM-7). */
+export function isOutsideItsMapping(month: Statement): Statement {
+  return sql`(${isActiveIn(mapping, month)} IS FALSE)`;
+}
+
+/** With the partner's number of this month (NUM-4). */
+export const itsStationNumbersIn = (
+  month: Statement,
+) => sql`${numberOf(mapping, month)} ${AS.textOrNull('partnerStationNo')},
   ${station.stationNo.as('platformStationNo')}`;
 
 const namesWith = (household: Statement) => sql`

@@ -10,6 +10,7 @@
  * these stations from the subquery `wanted`. STRAIGHT_JOIN makes MySQL read the tables in the written order.
  */
 import { snapshotTaskCode, stationTaskCode } from '../../domain/tasks/task-codes.ts';
+import { StationSelectionItem } from '../entities/console.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -18,9 +19,12 @@ import { DiffHandover, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { SelectionSessionBill } from '../entities/selection.ts';
 import { wanted, wantedStations } from '../ledger/bill-page.ts';
 import { alias, pick, picked, type Statement, sql } from '../statement.ts';
+import { numberChange } from '../stations/number-changes.ts';
 import { kindOf } from '../tasks/guards.ts';
 import { textInSql } from '../text-in-sql.ts';
 
+const mapping = alias(StationMappingTable, 'm');
+const selectionItem = alias(StationSelectionItem);
 const pushedRow = alias(PushedRow, 'r');
 const rowPlace = alias(PushedRowPlace, 'w');
 const handover = alias(DiffHandover, 'h');
@@ -52,9 +56,21 @@ export const OF_STATIONS = {
 export const stationsOfSelection = (stationSelection: string): Statement =>
   sql`(${wantedStations({ partnerOrgId: null, platformStationId: null, stationSelection })}) wanted`;
 
+/**
+ * The same table without `platformStationId`, and with a further row for each former number. Pushed rows, receipts and
+ * the audit keep the number of their time (NUM-5).
+ */
+export const numbersOfSelection = (stationSelection: string): Statement => sql`(
+  SELECT ${pick(wanted, 'partnerOrgId', 'partnerStationNo')} FROM ${stationsOfSelection(stationSelection)}
+  UNION SELECT ${mapping.partnerOrgId}, ${numberChange.formerNo} FROM ${selectionItem}
+    STRAIGHT_JOIN ${numberChange} FORCE INDEX (idx_number_change_mapping)
+       ON ${numberChange.stationMappingId} = ${selectionItem.stationMappingId}
+    STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${numberChange.stationMappingId}
+   WHERE ${selectionItem.selectionId} = ${stationSelection}) wanted`;
+
 /** The pushed rows of these stations. Old rows may have been removed (RET-1). */
 const pushedRowsOf = (selection: string): Statement =>
-  sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+  sql`${numbersOfSelection(selection)} STRAIGHT_JOIN ${pushedRow} FORCE INDEX (idx_pushed_row_station)
       ON ${pushedRow.partnerStationNo} = ${wanted.partnerStationNo}`;
 
 /** Selects (id, partnerOrgId) of the pushes with a row of these stations. */
@@ -114,7 +130,7 @@ export function sessionsOfStations(selection: string): Statement {
 export function targetsOfStations(selection: string): Statement {
   return sql`
     SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.partnerStationNo}) target, 0 is_bill
-      FROM ${stationsOfSelection(selection)}
+      FROM ${numbersOfSelection(selection)}
     UNION ALL SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.platformStationId}, ':', ${ownBill.billYearMonth}), 0
       FROM ${stationsOfSelection(selection)}
           STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${wanted.partnerOrgId}

@@ -58,6 +58,7 @@ import { Migration20261231SelectionLimits } from './20261231-selection-limits.ts
 import { Migration20270101StationHistory } from './20270101-station-history.ts';
 import { Migration20270102BankAccounts } from './20270102-bank-accounts.ts';
 import { Migration20270103AccountsInOrders } from './20270103-accounts-in-orders.ts';
+import { Migration20270104StationNumbers } from './20270104-station-numbers.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -118,4 +119,5 @@ export const migrations = [
   Migration20270101StationHistory,
   Migration20270102BankAccounts,
   Migration20270103AccountsInOrders,
+  Migration20270104StationNumbers,
 ];

@@ -4,11 +4,14 @@
  */
 
 import type { MatchedBy, SearchTerms } from '../../domain/overview/search-terms.ts';
+import { findReferences } from '../../domain/payments/lists/payment-reference.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
-import { PaymentOrderTable } from '../entities/payment.ts';
+import { OrderBill, PaymentOrderTable } from '../entities/payment.ts';
+import { PaymentListLine } from '../entities/payment-list.ts';
 import { Push } from '../entities/push.ts';
+import { OwnerChange } from '../entities/station-history.ts';
 import { listPushIdsByNumber } from '../installation/short-numbers.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByStationNo, joinPartner, namesOfMapping, partnerName } from '../lists/names.ts';
@@ -23,6 +26,7 @@ import {
   type Statement,
   sql,
 } from '../statement.ts';
+import { numberChange } from '../stations/number-changes.ts';
 import { beginningWith } from '../text-in-sql.ts';
 
 const mapping = alias(StationMappingTable, 'm');
@@ -30,6 +34,9 @@ const searchedAccount = alias(PartnerAccount, 'a');
 const account = outerAlias(PartnerAccount, 'account');
 const platformStation = alias(PropStation, 's');
 const push = alias(Push, 'p');
+const orderBill = alias(OrderBill, 'ob');
+const line = alias(PaymentListLine, 'line');
+const ownerChange = alias(OwnerChange, 'former');
 const order = alias(PaymentOrderTable, 'o');
 
 /** A search for stations in one index. */
@@ -37,6 +44,8 @@ interface Lookup {
   readonly by: MatchedBy;
   readonly from: Statement;
   readonly where: Statement;
+  /** The text that was found, if the station does not show it. */
+  readonly matched?: Statement;
 }
 
 const byStation = sql`${platformStation} JOIN ${mapping} ON ${mapping.platformStationId} = ${platformStation.id}`;
@@ -46,6 +55,15 @@ const byAccount = sql`${searchedAccount} JOIN ${mapping} ON ${mapping.partnerOrg
 
 /** The same holds for our station's household. */
 const byOwnHousehold = sql`${byStation} AND ${mapping.householdName} IS NULL`;
+
+const byFormerOwner = sql`${ownerChange} FORCE INDEX (idx_owner_change_name)
+  STRAIGHT_JOIN ${mapping} FORCE INDEX (idx_mapping_platform) ON ${mapping.platformStationId} = ${ownerChange.platformStationId}`;
+const byFormerNumber = sql`${numberChange} FORCE INDEX (idx_number_change_no)
+  STRAIGHT_JOIN ${mapping} ON ${mapping.id} = ${numberChange.stationMappingId}`;
+const billOfLine = sql`${line} FORCE INDEX (uk_list_line_reference)
+  STRAIGHT_JOIN ${orderBill} ON ${orderBill.id} = ${line.orderBillId}`;
+const byLine = sql`${billOfLine} STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
+  AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;
 
 /** The ways to find a station, in the order of the results. For each column, exact matches come before partial ones. */
 function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
@@ -74,7 +92,25 @@ function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
       from: mapping,
       where: sql`${mapping.platformStationId} IN (${ids})`,
     });
-  return lookups;
+  return [...lookups, ...historyLookupsFor({ numbers, words, names, ids })];
+}
+
+/** Former owners, former numbers and payment references (NUM-8). */
+function historyLookupsFor({ numbers, words, names }: SearchTerms): Lookup[] {
+  const owner = {
+    by: 'FORMER_HOUSEHOLD_NAME',
+    from: byFormerOwner,
+    matched: ownerChange.formerName,
+  } as const;
+  const number = { by: 'FORMER_STATION_NO', from: byFormerNumber, matched: numberChange.formerNo } as const;
+  const payment = { by: 'PAYMENT_REFERENCE', from: byLine, matched: line.reference } as const;
+  return [
+    { ...owner, where: sql`${ownerChange.formerName} IN (${names})` },
+    { ...owner, where: beginsWith(ownerChange.formerName, words) },
+    { ...number, where: sql`${numberChange.formerNo} IN (${numbers})` },
+    { ...number, where: beginsWith(numberChange.formerNo, numbers) },
+    { ...payment, where: sql`${line.reference} IN (${numbers.flatMap(findReferences)})` },
+  ];
 }
 
 function beginsWith(column: Statement, texts: readonly string[]): Statement {
@@ -88,18 +124,19 @@ export async function searchStations(db: Db, terms: SearchTerms, limit: number) 
   const found = await db.many(
     joined(
       lookups.map(
-        ({ from, where }, lookupNo) =>
-          sql`(SELECT ${mapping.id.as('id')}, ${lookupNo} ${AS.text('lookupNo')} FROM ${from} WHERE ${where}
-                  LIMIT ${limit + 1})`,
+        ({ from, where, matched = sql`NULL` }, lookupNo) =>
+          sql`(SELECT ${mapping.id.as('id')}, ${lookupNo} ${AS.text('lookupNo')},
+                      ${matched} ${AS.textOrNull('matched')}
+                 FROM ${from} WHERE ${where} LIMIT ${limit + 1})`,
       ),
       ' UNION ALL ',
     ),
   );
-  const firstLookupById = new Map<string, number>();
-  for (const { id, lookupNo } of found.toSorted(
+  const firstLookupById = new Map<string, { readonly lookupNo: number; readonly matched: string | null }>();
+  for (const { id, lookupNo, matched } of found.toSorted(
     (one, other) => Number(one.lookupNo) - Number(other.lookupNo),
   ))
-    if (!firstLookupById.has(id)) firstLookupById.set(id, Number(lookupNo));
+    if (!firstLookupById.has(id)) firstLookupById.set(id, { lookupNo: Number(lookupNo), matched });
   const ids = [...firstLookupById.keys()].slice(0, limit);
   // `loadRows` keeps the order of `ids`. `joinByStationNo` joins the tables from which `namesOfMapping` selects.
   const rows = await loadRows(
@@ -113,10 +150,10 @@ export async function searchStations(db: Db, terms: SearchTerms, limit: number) 
                 AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
          WHERE ${mapping.id} IN (${ids})`,
   );
-  const stations = rows.map(({ id, ...station }) => ({
-    ...station,
-    matchedBy: lookups[firstLookupById.get(id)!]!.by,
-  }));
+  const stations = rows.map(({ id, ...station }) => {
+    const { lookupNo, matched } = firstLookupById.get(id)!;
+    return { ...station, matchedBy: lookups[lookupNo]!.by, ...(matched === null ? {} : { matched }) };
+  });
   return { stations, moreStations: firstLookupById.size > limit };
 }
 
@@ -134,11 +171,15 @@ export async function searchPushIds(db: Db, { ids, numbers }: SearchTerms): Prom
   return [...new Set([...byNumber, ...[...byId, ...byTrace].map((one) => one.pushId)])];
 }
 
+/** Finds orders by their number, or by a reference on one of their payment lists. */
 export async function searchOrders(db: Db, { numbers }: SearchTerms) {
-  return db.many(
+  const select = (from: Statement, condition: Statement) =>
     sql`SELECT ${order.id.as('paymentOrderId')}, ${pick(order, 'orderNo', 'partnerOrgId', 'createTime')},
                ${partnerName}
-          FROM ${order} ${joinPartner(order.partnerOrgId)}
-         WHERE ${order.orderNo} IN (${numbers}) AND ${order.deleted} = 0`,
+          FROM ${from} ${joinPartner(order.partnerOrgId)} WHERE ${condition} AND ${order.deleted} = 0`;
+  const byReference = select(
+    sql`${billOfLine} STRAIGHT_JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}`,
+    sql`${line.reference} IN (${numbers.flatMap(findReferences)})`,
   );
+  return db.many(sql`${select(order, sql`${order.orderNo} IN (${numbers})`)} UNION ${byReference}`);
 }

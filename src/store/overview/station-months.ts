@@ -22,6 +22,7 @@ import { isLive } from '../payments/locks/bill-locks.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
+import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
 
 /** If there are more pushes, only the newest are shown. */
 const PUSHES_MAX = 500;
@@ -56,6 +57,7 @@ export async function findStation(db: Db, stationId: string) {
       'projectCompanyName',
       'activeFromMonth',
       'activeToMonth',
+      'absentMonths',
       'paymentCycle',
     )}, ${partner.paymentCycle.as('partnerCycle')},
         ${stationNames}, ${mapping.partnerStationNo.as('partnerStationNo')}, ${partner.paused.as('partnerPaused')},
@@ -178,15 +180,22 @@ async function listPushesOf(db: Db, station: ShownStation, months: readonly stri
   const monthBySpelling = new Map(
     months.flatMap((month) => monthSpellings(month).map((written) => [written, month])),
   );
+  const changes = (await listNumberChanges(db, [station.stationId])).get(station.stationId) ?? [];
+  const { partnerOrgId, partnerStationNo } = station;
+  // Another station may have taken a mistaken number since.
+  const isOwn =
+    changes.length === 0
+      ? sql`TRUE`
+      : sql`${presentNoOf(push.partnerOrgId, pushedRow.partnerStationNo)} = ${partnerStationNo}`;
   const rows = await db.many(
     sql`SELECT ${pick(pushedRow, 'pushId', 'rowNo', 'accepted', 'pointer', 'message', 'messageZh', 'billYearMonth')},
                ${pick(rowPlace, 'rent', 'place', 'reason')}, ${pick(push, 'acceptedAt')},
                ${pushNoOf(push.pushId)} ${AS.text('pushNo')}
           FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
           JOIN ${rowPlace} ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
-         WHERE ${pushedRow.partnerStationNo} = ${station.partnerStationNo}
+         WHERE ${pushedRow.partnerStationNo} IN (${[partnerStationNo, ...changes.map(({ formerNo }) => formerNo)]})
            AND ${pushedRow.billYearMonth} IN (${[...monthBySpelling.keys()]})
-           AND ${push.partnerOrgId} = ${station.partnerOrgId}
+           AND ${push.partnerOrgId} = ${partnerOrgId} AND ${isOwn}
          ORDER BY ${push.acceptNo} DESC, ${pushedRow.accepted} DESC, ${pushedRow.rowNo} LIMIT ${PUSHES_MAX}`,
   );
   return rows.map((one) => ({ ...one, billYearMonth: monthBySpelling.get(one.billYearMonth ?? '') ?? null }));

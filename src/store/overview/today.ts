@@ -21,6 +21,7 @@ import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
 import { AS, alias, narrowed, pick, picked, sql } from '../statement.ts';
+import { presentNoOf } from '../stations/number-changes.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
 const account = alias(PartnerAccount, 'account');
@@ -187,7 +188,7 @@ export async function readUnfinishedBills(
               LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
               LEFT JOIN ${account}
                      ON ${account.partnerOrgId} = ${push.partnerOrgId}
-                    AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}
+                    AND ${account.partnerStationNo} = ${presentNoOf(push.partnerOrgId, pushedRow.partnerStationNo)}
               LEFT JOIN ${billOfRow}
                      ON ${billOfRow.customerAccountId} = ${account.id} AND ${billOfRow.billYearMonth} = ${month}
              WHERE ${pushMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}

@@ -11,6 +11,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import { AS, alias, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
+import { isActiveIn } from '../stations/mapped-months.ts';
 
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
@@ -93,8 +94,7 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
         LEFT JOIN ${bill} ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${month}
         LEFT JOIN unwritten ON ${unwritten.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${unwritten.partnerStationNo} = ${mapping.partnerStationNo}
-       WHERE ${ofPartner(mapping.partnerOrgId)} AND ${mapping.activeFromMonth} <= ${month}
-         AND (${mapping.activeToMonth} IS NULL OR ${mapping.activeToMonth} >= ${month}))`;
+       WHERE ${ofPartner(mapping.partnerOrgId)} AND ${isActiveIn(mapping, sql`${month}`)})`;
 }
 
 /** Pushes that are in progress or ended with exceptions. These are few among all pushes. */

@@ -23,6 +23,8 @@ export interface NewPushedRow {
   readonly receiptIndex: number;
   /** Null if the bill is accepted. */
   readonly refusal: Refusal | null;
+  /** It differs from `shownStationNo` if the partner has sent a former number (NUM-3). */
+  readonly presentStationNo?: string | null;
   /** The `shown…` values are for the receipt: as they were sent, even if invalid; null if missing or too long. */
   readonly shownStationNo: string | null;
   readonly shownMonth: string | null;
@@ -42,6 +44,7 @@ export async function insertPushedRows(db: Db, pushId: string, rows: readonly Ne
 }
 
 function rowValues(pushId: string, { refusal, station, bill, ...row }: NewPushedRow) {
+  const partnerStationNo = row.presentStationNo ?? row.shownStationNo;
   return {
     pushId,
     rowNo: row.rowNo,
@@ -53,7 +56,8 @@ function rowValues(pushId: string, { refusal, station, bill, ...row }: NewPushed
     messageZh: refusal?.message.zh ?? null,
     rowId: row.shownRowId,
     contentHash: row.contentHash,
-    partnerStationNo: row.shownStationNo,
+    partnerStationNo,
+    sentStationNo: partnerStationNo === row.shownStationNo ? null : row.shownStationNo,
     partnerStationId: station.partnerStationId,
     householdName: station.householdName,
     rentPayMethod: station.rentPayMethod,
@@ -95,13 +99,13 @@ export async function listReceipts(
     sql`SELECT ${pick(sentRows, 'receiptIndex', 'accepted')}, ${sentRows.refusalReason.as('reason')},
             ${pick(sentRows, 'pointer', 'message')},
             ${pick(sentRows, 'messageZh', 'rowId', 'contentHash', 'partnerStationNo')},
-            ${pick(sentRows, 'billYearMonth')}
+            ${pick(sentRows, 'sentStationNo', 'billYearMonth')}
        FROM ${sentRows} WHERE ${sentRows.pushId} = ${pushId} AND ${sentRows.receiptIndex} > ${page.after}
       ORDER BY ${sentRows.receiptIndex} LIMIT ${page.limit}`,
   );
   return rows.map((row) => ({
     index: row.receiptIndex,
-    partnerStationNo: row.partnerStationNo,
+    partnerStationNo: row.sentStationNo ?? row.partnerStationNo,
     billYearMonth: row.billYearMonth,
     rowId: row.rowId,
     receipt: row.accepted === 1 ? 'ACCEPTED' : 'REFUSED',
@@ -114,4 +118,4 @@ export async function listReceipts(
 
 type FlatReceipt = Omit<Receipt, 'index' | 'receipt' | 'message'> &
   StoredRefusalText &
-  Picked<typeof sentRows, 'receiptIndex' | 'accepted'>;
+  Picked<typeof sentRows, 'receiptIndex' | 'accepted' | 'sentStationNo'>;

@@ -33,6 +33,7 @@ import { countStationTasks, readPlaces } from '../pushes/coverage.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
 import { wroteBill } from '../pushes/station-units.ts';
 import { AS, alias, type Column, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { presentNoOf } from '../stations/number-changes.ts';
 import { isFinished, isUnfinished } from '../tasks/task-conditions.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
@@ -108,7 +109,7 @@ const keepReasonQueries = (pushId: string, now: string): Readonly<Record<KeepRea
       JOIN ${storedPush} ON ${storedPush.pushId} = ${rowPlace.pushId}
       LEFT JOIN ${account}
         ON ${account.partnerOrgId} = ${storedPush.partnerOrgId}
-       AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}
+       AND ${account.partnerStationNo} = ${presentNoOf(storedPush.partnerOrgId, pushedRow.partnerStationNo)}
       LEFT JOIN ${bill}
         ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${pushedRow.billYearMonth}
      WHERE ${rowPlace.pushId} = ${pushId} AND ${rowPlace.place} IN (${placesNamed(PLACES_THAT_EXPLAIN)})

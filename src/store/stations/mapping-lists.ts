@@ -43,7 +43,7 @@ export async function listMappings(db: Db, filter: MappingFilter, page: IdPageRe
     ids,
     sql`SELECT ${pick(m, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId', 'projectCompanyId')},
                ${pick(m, 'projectCompanyName', 'activeFromMonth', 'activeToMonth', 'overlapReason', 'updateTime')},
-               ${m.id.as('stationId')}, ${pick(m, 'partnerStationNo', 'paymentCycle', 'openingBalance')},
+               ${m.id.as('stationId')}, ${pick(m, 'partnerStationNo', 'absentMonths', 'paymentCycle', 'openingBalance')},
                ${namesOfMapping}
           FROM ${m} ${joinByStationNo(m.partnerOrgId, m.partnerStationNo)} WHERE ${m.id} IN (${ids})`,
   );

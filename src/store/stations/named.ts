@@ -63,7 +63,7 @@ const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account} FORCE I
 /** `stationId` is the id of the mapping. */
 export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName'> & { readonly partnerName: string };
 const MAPPING = sql`${pick(mapping, 'partnerOrgId', 'platformStationId', 'activeFromMonth', 'activeToMonth')},
-  ${pick(mapping, 'projectCompanyId', 'projectCompanyName', 'partnerStationNo', 'paymentCycle')},
+  ${pick(mapping, 'projectCompanyId', 'projectCompanyName', 'partnerStationNo', 'absentMonths', 'paymentCycle')},
   ${mapping.id.as('stationId')}, ${partnerName}, ${partnerCycle},
   ${householdOf(mapping, { householdName: PUSHED_NAME }, mappedStation.householdName)} ${AS.textOrNull('householdName')},
   ${mappedStation.stationNo.as('platformStationNo')}, ${mappedStation.name.as('platformStationName')}`;

@@ -25,7 +25,7 @@ export interface MappingRow extends MappingFields, Picked<typeof stationMapping,
 
 const COLUMNS = sql`${pick(stationMapping, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
                  ${pick(stationMapping, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
-                 ${pick(stationMapping, 'activeFromMonth', 'activeToMonth', 'overlapReason')},
+                 ${pick(stationMapping, 'activeFromMonth', 'activeToMonth', 'absentMonths', 'overlapReason')},
                  ${pick(stationMapping, 'paymentCycle', 'openingBalance', 'householdName', 'updateTime')}`;
 
 /** Pass at most a few hundred `stationNos` at a time. */
@@ -48,8 +48,8 @@ export async function insertMappings(db: Db, mappings: readonly MappingFields[])
   if (mappings.length === 0) return;
   const rows = mappings.map(
     (mapping) =>
-      Object.fromEntries(INSERTED_FIELDS.map((field) => [field, mapping[field]])) as Pick<
-        MappingFields,
+      Object.fromEntries(INSERTED_FIELDS.map((field) => [field, mapping[field] ?? null])) as Pick<
+        Required<MappingFields>,
         (typeof INSERTED_FIELDS)[number]
       >,
   );
@@ -67,7 +67,8 @@ export async function updateMappings(
   if (mappings.length === 0) return;
   const { id, updateTime, stateVersion } = stationMapping;
   const assignments = MAPPING_FIELDS.map(
-    (field) => sql`${stationMapping[field]} = ${valueById(id, mappings, (mapping) => mapping[field])}`,
+    (field) =>
+      sql`${stationMapping[field]} = ${valueById(id, mappings, (mapping) => mapping[field] ?? null)}`,
   );
   const positions = mappings.map((mapping, position) => ({ id: mapping.id, position }));
   await db.changeExactly(
@@ -100,7 +101,7 @@ export async function listMappingsOfPlatformStations(
   if (platformStationIds.length === 0) return [];
   return db.many<OtherMapping & { readonly platformStationId: string }>(
     sql`SELECT ${pick(stationMapping, 'partnerOrgId')}, ${partner.name.as('partnerName')},
-            ${pick(stationMapping, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth')}
+            ${pick(stationMapping, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth', 'absentMonths')}
        FROM ${stationMapping} FORCE INDEX (idx_mapping_platform)
        STRAIGHT_JOIN ${partner} ON ${partner.partnerOrgId} = ${stationMapping.partnerOrgId}
       WHERE ${stationMapping.platformStationId} IN (${platformStationIds}) ORDER BY ${stationMapping.id}`,

@@ -13,6 +13,7 @@ export type StationMappingRow = Picked<
   | 'platformStationId'
   | 'activeFromMonth'
   | 'activeToMonth'
+  | 'absentMonths'
   | 'paymentCycle'
 >;
 
@@ -25,7 +26,7 @@ export async function listStationMappings(
   if (stationNos.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(m, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
-            ${pick(m, 'activeFromMonth', 'activeToMonth', 'paymentCycle')}
+            ${pick(m, 'activeFromMonth', 'activeToMonth', 'absentMonths', 'paymentCycle')}
        FROM ${m} FORCE INDEX (uk_mapping_partner_station)
       WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${stationNos})`,
   );

@@ -11,6 +11,7 @@ import type { Db } from '../db.ts';
 import { StationSelection, StationSelectionItem } from '../entities/console.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import { AS, alias, type Column, insertInto, narrowed, pick, type Statement, sql } from '../statement.ts';
+import { numberChange } from './number-changes.ts';
 
 const selectionItem = alias(StationSelectionItem);
 const selections = alias(StationSelection);
@@ -41,6 +42,11 @@ const LOOKUPS: readonly Lookup[] = [
   },
   { number: mapping.partnerStationId, from: mapping, isNumeric: false },
   { number: mapping.platformStationId, from: mapping, isNumeric: true },
+  {
+    number: numberChange.formerNo,
+    from: sql`${numberChange} JOIN ${mapping} ON ${mapping.id} = ${numberChange.stationMappingId}`,
+    isNumeric: false,
+  },
 ];
 
 export interface FoundStations {

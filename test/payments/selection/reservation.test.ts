@@ -27,6 +27,7 @@ const payable: BillToReserve = {
   paymentEnabled: true,
   paidToOther: false,
   hasOpenResult: false,
+  isOutsideMapping: false,
   underWay: false,
   lock: null,
 };
@@ -138,6 +139,7 @@ describe('domain: which bills can be reserved for payment', () => {
     const bills = {
       UNQUALIFIED: based({ partnerQueryStatus: 'UNQUALIFIED' }),
       PRE_RENT_FAILED: based({ preRentCheckResult: 'FAIL' }),
+      MONTH_NOT_MAPPED: { ...payable, isOutsideMapping: true },
       UNMATCHED_RESULT: { ...payable, hasOpenResult: true },
       MONTH_PAID_TO_OTHER_PARTNER: { ...payable, paidToOther: true },
     };
@@ -156,6 +158,7 @@ describe('domain: which bills can be reserved for payment', () => {
       lockDataVersion: '2',
       paidToOther: '0',
       openResult: '0',
+      outsideMapping: '0',
     };
     const reasons: readonly [Partial<BillToSelect>, string | null][] = [
       [{}, null],
@@ -166,6 +169,7 @@ describe('domain: which bills can be reserved for payment', () => {
       [{ preRentCheckResult: 'FAIL' }, null],
       [{ preRentCheckResult: 'FAIL', deduction: '0.01' }, 'PRE_RENT_FAILED'],
       [{ deduction: '0.01' }, 'PRE_RENT_NOT_CHECKED'],
+      [{ outsideMapping: '1' }, 'MONTH_NOT_MAPPED'],
       [{ openResult: '1' }, 'UNMATCHED_RESULT'],
       [{ paidToOther: '1' }, 'MONTH_PAID_TO_OTHER_PARTNER'],
       [{ lockOrderId: '6' }, 'LOCKED_BY_ORDER:6'],

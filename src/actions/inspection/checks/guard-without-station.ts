@@ -13,6 +13,7 @@ import {
   TOTAL_COUNT,
 } from '../../../store/inspection/found.ts';
 import { AS, alias, pick, sql } from '../../../store/statement.ts';
+import { presentNoOf } from '../../../store/stations/number-changes.ts';
 import { kindOf } from '../../../store/tasks/guards.ts';
 import { ADVICE_TO_REPORT, type InvariantRule } from '../rule.ts';
 
@@ -47,7 +48,10 @@ export const guardWithoutStation: InvariantRule = {
   find: async (reader) => foundOf(await listGuardsWithoutStation(reader)),
 };
 
-/** A partner's station exists if it has a mapping or an account; a platform station, if it has a row or a mapping. */
+/**
+ * A partner's number exists if it has a mapping or an account, or is a former number. A platform station exists if it
+ * has a row or a mapping.
+ */
 function listGuardsWithoutStation(reader: Reader): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
     sql`SELECT CONCAT(${g.kind}, ':', ${g.partnerOrgId}, ':', ${g.platformStationId}, ':',
@@ -60,7 +64,8 @@ function listGuardsWithoutStation(reader: Reader): Promise<FoundRow[]> {
                                 AND ${m.partnerStationNo} = ${g.partnerStationNo})
              AND NOT EXISTS (SELECT 1 FROM ${a}
                               WHERE ${a.partnerOrgId} = ${g.partnerOrgId}
-                                AND ${a.partnerStationNo} = ${g.partnerStationNo}))
+                                AND ${a.partnerStationNo} = ${g.partnerStationNo})
+             AND ${presentNoOf(g.partnerOrgId, g.partnerStationNo)} = ${g.partnerStationNo})
          OR (${g.kind} = ${kindOf('PLATFORM_STATION')}
              AND NOT EXISTS (SELECT 1 FROM ${p} WHERE ${p.id} = ${g.platformStationId})
              AND NOT EXISTS (SELECT 1 FROM ${m} WHERE ${m.platformStationId} = ${g.platformStationId}))

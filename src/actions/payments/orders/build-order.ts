@@ -159,6 +159,7 @@ async function checkBills(
         basis: basisOf(bill, paid[at]!, judged.get(bill.partnerBillId)),
         paymentEnabled: terms?.paymentFlow === 'ENABLED',
         paidToOther: Number(bill.paidToOther) === 1,
+        isOutsideMapping: Number(bill.outsideMapping) === 1,
         hasOpenResult: Number(bill.openResult) === 1,
         underWay: underWay.has(bill.partnerBillId) || judged.get(bill.partnerBillId)?.hasOldBasis === true,
         lock: lockOf(bill),

@@ -6,6 +6,7 @@ import type { Db } from '../../../store/db.ts';
 import { listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import {
   type FoundOrderBill,
+  listBillsOfFormerNumbers,
   listOrderBillsById,
   listOrderBillsByOurStation,
   listOrderBillsByStation,
@@ -17,8 +18,9 @@ import type { PublishedOrder } from './published-order.ts';
 export async function findNamedBills(
   db: Db,
   order: PublishedOrder,
-  rows: readonly ResultRow[],
+  writtenRows: readonly ResultRow[],
 ): Promise<NamedBill<FoundOrderBill>[]> {
+  const rows = await withPresentNumbers(db, order, writtenRows);
   const { versionId, partnerOrgId } = order;
   const ids = rows.flatMap((row) => orderBillIdOf(row) ?? []);
   const withoutId = rows.map(({ cells }) => cells).filter((cells) => cells.orderBillId === null);
@@ -53,6 +55,32 @@ export async function findNamedBills(
         ? byOurNo.get(`${platformStationNo}/${billYearMonth}`)
         : byTheirNo.get(`${partnerStationNo}/${billYearMonth}`);
     return nameBill(row, order, (orderBillId === null ? ofStation : byId.get(id)) ?? [], owners.get(id)?.[0]);
+  });
+}
+
+/**
+ * The bank repeats the number of the payment list, which may have changed since (NUM-4). If another station has that
+ * number now, the list decides.
+ */
+async function withPresentNumbers(
+  db: Db,
+  { versionId, partnerOrgId }: PublishedOrder,
+  rows: readonly ResultRow[],
+): Promise<ResultRow[]> {
+  const stationNos = rows.flatMap(({ cells }) => cells.partnerStationNo ?? []);
+  const bills = await listBillsOfFormerNumbers(db, { id: versionId, partnerOrgId }, stationNos);
+  const byFormerNo = Map.groupBy(bills, (bill): string | null => bill.formerNo);
+  return rows.map((row) => {
+    const id = orderBillIdOf(row);
+    const fitting = (byFormerNo.get(row.cells.partnerStationNo) ?? []).filter((bill) =>
+      id === null ? bill.billYearMonth === row.cells.billYearMonth : bill.orderBillId === id,
+    );
+    const bill =
+      fitting.find(({ isListed }) => Number(isListed) === 1) ??
+      fitting.find(({ isInUse }) => Number(isInUse) === 0);
+    return bill === undefined
+      ? row
+      : { ...row, cells: { ...row.cells, partnerStationNo: bill.partnerStationNo } };
   });
 }
 

@@ -94,7 +94,7 @@ async function accept(tx: Transaction, acceptance: Acceptance): Promise<AcceptOu
 async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpired: boolean): Promise<string> {
   const { push, order, rowResults, partnerOrgId } = acceptance;
   // A range is a station's first and last `rowNo`. A station without an accepted row has no range, and gets no task.
-  const { ranges, stationCount } = stationRanges(push, order, (index) => rowResults.isAccepted(index));
+  const { ranges, stationCount } = stationRanges(order, rowResults);
   const pushId = await insertPush(tx, {
     ...acceptance,
     stationCount,
@@ -193,6 +193,7 @@ function newRow(
     rowNo,
     receiptIndex: index,
     refusal: refusalOf(push, rowResults, index, line),
+    presentStationNo: rowResults.stationNoOf(index),
     // The `shown…` values are for the receipt: as the partner sent them, even if they are invalid.
     shownStationNo: push.stations.shownStationNo(stationIndex),
     shownMonth: line.shownMonth,

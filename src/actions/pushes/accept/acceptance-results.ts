@@ -19,6 +19,7 @@ import {
 } from '../../../domain/pushes/push-outcome.ts';
 import type { Refusal } from '../../../domain/pushes/refusal.ts';
 import { billPointer, hasInvalidFields, type ReadPush } from './check-rows.ts';
+import { AS_SENT, type PresentNoOf } from './row-order.ts';
 
 /** Returns null if the partner has no such station. */
 export type MappingOf = (stationIndex: number) => MappedStation | null;
@@ -28,6 +29,7 @@ const NO_DUPLICATE = 0;
 export class AcceptanceResults {
   readonly #push: ReadPush;
   readonly #mappingOf: MappingOf;
+  readonly #presentNoOf: PresentNoOf;
   /** For each row, the result of the check for a bill lock, as a position in LOCK_ANSWERS. It starts as 0, UNKNOWN. */
   readonly #locks: Uint8Array;
   readonly #accepted: Uint8Array;
@@ -37,7 +39,8 @@ export class AcceptanceResults {
   #acceptedCount = 0;
   #acceptedCents = 0n;
 
-  constructor(push: ReadPush, mappingOf: MappingOf) {
+  constructor(push: ReadPush, mappingOf: MappingOf, presentNoOf: PresentNoOf = AS_SENT) {
+    this.#presentNoOf = presentNoOf;
     this.#push = push;
     this.#mappingOf = mappingOf;
     this.#locks = new Uint8Array(push.rows.length);
@@ -59,6 +62,12 @@ export class AcceptanceResults {
 
   mappingOf(index: number): MappedStation | null {
     return this.#mappingOf(this.#push.rows.stationIndex(index));
+  }
+
+  /** The number under which the row is stored: the station's present one, or else the one that was sent. */
+  stationNoOf(index: number): string | null {
+    const { rows, stations } = this.#push;
+    return this.#presentNoOf(stations.shownStationNo(rows.stationIndex(index)));
   }
 
   /** The index of the accepted row that this one duplicates; null if there is none. */
@@ -108,11 +117,8 @@ export class AcceptanceResults {
   }
 
   #isSameStationMonth(a: number, b: number): boolean {
-    const { rows, stations } = this.#push;
-    return (
-      rows.monthNumber(a) === rows.monthNumber(b) &&
-      stations.shownStationNo(rows.stationIndex(a)) === stations.shownStationNo(rows.stationIndex(b))
-    );
+    const { rows } = this.#push;
+    return rows.monthNumber(a) === rows.monthNumber(b) && this.stationNoOf(a) === this.stationNoOf(b);
   }
 }
 

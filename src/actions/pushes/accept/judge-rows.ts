@@ -7,13 +7,15 @@
  */
 import type { MappedStation } from '../../../domain/pushes/judge-row.ts';
 import { isActive } from '../../../domain/stations/mapping-period.ts';
+import type { StationNumbers } from '../../../domain/stations/station-numbers.ts';
 import type { Db } from '../../../store/db.ts';
 import type { StationMonth } from '../../../store/payments/locks/bill-locks.ts';
+import { findRenumbered } from '../../../store/stations/number-changes.ts';
 import { listStationMappings } from '../../../store/stations/station-mappings.ts';
 import { AcceptanceResults, type MappingOf } from './acceptance-results.ts';
 import { hasInvalidFields, type ReadPush } from './check-rows.ts';
 import { askForLocks, type PaymentLockCheck } from './payment-lock-check.ts';
-import type { RowOrder } from './row-order.ts';
+import { orderRows, type PresentNoOf, type RowOrder } from './row-order.ts';
 
 const MAPPINGS_AT_ONCE_MAX = 500;
 const ROWS_AT_ONCE_MAX = 1_000;
@@ -24,32 +26,43 @@ interface Lookups {
   readonly lockCheck: PaymentLockCheck;
 }
 
+/** @returns also the order in which the rows get their numbers: by station, then by month */
 export async function checkAcceptance(
   push: ReadPush,
-  order: RowOrder,
   lookups: Lookups,
-): Promise<AcceptanceResults> {
-  const mappingOf = await loadMappings(push, lookups);
-  const rowResults = new AcceptanceResults(push, mappingOf);
+): Promise<{ readonly order: RowOrder; readonly rowResults: AcceptanceResults }> {
+  const { mappingOf, renumbered } = await loadMappings(push, lookups);
+  const presentNoOf: PresentNoOf = (sentNo) => renumbered.get(sentNo)?.partnerStationNo ?? sentNo;
+  const order = orderRows(push, presentNoOf);
+  const rowResults = new AcceptanceResults(push, mappingOf, presentNoOf);
   for (let from = 0; from < order.length; from += ROWS_AT_ONCE_MAX) {
     const indexes = order.subarray(from, from + ROWS_AT_ONCE_MAX);
     await loadLocks(push, indexes, mappingOf, lookups.lockCheck, rowResults);
     for (const index of indexes) rowResults.judge(index);
   }
-  return rowResults;
+  return { order, rowResults };
 }
 
-type Period = Pick<MappedStation, 'activeFromMonth' | 'activeToMonth' | 'paymentCycle'>;
+type Period = Pick<MappedStation, 'activeFromMonth' | 'activeToMonth' | 'absentMonths' | 'paymentCycle'>;
 
 /** The mappings of all stations stay in memory. So they are kept as columns, and share their periods and cycles. */
-async function loadMappings({ stations }: ReadPush, { db, partnerOrgId }: Lookups): Promise<MappingOf> {
+async function loadMappings(
+  { stations }: ReadPush,
+  { db, partnerOrgId }: Lookups,
+): Promise<{
+  readonly mappingOf: MappingOf;
+  readonly renumbered: ReadonlyMap<string | null, StationNumbers>;
+}> {
+  // By the former number that was sent.
+  const renumbered = new Map<string | null, StationNumbers>();
   const periods: (Period | null)[] = [];
   const partnerStationIds: string[] = [];
   const platformStationIds: (string | null)[] = [];
   const sharedPeriods = new Map<string, Period>();
-  const periodOf = ({ activeFromMonth, activeToMonth, paymentCycle = null }: Period) => {
-    const key = `${activeFromMonth} ${activeToMonth} ${paymentCycle}`;
-    if (!sharedPeriods.has(key)) sharedPeriods.set(key, { activeFromMonth, activeToMonth, paymentCycle });
+  const periodOf = ({ activeFromMonth, activeToMonth, absentMonths = null, paymentCycle = null }: Period) => {
+    const key = `${activeFromMonth} ${activeToMonth} ${absentMonths} ${paymentCycle}`;
+    if (!sharedPeriods.has(key))
+      sharedPeriods.set(key, { activeFromMonth, activeToMonth, absentMonths, paymentCycle });
     return sharedPeriods.get(key)!;
   };
   for (let from = 0; from < stations.contentCount; from += MAPPINGS_AT_ONCE_MAX) {
@@ -58,14 +71,23 @@ async function loadMappings({ stations }: ReadPush, { db, partnerOrgId }: Lookup
     const wanted = [...new Set(stationNos)].filter((stationNo) => stationNo !== null).sort();
     const rows = await listStationMappings(db, partnerOrgId, wanted);
     const found = new Map<string | null, MappedStation>(rows.map((row) => [row.partnerStationNo, row]));
+    const former = await findRenumbered(
+      db,
+      partnerOrgId,
+      wanted.filter((stationNo) => !found.has(stationNo)),
+    );
+    const presentNos = [...former.values()].map((station) => station.partnerStationNo);
+    for (const row of await listStationMappings(db, partnerOrgId, presentNos))
+      found.set(row.partnerStationNo, row);
+    for (const [formerNo, station] of former) renumbered.set(formerNo, station);
     for (const stationNo of stationNos) {
-      const mapping = found.get(stationNo);
+      const mapping = found.get(renumbered.get(stationNo)?.partnerStationNo ?? stationNo);
       periods.push(mapping === undefined ? null : periodOf(mapping));
       partnerStationIds.push(mapping?.partnerStationId ?? '');
       platformStationIds.push(mapping?.platformStationId ?? null);
     }
   }
-  return (stationIndex) => {
+  const mappingOf: MappingOf = (stationIndex) => {
     const at = stations.contentIndex(stationIndex);
     const period = periods[at] ?? null;
     if (period === null) return null;
@@ -73,8 +95,10 @@ async function loadMappings({ stations }: ReadPush, { db, partnerOrgId }: Lookup
       ...period,
       partnerStationId: partnerStationIds[at]!,
       platformStationId: platformStationIds[at] ?? null,
+      renumbered: renumbered.size === 0 ? undefined : renumbered.get(stations.shownStationNo(stationIndex)),
     };
   };
+  return { mappingOf, renumbered };
 }
 
 /** Asks for payment locks only where they matter: the row could be accepted, and its station has a platform station. */

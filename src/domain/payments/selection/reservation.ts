@@ -26,6 +26,8 @@ export interface BillToReserve {
   readonly paidToOther: boolean;
   /** A payment result for the same station and month waits for a person (RES-3). */
   readonly hasOpenResult: boolean;
+  /** The partner's mapping does not have the bill's month (NUM-7). */
+  readonly isOutsideMapping: boolean;
   /** The bill is being processed (DEC-24). */
   readonly underWay: boolean;
   readonly lock: LiveLockOwner | null;
@@ -54,6 +56,7 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
   if (bill.underWay) return refuse('WORK_UNDER_WAY');
   const { paymentStatus, currentPayable } = project(basis, bill.paymentEnabled);
   if (!isPayableStatus(paymentStatus)) return refuse(paymentStatus);
+  if (bill.isOutsideMapping) return refuse('MONTH_NOT_MAPPED');
   if (bill.hasOpenResult) return refuse('UNMATCHED_RESULT');
   if (bill.paidToOther) return refuse(PAID_TO_OTHER);
   return isOwnLock ? { kind: 'keep' } : { kind: 'reserve', amount: currentPayable };
@@ -73,6 +76,8 @@ export interface BillToSelect {
   readonly paidToOther: number | string;
   /** An SQL boolean: 1 if a payment result for the month waits for a person (RES-3). */
   readonly openResult: number | string;
+  /** An SQL boolean: 1 if the partner's mapping does not have the month (NUM-7). */
+  readonly outsideMapping: number | string;
 }
 
 /**
@@ -91,6 +96,7 @@ export function reasonAgainst(
   if (!isPayableStatus(bill.paymentStatus)) return bill.paymentStatus;
   if (failsPreRentCheck(bill)) return 'PRE_RENT_FAILED';
   if (lacksPreRentCheck(bill)) return 'PRE_RENT_NOT_CHECKED';
+  if (Number(bill.outsideMapping) === 1) return 'MONTH_NOT_MAPPED';
   if (Number(bill.openResult) === 1) return 'UNMATCHED_RESULT';
   if (Number(bill.paidToOther) === 1) return PAID_TO_OTHER;
   if (bill.lockOrderId === null) return null;
@@ -116,6 +122,7 @@ export const REASONS_AGAINST = [
   'UNMATCHED_RESULT',
   'NOT_DUE',
   'NO_PROPOSAL',
+  'MONTH_NOT_MAPPED',
 ] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 

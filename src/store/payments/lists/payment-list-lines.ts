@@ -7,7 +7,13 @@ import { PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
-import { ITS_COMPANY, itsHousehold, itsStationNumbers, joinByPlatformStation } from '../../lists/names.ts';
+import {
+  ITS_COMPANY,
+  isOutsideItsMapping,
+  itsHousehold,
+  itsStationNumbersIn,
+  joinByPlatformStation,
+} from '../../lists/names.ts';
 import { AS, alias, insertInto, outerAlias, pick, type RowOf, sql } from '../../statement.ts';
 import { joinKeptNames, keptNames, keptOr } from '../orders/order-bill-names.ts';
 import { LIVE_LOCK_KEY } from '../orders/reservations.ts';
@@ -46,11 +52,12 @@ const FAILS_PRE_RENT_CHECK = sql`(SELECT COUNT(*) > 0 FROM ${difference} FORCE I
     AND ${partnerBill.paymentBasis} = 'RENT')`;
 
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
-  ${itsStationNumbers}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
+  ${itsStationNumbersIn(bill.billYearMonth)}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
   COALESCE(${keptNames.projectCompanyId}, ${ITS_COMPANY.id}, 0) ${AS.text('projectCompanyId')},
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
   ${pick(bill, 'partnerBillId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
   (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK}
+   AND NOT ${isOutsideItsMapping(bill.billYearMonth)}
    AND NOT ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })}) ${AS.numeric('isToPay')}`;
 
 /** `isToPay` is 1 if the version still locks the bill, it has no result, booked or waiting (RES-3), and nothing holds it. */

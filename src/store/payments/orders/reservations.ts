@@ -26,6 +26,7 @@ import {
   sql,
   tableName,
 } from '../../statement.ts';
+import { isOutsideMapping } from '../../stations/mapped-months.ts';
 import { textInSql } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
@@ -86,6 +87,8 @@ const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMo
   ${pick(difference, 'preRentCheckResult')}, ${billLock.id.as('lockId')},
   ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
   ${hasOpenResult({ station: selected.platformStationId, month: selected.billYearMonth })} ${AS.numeric('openResult')},
+  ${isOutsideMapping(partnerBill.partnerOrgId, selected.platformStationId, selected.billYearMonth)}
+  ${AS.numeric('outsideMapping')},
   ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}`;
 
 export async function listReservableBills(

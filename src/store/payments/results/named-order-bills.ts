@@ -5,14 +5,19 @@
 
 import type { Db } from '../../db.ts';
 import { PartnerAccount } from '../../entities/income.ts';
+import { NumberChangeTable } from '../../entities/number-change.ts';
 import { PropStation, StationMappingTable } from '../../entities/partner.ts';
 import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { PaymentListLine } from '../../entities/payment-list.ts';
 import { householdOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
+import { presentNoOf } from '../../stations/number-changes.ts';
 import { joinKeptNames, keptNames, keptOr } from '../orders/order-bill-names.ts';
 import { paidFor } from './payment-facts.ts';
 
 const account = outerAlias(PartnerAccount, 'a');
+const given = alias(NumberChangeTable, 'given');
+const line = outerAlias(PaymentListLine, 'line');
 const lock = outerAlias(BillLock, 'l');
 const lastLock = alias(BillLock, 'last_lock');
 const mapping = outerAlias(StationMappingTable, 'm');
@@ -65,6 +70,30 @@ export function listOrderBillsByStation(
           ON ${orderBill.paymentOrderVersionId} = ${version.id}
          AND ${orderBill.platformStationId} = ${mapping.platformStationId}`,
     sql`${mapping.partnerOrgId} = ${version.partnerOrgId} AND ${mapping.partnerStationNo} IN (${partnerStationNos})`,
+  );
+}
+
+/**
+ * The version's bills whose stations have had one of these numbers (NUM-4). `isListed` is 1 if the payment list shows the
+ * former number, and `isInUse` is 1 if a station has it now.
+ */
+export async function listBillsOfFormerNumbers(
+  db: Db,
+  version: { readonly id: string; readonly partnerOrgId: string },
+  stationNos: readonly string[],
+) {
+  if (stationNos.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(given, 'formerNo')}, ${pick(mapping, 'partnerStationNo')}, ${pick(orderBill, 'billYearMonth')},
+               ${orderBill.id.as('orderBillId')},
+               (${line.partnerStationNo} <=> ${given.formerNo}) ${AS.numeric('isListed')},
+               (${presentNoOf(mapping.partnerOrgId, given.formerNo)} = ${given.formerNo}) ${AS.numeric('isInUse')}
+          FROM ${given} FORCE INDEX (idx_number_change_no)
+          STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${given.stationMappingId}
+          STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill) ON ${orderBill.paymentOrderVersionId} = ${version.id}
+           AND ${orderBill.platformStationId} = ${mapping.platformStationId}
+          LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${orderBill.id}
+         WHERE ${given.formerNo} IN (${stationNos}) AND ${mapping.partnerOrgId} = ${version.partnerOrgId}`,
   );
 }
 

@@ -9,6 +9,7 @@ import { StationMappingTable } from '../../entities/partner.ts';
 import { BillLock } from '../../entities/payment.ts';
 import { wanted, wantedStations } from '../../ledger/bill-page.ts';
 import { alias, type Statement, sql } from '../../statement.ts';
+import { isOutsideMapping } from '../../stations/mapped-months.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
 import { isPaidToOther } from './double-payments.ts';
@@ -57,6 +58,13 @@ export const openResult = hasOpenResult({
   month: snapshot.billYearMonth,
 });
 
+/** Whether the partner's mapping lacks this month. */
+export const outsideMapping = isOutsideMapping(
+  snapshot.partnerOrgId,
+  snapshot.platformStationId,
+  snapshot.billYearMonth,
+);
+
 /** Whether another order has a live lock on this month of the station, for any partner (DEC-12). */
 export function heldByOther(own: OwnLocks | null): Statement {
   const notOwn =
@@ -72,14 +80,14 @@ export function heldByOther(own: OwnLocks | null): Statement {
 
 /**
  * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
- * is not locked by another order, has no open result, and was not paid to another partner.
+ * is in its mapping's months, is not locked by another order, has no open result, and was not paid to another partner.
  * `IS TRUE` turns NULL into false.
  * `reasonAgainst` is the same rule for a single bill.
  */
 export function isSelectable(own: OwnLocks | null): Statement {
   return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
     AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
-    AND ${openResult} = 0
+    AND ${openResult} = 0 AND ${outsideMapping} = 0
     AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
 }
 

@@ -30,6 +30,7 @@ import {
   isOfCompanies,
   isSelectable,
   openResult,
+  outsideMapping,
   paidToOther,
   type SelectingSession,
   snapshot,
@@ -115,7 +116,7 @@ export async function listCandidates(
              ${pick(snapshot, 'partnerQueryStatus', 'preRentCheckResult')},
              ${snapshot.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
-             ${openResult} ${AS.text('openResult')},
+             ${openResult} ${AS.text('openResult')}, ${outsideMapping} ${AS.text('outsideMapping')},
              ${ifProposal(session.partnerOrgId, bill.preRent)} ${AS.textOrNull('proposal')},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
         FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
@@ -151,18 +152,19 @@ export async function listCandidates(
 /** The sum of bills that are alike in everything that decides whether a bill can be selected. */
 export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 
-/** Groups by the first seven columns. `deduction`, `held`, `paidToOther` and `openResult` are 1 for yes and 0 for no. */
+/** Groups by the columns before the sums. Those from `deduction` on are 1 for yes and 0 for no. */
 export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOfFilter) {
   return db.many(
     sql`SELECT ${pick(snapshot, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
                IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
                  ${heldByOther(session.ownLocks)} ${AS.text('held')},
                  ${paidToOther} ${AS.text('paidToOther')}, ${openResult} ${AS.text('openResult')},
+               ${outsideMapping} ${AS.text('outsideMapping')},
                COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
                SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')},
                SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}
         ${candidatesOf(session, filter)}
-         GROUP BY 1, 2, 3, 4, 5, 6, 7`,
+         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8`,
   );
 }
 

@@ -24,6 +24,7 @@ import {
   tableName,
   where,
 } from '../../statement.ts';
+import { isActiveIn } from '../../stations/mapped-months.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import {
   type BillsOfFilter,
@@ -168,6 +169,7 @@ export async function listNamedBills(
             ${lock.paymentOrderId.as('lockOrderId')},
             ${lock.dataVersion.as('lockDataVersion')},
             ${openResult} ${AS.numeric('openResult')},
+            NOT ${isActiveIn(mapping, snapshot.billYearMonth)} ${AS.numeric('outsideMapping')},
             ${paidToOther} ${AS.numeric('paidToOther')}
        FROM ${partnerBill} FORCE INDEX (PRIMARY)
        STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
