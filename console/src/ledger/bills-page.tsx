@@ -43,8 +43,9 @@ export function BillsPage() {
     'lostVerification',
     'comparison',
     'platformStationId',
+    'lacksAccount',
   ]);
-  const { verifying, differences, proposals } = useTexts();
+  const { verifying, differences, proposals, paying } = useTexts();
   // `part` is a part of the month's amount on the start page, such as PAYABLE. This list cannot filter by PROCESSING.
   const { PROCESSING: _processing, ...billParts } = parts;
   // The field "payment status" below sets `part`. `paymentStatus` comes only from the address, and is shown as a tag.
@@ -55,6 +56,7 @@ export function BillsPage() {
     part: filters.part as BillPart | undefined,
     lostVerification: filters.lostVerification as LostVerification | undefined,
     comparison: filters.comparison as ComparisonFilter | undefined,
+    lacksAccount: filters.lacksAccount as 'true' | undefined,
   };
   const query = useInfiniteQuery({ ...listPartnerBillsInfiniteOptions({ query: listFilters }), ...PAGED });
   const totals = useUndecidedBills(listFilters);
@@ -140,6 +142,11 @@ export function BillsPage() {
           value={filters.stationSelection}
           onChange={(stationSelection) => change({ stationSelection })}
         />
+        {filters.lacksAccount === undefined ? null : (
+          <Tag closable onClose={() => change({ lacksAccount: null })} style={{ alignSelf: 'center' }}>
+            {paying.lacksAccount}
+          </Tag>
+        )}
         {filters.platformStationId === undefined ? null : (
           <Tag closable onClose={() => change({ platformStationId: null })} style={{ alignSelf: 'center' }}>
             {verifying.oneStation}
@@ -225,6 +232,7 @@ const PAYABLE_FILTERS = {
   paymentStatus: PAYABLE_STATUSES,
   verification: ['VERIFIED'],
   lostVerification: [],
+  lacksAccount: [],
 } as const satisfies Record<string, readonly string[]>;
 
 /** Starts a selection of bills for payment with this page's filters. Disabled if they exclude all payable bills. */

@@ -1,5 +1,8 @@
 /** The payment status of a bill in a list. A bill that is held or not due says why, and offers its approval. */
+
 import type { PartnerBill } from '../api/client.ts';
+import { StateTag } from '../parts/state-tag.tsx';
+import { AccountRemedy } from '../payments/accounts/account-remedy.tsx';
 import { useTexts } from '../texts/language.ts';
 import { ApproveDeduction } from './approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy, type StoppedBill } from './approve-proposals.tsx';
@@ -19,7 +22,7 @@ export function stoppedBillsOf(bills: readonly PartnerBill[]): StoppedBill[] {
 }
 
 export function PaymentState({ bill }: { bill: PartnerBill }) {
-  const { paymentStatuses, deductions, proposals } = useTexts();
+  const { paymentStatuses, deductions, proposals, paying } = useTexts();
   if (approvalNeededBy(bill) === 'DEDUCTION')
     return (
       <>
@@ -31,6 +34,12 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
   return (
     <>
       <div>{paymentStatuses[bill.paymentStatus]}</div>
+      {bill.accountGap === null ? null : (
+        <div className="marks">
+          <StateTag tone="warn">{paying.notices[bill.accountGap]}</StateTag>
+          <AccountRemedy reason={bill.accountGap} stationId={bill.stationId} />
+        </div>
+      )}
       {stopped === undefined ? null : (
         <>
           <div className="soft marks">

@@ -1,4 +1,5 @@
 /** English texts for the start page, the guide to the first payment, missing bills and a household’s page. */
+import { ACCOUNT_GAP_WORDS, type AccountGap } from '../../../src/domain/payments/account-gaps.ts';
 import { codeWords } from '../texts/code-words.ts';
 import { counted } from '../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
@@ -118,6 +119,8 @@ export const outcomes: typeof zh.outcomes = {
     `the bank sent the payment back on ${p.at}${p.reason === undefined ? '' : `: ${p.reason}`}. Check the account, then pay ${p.amount} with a new payment order`,
   RESULT_UNMATCHED: (p) =>
     `a result from the bank for payment order ${p.orderNo} does not fit the books. Nothing more is paid until it is checked`,
+  ACCOUNT_NEEDED: (p) =>
+    `verified, but ${p.amount} cannot be paid yet: ${ACCOUNT_GAP_WORDS[p.reason as AccountGap].en.toLowerCase()}`,
   READY_FOR_PAYMENT: (p) => `verified; ${p.amount} will be in the next payment`,
   NOTHING_DUE: () => 'nothing is due after deductions',
   NOT_PAID_BY_US: (p) => `paid by ${p.partnerName} itself`,
@@ -160,6 +163,8 @@ export const attention: typeof zh.attention = {
   BILLS_UNQUALIFIED: (count, amount) => `${counted(count, 'unqualified bill')}${amountSuffix(amount)}`,
   BILLS_HELD: (count, amount) =>
     `${counted(count, 'bill')} held for a correction or an approval${amountSuffix(amount)}`,
+  BILLS_LACK_ACCOUNT: (count, amount) =>
+    `${counted(count, 'bill')} without an approved payee or paying account${amountSuffix(amount)}`,
   BILLS_IN_PAYMENT: (count) => `${counted(count, 'bill')} waiting for an audit or a payment result`,
   RESULTS_UNMATCHED: (count, amount) =>
     `${counted(count, 'unmatched payment result')}${amountSuffix(amount)}`,

@@ -1,5 +1,6 @@
 /** Chinese texts for the start page, the guide to the first payment, missing bills and a household’s page. */
 
+import { ACCOUNT_GAP_WORDS, type AccountGap } from '../../../src/domain/payments/account-gaps.ts';
 import { codeWords } from '../texts/code-words.ts';
 import type { AttentionCode, FirstStepCode, OutcomeCode, OutcomeParameters } from '../texts/codes.ts';
 
@@ -111,6 +112,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PAYMENT_RETURNED: (p) =>
     `付款已于${p.at}被银行退回${textSuffix(p.reason)}。请核实收款账户，再用新的付款单支付 ${p.amount}`,
   RESULT_UNMATCHED: (p) => `银行对付款单 ${p.orderNo} 报来的结果与账面不符，核实之前不会再付款`,
+  ACCOUNT_NEEDED: (p) => `已校核，${p.amount} 暂时不能支付：${ACCOUNT_GAP_WORDS[p.reason as AccountGap].zh}`,
   READY_FOR_PAYMENT: (p) => `已校核，${p.amount} 将在下次付款中支付`,
   NOTHING_DUE: () => '抵扣后没有应付金额',
   NOT_PAID_BY_US: (p) => `由${p.partnerName}自行付款`,
@@ -152,6 +154,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单校核不合格${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_HELD: (count, amount) =>
     `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
+  BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款人或付款账户，共 ${amount}`,
   BILLS_IN_PAYMENT: (count) => `${count} 张账单等待审核或付款结果`,
   RESULTS_UNMATCHED: (count, amount) =>
     `${count} 条付款结果与账面不符${amount === null ? '' : `，共 ${amount}`}`,

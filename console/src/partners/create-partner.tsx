@@ -21,13 +21,14 @@ const EMPTY_FORM = {
   flow: 'NONE' as Flow,
   paymentBasis: 'RENT' as PaymentBasis,
   paymentCycle: null as PaymentCycle | null,
+  paysToPayees: false,
   versioned: false,
   keepsVerdicts: false,
   autoVerifyUpTo: null as string | null,
 };
 
 export function CreatePartner() {
-  const { partners: words } = useTexts();
+  const { partners: words, paying } = useTexts();
   const navigate = useNavigate();
   const [partner, setPartner] = useState(EMPTY_FORM);
   const set = (fields: Partial<typeof EMPTY_FORM>) => setPartner({ ...partner, ...fields });
@@ -82,6 +83,12 @@ export function CreatePartner() {
       <FlowField value={partner.flow} onChange={(flow) => set({ flow })} />
       <BasisField value={partner.paymentBasis} onChange={(paymentBasis) => set({ paymentBasis })} />
       <CycleField value={partner.paymentCycle} onChange={(paymentCycle) => set({ paymentCycle })} />
+      <Checkbox
+        checked={partner.paysToPayees}
+        onChange={({ target }) => set({ paysToPayees: target.checked })}
+      >
+        {paying.termChoice}
+      </Checkbox>
       <Checkbox checked={partner.versioned} onChange={({ target }) => set({ versioned: target.checked })}>
         {words.versioned}
       </Checkbox>

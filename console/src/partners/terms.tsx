@@ -7,6 +7,7 @@
  * - Verdicts: whether unchanged bills keep their verdict, and up to which rent matching bills are verified automatically.
  * - Caps: how many workers may work for the partner at once, at each stage.
  */
+
 import { Card, Flex, Input, InputNumber } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
@@ -18,6 +19,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { ChangeBasis } from './change-basis.tsx';
+import { ChangePayeeTerm } from './change-payee-term.tsx';
 import { type Flow, FlowField } from './flow-field.tsx';
 import { CycleField } from './payment-term-fields.tsx';
 import { areValid, VerdictFields, type VerdictTerms } from './verdict-fields.tsx';
@@ -27,7 +29,7 @@ interface PartnerProps {
 }
 
 export function Terms({ partner }: PartnerProps) {
-  const { partners: words, paymentTerms, paymentBases, paymentCycles } = useTexts();
+  const { partners: words, paymentTerms, paymentBases, paymentCycles, paying } = useTexts();
   const formats = useFormats();
   const { paymentBasis, paymentBasisFrom, paymentCycle } = partner;
   const since = paymentBasisFrom === null ? '' : paymentTerms.since(formats.month(paymentBasisFrom));
@@ -50,6 +52,11 @@ export function Terms({ partner }: PartnerProps) {
           value={paymentCycle === null ? paymentTerms.noCycle : paymentCycles[paymentCycle]}
           about={paymentTerms.cycleExamples[paymentCycle ?? 'NONE']}
           action={<ChangeCycle partner={partner} />}
+        />
+        <Term
+          name={paying.term}
+          value={partner.paysToPayees ? paying.termOn : paying.termOff}
+          action={<ChangePayeeTerm partner={partner} />}
         />
         <Term
           name={words.tolerance}

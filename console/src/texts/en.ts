@@ -7,6 +7,7 @@ import * as inspection from '../inspection/texts-en.ts';
 import * as ledger from '../ledger/texts-en.ts';
 import * as overview from '../overview/texts-en.ts';
 import * as partners from '../partners/texts-en.ts';
+import * as paying from '../payments/accounts/texts-en.ts';
 import * as paymentList from '../payments/lists/texts-en.ts';
 import * as overpayments from '../payments/overpayments/texts-en.ts';
 import * as results from '../payments/results/texts-en.ts';
@@ -117,6 +118,7 @@ export const en: Texts = {
   ...overpayments,
   ...overview,
   ...partners,
+  ...paying,
   ...paymentList,
   ...payments,
   ...results,

@@ -10,6 +10,7 @@ import * as inspection from '../inspection/texts-zh.ts';
 import * as ledger from '../ledger/texts-zh.ts';
 import * as overview from '../overview/texts-zh.ts';
 import * as partners from '../partners/texts-zh.ts';
+import * as paying from '../payments/accounts/texts-zh.ts';
 import * as paymentList from '../payments/lists/texts-zh.ts';
 import * as overpayments from '../payments/overpayments/texts-zh.ts';
 import * as results from '../payments/results/texts-zh.ts';
@@ -118,6 +119,7 @@ export const zh = {
   ...overpayments,
   ...overview,
   ...partners,
+  ...paying,
   ...paymentList,
   ...payments,
   ...results,

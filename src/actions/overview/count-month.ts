@@ -1,4 +1,5 @@
 /** Counts the figures of one month from its stations, bills and pushes. The time grows with the number of stations. */
+
 import type { MonthFigures, PartnerFigures } from '../../domain/overview/month-counts.ts';
 import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
 import type { Db } from '../../store/db.ts';
@@ -9,6 +10,7 @@ import {
   readLockedOrFailed,
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
+import { sumBillsLackingAccount } from '../../store/payments/selection/account-gaps.ts';
 import { countPushes } from '../../store/pushes/push-lists.ts';
 
 /** Null turns a filter off. */
@@ -43,6 +45,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     failed: sumOfBills([...failed.values()]),
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
+    lackingAccount: await sumBillsLackingAccount(db, month),
     ...(await readBillsToCheck(db, month)),
     partners: Object.fromEntries([...partnerIds].map((id) => [id, figuresOf(id)])),
   };

@@ -43,6 +43,7 @@ export interface PartnerChange extends Omit<WantedBasis, 'paymentBasis'> {
   readonly paymentFlow?: Partner['paymentFlow'] | undefined;
   readonly tolerance?: string | undefined;
   readonly keepsVerdicts?: boolean | undefined;
+  readonly paysToPayees?: boolean | undefined;
   readonly autoVerifyUpTo?: string | null | undefined;
   readonly actor: string;
   readonly reason: string | null;
@@ -84,6 +85,7 @@ async function apply(
   if (change.paymentFlow !== undefined) partner.paymentFlow = change.paymentFlow;
   if (change.tolerance !== undefined) partner.tolerance = change.tolerance;
   if (change.keepsVerdicts !== undefined) partner.keepsVerdicts = change.keepsVerdicts ? 1 : 0;
+  if (change.paysToPayees !== undefined) partner.paysToPayees = change.paysToPayees ? 1 : 0;
   if (change.autoVerifyUpTo !== undefined) partner.autoVerifyUpTo = change.autoVerifyUpTo;
   const { actor, reason, paymentCycle = partner.paymentCycle } = change;
   const changesTerms = basis !== null || paymentCycle !== partner.paymentCycle;
@@ -125,5 +127,6 @@ function settingsOf(partner: Partner) {
     autoVerifyUpTo,
     ...basisTermsOf(partner.basisChanges),
     paymentCycle,
+    paysToPayees: partner.paysToPayees === 1,
   };
 }

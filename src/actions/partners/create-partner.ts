@@ -16,6 +16,7 @@ export interface NewPartner extends Pick<Partner, 'orgCode' | 'name' | 'paymentF
   readonly partnerOrgId?: string | undefined;
   readonly versioned: boolean;
   readonly keepsVerdicts?: boolean;
+  readonly paysToPayees?: boolean;
   readonly autoVerifyUpTo?: string | null;
   readonly paymentBasis?: PaymentBasis;
   readonly paymentCycle?: PaymentCycle | null;
@@ -38,6 +39,7 @@ export async function createPartner(store: Store, partner: NewPartner, actor: st
         partnerOrgId,
         versioned: given.versioned ? 1 : 0,
         keepsVerdicts: given.keepsVerdicts ? 1 : 0,
+        paysToPayees: given.paysToPayees ? 1 : 0,
         autoVerifyUpTo: given.autoVerifyUpTo ?? null,
       });
       created.changeCaps(caps);

@@ -40,6 +40,7 @@ export const partnerBillFilters = {
     COMPARISON_FILTERS,
     'Only bills that compare with our own in this way. DIFFERING: MISMATCHED or PARTNER_ONLY.',
   ),
+  lacksAccount: filter.flag('True: only bills that have an `accountGap`.'),
 };
 
 type GivenMonths = Readonly<Record<'billYearMonth' | 'monthFrom' | 'monthTo', string | null>>;

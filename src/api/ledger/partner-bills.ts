@@ -5,6 +5,7 @@ import { verifyBills } from '../../actions/ledger/verify-bills.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../../domain/ledger/bill-words.ts';
 import { PAYMENT_BASIS_WORDS } from '../../domain/ledger/term-words.ts';
 import { LOST_VERIFICATIONS, VERDICTS } from '../../domain/ledger/verification.ts';
+import { ACCOUNT_GAP_WORDS, ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
 import { isoInstant, isoTimes } from '../../store/instant.ts';
 import { sumUndecidedBills, type UndecidedKind } from '../../store/ledger/bill-comparisons.ts';
 import { listPartnerBills } from '../../store/ledger/bills.ts';
@@ -75,6 +76,10 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       ...billDetailFields,
       ...noteFields,
       heldBy: holder,
+      accountGap: namedSchema('AccountGap', z.enum(ACCOUNT_GAPS)).nullable().meta({
+        description:
+          'With the term `paysToPayees`: why a payable bill that is in no order cannot be selected.',
+      }),
       ...times,
     }),
   ),
@@ -97,8 +102,13 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       amountColumn('proposalCheck.excess', 'Beyond our books', '超出我方账面'),
       column('proposalCheck.dueMonth', 'Due in', '到期付款月份'),
       ...PROPOSAL_APPROVAL_COLUMNS,
+      column('accountGap', 'About the accounts', '账户提示'),
     ],
-    words: { 'comparison.status': DIFFERENCE_STATUS_WORDS, paymentBasis: PAYMENT_BASIS_WORDS },
+    words: {
+      'comparison.status': DIFFERENCE_STATUS_WORDS,
+      paymentBasis: PAYMENT_BASIS_WORDS,
+      accountGap: ACCOUNT_GAP_WORDS,
+    },
   },
   async read({ store }, given, page) {
     const { rows, next } = await listPartnerBills(store, billFilter(given), billPage(page));

@@ -112,6 +112,7 @@ export const stationMonth = namedSchema(
         paymentOrderId: id,
         paymentOrderVersionId: id,
         orderBillId: id,
+        payeeId: id.nullable().meta({ description: 'The version of the payee that the order has kept.' }),
         orderNo: text.nullable(),
       }),
     ),

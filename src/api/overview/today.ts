@@ -258,6 +258,7 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
     item('VERIFICATIONS_LOST', figures.pushedAgain, bills({ lostVerification: 'PUSHED_AGAIN' })),
     itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
     item('BILLS_HELD', figures.held, bills({ paymentStatus: 'PRE_RENT_FAILED' })),
+    item('BILLS_LACK_ACCOUNT', figures.lackingAccount ?? NO_BILLS, bills({ lacksAccount: 'true' })),
     itemOfPart('BILLS_PAYABLE', 'PAYABLE'),
     itemOfPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
   ];

@@ -70,6 +70,10 @@ const partnerFields = {
     .nullable()
     .meta({ description: 'Earlier bills keep the former basis. Null: all months.' }),
   paymentCycle: paymentCycle.nullable(),
+  paysToPayees: z.boolean().meta({
+    description:
+      'Whether a bill needs an approved payee and paying account, which the payment list then has.',
+  }),
   paused: z.boolean(),
   pause: pause.nullable(),
   caps: z.partialRecord(z.enum(STAGES), count).meta({
@@ -149,6 +153,7 @@ const listAll = list('GET /partners', {
       amountColumn('autoVerifyUpTo', 'Verified automatically up to', '自动校核上限'),
       column('paymentBasis', 'Basis of payment', '付款依据'),
       column('paymentCycle', 'Payment cycle', '付款周期'),
+      column('paysToPayees', 'Pays to payees', '按收款人付款'),
     ],
     words: { paymentBasis: PAYMENT_BASIS_WORDS, paymentCycle: PAYMENT_CYCLE_WORDS },
   },
@@ -181,6 +186,7 @@ const create = command('POST /partners', {
     autoVerifyUpTo: autoVerifyUpTo.default(null),
     paymentBasis: z.enum(PAYMENT_BASES).default('RENT'),
     paymentCycle: z.enum(PAYMENT_CYCLES).nullable().default(null),
+    paysToPayees: z.boolean().default(false),
     /** The number of slots, by stage. Stages that are left out have their default. */
     caps: caps.default({}),
   }),
@@ -227,6 +233,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
           'With `paymentBasis`: confirms `withheld.amount` of `previewBasisChange`, unless it is 0.',
       }),
       paymentCycle: z.enum(PAYMENT_CYCLES).nullable().optional(),
+      paysToPayees: z.boolean().optional(),
       reason: reasonForAudit.optional(),
     })
     .refine(
@@ -247,6 +254,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
       body.autoVerifyUpTo,
       body.paymentBasis,
       body.paymentCycle,
+      body.paysToPayees,
     ].some((one) => one !== undefined);
     if (body.paused === true || changesTerms) checkReason(call.request, body.reason);
     await changePartner(engine, call.path.partnerOrgId, { ...body, ...authorOf(call, body.reason) });
@@ -338,6 +346,7 @@ function partnerView(partner: PartnerRow) {
     autoVerifyUpTo: partner.autoVerifyUpTo,
     ...basisTermsOf(partner.basisChanges),
     paymentCycle: partner.paymentCycle,
+    paysToPayees: partner.paysToPayees,
     paused: partner.pause !== null,
     pause: partner.pause,
     caps: Object.fromEntries(

@@ -28,6 +28,8 @@ export interface MonthFigures {
   readonly pushesWithExceptions: number;
   /** The bills that the pre-rent check holds, with their rent. */
   readonly held: Bills;
+  /** Payable bills without an approved payee or paying account. Missing in figures that an earlier release stored. */
+  readonly lackingAccount?: Bills;
   /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
   readonly mismatched: Bills;
   /** Unpaid bills that were pushed again after they had been verified. */

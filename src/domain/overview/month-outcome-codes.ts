@@ -32,6 +32,8 @@ export const OUTCOME_CODES = [
   /** The bill waits for the cut-off of its payment cycle. */
   'BILL_NOT_DUE',
   'NO_PROPOSAL',
+  /** The bill is payable, but lacks an approved payee or paying account. `reason` is an `AccountGap`. */
+  'ACCOUNT_NEEDED',
 ] as const;
 export type OutcomeCode = (typeof OUTCOME_CODES)[number];
 

@@ -31,6 +31,7 @@ export interface MonthBill extends Omit<ValuedBill, 'paid'> {
   readonly paidAmount: string;
   readonly currentPayable: string;
   readonly unqualifiedReason: string | null;
+  readonly accountGap?: string | null;
 }
 
 /** All stored data about one station and month. A part that does not exist is null. */
@@ -247,6 +248,8 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
 }
 
 function outcomeOfPayableBill({ payments, failedPayment }: MonthFacts, bill: MonthBill): MonthOutcome {
+  if (bill.accountGap)
+    return outcome('ACCOUNT_NEEDED', 'CLERK', { amount: bill.currentPayable, reason: bill.accountGap });
   if (failedPayment !== null) {
     const { failedTime: at, orderNo, paymentOrderId, reason } = failedPayment;
     const order = { orderNo: orderNo ?? undefined, paymentOrderId };

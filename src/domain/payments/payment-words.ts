@@ -2,6 +2,7 @@
 
 import type { PaymentFlow } from '../partners/partner.ts';
 import type { Words } from '../words.ts';
+import { ACCOUNT_GAP_WORDS } from './account-gaps.ts';
 import type {
   AuditStatus,
   OrderState,
@@ -93,6 +94,7 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   },
   UNMATCHED_RESULT: { en: 'An unmatched payment result is open', zh: '有不符的付款结果待处理' },
   LOCKED_BY_ORDER: { en: 'In another payment order', zh: '已在其他付款单中' },
+  ...ACCOUNT_GAP_WORDS,
 };
 
 export const EARLIER_PAYMENT_STATUS_WORDS: Words<EarlierPaymentStatus> = {

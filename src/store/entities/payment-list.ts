@@ -2,9 +2,11 @@
  * The payment list of an order's version, which the treasury hands to the bank, and the names that an order keeps. A
  * list is changed only while the row of its order is locked.
  */
+
 import { defineEntity, p } from '@mikro-orm/core';
+import type { AccountNotice } from '../../domain/payments/account-gaps.ts';
 import type { Language } from '../../domain/text.ts';
-import { createdAt, id, instant, money, month, sumOfMoney, text } from './columns.ts';
+import { createdAt, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
 
 /** The names of an order bill, as they were when its version was built. The audit approves these (LST-7). */
 export const OrderBillNames = defineEntity({
@@ -13,6 +15,7 @@ export const OrderBillNames = defineEntity({
   indexes: [
     { name: 'idx_order_bill_names_partner', properties: ['paymentOrderVersionId', 'partnerHouseholdName'] },
     { name: 'idx_order_bill_names_company', properties: ['paymentOrderVersionId', 'projectCompanyId'] },
+    { name: 'idx_order_bill_names_notice', properties: ['paymentOrderVersionId', 'accountNotice'] },
   ],
   properties: {
     orderBillId: id().primary().autoincrement(false),
@@ -27,6 +30,8 @@ export const OrderBillNames = defineEntity({
     /** Versions of bank accounts. Both are null unless the partner had the term `paysToPayees`. */
     payeeId: id().nullable(),
     payingAccountId: id().nullable(),
+    /** Why the accounts have kept the bill off the payment list, or that a revision has changed them. */
+    accountNotice: text(24).$type<AccountNotice>().nullable(),
   },
 });
 
@@ -42,6 +47,8 @@ export const PaymentList = defineEntity({
     /** The last order bill that was looked at. The next lines are written from there. */
     lastStationId: id(),
     lastYearMonth: month(),
+    /** 1: the file has the columns of payee and paying account (PYT-6). */
+    hasAccounts: flag(),
     madeBy: text(80),
     createTime: createdAt(),
     /** Null while lines are being written. */

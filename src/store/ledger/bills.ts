@@ -28,6 +28,7 @@ import {
   notesOf,
   stationNames,
 } from '../lists/names.ts';
+import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
 import {
   AS,
   alias,
@@ -160,7 +161,8 @@ export const PARTNER_BILLS = {
            ${pick(partnerBill, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo')},
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)}, ${verdictMarkColumns(partnerBill)},
            ${DETAILS}, ${ITS_COMPANY.id.as('projectCompanyId')}, ${ITS_COMPANY.name.as('projectCompanyName')},
-           ${mappedStationColumn}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns}
+           ${mappedStationColumn}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns},
+           ${asAccountGap(accountGapOfBill(partnerBill))}
       FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
         ${joinHolder(mappedStationId, partnerBill.billYearMonth)}
@@ -180,6 +182,8 @@ export interface PartnerBillFilter extends BillFilter {
   /** Only the bills behind one figure of the page "Today", such as PAID or IN_PAYMENT. */
   readonly part: BillPart | null;
   readonly comparison?: ComparisonFilter | null;
+  /** True: only payable bills that lack a bank account (PYT-2). */
+  readonly lacksAccount?: boolean | null;
 }
 
 export async function listPartnerBills(db: Db, filter: PartnerBillFilter, page: BillPageRequest) {
@@ -235,6 +239,7 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     // Last, because they read other tables.
     projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
+    filter.lacksAccount === true ? sql`${accountGapOfBill(partnerBill)} IS NOT NULL` : null,
   ];
 }
 

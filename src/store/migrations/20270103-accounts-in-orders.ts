@@ -9,6 +9,13 @@ export class Migration20270103AccountsInOrders extends ResumableMigration {
     await this.addColumns('order_bill_names', {
       payee_id: 'bigint unsigned null',
       paying_account_id: 'bigint unsigned null',
+      account_notice: 'varchar(24) null',
     });
+    await this.addIndex(
+      'order_bill_names',
+      'idx_order_bill_names_notice',
+      'payment_order_version_id, account_notice',
+    );
+    await this.addColumns('payment_list', { has_accounts: 'tinyint not null default 0' });
   }
 }

@@ -19,8 +19,10 @@ import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
 import { itsPartnerHousehold, joinByStationNo, stationNames } from '../lists/names.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
+import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
+import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
 
@@ -77,7 +79,7 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
     sql`SELECT ${pick(partnerBill, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId')},
                ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus', 'paymentBasis', 'proposalCheck')},
                ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')},
-               ${pick(partnerBill, 'proposalApproval')}
+               ${pick(partnerBill, 'proposalApproval')}, ${asAccountGap(accountGapOfBill(partnerBill))}
           FROM ${partnerAccount} JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
          WHERE ${partnerAccount.partnerOrgId} = ${partnerOrgId}
            AND ${partnerAccount.partnerStationNo} = ${partnerStationNo}
@@ -151,8 +153,9 @@ async function listPayments(db: Db, partnerBillIds: readonly string[]) {
   if (partnerBillIds.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(payment, 'partnerBillId', 'eventId', 'amount', 'paidTime', 'paymentOrderId')},
-               ${pick(payment, 'paymentOrderVersionId', 'orderBillId', 'reversedEventId')}, ${pick(order, 'orderNo')}
-          FROM ${payment} LEFT JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
+               ${pick(payment, 'paymentOrderVersionId', 'orderBillId', 'reversedEventId')}, ${pick(order, 'orderNo')},
+               ${pick(keptNames, 'payeeId')}
+          FROM ${payment} LEFT JOIN ${order} ON ${order.id} = ${payment.paymentOrderId} ${joinKeptNames(payment.orderBillId)}
          WHERE ${payment.partnerBillId} IN (${partnerBillIds}) ORDER BY ${payment.paidTime} DESC, ${payment.id} DESC`,
   );
 }

@@ -81,7 +81,7 @@ async function readPartners(db: Db, clausesAfterFrom: Statement): Promise<Listed
   const rows = await db.many(
     sql`SELECT ${pick(partner, 'partnerOrgId', 'orgCode', 'name', 'versioned', 'tolerance', 'createTime')},
                ${pick(partner, 'updateTime', 'caps')}, ${partner.paymentFlow.as('paymentFlow')},
-               ${pick(partner, 'basisChanges', 'paymentCycle')},
+               ${pick(partner, 'basisChanges', 'paymentCycle', 'paysToPayees')},
                ${pick(partner, 'keepsVerdicts', 'autoVerifyUpTo')}, ${pauseColumns(partner)}, ${FIGURES}
           FROM ${partner} ${clausesAfterFrom}`,
   );

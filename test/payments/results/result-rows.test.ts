@@ -41,6 +41,8 @@ function rowOf(cells: Cells, unread: string[] = []): ResultRow {
     paidAmount: null,
     paidTime: null,
     failureReason: null,
+    payeeAccountNo: null,
+    payingAccountNo: null,
   };
   return { cells: { ...empty, amount: '100.00', paymentResult: 'paid', ...cells }, unread, faults: [] };
 }

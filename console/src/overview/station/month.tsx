@@ -1,4 +1,5 @@
 /** One month of a station: its sentence, who must act, and its notes. */
+
 import { CopyOutlined, DownOutlined, UpOutlined } from '@ant-design/icons';
 import { App, Button, Flex, Tooltip } from 'antd';
 import { useEffect, useRef, useState } from 'react';
@@ -11,6 +12,7 @@ import { ApproveProposals, approvalNeededBy } from '../../ledger/approve-proposa
 import { unmatchedResultsPath } from '../../links.ts';
 import { AddNote } from '../../parts/note-cell.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
+import { AccountRemedy } from '../../payments/accounts/account-remedy.tsx';
 import { useOverpaymentSentences } from '../../payments/overpayments/overpayments.tsx';
 import type { Actor, OutcomeParameters } from '../../texts/codes.ts';
 import { useTexts } from '../../texts/language.ts';
@@ -101,6 +103,9 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
               label={proposals.approve}
               button={{ size: 'small' }}
             />
+          ) : null}
+          {outcome.code === 'ACCOUNT_NEEDED' ? (
+            <AccountRemedy reason={outcome.parameters.reason} stationId={answer.station.stationId} />
           ) : null}
           {outcome.code === 'RESULT_UNMATCHED' ? (
             <Link to={unmatchedResultsPath(outcome.parameters.paymentOrderId)}>{unmatched.handle}</Link>

@@ -1,4 +1,5 @@
 /** The payment list on an order's page: make it, download it, or state that the bank has not paid it. */
+
 import { DownloadOutlined } from '@ant-design/icons';
 import { Alert, Button, Card, Flex, Table } from 'antd';
 import {
@@ -12,6 +13,7 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
+import { useHasRole } from '../../use-has-role.ts';
 
 /** A proxy would end a request that makes the whole list of a large order. */
 const BILLS_PER_REQUEST = 10_000;
@@ -114,10 +116,15 @@ interface SummaryProps {
 }
 
 function Summary({ order, list, hasOpenBills }: SummaryProps) {
-  const { paymentList: words } = useTexts();
+  const { paymentList: words, paying } = useTexts();
+  const isClerk = useHasRole('clerk');
   const formats = useFormats();
   const isSent = list.status === 'SENT';
-  const leftOut = (order.approvedBillCount ?? 0) - list.billCount;
+  // The order's page has a notice of its own for the bills that their accounts have kept off the list.
+  const forAccounts = order.accountNotices
+    .filter(({ accountNotice }) => accountNotice !== 'CHANGED_IN_REVISION')
+    .reduce((sum, { bills }) => sum + bills, 0);
+  const leftOut = (order.approvedBillCount ?? 0) - list.billCount - forAccounts;
   const hasResults = order.locks.held < list.billCount;
   return (
     <>
@@ -130,6 +137,9 @@ function Summary({ order, list, hasOpenBills }: SummaryProps) {
         )}
       </div>
       {order.sentToBank && hasOpenBills ? <div className="soft">{words.atBank}</div> : null}
+      {isSent && list.hasAccounts ? (
+        <div className="soft">{isClerk ? paying.wholeNumbers : paying.maskedNumbers}</div>
+      ) : null}
       {isSent && leftOut > 0 ? (
         <Alert type="warning" showIcon title={words.leftOut(formats.count(leftOut))} />
       ) : null}

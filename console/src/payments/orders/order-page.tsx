@@ -4,6 +4,7 @@
  * Each submit of the order makes a version with its own bills. The page shows the published version, unless the user
  * chooses another. A clerk ticks bills to enter their audit or payment results.
  */
+
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Checkbox, Descriptions, Select } from 'antd';
 import { useState } from 'react';
@@ -33,6 +34,13 @@ import { PAYMENT_STAGES, PauseNotice } from '../../tasks/pause-notice.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
 import { useReloadOnChange } from '../../use-reload-on-change.ts';
+import {
+  ChangedInRevision,
+  CompanyCell,
+  LeftOffNotice,
+  PayeeCell,
+  useAccountFilter,
+} from '../accounts/kept-accounts.tsx';
 import { DifferingNotice, useDifferingFilter } from '../differing-bills.tsx';
 import { PaymentListCard } from '../lists/payment-list.tsx';
 import { AuditResult, PaymentResults } from '../results/order-results.tsx';
@@ -94,6 +102,8 @@ function Order({ order }: { order: PaymentOrderDetail }) {
       <OrderState order={order} />
       <DifferingNotice sum={order.differing} />
       <ApprovedNotice order={order} />
+      <ChangedInRevision order={order} />
+      <LeftOffNotice order={order} />
       <AuditorNotice order={order} />
       <OrderDoubts order={order} />
       <Descriptions
@@ -148,7 +158,7 @@ interface BillsProps {
 function Bills({ order, version, acceptsResults }: BillsProps) {
   const { orders: words, payments, bills, reason, needsErrorText } = useTexts();
   const [ticked, setTicked] = useState<readonly PaymentOrderBill[]>([]);
-  const { paymentList, ownStations } = useTexts();
+  const { paymentList, ownStations, paying } = useTexts();
   const formats = useFormats();
   const [{ otherName }, changeOtherName] = useFilters(['otherName']);
   const mayPay = useHasRole('clerk');
@@ -161,6 +171,7 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
     paymentOrderVersionId: version.paymentOrderVersionId,
     ...useDifferingFilter(),
     ...useApprovedFilter(),
+    ...useAccountFilter(),
     otherName: otherName === 'true' ? ('true' as const) : undefined,
     stationSelection,
     projectCompanyId,
@@ -181,6 +192,18 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
     title: paymentList.reference,
     render: (_: unknown, bill: PaymentOrderBill) =>
       bill.reference ?? <span className="soft">{paymentList.notListed}</span>,
+  };
+  const hasAccounts = query.data?.pages.some(({ items }) =>
+    items.some((bill) => bill.payee !== null || bill.accountNotice !== null),
+  );
+  const payeeColumn = {
+    title: paying.payee,
+    render: (_: unknown, bill: PaymentOrderBill) => <PayeeCell orderId={order.id} bill={bill} />,
+  };
+  // The holder of a paying account is usually its company, so one column shows both.
+  const companyColumn = {
+    title: hasAccounts ? paying.companyAndAccount : ownStations.company,
+    render: (_: unknown, bill: PaymentOrderBill) => <CompanyCell bill={bill} />,
   };
   const tickColumn = {
     title: '',
@@ -254,7 +277,8 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
             ),
           },
           ...(order.paymentList?.paymentOrderVersionId === versionId ? [referenceColumn] : []),
-          { title: ownStations.company, dataIndex: 'projectCompanyName' },
+          ...(hasAccounts ? [payeeColumn] : []),
+          companyColumn,
           { title: bills.month, dataIndex: 'billYearMonth' },
           { title: words.amount, align: 'right', render: (_, bill) => <Amount value={bill.amount} /> },
           { title: bills.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },

@@ -2,7 +2,8 @@
  * Dialogs to enter results of a payment order by hand: its audit result, and the payments of the selected bills. An
  * `ActionButton` opens a dialog that shows `about`. Once it is `ready`, the user can confirm it, which calls `run`.
  */
-import { DatePicker, Flex, Input, Radio } from 'antd';
+
+import { Checkbox, DatePicker, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
 import { AMOUNT_PATTERN } from '../../../../src/domain/decimal-text.ts';
 import type { AuditDecision } from '../../../../src/domain/payments/orders/payment-submit.ts';
@@ -22,6 +23,7 @@ import { Field } from '../../parts/field.tsx';
 import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
+import { ChangedInRevision } from '../accounts/kept-accounts.tsx';
 import { DifferingInAudit } from '../differing-bills.tsx';
 import { ApprovedInAudit } from '../orders/approved-bills.tsx';
 import { DoubtfulBillsHint } from '../orders/order-doubts.tsx';
@@ -86,6 +88,7 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
           {words.auditAbout(formats.count(order.billCount ?? 0), formats.money(order.amount ?? '0.00'))}
           <DifferingInAudit order={order} />
           <ApprovedInAudit order={order} />
+          <ChangedInRevision order={order} inAudit />
           <DoubtfulBillsHint paymentOrderId={order.id} />
           <Radio.Group
             aria-label={words.auditTitle}
@@ -132,11 +135,12 @@ interface Entry {
   readonly amount: string;
   /** The bank's reason for a failed payment. */
   readonly reason: string;
+  readonly blamesAccount?: boolean;
 }
 
 /** Records for each ticked bill whether the bank has paid it. One date applies to all of them. */
 export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProps) {
-  const { payments } = useTexts();
+  const { payments, paying } = useTexts();
   const { order: words } = payments;
   const formats = useFormats();
   const [date, setDate] = useState(nowInShanghai());
@@ -147,7 +151,7 @@ export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProp
   const change = (bill: PaymentOrderBill, changed: Partial<Entry>) =>
     setEntries((before) => ({ ...before, [bill.orderBillId]: { ...entryOf(bill), ...changed } }));
   const results = bills.map((bill) => {
-    const { eventId, outcome, amount, reason } = entryOf(bill);
+    const { eventId, outcome, amount, reason, blamesAccount } = entryOf(bill);
     const { orderBillId } = bill;
     return outcome === 'FAILED'
       ? {
@@ -156,6 +160,7 @@ export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProp
           orderBillId,
           failedTime: instantOf(date),
           ...optionalReason(reason.trim()),
+          ...(blamesAccount ? { blamesAccount } : {}),
         }
       : { eventId, outcome, orderBillId, amount, paidTime: instantOf(date) };
   });
@@ -230,6 +235,14 @@ export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProp
                     style={{ width: 120 }}
                   />
                 )}
+                {entryOf(bill).outcome === 'FAILED' && bill.payee !== null ? (
+                  <Checkbox
+                    checked={entryOf(bill).blamesAccount === true}
+                    onChange={({ target }) => change(bill, { blamesAccount: target.checked })}
+                  >
+                    {paying.blames}
+                  </Checkbox>
+                ) : null}
               </Flex>
             ))}
           </Flex>

@@ -1,5 +1,5 @@
 /** The dialogs that take a payment back: the bank has returned it, or it was recorded by mistake (RES-6, RES-7). */
-import { DatePicker, Flex, Input } from 'antd';
+import { Checkbox, DatePicker, Flex, Input } from 'antd';
 import { useState } from 'react';
 import { BANK_REASON_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
 import { type StationMonth, takePaymentResults } from '../../api/client.ts';
@@ -31,12 +31,13 @@ export function TakeBackPayment({ payment, month }: PaymentProps & { readonly mo
 }
 
 function ReturnButton({ payment }: PaymentProps) {
-  const { takeBack: words } = useTexts();
+  const { takeBack: words, paying } = useTexts();
   const formats = useFormats();
   const [eventId, setEventId] = useState('');
   const [date, setDate] = useState(nowInShanghai());
   const [reason, setReason] = useState('');
   const [partnerReason, setPartnerReason] = useState('');
+  const [blamesAccount, setBlamesAccount] = useState(false);
   const { paymentOrderId, paymentOrderVersionId, orderBillId, amount } = payment;
   return (
     <ActionButton
@@ -51,6 +52,7 @@ function ReturnButton({ payment }: PaymentProps) {
         setDate(nowInShanghai());
         setReason('');
         setPartnerReason('');
+        setBlamesAccount(false);
       }}
       run={() => {
         // A bank's notice has only the day, so its later report of the same return counts as a repeat.
@@ -58,7 +60,13 @@ function ReturnButton({ payment }: PaymentProps) {
         const result = { eventId, outcome: 'RETURNED', orderBillId, amount, reason, returnedTime } as const;
         const body = {
           paymentOrderVersionId,
-          results: [{ ...result, ...optionalPartnerReason(partnerReason) }],
+          results: [
+            {
+              ...result,
+              ...optionalPartnerReason(partnerReason),
+              ...(blamesAccount ? { blamesAccount } : {}),
+            },
+          ],
         };
         return takePaymentResults({ path: { id: paymentOrderId }, body, throwOnError: true });
       }}
@@ -87,6 +95,11 @@ function ReturnButton({ payment }: PaymentProps) {
               />
             )}
           </Field>
+          {payment.payeeId === null ? null : (
+            <Checkbox checked={blamesAccount} onChange={({ target }) => setBlamesAccount(target.checked)}>
+              {paying.blames}
+            </Checkbox>
+          )}
           <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
         </Flex>
       }

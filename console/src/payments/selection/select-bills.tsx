@@ -7,6 +7,7 @@
  * The API calls selected bills `chosen`. `stationSelection` is something else: a saved list of stations that filters
  * the candidates.
  */
+
 import {
   useInfiniteQuery,
   useIsMutating,
@@ -40,6 +41,7 @@ import { RecordTable } from '../../parts/record-table.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole, useMe } from '../../use-has-role.ts';
+import { AccountRemedy } from '../accounts/account-remedy.tsx';
 import { DifferingNotice, useDifferingFilter } from '../differing-bills.tsx';
 import { HolderText } from '../locks/holder-text.tsx';
 import { OverpaidAtStation, OverpaidTotal } from '../overpayments/overpayments.tsx';
@@ -336,6 +338,7 @@ function Reasons({ reasons = [] }: { reasons: ByReasons | undefined }) {
             formats.count(bills),
             amount === '0.00' ? null : formats.money(amount),
           )}
+          <AccountRemedy reason={reason} />
         </li>
       ))}
     </ul>
@@ -453,8 +456,12 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
           : [
               {
                 title: words.why,
-                render: (_: unknown, { reason }: PaymentCandidate) =>
-                  reason === null ? '–' : payments.reason(reason),
+                render: (_: unknown, { reason, stationId }: PaymentCandidate) => (
+                  <>
+                    {reason === null ? '–' : payments.reason(reason)}
+                    <AccountRemedy reason={reason} stationId={stationId} />
+                  </>
+                ),
               },
               {
                 title: payments.heldBy,

@@ -1,5 +1,6 @@
 /** Checks that a payment list may be downloaded, and records the download before the first byte is sent (LST-2). */
 import type { Language } from '../../../domain/text.ts';
+import type { UserRole } from '../../../domain/users/user-role.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import {
@@ -19,6 +20,8 @@ export interface ListToSend {
   readonly versionNo: string;
   readonly language: Language;
   readonly companies: readonly ListCompany[];
+  /** How the file shows account numbers. Null: it has no accounts (PYT-6). */
+  readonly numbers: 'WHOLE' | 'MASKED' | null;
 }
 
 /**
@@ -29,7 +32,7 @@ export async function beginListDownload(
   store: Store,
   paymentOrderId: string,
   projectCompanyId: string | null,
-  actor: string,
+  { name: actor, roles }: { readonly name: string; readonly roles: readonly UserRole[] },
 ): Promise<ListToSend> {
   const order = await findOrder(store, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
@@ -53,14 +56,17 @@ export async function beginListDownload(
     });
   const { billCount: items, amount } = sumCompanies(companies);
   const projectCompanyName = projectCompanyId === null ? null : companies[0]!.projectCompanyName;
+  const hasWholeNumbers = roles.includes('clerk');
+  const ofAccounts = list.hasAccounts === 1 ? { hasWholeNumbers } : {};
   await recordOperation(store, {
     actor,
     action: 'PAYMENT_LIST_DOWNLOAD',
     target: order.id,
     before: null,
-    after: { paymentOrderVersionId, projectCompanyName, items, amount },
+    after: { paymentOrderVersionId, projectCompanyName, items, amount, ...ofAccounts },
     reason: null,
   });
   const versionNo = order.currentPublishVersion!;
-  return { orderNo, versionId: paymentOrderVersionId, versionNo, language, companies };
+  const numbers = list.hasAccounts === 0 ? null : hasWholeNumbers ? 'WHOLE' : 'MASKED';
+  return { orderNo, versionId: paymentOrderVersionId, versionNo, language, companies, numbers };
 }

@@ -12,11 +12,13 @@
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { isStopped } from '../../../domain/ledger/proposal-check.ts';
 import { amount } from '../../../domain/money.ts';
+import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../../../domain/payments/account-gaps.ts';
 import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
 import { ORDER_BILL_IDS_MAX } from '../../../domain/payments/locks/lock-release.ts';
 import type { Language } from '../../../domain/text.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
+import { findPartner } from '../../../store/partners/partners.ts';
 import {
   type BillToList,
   insertLines,
@@ -29,8 +31,10 @@ import {
   findPaymentList,
   insertPaymentList,
   type ListCursor,
+  markHasAccounts,
 } from '../../../store/payments/lists/sent-orders.ts';
 import { countUnfinishedReleases } from '../../../store/payments/locks/order-releases.ts';
+import { findAccountChanges, storeAccountChanges } from '../../../store/payments/orders/kept-accounts.ts';
 import { listExcludedOrderBills } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
@@ -55,10 +59,16 @@ export interface ListRequest {
   readonly billsPerStep?: number;
 }
 
+interface LeftOff {
+  readonly orderBillId: string;
+  /** Null if the bill was not left off because of its accounts. */
+  readonly change: AccountChange | null;
+}
+
 interface Reached extends ListCursor {
   readonly hasLines: boolean;
   /** The order bills that were left off before the first line. Without a list, they stay locked. */
-  readonly leftOff: readonly string[];
+  readonly leftOff: readonly LeftOff[];
 }
 
 /** `MADE`: this step has finished the list. `EXISTED`: another request has. */
@@ -99,7 +109,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
     lastYearMonth: bills.at(-1)?.billYearMonth ?? from.lastYearMonth,
   };
   if (list === null) {
-    if (toPay.length === 0 && isLastStep) throw nothingToPay(order);
+    if (toPay.length === 0 && isLastStep) throw nothingToPay(order, leftOff);
     if (toPay.length === 0) return { ...cursor, hasLines: false, leftOff };
     await insertPaymentList(tx, {
       paymentOrderId,
@@ -112,13 +122,18 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
 
   const lines = toPay.map((bill) => ({ ...bill, reference: newReference() }));
   await insertLines(tx, version.id, lines);
-  for (let at = 0; at < leftOff.length; at += ORDER_BILL_IDS_MAX)
+  if (!list?.hasAccounts && lines.some((line) => line.payeeId !== null))
+    await markHasAccounts(tx, version.id);
+  for (let at = 0; at < leftOff.length; at += ORDER_BILL_IDS_MAX) {
+    const some = leftOff.slice(at, at + ORDER_BILL_IDS_MAX);
+    await storeAccountChanges(tx, some);
     await acceptLockRelease(tx, {
       paymentOrderVersionId,
       lockReleaseReason: 'NOT_ON_PAYMENT_LIST',
-      selection: { orderBillIds: leftOff.slice(at, at + ORDER_BILL_IDS_MAX) },
+      selection: { orderBillIds: some.map((bill) => bill.orderBillId) },
       actor,
     });
+  }
   await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
   if (!isLastStep) return { ...cursor, hasLines: true, leftOff: [] };
 
@@ -161,13 +176,15 @@ async function sortBills(tx: Transaction, order: OrderRow, bills: readonly BillT
   const ids = locked.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
   const stopped = await findStoppedBills(tx, order, locked);
+  const changes = await findChangedAccounts(tx, order, locked);
+  const isHeld = (bill: BillToList) => stopped.has(bill.partnerBillId) || changes.has(bill.orderBillId);
   const { toPay = [], others = [] } = Object.groupBy(
     locked.filter((bill) => !excluded.has(bill.orderBillId)),
-    (bill) => (Number(bill.isToPay) === 1 && !stopped.has(bill.partnerBillId) ? 'toPay' : 'others'),
+    (bill) => (Number(bill.isToPay) === 1 && !isHeld(bill) ? 'toPay' : 'others'),
   );
   const leftOffNow = [...(await readHistories(tx, others))]
     .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
-    .map(([orderBillId]) => orderBillId);
+    .map(([orderBillId]): LeftOff => ({ orderBillId, change: changes.get(orderBillId) ?? null }));
   return { toPay, leftOffNow };
 }
 
@@ -193,7 +210,30 @@ async function findStoppedBills(
   return new Set(bills.filter(isToLeave).map(({ partnerBillId }) => partnerBillId));
 }
 
-function nothingToPay({ orderNo }: OrderRow) {
+/** The audit has approved the accounts that the order has kept. A bill is paid with those, or not at all (PYT-4). */
+async function findChangedAccounts(
+  tx: Transaction,
+  order: OrderRow,
+  bills: readonly BillToList[],
+): Promise<Map<string, AccountChange>> {
+  const hasAccounts = bills.some((bill) => bill.payeeId !== null);
+  if (!hasAccounts && !(await findPartner(tx, order.partnerOrgId))?.paysToPayees) return new Map();
+  await lockGuardsOfBills(tx, bills);
+  return findAccountChanges(
+    tx,
+    bills.map((bill) => bill.orderBillId),
+  );
+}
+
+function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
+  const why = [...new Set(leftOff.flatMap(({ change }) => change ?? []))].map(
+    (one) => ACCOUNT_NOTICE_WORDS[one],
+  );
+  if (why.length > 0)
+    return refuse('NOTHING_TO_PAY', {
+      en: `Payment order ${orderNo} has no bill to pay. ${why.map(({ en }) => en).join('. ')}. When the accounts are approved, revise the order and have it audited again, or void it.`,
+      zh: `付款单 ${orderNo} 没有待付款的账单：${why.map(({ zh }) => zh).join('；')}。请在账户获批后修改付款单并重新审核，或作废付款单。`,
+    });
   return refuse('NOTHING_TO_PAY', {
     en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, released, held or not due, or have a reported result.`,
     zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放、暂缓、未到付款期，或已收到付款结果。`,

@@ -4,7 +4,7 @@
  * is BUILT.
  *
  * Reads: selected bills, partner bills, differences, payments, work that is not finished.
- * Writes: order bills with their names, bill locks, the reasons of bills that are left out, the session's figures.
+ * Writes: order bills with their names and accounts, bill locks, the reasons of bills that are left out, the session's figures.
  * Next: `publishOrder` in `publish-order.ts`.
  * Protected by: the version's row, then the guards of the platform stations.
  */
@@ -18,7 +18,9 @@ import {
 import type { ClaimedTask, TaskResult } from '../../../engine/stage-handler.ts';
 import { BusyError, TaskFailure } from '../../../errors/errors.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
+import { findPartner } from '../../../store/partners/partners.ts';
 import { keepOrderDifferences } from '../../../store/payments/differing-bills.ts';
+import { markChangedInRevision } from '../../../store/payments/orders/kept-accounts.ts';
 import { keepOrderApprovals } from '../../../store/payments/orders/order-approvals.ts';
 import { keepNames } from '../../../store/payments/orders/order-bill-names.ts';
 import {
@@ -87,7 +89,8 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   const isRevision = order.currentPublishVersion !== null;
   // Throws BusyError while another version of the order has an unfinished release. The task then runs again later.
   if (isRevision) await postponeWhileReleasing(tx, version);
-  const bills = await listReservableBills(tx, session.id, stations);
+  const needsAccounts = (await findPartner(tx, partnerOrgId))?.paysToPayees === true;
+  const bills = await listReservableBills(tx, session.id, stations, needsAccounts);
   // `judgeReservation` works out each amount again from the bill itself, because its snapshot may be out of date.
   const checked = await checkBills(tx, submit, bills);
   failIfBillSelectedByIdIsRefused(checked);
@@ -104,7 +107,8 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   await insertReservedBills(tx, partnerOrgId, version, reserved);
   await insertKeptBills(tx, version, kept);
   await keepOrderDifferences(tx, version.id, stations);
-  await keepNames(tx, version.id, stations, reserved.length + kept.length);
+  await keepNames(tx, version.id, stations, reserved.length + kept.length, needsAccounts);
+  await markChangedInRevision(tx, version.id, kept);
   await insertReservedLocks(tx, version, reserved);
   await keepOrderApprovals(
     tx,
@@ -163,6 +167,7 @@ async function checkBills(
         hasOpenResult: Number(bill.openResult) === 1,
         underWay: underWay.has(bill.partnerBillId) || judged.get(bill.partnerBillId)?.hasOldBasis === true,
         lock: lockOf(bill),
+        accountGap: bill.accountGap,
       },
       { paymentOrderId, publishedVersion },
     );

@@ -68,6 +68,9 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
       'Amount paid',
     ],
   },
+  // These decide nothing, so a number that the bank has masked or a spreadsheet has rounded is no fault (PYT-6).
+  payeeAccountNo: { kind: 'text', heading: { en: 'Payee’s account', zh: '收款账号' }, isSecret: true },
+  payingAccountNo: { kind: 'text', heading: { en: 'Paying account', zh: '付款账号' }, isSecret: true },
 };
 
 /** An order's downloaded list has these headings in every release, even where it has no column for the result. */
@@ -101,7 +104,11 @@ export function resultRowOf(
   const unread = written.flatMap((cell, at) =>
     cell !== null && columns[at]?.name === null ? meaningOfFlag(columns[at].heading, cell) : [],
   );
-  return { cells, unread, faults };
+  return {
+    cells,
+    unread,
+    faults: faults.filter(({ column }) => column === null || !RESULT_COLUMNS[column].isSecret),
+  };
 }
 
 /** `是` under `退票标志` says the same as `退票` in a remark. */

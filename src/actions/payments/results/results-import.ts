@@ -6,6 +6,11 @@ import { getPublishedOrder } from './published-order.ts';
 import { RESULT_COLUMNS } from './result-columns.ts';
 import { type ResultRequest, writeResults } from './write-results.ts';
 
+const NOT_COMPARED = {
+  en: 'May be left out. It is not compared, and is shown only with its last four digits.',
+  zh: '可不填。不参与核对，只显示后四位。',
+};
+
 export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
   name: 'results',
   role: 'clerk',
@@ -38,6 +43,8 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
       en: 'May be left out. If given, it must agree with the amount.',
       zh: '可不填。如填写，必须与金额一致。',
     },
+    payeeAccountNo: NOT_COMPARED,
+    payingAccountNo: NOT_COMPARED,
   },
 
   async admit(store, { paymentOrderId, importer }) {

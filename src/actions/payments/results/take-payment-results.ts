@@ -4,6 +4,7 @@
  *
  * Each result has an event id. A result that was recorded before gets its first answer again, and changes nothing.
  */
+
 import { amount } from '../../../domain/money.ts';
 import { type PaymentResult, reportOf } from '../../../domain/payments/results/payment-result.ts';
 import { isSameResult } from '../../../domain/payments/results/result-history.ts';
@@ -18,6 +19,7 @@ import type { Store, Transaction } from '../../../store/transaction.ts';
 import { saveReturnReasons } from '../../events/announce.ts';
 import { lockVersionAndOrder } from '../orders/lock-order.ts';
 import type { Requester } from '../orders/second-person.ts';
+import { holdBlamedPayees } from './blame-accounts.ts';
 import { type OrderContext, type PaymentAnswer, writeBookings } from './book-results.ts';
 import { digestOf, findAnswers, type IncomingEvent, storeAnswers } from './events.ts';
 import { keepResults } from './keep-results.ts';
@@ -167,6 +169,7 @@ export async function recordNewResults(
   const bookings = planResults(context, withBills);
   await writeBookings(tx, context, bookings);
   await saveReturnReasons(tx, results);
+  await holdBlamedPayees(tx, results, requester.name);
   await closeKeptResults(tx, context, withBills);
   const answers = new Map(bookings.map(({ eventId, answer }) => [eventId, answer]));
   await storeAnswers(

@@ -7,6 +7,7 @@ import { amount, moneyText, sumOf } from '../../../domain/money.ts';
 import { isSubmitRunning, type SessionStatus } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../../store/db.ts';
 import { countSnapshotsToCreate } from '../../../store/ledger/missing-snapshots.ts';
+import { findPartner } from '../../../store/partners/partners.ts';
 import { sumDifferingChosen } from '../../../store/payments/differing-bills.ts';
 import type { BillsOfFilter, SelectingSession } from '../../../store/payments/selection/selectable-bills.ts';
 import {
@@ -170,9 +171,13 @@ export async function readCandidateFigures(
   };
 }
 
-/** Nearly all candidates change when their snapshots are created, and when a failed submit releases its locks. */
+/**
+ * Nearly all candidates change when their snapshots are created, when a failed submit releases its locks, and with the
+ * term `paysToPayees`.
+ */
 async function basisOfCandidates(db: Db, sessionId: string, partnerOrgId: string, months: readonly string[]) {
   const isPreparing = (await countSnapshotsToCreate(db, partnerOrgId, months)) > 0;
   const selection = await findSum<SelectionFigures>(db, selectionKey(sessionId));
-  return [isPreparing, (selection?.figures.locks.held ?? 0) > 0].join();
+  const term = (await findPartner(db, partnerOrgId))?.paysToPayees ? ['payees'] : [];
+  return [isPreparing, (selection?.figures.locks.held ?? 0) > 0, ...term].join();
 }

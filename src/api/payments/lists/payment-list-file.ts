@@ -6,19 +6,26 @@
 import type { ListToSend } from '../../../actions/payments/lists/download-payment-list.ts';
 import { RESULT_COLUMNS } from '../../../actions/payments/results/result-columns.ts';
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
+import { maskedAccount } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
-import type { Db } from '../../../store/db.ts';
+import { openNumber } from '../../../store/payees/account-numbers.ts';
 import {
   type ListLine,
   listLinesOfCompany,
   sumCompanies,
 } from '../../../store/payments/lists/payment-list-lines.ts';
+import {
+  type KeptAccount,
+  readKeptAccountIds,
+  readKeptAccounts,
+} from '../../../store/payments/orders/kept-accounts.ts';
+import type { Store } from '../../../store/transaction.ts';
 import { columnOf } from '../../headings.ts';
 import type { TableToSend } from '../../serve-list.ts';
 
 const PAGE_SIZE = 1_000;
 
-const COLUMNS = [
+const BILL_COLUMNS = [
   'reference',
   'projectCompanyName',
   'householdName',
@@ -26,55 +33,104 @@ const COLUMNS = [
   'platformStationNo',
   'billYearMonth',
   'amount',
-  'orderNo',
-  'paymentResult',
-  'paidTime',
-  'failureReason',
 ] as const;
+/** Only the list of an order that has kept accounts has these (PYT-6). */
+const ACCOUNT_COLUMNS = [
+  'holder',
+  'payeeAccountNo',
+  'bankName',
+  'bankCode',
+  'payingHolder',
+  'payingAccountNo',
+  'payingBankName',
+] as const;
+const LAST_COLUMNS = ['orderNo', 'paymentResult', 'paidTime', 'failureReason'] as const;
 
-type Row = { readonly [Name in (typeof COLUMNS)[number]]?: string | null };
+type Name = (typeof BILL_COLUMNS | typeof ACCOUNT_COLUMNS | typeof LAST_COLUMNS)[number];
+type Row = { readonly [Column in Name]?: string | null | undefined };
+
+const COLUMNS: Readonly<Record<Name, { readonly heading: Text }>> = {
+  ...RESULT_COLUMNS,
+  projectCompanyName: columnOf('projectCompanyName'),
+  holder: { heading: { en: 'Payee', zh: '收款户名' } },
+  bankName: { heading: { en: 'Payee’s bank', zh: '收款开户行' } },
+  bankCode: { heading: { en: 'Bank code', zh: '联行号' } },
+  payingHolder: { heading: { en: 'Payer', zh: '付款户名' } },
+  payingBankName: { heading: { en: 'Payer’s bank', zh: '付款开户行' } },
+};
 
 /** The reader of files knows these labels, and checks the sums when the list comes back (FIL-7). */
 const subtotal = (bills: number): Text => ({ en: `Subtotal (${bills})`, zh: `小计（${bills} 笔）` });
 const total = (bills: number): Text => ({ en: `Total (${bills})`, zh: `合计（${bills} 笔）` });
 
 export function paymentListTable(
-  db: Db,
+  store: Store,
   list: ListToSend,
   projectCompanyId: string | null,
 ): Omit<TableToSend<Row>, 'format'> {
   const { orderNo, versionNo, language } = list;
   const ending = `${orderNo}-v${versionNo}${projectCompanyId === null ? '' : `-${projectCompanyId}`}`;
-  const pages = readPages(db, list);
+  const pages = readPages(store, list);
+  const names = [...BILL_COLUMNS, ...(list.numbers === null ? [] : ACCOUNT_COLUMNS), ...LAST_COLUMNS];
   return {
     name: { en: `payment-list-${ending}`, zh: `付款清单-${ending}` },
     language,
-    headings: COLUMNS.map(
-      (name) => (name === 'projectCompanyName' ? columnOf(name) : RESULT_COLUMNS[name]).heading[language],
-    ),
-    hasAmounts: COLUMNS.map((name) => name === 'amount'),
+    headings: names.map((name) => COLUMNS[name].heading[language]),
+    hasAmounts: names.map((name) => name === 'amount'),
     async read() {
       // The generator keeps the position, so the cursor only says whether more follows.
       const { value, done } = await pages.next();
       return { items: value, nextCursor: done ? null : 'more' };
     },
-    cellsOf: (row) => COLUMNS.map((name) => row[name] ?? null),
+    cellsOf: (row) => names.map((name) => row[name] ?? null),
   };
 }
 
 /** Yields lines and subtotals, and returns the total. */
-async function* readPages(db: Db, list: ListToSend): AsyncGenerator<Row[], Row[]> {
+async function* readPages(store: Store, list: ListToSend): AsyncGenerator<Row[], Row[]> {
   const { orderNo, versionId, language, companies } = list;
   for (const { projectCompanyId, projectCompanyName, billCount, amount } of companies) {
     let lines: ListLine[] = [];
     do {
       const page = { afterId: lines.at(-1)?.orderBillId ?? BEFORE_FIRST_ID, limit: PAGE_SIZE };
-      lines = await listLinesOfCompany(db, { versionId, projectCompanyId }, page);
-      yield lines.map((line) => ({ ...line, projectCompanyName, orderNo }));
+      lines = await listLinesOfCompany(store, { versionId, projectCompanyId }, page);
+      const accounts = await readAccountCells(store, list, lines);
+      yield lines.map((line, at) => ({ ...line, ...accounts[at], projectCompanyName, orderNo }));
     } while (lines.length === PAGE_SIZE);
     if (companies.length > 1)
       yield [{ reference: subtotal(billCount)[language], projectCompanyName, amount }];
   }
   const { billCount, amount } = sumCompanies(companies);
   return [{ reference: total(billCount)[language], amount }];
+}
+
+/** The cells of each line. They come from the versions that the order has kept, which never change. */
+async function readAccountCells(
+  store: Store,
+  { numbers }: ListToSend,
+  lines: readonly ListLine[],
+): Promise<Row[]> {
+  if (numbers === null) return [];
+  const ids = await readKeptAccountIds(
+    store,
+    lines.map((line) => line.orderBillId),
+  );
+  const accounts = await readKeptAccounts(store, [...ids.values()]);
+  const numberOf = ({ sealedNumber, lastFour }: KeptAccount) =>
+    numbers === 'WHOLE' ? openNumber(store.secretKeys, sealedNumber) : maskedAccount(lastFour);
+  return lines.map(({ orderBillId }) => {
+    const payee = accounts.get(ids.get(orderBillId)?.payeeId ?? null);
+    const paying = accounts.get(ids.get(orderBillId)?.payingAccountId ?? null);
+    // The partner may have lost the term while the version was being built.
+    if (payee === undefined || paying === undefined) return {};
+    return {
+      holder: payee.holder,
+      payeeAccountNo: numberOf(payee),
+      bankName: payee.bankName,
+      bankCode: payee.bankCode,
+      payingHolder: paying.holder,
+      payingAccountNo: numberOf(paying),
+      payingBankName: paying.bankName,
+    };
+  });
 }

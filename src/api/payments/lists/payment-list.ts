@@ -30,6 +30,9 @@ export const paymentList = namedSchema(
       z.strictObject({ projectCompanyId: id, projectCompanyName: text, billCount: count, amount: money }),
     ),
     language: z.enum(LANGUAGES),
+    hasAccounts: z.boolean().meta({
+      description: 'The file has payees and paying accounts. Only the role `clerk` gets their whole numbers.',
+    }),
     madeBy: text,
     createTime: instant,
     withdrawals: z
@@ -78,7 +81,7 @@ const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
     projectCompanyId: filter.id('Only the lines that this project company pays.'),
   },
   async send({ store }, { path, operator, response }, { format, projectCompanyId }) {
-    const list = await beginListDownload(store, path.id, projectCompanyId, operator.name);
+    const list = await beginListDownload(store, path.id, projectCompanyId, operator);
     await sendTable(response, {
       ...paymentListTable(store, list, projectCompanyId),
       format: format ?? 'xlsx',
@@ -114,6 +117,7 @@ export async function showPaymentList(db: Db, versionId: string): Promise<Answer
     ...sumCompanies(companies),
     companies,
     language: list.language,
+    hasAccounts: list.hasAccounts === 1,
     madeBy: list.madeBy,
     createTime: isoInstant(list.createTime),
     withdrawals: list.withdrawals.map((one) => ({ ...one, createTime: isoInstant(one.createTime) })),

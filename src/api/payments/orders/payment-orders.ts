@@ -9,6 +9,7 @@ import { voidOrder } from '../../../actions/payments/orders/void-order.ts';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { basisOfMonth } from '../../../domain/ledger/payment-terms.ts';
+import { ACCOUNT_NOTICE_WORDS } from '../../../domain/payments/account-gaps.ts';
 import {
   isCurrentVersion,
   ORDER_STATES,
@@ -25,6 +26,7 @@ import type { Db } from '../../../store/db.ts';
 import { instantOrNull, isoInstant, isoTimes } from '../../../store/instant.ts';
 import { withComparedAmounts } from '../../../store/ledger/differing-verifications.ts';
 import { readOrderDifferences } from '../../../store/payments/differing-bills.ts';
+import { countAccountNotices } from '../../../store/payments/orders/kept-accounts.ts';
 import { readOrderApprovals, sumOrderApprovals } from '../../../store/payments/orders/order-approvals.ts';
 import { type ListedOrderBill, listOrderBills } from '../../../store/payments/orders/order-bill-lists.ts';
 import { withCompanyNames } from '../../../store/payments/orders/order-companies.ts';
@@ -64,8 +66,14 @@ import {
   RELEASE_REASON_COLUMN,
 } from '../columns.ts';
 import { PAYMENT_LIST_ROUTES, paymentList, showPaymentList } from '../lists/payment-list.ts';
-import { auditResultRoute, paymentResultsRoute } from '../results/order-results.ts';
+import { auditResultRoute, payeeHoldsRoute, paymentResultsRoute } from '../results/order-results.ts';
 import { auditorAccountChanges, showAuditorAccountChanges } from './auditor-account.ts';
+import {
+  accountNotice,
+  KEPT_ACCOUNT_COLUMNS,
+  keptAccountFields,
+  readKeptAccountFields,
+} from './kept-accounts.ts';
 
 const orderFields = {
   id,
@@ -102,6 +110,10 @@ const order = namedSchema(
     paidAmount: money,
     paymentList: paymentList.nullable(),
     otherNameCount: count.meta({ description: 'How many of its bills have a `partnerHouseholdName`.' }),
+    accountNotices: z.array(z.strictObject({ accountNotice, bills: count })).meta({
+      description:
+        'The bills of the published version that were left off its payment list because of their accounts, or whose accounts a revision has changed.',
+    }),
     locks: z
       .strictObject({ held: count, released: count })
       .meta({ description: 'Bill locks of all versions of the order.' }),
@@ -153,6 +165,7 @@ const orderBill = namedSchema(
       .nullable()
       .meta({ description: 'The name that the partner had pushed then, if it differs.' }),
     projectCompanyName: text.nullable(),
+    ...keptAccountFields,
     reference: text.nullable().meta({ description: 'Null: the bill is on no payment list.' }),
     billYearMonth: month,
     amount: money,
@@ -229,6 +242,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
     stationSelection: filter.stationSelection,
     projectCompanyId: filter.projectCompanyId,
     otherName: filter.flag('True: only bills for which the partner had pushed another household name.'),
+    withAccountNotice: filter.flag('True: only the bills that `accountNotices` of the order counts.'),
     proposalApproved: filter.flag('True: only bills that have a `proposalApproval`.'),
   },
   item: orderBill,
@@ -250,8 +264,9 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
       ...VERIFIED_DESPITE_COLUMNS,
       'projectCompanyName',
       ...PROPOSAL_APPROVAL_COLUMNS,
+      ...KEPT_ACCOUNT_COLUMNS,
     ],
-    words: { paymentResult: PAYMENT_RESULT_WORDS },
+    words: { paymentResult: PAYMENT_RESULT_WORDS, accountNotice: ACCOUNT_NOTICE_WORDS },
   },
   async read({ store }, given, { cursor, limit }, { path }) {
     const { paymentOrderVersionId: requestedId, stationSelection, projectCompanyId } = given;
@@ -270,6 +285,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
         projectCompanyId,
         differing: given.differing,
         otherName: given.otherName === true,
+        withAccountNotice: given.withAccountNotice === true,
         proposalApproved: given.proposalApproved === true,
       },
       page,
@@ -277,6 +293,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
     const ids = rows.map((row) => row.orderBillId);
     const differences = await readOrderDifferences(store, versionId, ids);
     const approvals = await readOrderApprovals(store, versionId, rows[0]?.cycleMonth == null ? [] : ids);
+    const accountsOf = await readKeptAccountFields(store, order.partnerOrgId, rows);
     const despiteOf = ({ orderBillId, basisChanges, billYearMonth }: ListedOrderBill) => {
       const despite = differences.get(orderBillId);
       return despite === undefined
@@ -291,6 +308,7 @@ const billsRoute = list('GET /payment-orders/{id}/bills', {
         (last) => last.orderBillId,
         (row) => ({
           ...orderBillView(row),
+          ...accountsOf(row),
           verifiedDespite: despiteOf(row),
           proposalApproval: approvals.get(row.orderBillId) ?? null,
         }),
@@ -334,6 +352,7 @@ export const ORDER_ROUTES = [
   auditResultRoute,
   ...PAYMENT_LIST_ROUTES,
   paymentResultsRoute,
+  payeeHoldsRoute,
   voidRoute,
   handOverRoute,
 ] as const;
@@ -350,6 +369,7 @@ async function showOrder(db: Db, id: string, language: Language) {
     paymentList: publishedId === undefined ? null : await showPaymentList(db, publishedId),
     ...(await readOrderFigures(db, id)),
     proposalApprovals: await sumOrderApprovals(db, order.cycleMonth === null ? null : (publishedId ?? null)),
+    accountNotices: await countAccountNotices(db, publishedId ?? null),
     submittedBy,
     audited,
     auditorAccountChanges: await showAuditorAccountChanges(db, submittedBy, audited),
@@ -387,8 +407,13 @@ function orderBillView({
   paidTime,
   basisChanges: _changes,
   cycleMonth: _month,
+  payeeId: _payee,
+  payingAccountId: _payingAccount,
   ...bill
-}: ListedOrderBill): Omit<Answer<typeof orderBill>, 'verifiedDespite' | 'proposalApproval'> {
+}: ListedOrderBill): Omit<
+  Answer<typeof orderBill>,
+  'verifiedDespite' | 'proposalApproval' | 'payee' | 'payingAccount'
+> {
   const isPaid = bill.paidAmount !== '0.00';
   const resultIfUnpaid = Number(hasFailed) === 1 ? 'FAILED' : null;
   return {

@@ -4,9 +4,11 @@
  * The audit of an order is its approval or rejection by a second person. It is not the log of changes, which is also
  * called audit (`reasonForAudit`).
  */
+
 import { z } from 'zod';
 import { takeAuditResult } from '../../../actions/payments/orders/take-audit-result.ts';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
+import { holdPayeesOfOrder } from '../../../actions/payments/results/blame-accounts.ts';
 import { resolveResults } from '../../../actions/payments/results/resolve-references.ts';
 import {
   keepRefusedRequest,
@@ -16,7 +18,7 @@ import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.
 import { checkReason } from '../../access/require-reason.ts';
 import * as fields from '../../body-fields.ts';
 import { id, namedSchema } from '../../fields.ts';
-import { reasonForAudit } from '../../reason-body.ts';
+import { authorOf, reasonBody, reasonForAudit } from '../../reason-body.ts';
 import { command } from '../../route.ts';
 import { message } from '../../schema-texts.ts';
 
@@ -78,6 +80,10 @@ const namesBill = {
     .meta({ description: 'The reference of a line in the payment list. Give this or `orderBillId`.' }),
 };
 
+const blamesAccount = z.boolean().optional().meta({
+  description: 'True: holds the payee that the order has kept for the bill, if it has kept one.',
+});
+
 /** The sender chooses the `eventId`, so that a repeated result counts once. A reversal names the payment's event. */
 const resultSchema = z
   .discriminatedUnion('outcome', [
@@ -94,6 +100,7 @@ const resultSchema = z
       ...namesBill,
       reason: fields.reason.optional().meta({ description: 'Why, in the bank’s words.' }),
       failedTime: paidTime.optional().meta({ description: 'Now unless given.' }),
+      blamesAccount,
     }),
     z.strictObject({
       eventId: fields.eventId,
@@ -115,6 +122,7 @@ const resultSchema = z
         .meta({ description: 'Why, in the bank’s words. People who are signed in must give one.' }),
       partnerReason: fields.partnerReason,
       returnedTime: paidTime,
+      blamesAccount,
     }),
   ])
   .refine((result) => ['orderBillId', 'reference', 'reversedEventId'].some((name) => name in result), {
@@ -150,5 +158,23 @@ export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-re
     const unknownPayments = unknown.filter((result) => result.outcome === 'PAID');
     if (refusal !== null) throw await keepRefusedRequest(store, sent, operator, refusal, unknownPayments);
     return { ...sent, results: await takePaymentResults(store, sent, operator) };
+  },
+});
+
+export const payeeHoldsRoute = command('POST /payment-orders/{id}/payee-holds', {
+  id: 'holdPayeesOfOrder',
+  summary: 'Blame the accounts for failed or returned payments, and hold the payees that the order has kept',
+  role: 'clerk',
+  needsReason: true,
+  ids: { id: noSuchOrder },
+  body: reasonBody.extend({ orderBillIds: z.array(fields.id).min(1).max(BILLS_MAX) }),
+  answer: namedSchema(
+    'HeldPayees',
+    z.strictObject({
+      payeeIds: z.array(id).meta({ description: 'Without the versions that were held or replaced already.' }),
+    }),
+  ),
+  async run({ store }, { orderBillIds, reason }, call) {
+    return { payeeIds: await holdPayeesOfOrder(store, call.path.id, orderBillIds, authorOf(call, reason)) };
   },
 });

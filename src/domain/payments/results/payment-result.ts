@@ -26,6 +26,8 @@ export type PaymentResult =
       readonly failedTime?: string | undefined;
       /** A file says 退票 (returned) for a bill whose payment was never reported. */
       readonly isReturn?: boolean;
+      /** Holds the payee that the order has kept (PYT-7). */
+      readonly blamesAccount?: boolean | undefined;
     }
   | {
       readonly eventId: string;
@@ -37,6 +39,7 @@ export type PaymentResult =
       /** The reason that the partner may read (EVT-9). */
       readonly partnerReason?: string | undefined;
       readonly returnedTime: string;
+      readonly blamesAccount?: boolean | undefined;
     }
   | {
       readonly eventId: string;

@@ -22,7 +22,9 @@ export type ResultColumn =
   | 'paidAmount'
   | 'paymentResult'
   | 'paidTime'
-  | 'failureReason';
+  | 'failureReason'
+  | 'payeeAccountNo'
+  | 'payingAccountNo';
 
 export interface ResultRow {
   /** Null if the cell is empty or wrong. */

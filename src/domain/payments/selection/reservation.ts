@@ -8,6 +8,7 @@
 import { isPayableStatus } from '../../ledger/payment-status.ts';
 import { failsPreRentCheck, lacksPreRentCheck } from '../../ledger/pre-rent-check.ts';
 import { type ProjectionBasis, project } from '../../ledger/projection.ts';
+import { ACCOUNT_GAPS, type AccountGap } from '../account-gaps.ts';
 
 /** The order that has an unreleased lock on the bill. */
 export interface LiveLockOwner {
@@ -31,6 +32,8 @@ export interface BillToReserve {
   /** The bill is being processed (DEC-24). */
   readonly underWay: boolean;
   readonly lock: LiveLockOwner | null;
+  /** Only for a partner with the term `paysToPayees` (PYT-2). */
+  readonly accountGap?: AccountGap | null;
 }
 
 /** The order that reserves the bill, and the number of its published version, if any. */
@@ -59,6 +62,7 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
   if (bill.isOutsideMapping) return refuse('MONTH_NOT_MAPPED');
   if (bill.hasOpenResult) return refuse('UNMATCHED_RESULT');
   if (bill.paidToOther) return refuse(PAID_TO_OTHER);
+  if (bill.accountGap) return refuse(bill.accountGap);
   return isOwnLock ? { kind: 'keep' } : { kind: 'reserve', amount: currentPayable };
 }
 
@@ -78,6 +82,8 @@ export interface BillToSelect {
   readonly openResult: number | string;
   /** An SQL boolean: 1 if the partner's mapping does not have the month (NUM-7). */
   readonly outsideMapping: number | string;
+  /** Only for a partner with the term `paysToPayees` (PYT-2). */
+  readonly accountGap?: AccountGap | null;
 }
 
 /**
@@ -99,10 +105,10 @@ export function reasonAgainst(
   if (Number(bill.outsideMapping) === 1) return 'MONTH_NOT_MAPPED';
   if (Number(bill.openResult) === 1) return 'UNMATCHED_RESULT';
   if (Number(bill.paidToOther) === 1) return PAID_TO_OTHER;
-  if (bill.lockOrderId === null) return null;
+  if (bill.lockOrderId === null) return bill.accountGap ?? null;
   const isOwnLock =
     bill.lockOrderId === revised?.paymentOrderId && bill.lockDataVersion === revised.dataVersion;
-  return isOwnLock ? null : lockedBy(bill.lockOrderId);
+  return isOwnLock ? (bill.accountGap ?? null) : lockedBy(bill.lockOrderId);
 }
 
 /** Why a bill cannot be selected, or was left out of an order. `LOCKED_BY_ORDER` is followed by the order's id. */
@@ -123,6 +129,7 @@ export const REASONS_AGAINST = [
   'NOT_DUE',
   'NO_PROPOSAL',
   'MONTH_NOT_MAPPED',
+  ...ACCOUNT_GAPS,
 ] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 

@@ -55,7 +55,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
   ${itsStationNumbersIn(bill.billYearMonth)}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
   COALESCE(${keptNames.projectCompanyId}, ${ITS_COMPANY.id}, 0) ${AS.text('projectCompanyId')},
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
-  ${pick(bill, 'partnerBillId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
+  ${pick(bill, 'partnerBillId')}, ${pick(keptNames, 'payeeId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
   (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK}
    AND NOT ${isOutsideItsMapping(bill.billYearMonth)}
    AND NOT ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })}) ${AS.numeric('isToPay')}`;

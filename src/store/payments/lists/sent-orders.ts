@@ -25,6 +25,7 @@ const LIST_COLUMNS = pick(
   'language',
   'lastStationId',
   'lastYearMonth',
+  'hasAccounts',
   'madeBy',
   'createTime',
   'finishTime',
@@ -78,6 +79,14 @@ export async function insertPaymentList(
   },
 ): Promise<void> {
   await db.changeExactly(1, 'beginning a payment list', insertInto(PaymentList, { ...row }));
+}
+
+export async function markHasAccounts(db: Db, versionId: string): Promise<void> {
+  await db.changeExactly(
+    1,
+    'adding accounts to a payment list',
+    sql`UPDATE ${list} SET ${list.hasAccounts} = 1 WHERE ${list.paymentOrderVersionId} = ${versionId}`,
+  );
 }
 
 export async function advanceIfUnfinished(

@@ -44,6 +44,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgI
   ${pick(bill, 'platformStationId', 'billYearMonth', 'amount', 'kept')},
   ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNamesWith(keptOr(keptNames.householdName, itsHousehold))},
   ${pick(keptNames, 'partnerHouseholdName', 'projectCompanyName')}, ${pick(line, 'reference')}, ${itsBasisChanges}, ${itsCycleMonth},
+  ${pick(keptNames, 'payeeId', 'payingAccountId', 'accountNotice')},
   (SELECT ${failure.reason} ${FAILURES} ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
   (SELECT COUNT(*) > 0 ${FAILURES}) ${AS.numeric('hasFailed')},
   (SELECT MAX(${payment.paidTime}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
@@ -56,6 +57,8 @@ export interface OrderBillFilter {
   readonly stationSelection: string | null;
   readonly differing?: boolean | null;
   readonly otherName?: boolean;
+  /** Only bills with a stored `accountNotice`. */
+  readonly withAccountNotice?: boolean;
   readonly proposalApproved?: boolean;
   readonly projectCompanyId?: string | null;
 }
@@ -75,6 +78,7 @@ export async function listOrderBills(
     WHERE ${approved.paymentOrderVersionId} = ${versionId} AND ${approved.orderBillId} = ${id})`;
   const hasOtherName = sql`(SELECT ${keptNames.partnerHouseholdName} FROM ${keptNames}
     WHERE ${keptNames.orderBillId} = ${id}) IS NOT NULL`;
+  const notice = sql`(SELECT ${keptNames.accountNotice} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
   const company = sql`(SELECT ${keptNames.projectCompanyId} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
   const found = await db.many(
     sql`SELECT ${id} ${AS.text('id')} FROM ${from} ${where([
@@ -82,6 +86,7 @@ export async function listOrderBills(
       sql`${id} > ${page.afterId}`,
       differing === null ? null : sql`${differs} = ${differing ? 1 : 0}`,
       otherName ? hasOtherName : null,
+      filter.withAccountNotice === true ? sql`${notice} IS NOT NULL` : null,
       filter.proposalApproved === true ? sql`${approvals} = 1` : null,
       projectCompanyId === null ? null : sql`${company} = ${projectCompanyId}`,
     ])} ORDER BY ${id} LIMIT ${page.limit}`,
@@ -103,6 +108,7 @@ function sourceOf({
   stationSelection,
   differing,
   otherName,
+  withAccountNotice,
   proposalApproved,
   projectCompanyId = null,
 }: OrderBillFilter) {
@@ -126,6 +132,12 @@ function sourceOf({
       sql`${foundDiffering} FORCE INDEX (PRIMARY)`,
       sql`${foundDiffering.paymentOrderVersionId} = ${versionId}`,
       foundDiffering.orderBillId,
+    );
+  if (withAccountNotice === true)
+    return source(
+      sql`${names} FORCE INDEX (idx_order_bill_names_notice)`,
+      sql`${names.paymentOrderVersionId} = ${versionId} AND ${names.accountNotice} IS NOT NULL`,
+      names.orderBillId,
     );
   if (otherName === true)
     return source(

@@ -9,29 +9,38 @@ import {
   itsPartnerHousehold,
   joinByPlatformStation,
 } from '../../lists/names.ts';
+import { payeeIdOf, payingAccountIdOf } from '../../payees/in-force.ts';
 import { AS, alias, columnNames, outerAlias, type Statement, sql, tableName } from '../../statement.ts';
 import { ownerIdOf } from '../../stations/periods.ts';
 
 const bill = alias(OrderBill, 'o');
 export const keptNames = outerAlias(OrderBillNames, 'kept_names');
 
-/** Copies the owner and the company of each bill's month, for the version's bills on these stations. */
+/**
+ * Copies the owner and the company of each bill's month, for the version's bills on these stations.
+ * @param withAccounts also the versions of their bank accounts that are in force (PYT-3)
+ */
 export async function keepNames(
   db: Db,
   versionId: string,
   stationIds: readonly string[],
   billCount: number,
+  withAccounts = false,
 ): Promise<void> {
   if (billCount === 0) return;
   const company = itsCompanyIn(bill.billYearMonth);
+  const accounts = withAccounts
+    ? sql`${payeeIdOf(bill.platformStationId, bill.billYearMonth)}, ${payingAccountIdOf(company.id)}`
+    : sql`NULL, NULL`;
   await db.changeExactly(
     billCount,
     'keeping the names of order bills',
     sql`INSERT INTO ${tableName(OrderBillNames)}
           (${columnNames(OrderBillNames, 'orderBillId', 'paymentOrderVersionId', 'householdName')},
-           ${columnNames(OrderBillNames, 'partnerHouseholdName', 'projectCompanyId', 'projectCompanyName', 'ownerId')})
+           ${columnNames(OrderBillNames, 'partnerHouseholdName', 'projectCompanyId', 'projectCompanyName', 'ownerId')},
+           ${columnNames(OrderBillNames, 'payeeId', 'payingAccountId')})
         SELECT ${bill.id}, ${bill.paymentOrderVersionId}, ${itsHouseholdIn(bill.billYearMonth)}, ${itsPartnerHousehold},
-               ${company.id}, ${company.name}, ${ownerIdOf(bill.platformStationId, bill.billYearMonth)}
+               ${company.id}, ${company.name}, ${ownerIdOf(bill.platformStationId, bill.billYearMonth)}, ${accounts}
           FROM ${bill} FORCE INDEX (uk_order_bill) ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})`,
   );

@@ -5,6 +5,7 @@
  * order's published version holds the lock already. `dataVersion` is the number of a version within its order.
  */
 
+import type { AccountGap } from '../../../domain/payments/account-gaps.ts';
 import { liveLockKey } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../db.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
@@ -30,6 +31,7 @@ import { isOutsideMapping } from '../../stations/mapped-months.ts';
 import { textInSql } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
+import { asAccountGap, gapOfAccounts } from '../selection/account-gaps.ts';
 import { isPaidToOther } from '../selection/double-payments.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
@@ -49,7 +51,7 @@ const nextBills = picked(SelectionSessionBill);
  * - `diffId` is null if the bill no longer exists, or has no difference any more.
  * - The lock is the live one on the station's month. Its values are null if the month is free.
  */
-export type ReservableBill = RowOf<typeof RESERVABLE_COLUMNS>;
+export type ReservableBill = RowOf<typeof RESERVABLE_COLUMNS> & { readonly accountGap: AccountGap | null };
 
 /** 1 if another partner was paid for the month and no approval covers this bill (PAY-8). */
 const PAID_TO_OTHER = isPaidToOther({
@@ -95,10 +97,16 @@ export async function listReservableBills(
   db: Db,
   sessionId: string,
   stationIds: readonly string[],
+  needsAccounts = false,
 ): Promise<ReservableBill[]> {
   if (stationIds.length === 0) return [];
+  const place = {
+    partner: partnerBill.partnerOrgId,
+    station: selected.platformStationId,
+    month: selected.billYearMonth,
+  };
   return db.many(
-    sql`SELECT ${RESERVABLE_COLUMNS}
+    sql`SELECT ${RESERVABLE_COLUMNS}, ${asAccountGap(needsAccounts ? gapOfAccounts(place) : sql`NULL`)}
        FROM ${selected} FORCE INDEX (PRIMARY)
        LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY)
          ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0

@@ -2,6 +2,7 @@
  * Defines which bills a clerk may select for payment, as SQL conditions on a bill's snapshot. Selecting, listing and
  * adding up use the same rule (DEC-11, PAY-8).
  */
+
 import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { BillSnapshot } from '../../entities/difference.ts';
@@ -12,6 +13,7 @@ import { alias, type Statement, sql } from '../../statement.ts';
 import { isOutsideMapping } from '../../stations/mapped-months.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
+import { accountGapOf } from './account-gaps.ts';
 import { isPaidToOther } from './double-payments.ts';
 
 /** The session that selects bills. REVISE may also select what the order's published version holds (PAY-3). */
@@ -65,6 +67,15 @@ export const outsideMapping = isOutsideMapping(
   snapshot.billYearMonth,
 );
 
+/** The bank account that the bill lacks, or null (PYT-2). */
+export function accountGap(partnerOrgId: string): Statement {
+  return accountGapOf({
+    partner: partnerOrgId,
+    station: snapshot.platformStationId,
+    month: snapshot.billYearMonth,
+  });
+}
+
 /** Whether another order has a live lock on this month of the station, for any partner (DEC-12). */
 export function heldByOther(own: OwnLocks | null): Statement {
   const notOwn =
@@ -80,15 +91,17 @@ export function heldByOther(own: OwnLocks | null): Statement {
 
 /**
  * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
- * is in its mapping's months, is not locked by another order, has no open result, and was not paid to another partner.
+ * is in its mapping's months, is not locked by another order, has no open result, was not paid to another partner,
+ * and lacks no account.
  * `IS TRUE` turns NULL into false.
  * `reasonAgainst` is the same rule for a single bill.
  */
-export function isSelectable(own: OwnLocks | null): Statement {
+export function isSelectable({ partnerOrgId, ownLocks: own }: SelectingSession): Statement {
   return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
     AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
     AND ${openResult} = 0 AND ${outsideMapping} = 0
-    AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
+    AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})
+    AND ${accountGap(partnerOrgId)} IS NULL) IS TRUE)`;
 }
 
 /** The condition that the snapshot's station belongs to one of the session's project companies (PAY-19). */

@@ -6,7 +6,7 @@
  * order that is being revised; they do not keep a bill from being selected.
  */
 
-import { NOTHING_DUE_STATUSES } from '../../../domain/ledger/payment-status.ts';
+import { NOTHING_DUE_STATUSES, PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
@@ -22,7 +22,9 @@ import { payableValueOf } from '../../ledger/worth.ts';
 import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
 import { isDifferingCandidate } from '../differing-bills.ts';
+import { asAccountGap } from './account-gaps.ts';
 import {
+  accountGap,
   type BillsOfFilter,
   candidatesOf,
   heldByOther,
@@ -118,6 +120,7 @@ export async function listCandidates(
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
              ${openResult} ${AS.text('openResult')}, ${outsideMapping} ${AS.text('outsideMapping')},
              ${ifProposal(session.partnerOrgId, bill.preRent)} ${AS.textOrNull('proposal')},
+             ${asAccountGap(accountGap(session.partnerOrgId))},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
         FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
              ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
@@ -138,7 +141,7 @@ export async function listCandidates(
     sql`${snapshot.billYearMonth} IN (${months})`,
     sql`${snapshot.partnerBillId} IS NOT NULL`,
     differing === null ? null : sql`(${isDifferingCandidate}) = ${differing ? 1 : 0}`,
-    selectable === null ? null : sql`${isSelectable(session.ownLocks)} = ${selectable ? 1 : 0}`,
+    selectable === null ? null : sql`${isSelectable(session)} = ${selectable ? 1 : 0}`,
     nothingDue === null
       ? null
       : sql`(${snapshot.paymentStatus} IN (${NOTHING_DUE_STATUSES})) = ${nothingDue ? 1 : 0}`,
@@ -152,8 +155,9 @@ export async function listCandidates(
 /** The sum of bills that are alike in everything that decides whether a bill can be selected. */
 export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 
-/** Groups by the columns before the sums. Those from `deduction` on are 1 for yes and 0 for no. */
+/** Groups by all columns but the sums. Those from `deduction` to `outsideMapping` are 1 for yes and 0 for no. */
 export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOfFilter) {
+  const gapIfPayable = sql`IF(${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}), ${accountGap(session.partnerOrgId)}, NULL)`;
   return db.many(
     sql`SELECT ${pick(snapshot, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
                IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
@@ -162,9 +166,9 @@ export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOf
                ${outsideMapping} ${AS.text('outsideMapping')},
                COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
                SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')},
-               SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}
+               SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}, ${asAccountGap(gapIfPayable)}
         ${candidatesOf(session, filter)}
-         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8`,
+         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, accountGap`,
   );
 }
 

@@ -7,6 +7,7 @@
  * Here, `select…` and `deselect…` add bills to the session and remove them. A `stationSelection` (`isInSelection`) is
  * something else: a pasted list of stations that serves as a filter.
  */
+
 import type { BillToSelect } from '../../../domain/payments/selection/reservation.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
@@ -26,7 +27,9 @@ import {
 } from '../../statement.ts';
 import { isActiveIn } from '../../stations/mapped-months.ts';
 import { isLive } from '../locks/bill-locks.ts';
+import { asAccountGap } from './account-gaps.ts';
 import {
+  accountGap,
   type BillsOfFilter,
   candidatesOf,
   isInSelection,
@@ -65,7 +68,7 @@ export async function selectFiltered(
   { months, stationSelection }: BillsOfFilter,
   billsAtOnce = BILLS_AT_ONCE,
 ): Promise<void> {
-  const { sessionId, partnerOrgId, ownLocks } = session;
+  const { sessionId, partnerOrgId } = session;
   for (const month of months) {
     let afterId: string | null = '0';
     while (afterId !== null) {
@@ -80,7 +83,7 @@ export async function selectFiltered(
            ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
         SELECT ${sessionId}, ${snapshot.platformStationId}, ${snapshot.billYearMonth}, ${snapshot.partnerBillId}, 0
           ${candidatesOf(session, { months: [month], stationSelection })} AND ${snapshot.id} > ${afterId}
-           ${lastId === null ? sql`` : sql`AND ${snapshot.id} <= ${lastId}`} AND ${isSelectable(ownLocks)}
+           ${lastId === null ? sql`` : sql`AND ${snapshot.id} <= ${lastId}`} AND ${isSelectable(session)}
         ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`);
       afterId = lastId;
     }
@@ -127,14 +130,12 @@ export async function deselectFiltered(
 }
 
 /** Removes bills from the selection that are no longer selectable: the join finds no selectable snapshot for them. */
-export async function deselectUnpayable(
-  db: Db,
-  { sessionId, partnerOrgId, ownLocks }: SelectingSession,
-): Promise<void> {
+export async function deselectUnpayable(db: Db, session: SelectingSession): Promise<void> {
+  const { sessionId, partnerOrgId } = session;
   await db.change(sql`DELETE c FROM ${sessionBill}
     LEFT JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot) ON ${snapshot.partnerOrgId} = ${partnerOrgId}
      AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
-     AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth} AND ${isSelectable(ownLocks)}
+     AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth} AND ${isSelectable(session)}
    WHERE ${sessionBill.sessionId} = ${sessionId} AND ${snapshot.id} IS NULL`);
 }
 
@@ -167,7 +168,7 @@ export async function listNamedBills(
             ${pick(snapshot, 'platformStationId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
             ${pick(snapshot, 'preRentCheckResult')}, ${snapshot.deductionAmount.as('deduction')},
             ${lock.paymentOrderId.as('lockOrderId')},
-            ${lock.dataVersion.as('lockDataVersion')},
+            ${lock.dataVersion.as('lockDataVersion')}, ${asAccountGap(accountGap(partnerOrgId))},
             ${openResult} ${AS.numeric('openResult')},
             NOT ${isActiveIn(mapping, snapshot.billYearMonth)} ${AS.numeric('outsideMapping')},
             ${paidToOther} ${AS.numeric('paidToOther')}

@@ -1,0 +1,75 @@
+/**
+ * Holds the payees to which failed or returned payments were sent (PYT-7). This is the version that the order has kept,
+ * which need not be the one in force.
+ *
+ * Protected by: the guards of the stations. A recorded failure and a kept version never change.
+ */
+
+import type { PaymentResult } from '../../../domain/payments/results/payment-result.ts';
+import { readKeptAccountIds } from '../../../store/payments/orders/kept-accounts.ts';
+import { listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
+import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
+import { readHistories } from '../../../store/payments/results/result-history.ts';
+import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Author } from '../../payees/account-audit.ts';
+import { holdPayees } from '../../payees/decide-accounts.ts';
+import { noSuchOrder, refuse } from '../refusals.ts';
+
+/** For results that were just booked. A bill without a payee is passed over, because its result must still count. */
+export async function holdBlamedPayees(
+  tx: Transaction,
+  results: readonly PaymentResult[],
+  actor: string,
+): Promise<void> {
+  const blaming = results.flatMap((result) =>
+    'blamesAccount' in result && result.blamesAccount ? result : [],
+  );
+  const kept = await readKeptAccountIds(
+    tx,
+    blaming.map((result) => result.orderBillId),
+  );
+  for (const [reason, same] of Map.groupBy(blaming, (result) => result.reason ?? null)) {
+    const payeeIds = same.flatMap(({ orderBillId }) => kept.get(orderBillId)?.payeeId ?? []);
+    if (payeeIds.length > 0) await holdPayees(tx, payeeIds, { actor, reason });
+  }
+}
+
+/**
+ * For failures that were recorded before, for example from a file.
+ * @returns the versions that it has held; the others were held or replaced already
+ * @throws RefusedError `OTHER_ORDER_BILL`, `NO_FAILED_PAYMENT`, `NO_KEPT_PAYEE`; then nothing was held
+ */
+export function holdPayeesOfOrder(
+  store: Store,
+  paymentOrderId: string,
+  orderBillIds: readonly string[],
+  author: Author,
+): Promise<string[]> {
+  return store.transaction('hold payees of failed payments', async (tx) => {
+    const order = await findOrder(tx, paymentOrderId);
+    if (order === null) throw noSuchOrder(paymentOrderId);
+    const histories = await readHistories(tx, await listBillsOfOrder(tx, order.id, orderBillIds));
+    const kept = await readKeptAccountIds(tx, orderBillIds);
+    const payeeIds = orderBillIds.map((id) => {
+      const history = histories.get(id);
+      if (history === undefined)
+        throw refuse('OTHER_ORDER_BILL', {
+          en: `Payment order ${order.orderNo} has no order bill ${id}.`,
+          zh: `付款单 ${order.orderNo} 没有明细 ${id}。`,
+        });
+      if (history.failures.length === 0)
+        throw refuse('NO_FAILED_PAYMENT', {
+          en: `The payment of order bill ${id} has neither failed nor come back. Record the bank’s result first.`,
+          zh: `明细 ${id} 没有付款失败或退票的记录。请先录入银行的结果。`,
+        });
+      const payeeId = kept.get(id)?.payeeId ?? null;
+      if (payeeId === null)
+        throw refuse('NO_KEPT_PAYEE', {
+          en: `Order bill ${id} was submitted without a payee, so there is no account to hold.`,
+          zh: `明细 ${id} 提交时没有收款人，没有可暂停的账户。`,
+        });
+      return payeeId;
+    });
+    return holdPayees(tx, payeeIds, author);
+  });
+}

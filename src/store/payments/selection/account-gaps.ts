@@ -1,0 +1,90 @@
+/** SQL for the term `paysToPayees`: which bank account a bill lacks to be paid (PYT-2). */
+
+import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
+import type { Bills } from '../../../domain/overview/today.ts';
+import type { AccountGap } from '../../../domain/payments/account-gaps.ts';
+import type { Db } from '../../db.ts';
+import { BankAccount } from '../../entities/bank-account.ts';
+import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
+import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
+import { isHeld } from '../../ledger/held-or-failed.ts';
+import { payeeIdOf, payingAccountIdOf } from '../../payees/in-force.ts';
+import { AS, alias, type Columns, narrowed, type Statement, sql } from '../../statement.ts';
+import { isActiveIn } from '../../stations/mapped-months.ts';
+import { companyIdOf } from '../../stations/periods.ts';
+
+const account = alias(PartnerAccount, 'gap_account');
+const bill = alias(PartnerBill, 'b');
+const mapping = alias(StationMappingTable, 'gap_mapping');
+const billMapping = alias(StationMappingTable, 'gap_bill_mapping');
+const partner = alias(PartnerTable, 'gap_partner');
+const version = alias(BankAccount, 'gap_version');
+
+export interface BillPlace {
+  /** With an id instead of a column, MySQL reads the term once for the whole statement. */
+  readonly partner: Statement | string;
+  readonly station: Statement;
+  readonly month: Statement;
+}
+
+export function paysToPayees(partnerOrgId: BillPlace['partner']): Statement {
+  return sql`((SELECT ${partner.paysToPayees} FROM ${partner} WHERE ${partner.partnerOrgId} = ${partnerOrgId}) = 1)`;
+}
+
+export function companyIdAt(place: BillPlace): Statement {
+  return sql`(SELECT ${companyIdOf(mapping, place.month)} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+    WHERE ${mapping.partnerOrgId} = ${place.partner} AND ${mapping.platformStationId} = ${place.station})`;
+}
+
+function statusOf(versionId: Statement): Statement {
+  return sql`COALESCE((SELECT ${version.status} FROM ${version} FORCE INDEX (PRIMARY)
+    WHERE ${version.id} = ${versionId}), 'NONE')`;
+}
+
+/** An `AccountGap`, or null if both accounts in force are approved. It does not ask for the partner's term. */
+export function gapOfAccounts(place: BillPlace): Statement {
+  return sql`CASE ${statusOf(payeeIdOf(place.station, place.month))}
+    WHEN 'NONE' THEN 'NO_PAYEE' WHEN 'WAITING' THEN 'PAYEE_WAITING'
+    WHEN 'APPROVED' THEN CASE ${statusOf(payingAccountIdOf(companyIdAt(place)))}
+      WHEN 'NONE' THEN 'NO_PAYING_ACCOUNT' WHEN 'WAITING' THEN 'PAYING_ACCOUNT_WAITING'
+      WHEN 'APPROVED' THEN NULL ELSE 'PAYING_ACCOUNT_HELD' END
+    ELSE 'PAYEE_HELD' END`;
+}
+
+/** An `AccountGap`, or null. For a partner without the term, no account is read. */
+export function accountGapOf(place: BillPlace): Statement {
+  return sql`IF(${paysToPayees(place.partner)}, ${gapOfAccounts(place)}, NULL)`;
+}
+
+export function asAccountGap(gap: Statement): Statement<{ accountGap: AccountGap | null }> {
+  return narrowed<{ accountGap: AccountGap | null }>(sql`${gap} ${AS.textOrNull('accountGap')}`);
+}
+
+type BillColumns = Columns<'id' | 'partnerOrgId' | 'customerAccountId' | 'billYearMonth' | 'paymentStatus'>;
+
+/** The gap of a partner's bill that could otherwise be selected: it is payable, mapped, and in no order. */
+export function accountGapOfBill(of: BillColumns): Statement {
+  const place = { partner: of.partnerOrgId, station: billMapping.platformStationId, month: of.billYearMonth };
+  // This subquery runs once, and saves a look-up for each bill in a company that does not use the term.
+  const isUsed = sql`(SELECT MAX(${partner.paysToPayees}) FROM ${partner}) = 1`;
+  return sql`IF(${isUsed} AND ${of.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${paysToPayees(of.partnerOrgId)}
+      AND NOT ${isHeld(of.id)},
+    (SELECT ${gapOfAccounts(place)} FROM ${account} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${billMapping} FORCE INDEX (uk_mapping_partner_station)
+          ON ${billMapping.partnerOrgId} = ${account.partnerOrgId}
+         AND ${billMapping.partnerStationNo} = ${account.partnerStationNo}
+      WHERE ${account.id} = ${of.customerAccountId} AND ${isActiveIn(billMapping, of.billYearMonth)}), NULL)`;
+}
+
+/** The month's bills that have a gap, with their payable amount. Only partners with the term are read. */
+export async function sumBillsLackingAccount(db: Db, month: string): Promise<Bills> {
+  const payer = alias(PartnerTable, 'p');
+  const { bills, amount } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${bill.currentPayable}), 0.00) ${AS.text('amount')}
+          FROM ${payer} STRAIGHT_JOIN ${bill} FORCE INDEX (idx_partner_bill_status)
+            ON ${bill.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${bill.partnerOrgId} = ${payer.partnerOrgId}
+           AND ${bill.billYearMonth} = ${month}
+         WHERE ${payer.paysToPayees} = 1 AND ${accountGapOfBill(bill)} IS NOT NULL`,
+  );
+  return { bills: Number(bills), amount };
+}
