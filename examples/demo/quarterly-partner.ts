@@ -1,13 +1,17 @@
 /**
  * A fourth partner, which proposes what to pay and is paid after each quarter (AMT-1, AMT-3). It has three roofs of its
- * own, so the other figures of the example do not change. One of its proposals is held (AMT-4).
+ * own, so the other figures of the example do not change. One of its proposals is held (AMT-4). It pays to payees,
+ * and one of them waits for approval (PYT-2).
  */
+
 import { randomUUID } from 'node:crypto';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
 import type { PushReply } from '../../src/cli/client/push-report.ts';
 import { areAllComplete, watchPushes } from '../../src/cli/client/watch-pushes.ts';
+import { ACCOUNT_GAP_WORDS, type AccountGap } from '../../src/domain/payments/account-gaps.ts';
 import type { Text } from '../../src/domain/text.ts';
 import type { DemoContext } from './demo-context.ts';
+import { enterExampleAccounts } from './example-payees.ts';
 import { ensurePartner } from './load-example.ts';
 import { ADMIN_API, listAll, waitFor } from './payment-api.ts';
 
@@ -20,6 +24,7 @@ const PARTNER = {
   tolerance: '0.00',
   paymentBasis: 'PROPOSAL',
   paymentCycle: 'LAST_QUARTER',
+  paysToPayees: true,
   demoKey: 'demo-key-jifeng-5a63',
 } as const;
 const { partnerOrgId, orgCode } = PARTNER;
@@ -33,6 +38,8 @@ const ROOFS = [
   {
     no: '0201',
     household: '周守田',
+    accountNo: '9900003714250201634',
+    waits: false,
     rent: '100.00',
     deduction: '0.00',
     proposal: '300.00',
@@ -41,6 +48,8 @@ const ROOFS = [
   {
     no: '0202',
     household: '孟秀兰',
+    accountNo: '9900003714250202582',
+    waits: true,
     rent: '120.00',
     deduction: '30.00',
     proposal: '330.00',
@@ -49,6 +58,8 @@ const ROOFS = [
   {
     no: '0203',
     household: '韩立秋',
+    accountNo: '9900003714250203473',
+    waits: false,
     rent: '100.00',
     deduction: '0.00',
     proposal: '400.00',
@@ -67,6 +78,7 @@ interface Bill {
   readonly billYearMonth: string;
   readonly paymentStatus: string;
   readonly currentPayable: string;
+  readonly accountGap: AccountGap | null;
   readonly proposalCheck: { readonly available: string; readonly excess: string } | null;
 }
 
@@ -79,6 +91,7 @@ export async function runQuarterlyPartner(context: DemoContext): Promise<Text[]>
   });
   await ensurePartner(world.store, PARTNER);
   await writeOurSide(world.admin);
+  await enterExampleAccounts(world, PROJECT_COMPANY_ID, ROOFS);
   await pushQuarter(context);
   const bills = await verifyQuarter(world.admin);
   for (const bill of bills) if (bill.billYearMonth === MONTHS[2]) say(describeBill(bill));
@@ -143,7 +156,20 @@ async function verifyQuarter(admin: ApiClient): Promise<readonly Bill[]> {
   return bills.toSorted((one, other) => one.partnerStationNo.localeCompare(other.partnerStationNo));
 }
 
-function describeBill({ partnerStationNo, paymentStatus, currentPayable, proposalCheck }: Bill): Text {
+function describeBill({
+  partnerStationNo,
+  paymentStatus,
+  currentPayable,
+  proposalCheck,
+  accountGap,
+}: Bill): Text {
+  if (accountGap !== null) {
+    const { en, zh } = ACCOUNT_GAP_WORDS[accountGap];
+    return {
+      en: `  ${partnerStationNo}: ${currentPayable} CNY cannot be selected yet. ${en}.`,
+      zh: `  ${partnerStationNo}：${currentPayable} 元暂时不能付款，${zh}。`,
+    };
+  }
   if (paymentStatus !== 'PRE_RENT_FAILED' || proposalCheck === null)
     return {
       en: `  ${partnerStationNo}: ${currentPayable} CNY payable`,

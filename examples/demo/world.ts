@@ -1,10 +1,13 @@
 /** The demo's environment: servers, schema, example data, and all roles in this process. `stop` ends all of it. */
+
 import { randomBytes } from 'node:crypto';
+import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { Config } from '../../config/config.ts';
-import { givenServers, readLocalConfig } from '../../config/local-config.ts';
+import { givenSecretKeys, givenServers, readLocalConfig } from '../../config/local-config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
+import { withFolderSecretKey } from '../../src/cli/data-folder.ts';
 import { STACK_FOLDER } from '../../src/cli/folders.ts';
 import type { Say } from '../../src/cli/output/say.ts';
 import { startRooftally } from '../../src/main.ts';
@@ -101,6 +104,9 @@ async function buildWorld(
 
 /** Defaults for the demo: few log messages, a free port, and a new admin token. Environment variables override them. */
 async function demoConfig(stack: Stack): Promise<Config> {
+  // The key of the account numbers stays when `--fresh` empties the servers, because a given database keeps its data.
+  mkdirSync(STACK_FOLDER, { recursive: true });
+  const keys = withFolderSecretKey(STACK_FOLDER, givenSecretKeys());
   return readLocalConfig({
     defaults: {
       ROOFTALLY_LOG_LEVEL: 'warn',
@@ -109,7 +115,7 @@ async function demoConfig(stack: Stack): Promise<Config> {
       ROOFTALLY_PORT: (await isFree(DEFAULT_PORT)) ? String(DEFAULT_PORT) : '0',
       ROOFTALLY_ADMIN_TOKEN: `demo-admin-${randomBytes(9).toString('base64url')}`,
     },
-    overrides: { DATABASE_URL: stack.databaseUrl, REDIS_URL: stack.redisUrl },
+    overrides: { DATABASE_URL: stack.databaseUrl, REDIS_URL: stack.redisUrl, ROOFTALLY_SECRET_KEYS: keys },
   });
 }
 
