@@ -76,6 +76,7 @@ const actionsMayUse = {
   inspection: ['ledger'],
   messages: ['inspection'],
   events: ['messages'],
+  secrets: ['events', 'imports'],
 };
 
 const layers = Object.entries(mayImport).map(([part, others]) => ({

@@ -41,6 +41,15 @@ export function readDatabaseConfig(
   return { databaseUrl: parsed.data.DATABASE_URL, databaseTls: databaseTlsOf(parsed.data) };
 }
 
+/** Reads a value of `ROOFTALLY_SECRET_KEYS`. @throws ConfigError */
+export function readSecretKeys(text: string | undefined): Config['signing']['secretKeys'] {
+  const parsed = environmentSchema
+    .pick({ ROOFTALLY_SECRET_KEYS: true })
+    .safeParse({ ROOFTALLY_SECRET_KEYS: text });
+  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
+  return parsed.data.ROOFTALLY_SECRET_KEYS ?? [];
+}
+
 /** Reads only the settings of messages, for commands that need no others. @throws ConfigError */
 export function readMessageConfig(environment: NodeJS.ProcessEnv = process.env): Config['messages'] {
   const parsed = environmentSchema

@@ -122,7 +122,7 @@ const secrets = {
   ROOFTALLY_SECRET_KEYS: secretKeys()
     .optional()
     .describe(
-      'Keys that encrypt the signing secrets of partners and callbacks, each as `name:base64` of 32 bytes, with commas. The first key encrypts; all of them can decrypt.',
+      'Keys that encrypt account numbers, uploaded files, and the signing secrets of partners and callbacks, each as `name:base64` of 32 bytes, with commas. The first key encrypts; all of them can decrypt. Payees cannot be entered without a key, and are lost with it. `rooftally rotate-key` moves the data to the first key.',
     ),
   ROOFTALLY_SIGNATURE_WINDOW_MS: positive(300_000).describe(
     'Largest difference between the time in a signed request and the time of the database.',

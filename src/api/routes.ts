@@ -1,9 +1,11 @@
 /** All routes of the operators' API, in the order of the OpenAPI document. */
+
 import { listAudit } from './audit/operations.ts';
 import { BULK_ACTION_ROUTES } from './bulk/bulk-actions.ts';
 import { BULK_COMMAND_ROUTES } from './bulk/bulk-commands.ts';
 import { CALLBACK_ROUTES } from './events/callbacks.ts';
 import { listEvents } from './events/events.ts';
+import { IMPORT_FILE_ROUTES } from './imports/import-files.ts';
 import { IMPORT_KIND_ROUTES } from './imports/import-kinds.ts';
 import { IMPORT_ROW_ROUTES } from './imports/import-rows.ts';
 import { IMPORT_ROUTES } from './imports/imports.ts';
@@ -88,6 +90,7 @@ const DECLARED = [
   ...IMPORT_KIND_ROUTES,
   ...IMPORT_ROUTES,
   ...IMPORT_ROW_ROUTES,
+  ...IMPORT_FILE_ROUTES,
   ...MAPPING_IMPORT_ROUTES,
 ] as const;
 

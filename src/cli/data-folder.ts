@@ -2,8 +2,8 @@
  * The folder in which `rooftally start` keeps a company's data. It is outside `.stack`, whose contents the demo, the
  * tests and the benchmark delete. While Rooftally runs, a state file in it tells other commands the addresses.
  */
-import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createHmac, randomBytes } from 'node:crypto';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
@@ -40,6 +40,8 @@ export interface StartState extends Pick<Config, 'databaseUrl' | 'databaseTls'> 
   readonly pid: number;
   readonly url: string;
   readonly adminToken: string | null;
+  /** See `keyCheckOf`. The demo has none. */
+  readonly keyCheck?: string | null;
 }
 
 /** @returns null if nothing runs on this folder; a file that a killed process left behind is ignored. */
@@ -60,17 +62,50 @@ export function removeStartState(folder: string): void {
   rmSync(join(folder, START_STATE), { force: true });
 }
 
+/** Tells whether two processes encrypt with the same key, and says nothing about the key. Null without one. */
+export function keyCheckOf([first]: Config['signing']['secretKeys']): string | null {
+  return first === undefined
+    ? null
+    : createHmac('sha256', first.key).update(`check ${first.name}`).digest('hex');
+}
+
+/** It has one key on each line. The first one encrypts. */
+export function secretKeyFile(folder: string): string {
+  return join(folder, 'secret-key');
+}
+
+export function hasFolderSecretKey(folder: string): boolean {
+  return existsSync(secretKeyFile(folder));
+}
+
 /**
- * The value of `ROOFTALLY_SECRET_KEYS` for the folder's database: the given keys, then a key that is generated once and
- * kept in the folder. So secrets that this key has encrypted stay readable when the variable is set later.
+ * The value of `ROOFTALLY_SECRET_KEYS` for the folder's database: the given keys, then those of the folder, of which
+ * the first is generated here. So secrets that they have encrypted stay readable when the variable is set later.
  */
 export function withFolderSecretKey(folder: string, given: string | undefined): string {
-  const file = join(folder, 'secret-key');
-  if (!existsSync(file)) {
-    const key = `${SECRET_KEY_NAME}:${randomBytes(SECRET_KEY_BYTES).toString('base64')}\n`;
-    writeFileSync(file, key, { ...OWNER_ONLY, flush: true });
-  }
-  const own = readFileSync(file, 'utf8').trim();
-  if (given === undefined) return own;
-  return given.includes(own) ? given : `${given},${own}`;
+  if (!hasFolderSecretKey(folder)) writeFolderKeys(folder, [newKey(SECRET_KEY_NAME)]);
+  const own = readFolderKeys(folder).filter((key) => !given?.includes(key));
+  return [...(given === undefined ? [] : [given]), ...own].join(',');
+}
+
+/** Puts a new key before those of the folder. @returns its name, which no key in an older backup has */
+export function addFolderSecretKey(folder: string): string {
+  const name = `folder-${randomBytes(4).toString('hex')}`;
+  writeFolderKeys(folder, [newKey(name), ...readFolderKeys(folder)]);
+  return name;
+}
+
+function newKey(name: string): string {
+  return `${name}:${randomBytes(SECRET_KEY_BYTES).toString('base64')}`;
+}
+
+function readFolderKeys(folder: string): string[] {
+  return readFileSync(secretKeyFile(folder), 'utf8').match(/\S+/g) ?? [];
+}
+
+/** A crash must not leave half a file, because the data is lost with its key. */
+function writeFolderKeys(folder: string, keys: readonly string[]): void {
+  const file = secretKeyFile(folder);
+  writeFileSync(`${file}.new`, `${keys.join('\n')}\n`, { ...OWNER_ONLY, flush: true });
+  renameSync(`${file}.new`, file);
 }

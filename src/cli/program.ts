@@ -23,6 +23,7 @@ const COMMANDS: Readonly<Record<string, CommandLoader>> = {
   serve: { load: async () => (await import('./commands/serve.ts')).serveCommand() },
   migrate: { load: async () => (await import('./commands/migrate.ts')).migrateCommand() },
   renumber: { load: async () => (await import('./commands/renumber.ts')).renumberCommand() },
+  'rotate-key': { load: async () => (await import('./commands/rotate-key.ts')).rotateKeyCommand() },
   users: { load: async () => (await import('./commands/users.ts')).usersCommand() },
   import: { load: async () => (await import('./commands/import.ts')).importCommand() },
   push: { load: async () => (await import('./commands/push.ts')).pushCommand() },

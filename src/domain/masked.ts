@@ -10,3 +10,55 @@ export function lastFourOf(accountNo: string): string {
 export function maskedAccount(accountNo: string): string {
   return `****${lastFourOf(accountNo)}`;
 }
+
+/** Digits in one run, or in the groups in which cards and ID numbers are printed. An ID number may end with X. */
+const LONG_NUMBER =
+  /(?<!\p{Nd})(?:\p{Nd}{4,6}(?:[\s-]\p{Nd}{3,8}){2,5}(?:[\s-]\p{Nd}{1,2})?(?!\p{Nd})|\p{Nd}{12,})[Xx]?/gu;
+const MAY_HAVE_NUMBER = /\p{Nd}{4}/u;
+const LONG_DIGITS = 12;
+const TIME_STAMP = /^20\d\d[01]\d[0-3]\d[0-2]\d[0-5]\d([0-5]\d)?$/;
+const ID_NUMBER = /^[1-8]\d{5}(19|20)\d\d[01]\d[0-3]\d{4}[\dX]$/i;
+
+/** Masks every number of 12 digits or more in a free text, such as a bank's reason. Amounts and times stay. */
+export function maskLongNumbers(text: string): string {
+  return maskNumbers(text, (digits) => !TIME_STAMP.test(digits));
+}
+
+/** Masks only card numbers and ID numbers, for a text whose other long numbers name stations or batches. */
+export function maskCardNumbers(text: string): string {
+  return maskNumbers(text, (digits) => ID_NUMBER.test(digits) || isCardNumber(digits));
+}
+
+/** Masks the long numbers that `isSecret` chooses. It gets their plain digits. */
+export function maskNumbers(text: string, isSecret: (digits: string) => boolean): string {
+  if (text.length < LONG_DIGITS || !MAY_HAVE_NUMBER.test(text)) return text;
+  return text.replace(LONG_NUMBER, (written: string, at: number) => {
+    const digits = plainDigits(written);
+    const end = at + written.length;
+    const isAmount =
+      /^\.\d{1,2}(?!\d)/.test(text.slice(end, end + 4)) ||
+      /(?<!\d)0\.$/.test(text.slice(Math.max(0, at - 3), at));
+    return digits.length >= LONG_DIGITS && !isAmount && isSecret(digits) ? maskedAccount(digits) : written;
+  });
+}
+
+const ACCOUNT_IN_CELL = /\d{7,}[\dX]|\*{4}\d{3}[\dX]/i;
+
+/** Hides a whole value. Of an account or ID number in it, the last four digits stay. */
+export function maskedValue(value: string): string {
+  const isDay = /^\d{4}-\d\d-\d\d/.test(value);
+  return maskedAccount(isDay ? '' : (ACCOUNT_IN_CELL.exec(plainDigits(value))?.[0] ?? ''));
+}
+
+/** Removes the separators between groups of digits, and makes full-width digits plain. */
+export function plainDigits(text: string): string {
+  return text.normalize('NFKC').replace(/[\s\p{Cf}-]/gu, '');
+}
+
+/** UnionPay cards begin with 62, and some of them fail the Luhn check. */
+function isCardNumber(digits: string): boolean {
+  if (!/^[3-69]\d{15,18}$/.test(digits)) return false;
+  const doubled = (digit: number) => (digit > 4 ? 2 * digit - 9 : 2 * digit);
+  const sum = [...digits].reverse().reduce((total, one, at) => total + (at % 2 ? doubled(+one) : +one), 0);
+  return digits.startsWith('62') || sum % 10 === 0;
+}

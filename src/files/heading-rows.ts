@@ -1,4 +1,5 @@
 /** Finds the headings among the upper rows of a sheet (FIL-3). They may follow titles and notes, and take two rows. */
+import { maskLongNumbers } from '../domain/masked.ts';
 import { readMonth } from '../domain/spellings.ts';
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
 import { columnLetters, mergedAs, ownText, ownTexts, type SheetRow, shownText } from './sheet.ts';
@@ -106,7 +107,9 @@ export function headingsOf(rows: readonly SheetRow[], matcher: HeadingMatcher, w
     (_, at) => {
       const lower = rows[1] ? ownText(rows[1].cells[at]) : null;
       const upper = (lower === null ? ownText : shownText)(rows[0]!.cells[at]);
-      const written = shortened([upper, lower].filter((text) => text !== null).join(' '), 200);
+      // In a file without headings, this is a row of data (SEC-2).
+      const texts = [upper, lower].filter((text) => text !== null).map(maskLongNumbers);
+      const written = shortened(texts.join(' '), 200);
       const key = written && normaliseHeading(written);
       const text = key === '' || seen.has(key) ? `${written} (${columnLetters(at)})`.trim() : written;
       const parts = upper !== null && lower !== null ? { upper, lower } : undefined;

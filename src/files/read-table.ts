@@ -148,6 +148,7 @@ function tableOf<Name extends string>(
     layout: index.layout as TableLayout<Name>,
     headingRow: index.headingRow,
     titles: index.titles,
+    hasUnreadParts: index.hasUnreadParts,
     rowCount: index.rowCount,
     async *rows() {
       for (const { no, sheet, positions } of index.groups) {

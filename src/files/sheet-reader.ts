@@ -1,4 +1,5 @@
 /** Reads the table of one sheet: finds its headings, sorts out what is no data, and passes the rows on in groups. */
+import { maskLongNumbers } from '../domain/masked.ts';
 import { findOtherUnit, readAmount } from '../domain/spellings.ts';
 import { andOthers, type Text } from '../domain/text.ts';
 import { readCell } from './cell-values.ts';
@@ -61,6 +62,8 @@ export class SheetReader {
   readonly titles: string[];
   rowCount = 0;
   wantsRows = true;
+  /** Whether a row that is no data has a long number, which may be an account. */
+  hasUnreadParts = false;
   readonly #context: SheetContext;
   readonly #delimiter: string | undefined;
   /** The rows that wait until the headings are found. */
@@ -97,7 +100,8 @@ export class SheetReader {
     const above = rows.slice(0, rows.indexOf(headings.rows[0]!));
     const below = rows.slice(above.length + headings.rows.length);
     for (const row of above) this.#declaredUnit ??= findDeclaredUnit(ownTexts(row).join(' '));
-    this.titles.push(...above.map((row) => shortened(ownTexts(row).join(' '), 100)));
+    this.hasUnreadParts ||= [...above, ...headings.rows].some(hasLongNumber);
+    this.titles.push(...above.map((row) => shortened(ownTexts(row).map(maskLongNumbers).join(' '), 100)));
     this.#beginPart(headings, below);
     for (const row of above) {
       if (hasTypedValue(this.#columns, this.#reader.read(row).values)) this.#skipped.add(row);
@@ -162,6 +166,12 @@ export class SheetReader {
   }
 
   #readRow(row: SheetRow): void {
+    const { rowCount } = this;
+    this.#sortRow(row);
+    if (this.rowCount === rowCount) this.hasUnreadParts ||= hasLongNumber(row);
+  }
+
+  #sortRow(row: SheetRow): void {
     const read = this.#reader.read(row);
     const isTyped = hasTypedValue(this.#columns, read.values);
     if (!isTyped && this.#takeAsHeadings(row)) return;
@@ -247,9 +257,16 @@ export class SheetReader {
     for (let position = 0; position < cells.length; position++) {
       const text = ownText(cells[position]);
       if (text === null || samples[position]?.length === SAMPLES_MAX) continue;
-      samples[position] = [...(samples[position] ?? []), shortened(text, 100)];
+      samples[position] = [
+        ...(samples[position] ?? []),
+        text.length > 100 ? shortened(maskLongNumbers(text), 100) : text,
+      ];
     }
   }
+}
+
+function hasLongNumber(row: SheetRow): boolean {
+  return ownTexts(row).some((text) => maskLongNumbers(text) !== text);
 }
 
 function signatureOf(row: SheetRow): string {

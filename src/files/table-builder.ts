@@ -1,4 +1,5 @@
 /** Makes one table of the sheets of a file (FIL-4): chooses the sheets, joins their columns, and stores the rows. */
+import { maskLongNumbers } from '../domain/masked.ts';
 import type { Text } from '../domain/text.ts';
 import { findMonthHeadings, type Headings, isComplete } from './heading-rows.ts';
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
@@ -28,6 +29,7 @@ export interface TableIndex {
   readonly layout: TableLayout;
   readonly headingRow: FileTable['headingRow'];
   readonly titles: FileTable['titles'];
+  readonly hasUnreadParts: boolean;
   readonly rowCount: number;
   readonly groups: readonly RowGroup[];
 }
@@ -58,6 +60,7 @@ export class TableBuilder implements SheetSink {
   /** Null while the sheet is hidden. */
   #sheet: SheetReader | null = null;
   #textLength = 0;
+  #hasMaskedName = false;
   /** The part of each stored group. */
   readonly #groupParts: TablePart[] = [];
   #group: { readonly part: TablePart; readonly rows: string[]; length: number } | null = null;
@@ -74,8 +77,11 @@ export class TableBuilder implements SheetSink {
     this.#sheet?.readUpperRows();
     const { matcher, refuseShortRows } = this.#settings;
     const context = { matcher, refuseShortRows, store: this.#store.bind(this) };
-    this.#sheet = isHidden ? null : new SheetReader(shortened(name.toWellFormed()), delimiter, context);
-    if (this.#sheet === null) this.#hiddenNames.push(name.toWellFormed());
+    // A bank may name a sheet by its account.
+    const shownName = maskLongNumbers(name.toWellFormed());
+    this.#hasMaskedName ||= shownName !== name.toWellFormed();
+    this.#sheet = isHidden ? null : new SheetReader(shortened(shownName), delimiter, context);
+    if (this.#sheet === null) this.#hiddenNames.push(shownName);
     else this.#sheets.push(this.#sheet);
     if (this.#sheets.length + this.#hiddenNames.length > SHEETS_MAX)
       throw tooMany({ en: 'sheets', zh: '个工作表' }, SHEETS_MAX);
@@ -129,6 +135,7 @@ export class TableBuilder implements SheetSink {
         layout: { ...layout, notes: notes.slice(0, NOTES_MAX) },
         headingRow,
         titles,
+        hasUnreadParts: true,
         rowCount: 0,
         groups: [],
       };
@@ -146,7 +153,18 @@ export class TableBuilder implements SheetSink {
         ? [{ no, sheet: sheetNames.get(part) ?? null, positions: positions.get(part)! }]
         : [],
     );
-    return { layout: { ...layout, notes: notes.slice(0, NOTES_MAX) }, headingRow, titles, rowCount, groups };
+    const hasUnreadParts =
+      this.#hasMaskedName ||
+      this.#hiddenNames.length > 0 ||
+      filled.some((sheet) => sheet.hasUnreadParts || !chosen.includes(sheet));
+    return {
+      layout: { ...layout, notes: notes.slice(0, NOTES_MAX) },
+      headingRow,
+      titles,
+      hasUnreadParts,
+      rowCount,
+      groups,
+    };
   }
 
   #store(part: TablePart, row: StoredRow): void {

@@ -28,6 +28,8 @@ export interface TableColumn {
   readonly required?: boolean;
   /** The column has account numbers. Its values are stored and shown only masked (SEC-2). */
   readonly isSecret?: boolean;
+  /** The column has a bank's free texts. Long numbers in them are masked (SEC-2). */
+  readonly quotesAccounts?: boolean;
 }
 
 export type TableColumns<Name extends string = string> = Readonly<Record<Name, TableColumn>>;
@@ -121,4 +123,6 @@ export interface FileTable<Name extends string = string> extends Table<Name> {
   readonly headingRow: Pick<TableRow, 'sheet' | 'rowNo'>;
   /** The name of that sheet, and the rows above the headings. */
   readonly titles: readonly string[];
+  /** Whether a sheet or rows were not read, or a title, heading, note or total has a long number (SEC-3). */
+  readonly hasUnreadParts: boolean;
 }

@@ -2,11 +2,13 @@
  * Problem documents (RFC 9457), and the one function that turns any thrown error into one (ING-10). `code` is stable
  * and meant for programs; `detail` tells people what to change.
  */
+
 import { STATUS_CODES } from 'node:http';
 import type { RefusalKind } from '../domain/refusal-kind.ts';
 import type { Text } from '../domain/text.ts';
 import { BusyError, Failure, RefusedError, unavailable } from '../errors/errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
+import { isKeyFailure } from '../store/secret-box.ts';
 import { isConflict } from '../store/transaction.ts';
 
 const BUSY_RETRY_AFTER_S = 1;
@@ -102,6 +104,8 @@ export function toProblem(thrown: unknown): Problem {
       headers: { 'Retry-After': String(BUSY_RETRY_AFTER_S) },
     };
   }
+  if (isKeyFailure(thrown))
+    return { status: 503, code: thrown.code, detail: thrown.text, members: {}, headers: {} };
   if (isClientFault(thrown)) return clientFault(thrown);
   // A failure that a retry cannot fix is caused by the state of the data, so the client is told the reason.
   if (thrown instanceof Failure && !thrown.retryable) {

@@ -72,6 +72,7 @@ describe('the rooftally command', () => {
       'bench',
       'doctor',
       'renumber',
+      'rotate-key',
       'users',
       'verify',
       'test-webhooks',

@@ -1,7 +1,5 @@
 /** One import: what was read, what will happen or has happened to each row, and the button that confirms it. */
-import { DownloadOutlined } from '@ant-design/icons';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Button } from 'antd';
 import { useEffect } from 'react';
 import { useParams } from 'react-router';
 import { type Import, type ImportKind, showImportOptions } from '../api/client.ts';
@@ -16,6 +14,7 @@ import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { Headings } from './headings.tsx';
 import { Rows } from './rows.tsx';
 import { Statements } from './statements.tsx';
+import { FileButtons, FileNotice } from './stored-file.tsx';
 import { Summary } from './summary.tsx';
 import { useCheckAgain } from './use-check-again.ts';
 import { useImportKinds } from './use-import-kinds.ts';
@@ -55,13 +54,7 @@ export function ImportPage() {
           .filter((part) => part !== null)
           .join(' · ')
       }
-      actions={
-        one?.fileBytes == null ? undefined : (
-          <Button icon={<DownloadOutlined aria-hidden />} href={`/admin/api/v1/imports/${one.id}/file`}>
-            {words.original}
-          </Button>
-        )
-      }
+      actions={one?.fileBytes == null ? undefined : <FileButtons one={one} />}
     >
       <Loaded query={query}>
         {(loaded) => (
@@ -94,6 +87,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   return (
     <>
       <BasisWarnings one={one} />
+      <FileNotice one={one} />
       <PauseNotice
         partnerOrgId={one.partnerOrgId ?? undefined}
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}

@@ -40,7 +40,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
         <KeptRows one={one} />
         {state === 'REFUSED' || (one.startedBy === null && !isPreview) ? null : <Totals one={one} />}
         <Flex gap={8} wrap>
-          {isPreview && hasRole && rowsToWrite(one) + one.keptRows > 0 ? (
+          {isPreview && hasRole && one.fileRemovedBy === null && rowsToWrite(one) + one.keptRows > 0 ? (
             <Confirm one={one} kind={kind} disabled={isChanging} />
           ) : null}
           {resultPath === null ? null : (

@@ -149,6 +149,16 @@ export const imports: typeof zh.imports = {
   readAsOf: (heading) => `Read “${heading}” as`,
   unread: 'Not read',
   samples: 'First values',
+  masked:
+    'Unread columns and account numbers are masked, also in the downloaded file and refused rows. Only a clerk can download them whole.',
+  maskedCopy: 'Download a masked copy',
+  removeFile: 'Remove the file',
+  removeFileTitle: 'Remove the uploaded file for good?',
+  removeFileAbout:
+    'Nobody can then download the file or its refused rows, check it again or confirm its import. Imported data, totals and the result of each row stay. This cannot be undone.',
+  fileRemoved: (by, time) => `${by} removed this file on ${time}.`,
+  fileRemovedAbout:
+    'The file and its refused rows cannot be downloaded, and it cannot be checked again or confirmed. To import it, upload it again.',
   emptyColumn: '(empty column)',
   rows: 'Result of each row',
   allRows: 'All rows',

@@ -2,9 +2,10 @@
  * Checks the file of an import: stores what was read as what, and for each row what the import would do with it. No
  * other data changes. After a crash the check begins again (IMP-2).
  */
+
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
-import { assert, isFinalRefusal, type RefusedError } from '../../errors/errors.ts';
+import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
 import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
 import {
@@ -14,9 +15,11 @@ import {
   recordProgress,
   type StoredImport,
 } from '../../store/imports/imports.ts';
+import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
+import { sealSamples } from './samples.ts';
 
 /** A person has asked for another check. */
 class ReplacedError extends Error {}
@@ -45,13 +48,15 @@ export async function checkImport(
   try {
     await removeRows();
     try {
-      await using table = await readImportTable(run.store, stored, { signal: run.signal, limits });
+      await using table = await readImportTable(run.store, stored, { signal: run.signal, limits }, 'anew');
       await checkTable(run, stored, table, write);
     } catch (error) {
-      if (!isFinalRefusal(error)) throw error;
+      // A retry would not bring the key back, and the person would wait without a message.
+      const refused = isKeyFailure(error) ? new RefusedError('unavailable', error.code, error.text) : error;
+      if (!isFinalRefusal(refused)) throw error;
       await removeRows();
-      await end([], { code: error.code, message: error.detail });
-      return error;
+      await end([], { code: refused.code, message: refused.detail });
+      return refused;
     }
     await end(await countImportRows(run.store, stored.id), null);
   } catch (error) {
@@ -74,7 +79,8 @@ async function checkTable(
   const { layout, basis, basisChanges = null } = table;
   const ofBasis =
     basis === undefined ? {} : { basis, basisChanges, warnings: kind.warningsOf?.(layout, basis) ?? [] };
-  await write((tx) => recordLayoutIfChecking(tx, stored, { ...layout, ...ofBasis }, table.rowCount));
+  const toStore = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis });
+  await write((tx) => recordLayoutIfChecking(tx, stored, toStore, table.rowCount));
   requireColumns(table, kind.columns);
   const toRow = rowNumbering(stored, table);
   let checkedCount = 0;

@@ -1,20 +1,24 @@
 /** Translates between a stored import and its kind: the table of its file, and the rows that are kept. */
 
 import { NO_PARTNER } from '../../domain/ids.ts';
+import type { RowTrust } from '../../domain/imports/file-mask.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readTable } from '../../files/read-table.ts';
-import type { ReadOptions, Table } from '../../files/table.ts';
+import type { FileTable, ReadOptions, Table, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
-import { readPieces } from '../../store/imports/import-files.ts';
+import { findPiece } from '../../store/imports/import-files.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import type { Store } from '../../store/transaction.ts';
 import { readBillTable } from '../ledger/bill-table.ts';
 import type { CheckedRow, ImportContext } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
+import { fileNotKept, fileRemoved } from './refusals.ts';
+import { maskOf } from './samples.ts';
 
 export function contextOf(stored: StoredImport): ImportContext {
   return {
@@ -29,16 +33,40 @@ export function contextOf(stored: StoredImport): ImportContext {
 }
 
 /** `basis` and `basisChanges` are present for the bills of one partner. */
-export type ImportTable = Table & { readonly basis?: PaymentBasis; readonly basisChanges?: BasisChanges };
+export type ImportTable = FileTable & { readonly basis?: PaymentBasis; readonly basisChanges?: BasisChanges };
 
-/** @throws RefusedError */
+/** @throws RefusedError if the import has no file */
+export function requireFile(stored: StoredImport): void {
+  if (stored.fileRemovedBy !== null) throw fileRemoved();
+  if (stored.fileBytes === null) throw fileNotKept();
+}
+
+/**
+ * Reads one piece at a time, so that neither the file nor a connection is held.
+ * @throws RefusedError if the file is removed meanwhile; Failure `SECRET_KEY_MISSING`
+ */
+export async function* readPieces(store: Store, stored: StoredImport): AsyncGenerator<Buffer> {
+  requireFile(stored);
+  for (let pieceNo = 0, bytes = 0; bytes < stored.fileBytes!; pieceNo++) {
+    const piece = await findPiece(store, stored.id, pieceNo);
+    if (piece === null) throw fileRemoved();
+    bytes += piece.length;
+    yield piece;
+  }
+}
+
+/**
+ * @param meaning the basis may have changed since the check, but a push and a download must keep the columns' meaning
+ * @throws RefusedError; Failure `SECRET_KEY_MISSING`
+ */
 export async function readImportTable(
-  db: Db,
+  db: Store,
   stored: StoredImport,
   options: ReadOptions,
+  meaning: 'anew' | 'as-checked',
 ): Promise<ImportTable> {
   await using file = await openTemporaryFile();
-  for await (const piece of readPieces(db, stored.id)) await file.appendFile(piece);
+  for await (const piece of readPieces(db, stored)) await file.appendFile(piece);
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
   const { columns } = KINDS[stored.kind];
   const terms = await findTermsOfBills(db, stored);
@@ -47,8 +75,7 @@ export async function readImportTable(
   const table = await readBillTable({
     columns,
     basisChanges,
-    // The basis may have changed since the start, but the columns must keep the meaning that was confirmed.
-    basis: stored.startedBy === null ? undefined : (stored.layout?.basis ?? 'RENT'),
+    basis: meaning === 'anew' ? undefined : (stored.layout?.basis ?? 'RENT'),
     read: (ofBasis, basis) =>
       readTable({ file }, ofBasis, { ...options, assignments, remembered: recalled(remembered, basis) }),
   });
@@ -74,33 +101,74 @@ function recalled(remembered: ImportChoices['remembered'], basis: PaymentBasis):
   );
 }
 
+/** A row with the number of its receipt, and its cells as a download has them. */
+interface NumberedRow {
+  readonly row: TableRow;
+  readonly rowNo: number;
+  readonly written: readonly (string | null)[];
+}
+
 /** Returns a function for the rows of one file, in their order. It gives them ascending numbers across sheets. */
-export function rowNumbering(
-  stored: StoredImport,
-  { layout }: Table,
-): (checked: CheckedRow<string, unknown>) => NewImportRow {
-  const { columns } = KINDS[stored.kind];
+function numbering({ kind }: StoredImport, { layout }: Table): (row: TableRow) => NumberedRow {
+  const { columns } = KINDS[kind];
   const amountNames = layout.columns.map(({ name }) =>
     name && columns[name]!.kind === 'amount' ? name : null,
   );
   let rowNo = 0;
-  return ({ row, verdict }) => {
+  return (row) => {
     rowNo = Math.max(rowNo + 1, row.rowNo);
+    const written = row.written.map((cell, at) => {
+      const name = amountNames[at];
+      return cell !== null && name ? amountToKeep(cell, row.cells[name] ?? null) : cell;
+    });
+    return { row, rowNo, written };
+  };
+}
+
+export async function* rowsAsWritten(
+  stored: StoredImport,
+  table: Table,
+): AsyncGenerator<NumberedRow[], undefined> {
+  const number = numbering(stored, table);
+  for await (const rows of table.rows()) yield rows.map(number);
+}
+
+export function trustOf({ faults }: TableRow, isDoubtful: boolean): RowTrust {
+  if (faults.some(({ column }) => column === null)) return 'shifted';
+  return isDoubtful ? 'doubtful' : 'sound';
+}
+
+/** Returns a function that makes the receipts of one file, in their order. They have no private values (SEC-2). */
+export function rowNumbering(
+  stored: StoredImport,
+  table: Table,
+): (checked: CheckedRow<string, unknown>) => NewImportRow {
+  const number = numbering(stored, table);
+  const mask = maskOf({ kind: stored.kind, layout: table.layout });
+  return ({ row, verdict }) => {
+    const { rowNo, written } = number(row);
+    const refusal = 'refusal' in verdict ? verdict.refusal : null;
     const filled = Object.entries({ ...row.cells, ...verdict.found }).filter(([, value]) => value !== null);
+    const texts = {
+      cells: Object.fromEntries(filled),
+      written,
+      amount: verdict.amount ?? null,
+      changes: 'changes' in verdict ? (verdict.changes ?? null) : null,
+      message: refusal?.message.en ?? null,
+      messageZh: refusal?.message.zh ?? null,
+    };
+    const masked = mask.maskRow(texts, trustOf(row, refusal !== null));
     return {
       rowNo,
       sheet: row.sheet,
       sheetRowNo: row.rowNo === rowNo ? null : row.rowNo,
-      cells: Object.fromEntries(filled),
-      written: row.written.map((cell, at) => {
-        const name = amountNames[at];
-        return cell !== null && name ? amountToKeep(cell, row.cells[name] ?? null) : cell;
-      }),
-      amount: verdict.amount ?? null,
+      cells: masked.cells!,
+      written: masked.written!,
+      amount: masked.amount,
       outcome: verdict.outcome,
       requested: 'request' in verdict ? verdict.request : null,
-      refusal: 'refusal' in verdict ? verdict.refusal : null,
-      changes: 'changes' in verdict ? (verdict.changes ?? null) : null,
+      refusal: refusal && { code: refusal.code, message: { en: masked.message!, zh: masked.messageZh! } },
+      changes: masked.changes,
     };
   };
 }

@@ -1,6 +1,8 @@
 /** Keeps an uploaded file with a new import. The import is not shown before its first check begins (IMP-1). */
+
 import { createHash } from 'node:crypto';
 import { isPositiveId, NO_PARTNER } from '../../domain/ids.ts';
+import { maskCardNumbers } from '../../domain/masked.ts';
 import { TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { noFile } from '../../files/table-refusals.ts';
 import { insertPiece } from '../../store/imports/import-files.ts';
@@ -35,7 +37,7 @@ export async function receiveImport(store: Store, upload: Upload): Promise<strin
     kind: upload.kind.name,
     partnerOrgId: subject.partnerOrgId ?? NO_PARTNER,
     paymentOrderId: subject.paymentOrderId,
-    fileName: upload.fileName?.slice(-FILE_NAME_LENGTH_MAX).toWellFormed() ?? null,
+    fileName: upload.fileName && maskCardNumbers(upload.fileName).slice(-FILE_NAME_LENGTH_MAX).toWellFormed(),
     createdBy: upload.importer.name,
     isAdminToken: upload.importer.isAdminToken ? 1 : 0,
   });

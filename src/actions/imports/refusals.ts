@@ -50,6 +50,20 @@ export function fileNotKept(): RefusedError {
   });
 }
 
+export function fileRemoved(): RefusedError {
+  return new RefusedError('gone', 'FILE_REMOVED', {
+    en: 'An admin has removed the file of this import. So it cannot be downloaded, checked again or started, and its refused rows cannot be downloaded. To import it, upload it again.',
+    zh: '管理员已删除此导入的文件，因此无法再下载文件或被拒绝的行，也无法重新检查或确认导入。如需导入，请重新上传。',
+  });
+}
+
+export function fileInUse(): RefusedError {
+  return new RefusedError('conflict', 'FILE_IN_USE', {
+    en: 'The file is still needed: it is being checked, or its bills are being imported. Remove it when that has ended.',
+    zh: '文件仍在使用中：正在检查，或其中的账单正在导入。请在结束后再删除。',
+  });
+}
+
 export function noSuchColumn(name: string, known: readonly string[]): RefusedError {
   return new RefusedError('invalid', 'NO_SUCH_COLUMN', {
     en: `This kind of import has no column “${name}”. Its columns are: ${known.join(', ')}.`,

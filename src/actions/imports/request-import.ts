@@ -21,12 +21,12 @@ import {
 import { setSlotCount } from '../../store/tasks/slots.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import type { Importer } from './import-kind.ts';
-import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT } from './import-table.ts';
+import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT, requireFile } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import {
   basisChanged,
   checkedAgain,
-  fileNotKept,
+  fileRemoved,
   noSuchColumn,
   noSuchImport,
   notChecked,
@@ -49,7 +49,7 @@ export async function requestCheck(
     const stored = await lockImport(tx, importId);
     if (stored === null) throw noSuchImport(importId);
     if (stored.startedBy !== null) throw startedAlready(stored.startedBy);
-    if (stored.fileDigest === null) throw fileNotKept();
+    requireFile(stored);
     await requireSameBasis(tx, stored);
     const checkNo = stored.checkNo + 1;
     await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
@@ -140,6 +140,7 @@ export async function startWith(
       if (stored.startedBy === importer.name && stored.reason === reason) return;
       throw startedAlready(stored.startedBy);
     }
+    if (stored.fileRemovedBy !== null) throw fileRemoved();
     if (checkNo !== undefined && checkNo !== stored.checkNo) throw checkedAgain();
     if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
     await requireSameBasis(tx, stored);

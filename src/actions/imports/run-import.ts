@@ -76,7 +76,7 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
   const write = <T>(work: (tx: Transaction) => Promise<T>) => run.transaction('push import', work);
   let recordedCount = 0;
   try {
-    await using table = await readImportTable(run.store, stored, { signal: run.signal });
+    await using table = await readImportTable(run.store, stored, { signal: run.signal }, 'as-checked');
     const toRow = rowNumbering(stored, table);
     const { pushId } = await kind.push(run.store, contextOf(stored), table, async (checked) => {
       const rows = checked.map(toRow);

@@ -2,6 +2,7 @@
  * Turns the rows of a table into the events of a push, for the API and for a clerk's import alike (ING-12). Every row is
  * a station entry of its own, so the rows of a station need not stand together (STA-5).
  */
+import { maskLongNumbers } from '../../domain/masked.ts';
 import { STATION_FIELDS } from '../../domain/pushes/pushed-fields.ts';
 import { type RawValue, UnreadableCell } from '../../domain/pushes/raw-value.ts';
 import { pointerTo } from '../../domain/pushes/refusal.ts';
@@ -67,6 +68,7 @@ function toBillRow(row: TableRow<PushColumn>, layout: TableLayout<PushColumn>): 
   const station = new Map<string, RawValue>();
   const bill = new Map<string, RawValue>();
   const fieldsOf = (name: PushColumn) => (Object.hasOwn(STATION_FIELDS, name) ? station : bill);
+  const isShifted = row.faults.some(({ column }) => column === null);
   for (const [at, { name }] of layout.columns.entries()) {
     // An unread column is not named by its heading, which may be the name of a field.
     if (name === null && row.written[at]) bill.set(`column ${at}`, row.written[at]);
@@ -74,7 +76,9 @@ function toBillRow(row: TableRow<PushColumn>, layout: TableLayout<PushColumn>): 
     // A negative amount is refused, and is then quoted and hashed as it was written, as in JSON (ING-2).
     const isNegative = PUSH_COLUMNS[name].kind === 'amount' && row.cells[name].startsWith('-');
     const written = isNegative ? writtenCell(row, layout, name) : null;
-    fieldsOf(name).set(name, written?.startsWith('-') ? written : row.cells[name]);
+    const value = written?.startsWith('-') ? written : row.cells[name];
+    // A refused row is stored with its push, and a shifted cell may come from a column of accounts (SEC-5).
+    fieldsOf(name).set(name, isShifted ? maskLongNumbers(value) : value);
   }
   for (const { column, message } of row.faults) {
     // If the row as a whole is faulty, its cells may have moved, and its rent must not be trusted.

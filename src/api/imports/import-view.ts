@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { noSuchImport } from '../../actions/imports/refusals.ts';
+import { maskText, showColumns } from '../../actions/imports/samples.ts';
 import { NO_PARTNER } from '../../domain/ids.ts';
 import {
   IMPORT_KINDS,
@@ -10,15 +11,17 @@ import {
   WRITING_OUTCOMES,
 } from '../../domain/imports/import.ts';
 import { IMPORT_STATES } from '../../domain/imports/import-state.ts';
+import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
-import type { Language } from '../../domain/text.ts';
+import type { Text } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
 import { type ShownImport, showImport } from '../../store/imports/import-lists.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
+import type { Store } from '../../store/transaction.ts';
 import { count, id, instant, money, namedSchema, partnerName, text } from '../fields.ts';
 import { paymentBasis } from '../ledger/fields.ts';
 import { readPathId } from '../refusals.ts';
-import type { Answer } from '../route.ts';
+import type { Answer, Call } from '../route.ts';
 
 export const importKindName = namedSchema('ImportKindName', z.enum(IMPORT_KINDS));
 
@@ -47,7 +50,9 @@ export const fileImport = namedSchema(
     paymentOrderId: id.nullable(),
     orderNo: text.nullable(),
     fileName: text.nullable(),
-    fileBytes: count.nullable().meta({ description: 'Null: the file was not kept.' }),
+    fileBytes: count.nullable().meta({ description: 'Null: the file was not kept, or was removed.' }),
+    fileRemovedBy: text.nullable(),
+    fileRemovedTime: instant.nullable(),
     state: z.enum(IMPORT_STATES).meta({
       description:
         'CHECKED: nothing has been changed yet. REFUSED: the whole file is refused; `refusal` says why.',
@@ -60,9 +65,10 @@ export const fileImport = namedSchema(
     refusal: z.strictObject({ code: text, message: text }).nullable(),
     format: text.nullable(),
     encoding: text.nullable(),
-    columns: z
-      .array(z.strictObject({ heading: text, name: text.nullable(), samples: z.array(text) }))
-      .meta({ description: 'The columns of the file. `name` says as what each is read; null: not at all.' }),
+    columns: z.array(z.strictObject({ heading: text, name: text.nullable(), samples: z.array(text) })).meta({
+      description:
+        'The columns of the file. `name` says as what each is read; null: not at all. Samples of unread columns are masked unless a clerk asks; long numbers in them always are.',
+    }),
     missingColumns: z
       .array(text)
       .meta({ description: 'Required columns that no heading, or several, mean.' }),
@@ -95,7 +101,19 @@ export async function getImport(db: Db, pathId: string): Promise<ShownImport> {
   return found;
 }
 
-export function importView(one: ShownImport, language: Language): ImportView {
+/** Only a clerk gets the private values of a file (SEC-3). */
+export function isClerk({ operator }: Pick<Call, 'operator'>): boolean {
+  return operator.roles.includes('clerk');
+}
+
+export function importView(
+  store: Store,
+  one: ShownImport,
+  call: Pick<Call, 'operator' | 'language'>,
+): ImportView {
+  const { language } = call;
+  // An earlier release has stored these texts as the file had them.
+  const show = (text: Text) => (one.isMasked === 1 ? text : maskText(text))[language];
   const { layout, refusal, groups } = one;
   const refused = groups.filter(({ outcome }) => outcome === 'REFUSED');
   const shared = sharedView(one);
@@ -105,17 +123,19 @@ export function importView(one: ShownImport, language: Language): ImportView {
     partnerOrgId: one.partnerOrgId === NO_PARTNER ? null : one.partnerOrgId,
     paymentOrderId: one.paymentOrderId,
     orderNo: one.orderNo,
-    fileName: one.fileName,
+    fileName: one.fileName && maskCardNumbers(one.fileName),
     fileBytes: one.fileBytes,
+    fileRemovedBy: one.fileRemovedBy,
+    fileRemovedTime: instantOrNull(one.fileRemovedTime),
     state: one.state,
     checkNo: one.checkNo,
     progress: progressOf(one, shared.pendingRows),
-    refusal: refusal === null ? null : { code: refusal.code, message: refusal.message[language] },
+    refusal: refusal === null ? null : { code: refusal.code, message: show(refusal.message) },
     format: layout?.format ?? null,
     encoding: layout?.encoding ?? null,
-    columns: (layout?.columns ?? []).map(({ heading, name, samples }) => ({ heading, name, samples })),
+    columns: showColumns(one, isClerk(call) ? store.secretKeys : null),
     missingColumns: layout?.missing ?? [],
-    notes: (layout?.notes ?? []).map((note) => note[language]),
+    notes: (layout?.notes ?? []).map(show),
     paymentBasis: layout?.basis ?? null,
     warnings: (layout?.warnings ?? []).map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
@@ -148,7 +168,7 @@ export function sharedView(one: ShownImport) {
     },
     // Stored totals are those from before the start, until the import ends.
     pendingRows: one.totals === null ? pending : Math.max(0, pending - one.progress),
-    ignoredHeadings: one.ignoredHeadings,
+    ignoredHeadings: one.ignoredHeadings.map(maskLongNumbers),
     createdBy: one.createdBy,
     createTime: isoInstant(one.createTime),
     startedBy: one.startedBy,

@@ -5,12 +5,13 @@ import { z } from 'zod';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import { receiveImport } from '../../actions/imports/receive-import.ts';
 import { requestCheck, startImport } from '../../actions/imports/request-import.ts';
+import { showColumns } from '../../actions/imports/samples.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { IMPORT_KIND_WORDS, IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import { RefusedError } from '../../errors/errors.ts';
-import { TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
+import { normaliseHeading, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { asOneOf, malformed } from '../../http/query.ts';
-import { listImports } from '../../store/imports/import-lists.ts';
+import { listImports, type ShownImport } from '../../store/imports/import-lists.ts';
 import { checkReason } from '../access/require-reason.ts';
 import { checkRole } from '../access/require-role.ts';
 import { filter } from '../filters.ts';
@@ -35,7 +36,8 @@ const uploadImport = upload('POST /imports', {
     fileName: filter.text('The name under which the file is shown.'),
   },
   answer: fileImport,
-  async run({ store }, { kind: name, ...named }, { request, operator, language }) {
+  async run({ store }, { kind: name, ...named }, call) {
+    const { request, operator } = call;
     if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const kind = KINDS[name];
     checkRole(request, kind.role);
@@ -46,7 +48,7 @@ const uploadImport = upload('POST /imports', {
       content: fileOf(request),
     });
     await requestCheck(store, importId);
-    return importView(await getImport(store, importId), language);
+    return importView(store, await getImport(store, importId), call);
   },
 });
 
@@ -92,9 +94,12 @@ const checkImport = command('POST /imports/{id}/checks', {
     }),
   }),
   answer: fileImport,
-  async run({ store }, { columns, allPaid, resultsConfirmedBecause: because }, { path, request, language }) {
-    const { id, kind } = await getImport(store, path.id);
-    checkRole(request, KINDS[kind].role);
+  async run({ store }, { columns, allPaid, resultsConfirmedBecause: because }, call) {
+    const stored = await getImport(store, call.path.id);
+    const { id, kind } = stored;
+    checkRole(call.request, KINDS[kind].role);
+    if (stored.createdBy !== call.operator.name && revealsNumbers(stored, columns))
+      checkRole(call.request, 'clerk');
     await requestCheck(store, id, {
       assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
       statements: {
@@ -102,9 +107,25 @@ const checkImport = command('POST /imports/{id}/checks', {
         ...(because === undefined ? {} : { resultsConfirmedBecause: because ?? undefined }),
       },
     });
-    return importView(await getImport(store, id), language);
+    return importView(store, await getImport(store, id), call);
   },
 });
+
+/** A column of account or ID numbers that is read as a station number would be shown whole (SEC-3). */
+function revealsNumbers(
+  stored: ShownImport,
+  assigned: readonly { readonly heading: string; readonly name: string | null }[],
+): boolean {
+  const withNumbers = showColumns(stored, null).filter(({ samples }) =>
+    samples.some((one) => /\*{4}\d/.test(one)),
+  );
+  return assigned.some(
+    ({ heading, name }) =>
+      name !== null &&
+      KINDS[stored.kind].columns[name]?.isSecret !== true &&
+      withNumbers.some((column) => normaliseHeading(column.heading) === normaliseHeading(heading)),
+  );
+}
 
 const start = command('POST /imports/{id}/start', {
   ...BY_KIND,
@@ -120,13 +141,14 @@ const start = command('POST /imports/{id}/start', {
       .meta({ description: 'The start is refused if there is a later check.' }),
   }),
   answer: fileImport,
-  async run({ store }, { reason, checkNo }, { path, request, operator, language }) {
-    const { id, kind, rows } = importView(await getImport(store, path.id), language);
+  async run({ store }, { reason, checkNo }, call) {
+    const { path, request, operator } = call;
+    const { id, kind, rows } = importView(store, await getImport(store, path.id), call);
     const { role, needsReason, needsReasonToChange } = KINDS[kind];
     checkRole(request, role);
     if (needsReason || (needsReasonToChange && rows.CHANGED > 0)) checkReason(request, reason);
     await startImport(store, { importId: id, importer: operator, reason: reason ?? null, checkNo });
-    return importView(await getImport(store, id), language);
+    return importView(store, await getImport(store, id), call);
   },
 });
 
@@ -155,9 +177,9 @@ const listAll = list('GET /imports', {
     ],
     words: { kind: IMPORT_KIND_WORDS, state: IMPORT_STATE_WORDS },
   },
-  async read({ store }, given, { cursor, limit }, { language }) {
+  async read({ store }, given, { cursor, limit }, call) {
     const { items, nextCursor } = await listImports(store, given, { beforeId: readIdCursor(cursor), limit });
-    return { items: items.map((one) => importView(one, language)), nextCursor };
+    return { items: items.map((one) => importView(store, one, call)), nextCursor };
   },
 });
 
@@ -165,7 +187,7 @@ const showOne = show('GET /imports/{id}', {
   id: 'showImport',
   summary: 'Show what an import has read, its totals and its progress',
   answer: fileImport,
-  read: async ({ store }, { path, language }) => importView(await getImport(store, path.id), language),
+  read: async ({ store }, call) => importView(store, await getImport(store, call.path.id), call),
 });
 
 export const IMPORT_ROUTES = [uploadImport, listAll, showOne, checkImport, start] as const;

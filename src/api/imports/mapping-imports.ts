@@ -132,13 +132,17 @@ const listRows = list('GET /station-mapping-imports/{id}/rows', {
     words: { outcome: ROW_OUTCOME_WORDS },
   },
   async read({ store }, given, page, { path, language }) {
-    const { id: importId } = await getView(store, path.id);
-    const { items, nextCursor } = await readRows(store, { importId, ...given }, page, language);
+    const stored = await getImport(store, path.id);
+    // Refuses an import of another kind.
+    viewOf(stored);
+    const { items, nextCursor } = await readRows(store, stored, given, page, language);
     return {
-      items: items.map(({ sheet: _s, amount: _a, cells: _c, written: _w, changes, ...row }) => ({
-        ...row,
-        changes: changes === null ? null : asMappingChanges(changes),
-      })),
+      items: items.map(
+        ({ sheet: _s, amount: _a, cells: _c, written: _w, receiptNo: _r, changes, ...row }) => ({
+          ...row,
+          changes: changes === null ? null : asMappingChanges(changes),
+        }),
+      ),
       nextCursor,
     };
   },

@@ -23,6 +23,7 @@ import {
   dataFolderOf,
   dataOption,
   findStartState,
+  keyCheckOf,
   removeStartState,
   withFolderSecretKey,
   writeStartState,
@@ -101,6 +102,7 @@ async function bringUp(folder: string, undo: Undo): Promise<Started> {
     databaseUrl: config.databaseUrl,
     databaseTls: config.databaseTls,
     adminToken: config.http.adminToken ?? null,
+    keyCheck: keyCheckOf(config.signing.secretKeys),
   });
   undo.push(() => removeStartState(folder));
   return { config, running, stack };

@@ -2,6 +2,7 @@
  * The values that a pushed field can have before it is checked. Numbers keep their text, because amounts are checked as
  * written (DEC-17).
  */
+import { maskCardNumbers } from '../masked.ts';
 import { sameText, type Text } from '../text.ts';
 
 export class JsonNumber {
@@ -61,6 +62,8 @@ export function hashableValue(raw: RawValue): unknown {
   return raw;
 }
 
-function shorten(text: string): string {
+/** A cell in the wrong column may have an account number (SEC-5). */
+function shorten(received: string): string {
+  const text = maskCardNumbers(received);
   return text.length <= SHOWN_LENGTH_MAX ? text : `${text.slice(0, SHOWN_LENGTH_MAX)}…`;
 }

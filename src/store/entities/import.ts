@@ -30,7 +30,7 @@ export const FileImport = defineEntity({
     /** 1: the uploader, or after the start the starter, sent the admin token. */
     isAdminToken: flag().fieldName('is_program'),
     fileName: text(255).nullable(),
-    /** Null while the file is being received, and for imports from before files were kept. */
+    /** Null while the file is being received, once it is removed, and for imports from before files were kept. */
     fileBytes: p.integer().nullable(),
     fileDigest: digest().nullable(),
     /** Counts the checks that workers were asked for. While it is 0 and the import is not complete, it is not shown. */
@@ -48,6 +48,10 @@ export const FileImport = defineEntity({
     refusal: json().nullable(),
     pushId: id().nullable(),
     endTime: instant().nullable(),
+    /** 0: an earlier release has stored the samples and rows with their private values (SEC-2). */
+    isMasked: flag(),
+    fileRemovedBy: text(80).nullable(),
+    fileRemovedTime: instant().nullable(),
   },
 });
 
@@ -76,7 +80,7 @@ export const FileImportRow = defineEntity({
     sheetRowNo: p.integer().nullable(),
     /** The values that were read, by column name. */
     cells: json().nullable(),
-    /** The cells as they stand in the file. */
+    /** The cells as they stand in the file, with private values masked. */
     written: json().nullable(),
     amount: money().nullable(),
   },
@@ -90,6 +94,8 @@ export const FileImportPiece = defineEntity({
     importId: id().primary(),
     pieceNo: p.integer().unsigned().primary(),
     content: p.blob().columnType('mediumblob'),
+    /** The key that has encrypted the content. Null: it is not encrypted. */
+    keyName: text(16).nullable(),
   },
 });
 

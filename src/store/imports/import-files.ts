@@ -2,26 +2,65 @@
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { Db } from '../db.ts';
 import { AssignedHeading, FileImportPiece } from '../entities/import.ts';
-import { alias, insertInto, pick, sql } from '../statement.ts';
+import { openBytes, type SecretKey, sealBytes } from '../secret-box.ts';
+import { alias, assign, insertInto, pick, sql } from '../statement.ts';
 
 const piece = alias(FileImportPiece);
 const assigned = alias(AssignedHeading);
 
-export async function insertPiece(db: Db, importId: string, pieceNo: number, content: Buffer): Promise<void> {
-  const row = { importId, pieceNo, content: sql`FROM_BASE64(${content.toString('base64')})` };
+/** A store or a transaction. */
+type DbWithKeys = Db & { readonly secretKeys: readonly SecretKey[] };
+
+const contextOf = (importId: string, pieceNo: number) => `piece ${pieceNo} of import ${importId}`;
+const isPiece = (importId: string, pieceNo: number) =>
+  sql`${piece.importId} = ${importId} AND ${piece.pieceNo} = ${pieceNo}`;
+
+/** The content is encrypted if there is a key (SEC-2). */
+function storedPiece({ secretKeys: [key] }: DbWithKeys, importId: string, pieceNo: number, content: Buffer) {
+  const bytes = key === undefined ? content : sealBytes(key, content, contextOf(importId, pieceNo));
+  return { content: sql`FROM_BASE64(${bytes.toString('base64')})`, keyName: key?.name ?? null };
+}
+
+export async function insertPiece(
+  db: DbWithKeys,
+  importId: string,
+  pieceNo: number,
+  content: Buffer,
+): Promise<void> {
+  const row = { importId, pieceNo, ...storedPiece(db, importId, pieceNo, content) };
   await db.changeExactly(1, 'keeping a piece of a file', insertInto(FileImportPiece, row));
 }
 
-/** Reads one piece at a time, so that neither the file nor a connection is held. */
-export async function* readPieces(db: Db, importId: string): AsyncGenerator<Buffer> {
-  for (let pieceNo = 0; ; pieceNo++) {
-    const found = await db.maybeOne(
-      sql`SELECT ${pick(piece, 'content')} FROM ${piece}
-           WHERE ${piece.importId} = ${importId} AND ${piece.pieceNo} = ${pieceNo}`,
-    );
-    if (found === null) return;
-    yield found.content as Buffer;
-  }
+/** @throws Failure `SECRET_KEY_MISSING` */
+export async function findPiece(db: DbWithKeys, importId: string, pieceNo: number): Promise<Buffer | null> {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(piece, 'content', 'keyName')} FROM ${piece} WHERE ${isPiece(importId, pieceNo)}`,
+  );
+  if (found === null) return null;
+  const content = found.content as Buffer;
+  return found.keyName === null
+    ? content
+    : openBytes(db.secretKeys, found.keyName, content, contextOf(importId, pieceNo));
+}
+
+export async function listPiecesNotUnder(db: Db, importId: string, { name }: SecretKey): Promise<number[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(piece, 'pieceNo')} FROM ${piece}
+         WHERE ${piece.importId} = ${importId} AND NOT (${piece.keyName} <=> ${name}) ORDER BY ${piece.pieceNo}`,
+  );
+  return rows.map(({ pieceNo }) => pieceNo);
+}
+
+/** Stores a piece under the first key. It changes nothing if the file was removed meanwhile. */
+export async function resealPiece(db: DbWithKeys, importId: string, pieceNo: number): Promise<void> {
+  const content = await findPiece(db, importId, pieceNo);
+  if (content === null) return;
+  const set = assign(piece, storedPiece(db, importId, pieceNo, content));
+  await db.change(sql`UPDATE ${piece} SET ${set} WHERE ${isPiece(importId, pieceNo)}`);
+}
+
+export async function deletePieces(db: Db, importId: string): Promise<void> {
+  await db.change(sql`DELETE FROM ${piece} WHERE ${piece.importId} = ${importId}`);
 }
 
 interface HeadingOwner {

@@ -22,6 +22,8 @@ export interface StoredLayout {
     readonly name: string | null;
     readonly samples: readonly string[];
   }[];
+  /** The samples as a clerk sees them, encrypted. Then `columns` has them masked (SEC-2). */
+  readonly sealedSamples?: string;
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
   /** For the bills of one partner: the basis by which the headings were read, and the warnings about it (AMT-9). */
@@ -34,7 +36,8 @@ export interface StoredLayout {
 export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isAdminToken')},
   ${pick(i, 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason', 'endTime', 'pushId')},
   ${pick(i, 'fileName', 'fileBytes', 'fileDigest', 'checkNo', 'isComplete', 'choices', 'layout')},
-  ${pick(i, 'ignoredHeadings', 'rowCount', 'progress', 'totals', 'refusal')}`;
+  ${pick(i, 'ignoredHeadings', 'rowCount', 'progress', 'totals', 'refusal')},
+  ${pick(i, 'isMasked', 'fileRemovedBy', 'fileRemovedTime')}`;
 
 interface ExactColumns {
   readonly kind: ImportKindName;
@@ -65,6 +68,7 @@ export function insertImport(db: Db, one: NewImport): Promise<string> {
     createdBy,
     isAdminToken,
     ignoredHeadings: '[]',
+    isMasked: 1,
   };
   return db.insert(insertInto(FileImport, row));
 }

@@ -1,14 +1,14 @@
 /** Removes imports (RET-1). */
 import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
-import { FileImport, FileImportPiece, FileImportRow } from '../entities/import.ts';
+import { FileImport, FileImportRow } from '../entities/import.ts';
 import { AS, alias, pick, sql } from '../statement.ts';
+import { deletePieces } from './import-files.ts';
 import { deleteSomeImportRows } from './import-rows.ts';
 
 const i = alias(FileImport, 'i');
 const r = alias(FileImportRow, 'r');
 const imports = alias(FileImport);
-const piece = alias(FileImportPiece);
 
 const KEPT_DAYS = 90;
 /** Enough for more rows than one import has, so a call for each new import keeps up. */
@@ -46,6 +46,6 @@ async function hideImport(db: Db, id: string): Promise<void> {
 
 /** Deletes an import that has no rows, with its file. */
 export async function deleteImport(db: Db, id: string): Promise<void> {
-  await db.change(sql`DELETE FROM ${piece} WHERE ${piece.importId} = ${id}`);
+  await deletePieces(db, id);
   await db.change(sql`DELETE FROM ${imports} WHERE ${imports.id} = ${id}`);
 }

@@ -59,6 +59,7 @@ import { Migration20270101StationHistory } from './20270101-station-history.ts';
 import { Migration20270102BankAccounts } from './20270102-bank-accounts.ts';
 import { Migration20270103AccountsInOrders } from './20270103-accounts-in-orders.ts';
 import { Migration20270104StationNumbers } from './20270104-station-numbers.ts';
+import { Migration20270105SecretUploads } from './20270105-secret-uploads.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -120,4 +121,5 @@ export const migrations = [
   Migration20270102BankAccounts,
   Migration20270103AccountsInOrders,
   Migration20270104StationNumbers,
+  Migration20270105SecretUploads,
 ];

@@ -1,7 +1,7 @@
 /** Encrypts account numbers, and compares them without decrypting (SEC-1). */
 import { createHmac, hkdfSync } from 'node:crypto';
 import { lastFourOf } from '../../domain/masked.ts';
-import { openSecret, type SecretKey, sealSecret } from '../secret-box.ts';
+import { isSealedWith, openSecret, type SecretKey, sealSecret } from '../secret-box.ts';
 
 /** A number is encrypted before its row exists, when its file is checked. So it is bound to its purpose only. */
 const CONTEXT = 'account number';
@@ -25,6 +25,13 @@ export function sealNumber(keys: readonly [SecretKey, ...SecretKey[]], accountNo
 /** @throws Failure `SECRET_KEY_MISSING` */
 export function openNumber(keys: readonly SecretKey[], sealedNumber: string): string {
   return openSecret(keys, sealedNumber, CONTEXT).toString();
+}
+
+/** @returns the number under the first key; null if it is under that key already @throws Failure `SECRET_KEY_MISSING` */
+export function resealNumber(keys: readonly SecretKey[], sealedNumber: string): SealedNumber | null {
+  const accountNo = openNumber(keys, sealedNumber);
+  const key = keys[0]!;
+  return isSealedWith(key, sealedNumber) ? null : sealNumber([key], accountNo);
 }
 
 /**

@@ -1,5 +1,7 @@
 /** The kind of import `earlier-payments`: each row is the total that was paid for one month of a station (PAY-13). */
+
 import type { RowRefusal } from '../../../domain/imports/import.ts';
+import { maskLongNumbers } from '../../../domain/masked.ts';
 import {
   faultsOfValues,
   monthInSeveralRows,
@@ -44,7 +46,12 @@ const COLUMNS = {
       ...['Paid on', 'Paid date', 'Payment date', 'Payment time'],
     ],
   },
-  remark: { kind: 'text', heading: { en: 'Remark', zh: '备注' }, otherHeadings: ['摘要', 'Remarks', 'Note'] },
+  remark: {
+    kind: 'text',
+    quotesAccounts: true,
+    heading: { en: 'Remark', zh: '备注' },
+    otherHeadings: ['摘要', 'Remarks', 'Note'],
+  },
   platformStationId: NAMING_COLUMNS.platformStationId,
 } as const satisfies TableColumns;
 type Name = keyof typeof COLUMNS;
@@ -171,7 +178,7 @@ function readRow(
     billYearMonth,
     amount,
     paidTime,
-    remark,
+    remark: remark && maskLongNumbers(remark),
   };
   return { row, mapping, payment, faults };
 }

@@ -52,6 +52,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   },
   failureReason: {
     kind: 'text',
+    quotesAccounts: true,
     heading: { en: 'Why the payment failed', zh: '付款失败原因' },
     otherHeadings: ['失败原因', '交易失败原因', '退票原因', '退汇原因', '错误原因', 'Failure reason'],
   },

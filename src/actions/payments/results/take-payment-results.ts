@@ -6,7 +6,11 @@
  */
 
 import { amount } from '../../../domain/money.ts';
-import { type PaymentResult, reportOf } from '../../../domain/payments/results/payment-result.ts';
+import {
+  type PaymentResult,
+  reportOf,
+  withMaskedReason,
+} from '../../../domain/payments/results/payment-result.ts';
 import { isSameResult } from '../../../domain/payments/results/result-history.ts';
 import { IS_KEPT } from '../../../domain/payments/results/result-refusals.ts';
 import { isFinalRefusal, RefusedError } from '../../../errors/errors.ts';
@@ -61,7 +65,12 @@ async function answerResults(
   const newResults = results.filter((result) => !answers.has(result.eventId));
   if (newResults.length > 0) {
     const withBills = await lockBillsOfResults(tx, context, newResults);
-    const newAnswers = await recordNewResults(tx, context, withBills, firstReason(results));
+    const newAnswers = await recordNewResults(
+      tx,
+      context,
+      withBills,
+      firstReason(results.map(withMaskedReason)),
+    );
     for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
   }
   return results.map((result) => answers.get(result.eventId)!);
@@ -166,7 +175,10 @@ export async function recordNewResults(
 ): Promise<ReadonlyMap<string, PaymentAnswer>> {
   const { version, order, requester } = context;
   const results = withBills.map(({ result }) => result);
-  const bookings = planResults(context, withBills);
+  const bookings = planResults(
+    context,
+    withBills.map((one) => ({ ...one, result: withMaskedReason(one.result) })),
+  );
   await writeBookings(tx, context, bookings);
   await saveReturnReasons(tx, results);
   await holdBlamedPayees(tx, results, requester.name);

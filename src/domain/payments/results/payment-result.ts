@@ -1,4 +1,5 @@
 /** Decides what a payment means for a bill of an order (DEC-13). Amounts are CNY with two decimals. */
+import { maskLongNumbers } from '../../masked.ts';
 import { amount, moneyText } from '../../money.ts';
 import { BANK_REASON_LENGTH_MAX } from '../../text-lengths.ts';
 import type { ReportedResult } from './result-history.ts';
@@ -49,9 +50,16 @@ export type PaymentResult =
       readonly reason?: string | undefined;
     };
 
-/** Cuts a bank's reason to the length that is stored. */
+/** A bank's reason as it is stored: cut, and without the account number that it may quote (SEC-5). */
 export function cutBankReason(reason: string | null | undefined): string | null {
-  return reason?.slice(0, BANK_REASON_LENGTH_MAX).toWellFormed() ?? null;
+  return reason == null ? null : maskLongNumbers(reason).slice(0, BANK_REASON_LENGTH_MAX).toWellFormed();
+}
+
+/** The result as it is booked. Its event keeps the digest of the result as it was sent. */
+export function withMaskedReason<Result extends PaymentResult>(result: Result): Result {
+  return 'reason' in result && result.reason !== undefined
+    ? { ...result, reason: maskLongNumbers(result.reason) }
+    : result;
 }
 
 export function reportOf(result: PaymentResult): ReportedResult {

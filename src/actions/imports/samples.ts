@@ -1,0 +1,70 @@
+/** The first values of each column of an import: how they are stored, and who sees which (SEC-2). */
+import { FileMask } from '../../domain/imports/file-mask.ts';
+import { maskLongNumbers } from '../../domain/masked.ts';
+import type { Text } from '../../domain/text.ts';
+import type { StoredImport, StoredLayout } from '../../store/imports/imports.ts';
+import { isKeyFailure, openSecret, type SecretKey, sealSecret } from '../../store/secret-box.ts';
+import { KINDS } from './kinds.ts';
+
+type Sampled = Pick<StoredImport, 'id' | 'kind'> & { readonly layout: StoredLayout | null };
+
+const contextOf = (importId: string) => `samples of import ${importId}`;
+
+export function maskOf({ kind, layout }: Omit<Sampled, 'id'>): FileMask {
+  return new FileMask(KINDS[kind].columns, layout?.columns ?? []);
+}
+
+/**
+ * The layout as it is stored. With a key, the samples that only a clerk may see are encrypted with the first one.
+ * @param layout as it was read, or as it is stored now
+ * @throws Failure `SECRET_KEY_MISSING`
+ */
+export function sealSamples(
+  keys: readonly SecretKey[],
+  { id, kind }: Omit<Sampled, 'layout'>,
+  layout: StoredLayout,
+): StoredLayout {
+  const mask = maskOf({ kind, layout: openSamples(keys, id, layout) });
+  const columns = mask.maskSamples('clerk');
+  const [key] = keys;
+  const notes = layout.notes.map(maskText);
+  if (key === undefined || !mask.hasPrivateColumns) return { ...layout, notes, columns };
+  const samples = Buffer.from(JSON.stringify(columns.map((column) => column.samples)));
+  const sealedSamples = sealSecret([key], samples, contextOf(id));
+  return { ...layout, notes, columns: mask.maskSamples('anybody'), sealedSamples };
+}
+
+/** The layout of an import whose file is removed. */
+export function withoutPrivateSamples(kind: StoredImport['kind'], layout: StoredLayout): StoredLayout {
+  const { sealedSamples: _, ...rest } = layout;
+  return { ...rest, columns: maskOf({ kind, layout }).maskSamples('anybody') };
+}
+
+/** @param clerkKeys null unless the reader is a clerk. Without the right key, a clerk sees what anybody sees. */
+export function showColumns(
+  stored: Sampled,
+  clerkKeys: readonly SecretKey[] | null,
+): StoredLayout['columns'] {
+  const { id, kind, layout } = stored;
+  if (layout === null) return [];
+  try {
+    if (clerkKeys !== null)
+      return maskOf({ kind, layout: openSamples(clerkKeys, id, layout) }).maskSamples('clerk');
+  } catch (error) {
+    if (!isKeyFailure(error)) throw error;
+  }
+  return maskOf(stored).maskSamples('anybody');
+}
+
+/** A note or refusal about a whole file may quote a row that was taken for its headings. */
+export function maskText({ en, zh }: Text): Text {
+  return { en: maskLongNumbers(en), zh: maskLongNumbers(zh) };
+}
+
+function openSamples(keys: readonly SecretKey[], importId: string, layout: StoredLayout): StoredLayout {
+  if (layout.sealedSamples === undefined) return layout;
+  const samples: string[][] = JSON.parse(
+    openSecret(keys, layout.sealedSamples, contextOf(importId)).toString(),
+  );
+  return { ...layout, columns: layout.columns.map((column, at) => ({ ...column, samples: samples[at]! })) };
+}

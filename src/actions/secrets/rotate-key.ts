@@ -1,0 +1,176 @@
+/**
+ * Stores every secret under the first key, and masks what earlier releases have stored in the clear (SEC-6).
+ *
+ * Each step is a short statement or transaction, so Rooftally keeps running. No position is stored: every value names
+ * its key, so a run after an interruption changes only what is left. Without a key, it only masks.
+ */
+import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
+import type { Text } from '../../domain/text.ts';
+import { recordOperation } from '../../store/audit/operation-audit.ts';
+import { resealNumber, type SealedNumber } from '../../store/payees/account-numbers.ts';
+import { isKeyFailure, isSealedWith, openSecret, sealSecret } from '../../store/secret-box.ts';
+import {
+  ACCOUNT_NUMBERS,
+  AUDIT_REASONS,
+  BANK_TEXTS,
+  CALLBACK_TARGETS,
+  countTexts,
+  IMPORTS,
+  listTexts,
+  replaceSealedNumbers,
+  replaceTextIfSame,
+  SIGNING_SECRETS,
+  type StoredText,
+  type TextColumn,
+} from '../../store/secrets/stored-texts.ts';
+import type { Store } from '../../store/transaction.ts';
+import { openTarget, sealTarget } from '../events/callback-target.ts';
+import { resealImport } from '../imports/reseal-import.ts';
+
+const ROWS_PER_STEP = 500;
+/** A process that still has the old key first adds old values without end. */
+const PASSES_MAX = 3;
+
+export type RotationPart = 'imports' | 'accounts' | 'signingSecrets' | 'callbacks' | 'texts';
+
+export interface PartProgress {
+  readonly part: RotationPart;
+  readonly total: number;
+  readonly done: number;
+  readonly changed: number;
+}
+
+export interface RotationResult {
+  /** Whether a whole pass has found nothing left to change. */
+  readonly isSettled: boolean;
+  /** Why values could not be decrypted. They are left as they are. */
+  readonly failures: readonly Text[];
+}
+
+/** Runs `work` for one row. @returns null if its value cannot be decrypted */
+type Attempt = <T>(work: () => T | Promise<T>) => Promise<T | null>;
+
+interface Walk {
+  readonly part: RotationPart;
+  readonly columns: readonly TextColumn[];
+  readonly rowsPerStep?: number;
+  /** @returns the number of rows that it has changed */
+  step(store: Store, column: TextColumn, rows: readonly StoredText[], attempt: Attempt): Promise<number>;
+}
+
+/** Imports come first, because a running import copies its encrypted numbers into accounts. */
+const SECRET_WALKS: readonly Walk[] = [
+  {
+    part: 'imports',
+    columns: [IMPORTS],
+    rowsPerStep: 1,
+    step: async (store, _column, [row], attempt) => Number(await attempt(() => resealImport(store, row!.id))),
+  },
+  { part: 'accounts', columns: [ACCOUNT_NUMBERS], step: resealAccounts },
+  {
+    part: 'signingSecrets',
+    columns: [SIGNING_SECRETS],
+    step: rewriting((text, keyHash, { secretKeys }) => {
+      const [key] = secretKeys;
+      const secret = openSecret(secretKeys, text, keyHash);
+      return isSealedWith(key!, text) ? text : sealSecret([key!], secret, keyHash);
+    }),
+  },
+  {
+    part: 'callbacks',
+    columns: [CALLBACK_TARGETS],
+    step: rewriting((text, feedId, { secretKeys }) => {
+      const [key] = secretKeys;
+      const target = openTarget(secretKeys, feedId, text);
+      return key === undefined || isSealedWith(key, text) ? text : sealTarget([key], feedId, target);
+    }),
+  },
+];
+
+const TEXT_WALK: Walk = {
+  part: 'texts',
+  columns: [...BANK_TEXTS, AUDIT_REASONS],
+  rowsPerStep: 5_000,
+  step: (store, column, rows, attempt) =>
+    rewriting(column === AUDIT_REASONS ? maskCardNumbers : maskLongNumbers)(store, column, rows, attempt),
+};
+
+/** @param onProgress called after each step; a pass after the first only looks for what was written meanwhile */
+export async function rotateKey(
+  store: Store,
+  onProgress: (progress: PartProgress, pass: number) => void,
+): Promise<RotationResult> {
+  const failures = new Map<string, Text>();
+  const attempt: Attempt = async (work) => {
+    try {
+      return await work();
+    } catch (error) {
+      if (!isKeyFailure(error)) throw error;
+      failures.set(error.message, error.text);
+      return null;
+    }
+  };
+  const after = { keyName: store.secretKeys[0]?.name ?? null };
+  const operation = { actor: 'command-line', target: after.keyName ?? '', before: null, after, reason: null };
+  await recordOperation(store, { ...operation, action: 'SECRET_KEY_ROTATE' });
+  let isSettled = false;
+  for (let pass = 1; pass <= PASSES_MAX && !isSettled; pass++) {
+    let changed = 0;
+    for (const one of SECRET_WALKS)
+      changed += await walk(store, one, attempt, (now) => onProgress(now, pass));
+    if (pass === 1) await walk(store, TEXT_WALK, attempt, (now) => onProgress(now, pass));
+    isSettled = changed === 0;
+  }
+  return { isSettled, failures: [...failures.values()] };
+}
+
+/** @returns the number of rows that it has changed */
+async function walk(
+  store: Store,
+  { part, columns, rowsPerStep: limit = ROWS_PER_STEP, step }: Walk,
+  attempt: Attempt,
+  onProgress: (progress: PartProgress) => void,
+): Promise<number> {
+  let [total, done, changed] = [0, 0, 0];
+  for (const column of columns) total += await countTexts(store, column);
+  for (const column of columns)
+    for (let afterId: string | null = null; ; ) {
+      const rows = await listTexts(store, column, { afterId, limit });
+      if (rows.length === 0) break;
+      changed += await step(store, column, rows, attempt);
+      done += rows.length;
+      afterId = rows.at(-1)!.id;
+      if (done < total) onProgress({ part, total, done, changed });
+    }
+  onProgress({ part, total: done, done, changed });
+  return changed;
+}
+
+async function resealAccounts(
+  store: Store,
+  _column: TextColumn,
+  rows: readonly StoredText[],
+  attempt: Attempt,
+): Promise<number> {
+  const resealed: (SealedNumber & { id: string })[] = [];
+  for (const { id, text } of rows) {
+    const sealed = await attempt(() => resealNumber(store.secretKeys, text!));
+    if (sealed !== null) resealed.push({ id, ...sealed });
+  }
+  await store.transaction('move account numbers to a new key', (tx) => replaceSealedNumbers(tx, resealed));
+  return resealed.length;
+}
+
+function rewriting(rewrite: (text: string, context: string, store: Store) => string): Walk['step'] {
+  return async (store, column, rows, attempt) => {
+    let changed = 0;
+    for (const row of rows) {
+      const { text, context } = row;
+      const replacement = text === null ? null : await attempt(() => rewrite(text, context, store));
+      if (replacement === null || replacement === text) continue;
+      await replaceTextIfSame(store, column, row, replacement);
+      changed += 1;
+    }
+    return changed;
+  };
+}

@@ -1,0 +1,168 @@
+/**
+ * Masks the private values of an uploaded file (SEC-2). Masking a masked value changes nothing.
+ *
+ * | cell | masked |
+ * |---|---|
+ * | of a column of accounts, or of an unread column | the whole value |
+ * | a text of a shifted row, to the right of such a column | the whole value |
+ * | any other cell of a shifted row | long numbers |
+ * | a text in a file with accounts, or from a bank | long numbers |
+ * | any other text | card and ID numbers |
+ * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
+ */
+import { maskCardNumbers, maskedValue, maskLongNumbers, maskNumbers, plainDigits } from '../masked.ts';
+import type { ShownChanges } from './import.ts';
+
+interface KindColumn {
+  readonly kind: string;
+  readonly isSecret?: boolean;
+  readonly quotesAccounts?: boolean;
+}
+
+export interface SampledColumn {
+  readonly heading: string;
+  /** Null: the column is not read. */
+  readonly name: string | null;
+  readonly samples: readonly string[];
+}
+
+/** `shifted`: the cells are not under their headings. `doubtful`: they may not be, as in any refused row. */
+export type RowTrust = 'sound' | 'doubtful' | 'shifted';
+
+/** The parts of a receipt that repeat the file. */
+export interface RowTexts {
+  readonly cells: Readonly<Record<string, string | null>> | null;
+  readonly written: readonly (string | null)[] | null;
+  readonly amount: string | null;
+  readonly changes: ShownChanges | null;
+  readonly message: string | null;
+  readonly messageZh: string | null;
+}
+
+/** Longer than station numbers and bank codes usually are. */
+const ACCOUNT_DIGITS = 15;
+/** A message may quote a word as short as 退票 or 处理中 from an unread column, because the word is its reason. */
+const QUOTED_WORD = /^[\p{Script=Han}]{1,4}$|^[a-z]{1,10}$/iu;
+
+export class FileMask {
+  /** Whether an unread column, or a column of accounts, has values. */
+  readonly hasPrivateColumns: boolean;
+  /** Whether a column of accounts is read. */
+  readonly hasAccounts: boolean;
+  readonly #ofKind: Readonly<Record<string, KindColumn>>;
+  readonly #columns: readonly SampledColumn[];
+  readonly #firstPrivate: number;
+
+  constructor(ofKind: Readonly<Record<string, KindColumn>>, columns: readonly SampledColumn[]) {
+    this.#ofKind = ofKind;
+    this.#columns = columns;
+    this.#firstPrivate = columns.findIndex(
+      ({ name, samples }) => samples.length > 0 && this.#isPrivate(name),
+    );
+    this.hasPrivateColumns = this.#firstPrivate !== -1;
+    this.hasAccounts = columns.some(({ name }) => name !== null && this.#isPrivate(name));
+  }
+
+  maskWritten(written: readonly (string | null)[], trust: RowTrust): (string | null)[] {
+    return written.map(
+      (cell, at) => cell && this.#maskCell(cell, this.#columns[at]?.name ?? null, trust, at),
+    );
+  }
+
+  /** A clerk sees the samples of an unread column, in order to assign it, but no whole account number. */
+  maskSamples(reader: 'clerk' | 'anybody'): SampledColumn[] {
+    return this.#columns.map(({ heading, name, samples }, at) => ({
+      heading: maskLongNumbers(heading),
+      name,
+      samples: samples.map((sample) =>
+        reader === 'clerk' && name === null
+          ? maskLongNumbers(sample)
+          : this.#maskCell(this.hasPrivateColumns ? maskLongNumbers(sample) : sample, name, 'doubtful', at),
+      ),
+    }));
+  }
+
+  maskRow(row: RowTexts, trust: RowTrust): RowTexts {
+    const maskNamed = (name: string, value: string | null, given: RowTrust) =>
+      value &&
+      this.#maskCell(
+        value,
+        name,
+        given,
+        this.#columns.findIndex((one) => one.name === name),
+      );
+    const written = row.written && this.maskWritten(row.written, trust);
+    const hidden =
+      row.message === null
+        ? []
+        : (row.written ?? []).flatMap((cell, at) => (cell && cell !== written![at] ? cell : []));
+    const isAccount = trust !== 'sound' && row.amount !== null && this.#isAccountAsAmount(row.amount);
+    const cells = Object.entries(row.cells ?? {}).map(([name, value]) => [
+      name,
+      isAccount && value === row.amount ? null : maskNamed(name, value, trust),
+    ]);
+    const changes = Object.entries(row.changes ?? {}).map(([name, values]) => [
+      name,
+      values.map((value) => maskNamed(name, value, 'sound')),
+    ]);
+    return {
+      cells: row.cells && Object.fromEntries(cells),
+      written,
+      amount: isAccount ? null : row.amount,
+      changes: row.changes && Object.fromEntries(changes),
+      message: row.message && maskQuotes(row.message, hidden, written ?? []),
+      messageZh: row.messageZh && maskQuotes(row.messageZh, hidden, written ?? []),
+    };
+  }
+
+  /** For a row that an earlier release has stored, whose faults are not known. A shift leaves a cell without a heading. */
+  trustOfStored({ outcome, written }: Pick<RowTexts, 'written'> & { readonly outcome: string }): RowTrust {
+    if (outcome !== 'REFUSED') return 'sound';
+    const isBeyond = ({ heading }: SampledColumn, at: number) =>
+      /^\([A-Z]+\)$/.test(heading) && written?.[at];
+    return this.#columns.some(isBeyond) ? 'shifted' : 'doubtful';
+  }
+
+  #isPrivate(name: string | null): boolean {
+    return name === null || this.#ofKind[name]?.isSecret === true;
+  }
+
+  #isAccountAsAmount(amount: string): boolean {
+    const whole = amount.slice(0, -'.00'.length);
+    return this.hasPrivateColumns && maskCardNumbers(whole) !== whole;
+  }
+
+  #maskCell(value: string, name: string | null, trust: RowTrust, position: number): string {
+    if (this.#isPrivate(name)) return maskedValue(value);
+    const column = this.#ofKind[name!];
+    const isText = column?.kind === 'text';
+    if (trust === 'shifted')
+      return isText && this.hasPrivateColumns && position > this.#firstPrivate
+        ? maskedValue(value)
+        : maskLongNumbers(value);
+    if (isText)
+      return this.hasAccounts || column.quotesAccounts ? maskLongNumbers(value) : maskCardNumbers(value);
+    if (trust === 'sound' || !this.hasPrivateColumns) return value;
+    return this.hasAccounts
+      ? maskNumbers(value, (digits) => digits.length >= ACCOUNT_DIGITS)
+      : maskCardNumbers(value);
+  }
+}
+
+/** A message may quote a cell in part, or without its spaces. @param hidden the cells that are masked, as written */
+function maskQuotes(message: string, hidden: readonly string[], shown: readonly (string | null)[]): string {
+  if (hidden.length === 0) return message;
+  const [hiddenTexts, shownTexts] = [hidden, shown].map((cells) =>
+    cells.map((cell) => plainDigits(cell ?? '')),
+  );
+  const isHidden = (text: string) =>
+    hiddenTexts!.some((cell) => cell.includes(text)) && !shownTexts!.some((cell) => cell.includes(text));
+  const withoutCells = message.replace(/“([^”]+)”/g, (quote, text: string) =>
+    !QUOTED_WORD.test(text) && isHidden(plainDigits(text.replace(/…$/, '')))
+      ? `“${maskedValue(text)}”`
+      : quote,
+  );
+  return maskNumbers(withoutCells, isHidden).replace(/\d{8,}/g, (digits) =>
+    isHidden(digits) ? maskedValue(digits) : digits,
+  );
+}

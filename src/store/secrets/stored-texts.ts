@@ -1,0 +1,104 @@
+/** The columns whose texts `rooftally rotate-key` rewrites, and the statements that walk and rewrite them (SEC-6). */
+import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { OperationAudit } from '../entities/engine.ts';
+import { Callback } from '../entities/event.ts';
+import { FileImport } from '../entities/import.ts';
+import { PartnerCredentialTable } from '../entities/partner.ts';
+import { EarlierPayment, PaymentFailure } from '../entities/payment-result.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
+import type { SealedNumber } from '../payees/account-numbers.ts';
+import { AS, alias, joined, type Statement, sql, where } from '../statement.ts';
+
+const account = alias(BankAccount);
+const audit = alias(OperationAudit);
+const callback = alias(Callback);
+const credential = alias(PartnerCredentialTable);
+const earlier = alias(EarlierPayment);
+const failure = alias(PaymentFailure);
+const imports = alias(FileImport);
+const unmatched = alias(UnmatchedResult);
+
+export interface TextColumn {
+  readonly table: Statement;
+  /** The primary key. */
+  readonly id: Statement;
+  readonly text: Statement;
+  /** The column to which the encryption binds the text. */
+  readonly context?: Statement;
+}
+
+export const ACCOUNT_NUMBERS: TextColumn = { table: account, id: account.id, text: account.sealedNumber };
+export const CALLBACK_TARGETS: TextColumn = {
+  table: callback,
+  id: callback.id,
+  text: callback.target,
+  context: callback.feedId,
+};
+export const IMPORTS: TextColumn = { table: imports, id: imports.id, text: imports.kind };
+export const SIGNING_SECRETS: TextColumn = {
+  table: credential,
+  id: credential.id,
+  text: credential.signingSecret,
+  context: credential.keyHash,
+};
+/** Earlier releases have stored these texts as the bank wrote them. */
+export const BANK_TEXTS: readonly TextColumn[] = [
+  { table: failure, id: failure.eventId, text: failure.reason },
+  { table: unmatched, id: unmatched.id, text: unmatched.bankReason },
+  { table: earlier, id: earlier.id, text: earlier.remark },
+];
+export const AUDIT_REASONS: TextColumn = { table: audit, id: audit.id, text: audit.reason };
+
+export interface StoredText {
+  readonly id: string;
+  readonly text: string | null;
+  readonly context: string;
+}
+
+/** Rows without a text are listed too, so that a step reads no more rows than its limit. */
+export function listTexts(
+  db: Db,
+  { table, id, text, context }: TextColumn,
+  page: { readonly afterId: string | null; readonly limit: number },
+): Promise<StoredText[]> {
+  const after = page.afterId === null ? null : sql`${id} > ${page.afterId}`;
+  return db.many(
+    sql`SELECT ${id} ${AS.text('id')}, ${text} ${AS.textOrNull('text')}, ${context ?? ''} ${AS.text('context')}
+          FROM ${table} ${where([after])} ORDER BY ${id} LIMIT ${page.limit}`,
+  );
+}
+
+export async function countTexts(db: Db, { table }: TextColumn): Promise<number> {
+  return Number((await db.one(sql`SELECT COUNT(*) ${AS.numeric('total')} FROM ${table}`)).total);
+}
+
+/** Changes nothing if somebody has replaced or deleted the text since it was read. */
+export async function replaceTextIfSame(
+  db: Db,
+  { table, id, text }: TextColumn,
+  read: StoredText,
+  replacement: string,
+): Promise<void> {
+  await db.change(
+    sql`UPDATE ${table} SET ${text} = ${replacement} WHERE ${id} = ${read.id} AND ${text} = ${read.text}`,
+  );
+}
+
+/** The number of an account never changes, so nothing can be overwritten. */
+export async function replaceSealedNumbers(
+  db: Db,
+  rows: readonly (SealedNumber & { readonly id: string })[],
+): Promise<void> {
+  if (rows.length === 0) return;
+  const byId = (name: 'sealedNumber' | 'fingerprint') => {
+    const cases = rows.map((row) => sql`WHEN ${account.id} = ${row.id} THEN ${row[name]}`);
+    return sql`${account[name]} = CASE ${joined(cases, ' ')} END`;
+  };
+  await db.changeExactly(
+    rows.length,
+    'moving account numbers to a new key',
+    sql`UPDATE ${account} SET ${byId('sealedNumber')}, ${byId('fingerprint')}
+         WHERE ${account.id} IN (${rows.map(({ id }) => id)})`,
+  );
+}
