@@ -12,6 +12,7 @@ import {
   type StoredDifference,
   saveDifferences,
 } from '../../src/store/ledger/differences.ts';
+import { filterMoved, listCompaniesOfMonths } from '../../src/store/stations/company-moves.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ComparedMonth, StationSides } from './read-sides.ts';
 
@@ -39,7 +40,7 @@ export async function writeDifferences(
 ): Promise<Comparison[]> {
   const compared = sides.flatMap((side) => side.months.map((month) => ({ side, month })));
   const rows = compared.map(({ side, month }) => differenceOf(terms, side, month)).sort(byStationAndMonth);
-  const { before, after } = await saveDifferences(tx, rows);
+  const { before, after } = await saveDifferences(tx, await withCompaniesOfMonths(tx, rows));
   written.before.push(...before);
   written.after.push(...after);
   const saved = new Map(after.map((row) => [differenceKey(row), row]));
@@ -47,6 +48,24 @@ export async function writeDifferences(
     difference: saved.get(differenceKey({ stationId: side.platformStationId, shareMonth: billYearMonth }))!,
     bill,
     rowNo,
+  }));
+}
+
+/** Rare: a station has changed its company, so that of the mapping may not be the month's (HIS-4). */
+async function withCompaniesOfMonths(
+  tx: Transaction,
+  rows: readonly DifferenceRow[],
+): Promise<DifferenceRow[]> {
+  const months = rows.map(({ partnerOrgId, stationId, shareMonth }) => ({
+    partnerOrgId,
+    platformStationId: stationId,
+    billYearMonth: shareMonth,
+  }));
+  const found = await listCompaniesOfMonths(tx, await filterMoved(tx, months));
+  const companyIds = new Map(found.map((month) => [differenceKey(month), month.projectCompanyId]));
+  return rows.map((row) => ({
+    ...row,
+    projectCompanyId: companyIds.get(differenceKey(row)) ?? row.projectCompanyId,
   }));
 }
 

@@ -6,6 +6,7 @@
  * In `releaseNextBatch`, `afterBatch` and `batchSize`, a batch is instead the group of locks that one transaction
  * releases. `scope` says which locks belong to the release, and the cursor is the id of the last one that is done.
  */
+import { followPayments } from '../../src/actions/ledger/move-to-companies.ts';
 import { listStationsWithProposals, recheck } from '../../src/actions/ledger/recheck-stations.ts';
 import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
@@ -16,6 +17,7 @@ import {
   listNextLocks,
   releaseRange,
 } from '../../src/store/payments/locks/lock-releases.ts';
+import { filterMoved } from '../../src/store/stations/company-moves.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
@@ -50,10 +52,12 @@ export async function releaseNextBatch(
   if (upTo === undefined) return { kind: 'nothing-left' };
   // A bill in an order claims its rest, so its release can free other bills of a station with proposals (AMT-4).
   const withProposals = await listStationsWithProposals(tx, locks);
-  await lockGuards(
-    tx,
-    withProposals.map(({ stationId }) => ({ key: platformStationGuard(stationId) })),
-  );
+  // A month that was not paid goes to the company of its period (HIS-4).
+  const freed = identity.lockReleaseReason === 'PAYMENT_SUCCESS' ? [] : locks;
+  await lockStations(tx, [
+    ...withProposals.map(({ stationId }) => ({ platformStationId: stationId })),
+    ...(await filterMoved(tx, freed)),
+  ]);
   becomeBatchOwner(task, context, progress);
   const released = await releaseRange(
     tx,
@@ -61,12 +65,26 @@ export async function releaseNextBatch(
     { after: progress.cursor, upTo },
     { reason: identity.lockReleaseReason, onlyIfUnpublished },
   );
+  // Read again, because the release may have waited for a station's first change of company.
+  const moved = await filterMoved(tx, freed);
+  await lockStations(tx, moved);
+  await followPayments(tx, moved);
   await recheck(tx, withProposals);
   const newProgress = afterBatch(progress, upTo, released);
   await recordProgressIfRunning(tx, task, newProgress);
   batch.advance(task, upTo, released);
   const isLast = scope.orderBillIds !== null && scope.orderBillIds.length <= batchSizeOf(batch);
   return { kind: 'released', progress: newProgress, isLast };
+}
+
+function lockStations(
+  tx: Transaction,
+  stations: readonly { readonly platformStationId: string }[],
+): Promise<void> {
+  return lockGuards(
+    tx,
+    stations.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+  );
 }
 
 /** Whether another task is working on the batch. This task then waits until that run has ended (LCK-16). */

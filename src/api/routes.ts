@@ -32,6 +32,7 @@ import { PUSH_ROUTES } from './pushes/pushes.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
 import { STATEMENT_ROUTES } from './statements/statements.ts';
+import { HISTORY_ROUTES } from './stations/history.ts';
 import { MAPPING_ROUTES } from './stations/mappings.ts';
 import { NOTE_ROUTES } from './stations/notes.ts';
 import { COMPANY_ROUTES } from './stations/project-companies.ts';
@@ -85,6 +86,7 @@ const DECLARED = [
   ...OVERPAYMENT_ROUTES,
   ...STATEMENT_ROUTES,
   ...OWN_STATION_ROUTES,
+  ...HISTORY_ROUTES,
   ...COMPANY_ROUTES,
   ...BANK_ACCOUNT_ROUTES,
   ...IMPORT_KIND_ROUTES,

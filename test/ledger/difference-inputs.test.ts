@@ -21,7 +21,6 @@ import {
 } from '../../src/store/ledger/difference-inputs.ts';
 import {
   type DifferenceRow,
-  listDifferencesOfStation,
   moveSummaries,
   saveDifferences,
   setProjectCompany,
@@ -534,14 +533,17 @@ describe('actors: difference', () => {
       const { partnerOrgId: other } = await makePartner(store);
       await makeDifference(store, { partnerOrgId: other, platformStationId: '1', month: '2026-01' });
       await save({ ...row, stationId: '2' });
-      await setProjectCompany(store, row.partnerOrgId, '1', '9');
+      await setProjectCompany(store, [id], '9');
       for (const [partner, station, company] of [
         [row.partnerOrgId, '1', '9'],
         [row.partnerOrgId, '2', '2'],
         // `makeDifference` uses company 1.
         [other, '1', '1'],
       ] as const) {
-        const found = await listDifferencesOfStation(store, partner, station);
+        const found = await store.many(
+          sql`SELECT ${pick(Differences, 'projectCompanyId')} FROM ${Differences}
+               WHERE ${Differences.partnerOrgId} = ${partner} AND ${Differences.stationId} = ${station}`,
+        );
         expect(found.map((one) => one.projectCompanyId)).to.deep.equal([company]);
       }
     });

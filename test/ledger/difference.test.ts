@@ -6,7 +6,7 @@
  */
 import { expect } from 'chai';
 import { acceptDifferenceRequest } from '../../src/actions/ledger/accept-difference-request.ts';
-import { moveToCompanies } from '../../src/actions/ledger/move-to-companies.ts';
+import { changeMappings } from '../../src/actions/stations/change-mappings.ts';
 import {
   type AccountRefresh,
   buildRefreshes,
@@ -294,11 +294,12 @@ describe('actors: difference', () => {
     it('DIF-9 if several mappings change together, each station with a new company takes its sums along', async () => {
       const world = await makeWorld(store, { stations: 3, mapping: { project_company_id: '620' } });
       await pushAndCompare(world, [bill('2026-01')]);
-      const changes = ['620', '621', '621'].map((projectCompanyId, index) => ({
-        before: { ...stationKeyOf(world, index), projectCompanyId: '620' },
-        after: { ...stationKeyOf(world, index), projectCompanyId },
+      const requests = ['620', '621', '621'].map((projectCompanyId, index) => ({
+        partnerStationNo: world.mappings[index]!.partnerStationNo,
+        projectCompanyId,
+        reason: 'Wrong company',
       }));
-      await store.transaction('test', (tx) => moveToCompanies(tx, changes as never));
+      await store.transaction('test', (tx) => changeMappings(tx, world.partnerOrgId, requests, 'test'));
       expect((await summariesOf('620'))[0]).to.include({ n: 1, rent: '120.00' });
       expect((await summariesOf('621'))[0]).to.include({ n: 2, rent: '240.00' });
     });

@@ -14,13 +14,18 @@ import type { Transaction } from '../../store/transaction.ts';
 
 const BILLS_AT_ONCE = 2_000;
 
-/** Books just before the commit. The period is then held only for a moment, and all other writes are done. */
-export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[]): void {
+type Companies = ReadonlyMap<string, string>;
+
+/**
+ * Books just before the commit. The period is then held only for a moment, and all other writes are done.
+ * @param companies by difference, if a bill is to be booked under another company than its own
+ */
+export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[], companies?: Companies): void {
   for (let from = 0; from < diffIds.length; from += BILLS_AT_ONCE)
-    tx.atEnd((atEnd) => bookBills(atEnd, diffIds.slice(from, from + BILLS_AT_ONCE)));
+    tx.atEnd((atEnd) => bookBills(atEnd, diffIds.slice(from, from + BILLS_AT_ONCE), companies));
 }
 
-async function bookBills(tx: Transaction, diffIds: readonly string[]): Promise<void> {
+async function bookBills(tx: Transaction, diffIds: readonly string[], companies?: Companies): Promise<void> {
   const bills = await listBillFacts(tx, diffIds);
   if (bills.length === 0) return;
   const entries = await listEntriesOfBills(tx, diffIds);
@@ -31,7 +36,8 @@ async function bookBills(tx: Transaction, diffIds: readonly string[]): Promise<v
     tx,
     bills.flatMap((bill) => {
       const { diffId, partnerOrgId } = bill;
-      const changed = bookBill(bill, entriesOf.get(diffId) ?? [], month);
+      const projectCompanyId = companies?.get(diffId) ?? bill.projectCompanyId;
+      const changed = bookBill({ ...bill, projectCompanyId }, entriesOf.get(diffId) ?? [], month);
       return changed.map((entry) => ({ ...entry, diffId, partnerOrgId }));
     }),
   );

@@ -81,6 +81,13 @@ export async function ensureCompanies(
   return ({ id, name }) => id ?? (byName.get(name)?.length === 1 ? byName.get(name)![0]!.id : null);
 }
 
+/** Stores the companies that only mappings have named so far. The audit of the mapping shows them. */
+export async function registerCompanies(tx: Transaction, named: readonly ProjectCompany[]): Promise<void> {
+  const missing = new Map(named.map((company) => [company.id, company]));
+  for (const { id } of await listCompanies(tx, [...missing.keys()])) missing.delete(id);
+  await insertMissingCompanies(tx, [...missing.values()], { uniqueNames: false });
+}
+
 /** @returns the companies that were created; one that another transaction has just created is left out */
 async function insertCompanies(
   tx: Transaction,

@@ -22,7 +22,7 @@ import type { Db } from '../../store/db.ts';
 import { beginCycles } from '../../store/partners/payment-terms.ts';
 import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
 import { findRenumbered } from '../../store/stations/number-changes.ts';
-import { insertMissingCompanies, listCompanies } from '../../store/stations/project-companies.ts';
+import { listCompanies } from '../../store/stations/project-companies.ts';
 import {
   insertMappings,
   listMappingsOfStations,
@@ -33,6 +33,7 @@ import { lockGuards, partnerStationGuard, platformStationGuard } from '../../sto
 import type { Transaction } from '../../store/transaction.ts';
 import { moveToCompanies } from '../ledger/move-to-companies.ts';
 import { recheck, recheckStations } from '../ledger/recheck-stations.ts';
+import { registerCompanies } from './change-companies.ts';
 import { companyOf, findCompanies } from './find-companies.ts';
 import { NOTHING_PENDING, readMappingFacts } from './read-mapping-facts.ts';
 
@@ -193,25 +194,28 @@ function fieldsMissing(missing: readonly string[]): MappingRefusal {
 /** Changes mappings first, because new ones may need a freed platform station. */
 async function write(tx: Transaction, outcomes: readonly MappingOutcome[]): Promise<void> {
   const changed = outcomes.flatMap((outcome) => (outcome.kind === 'CHANGED' ? [outcome] : []));
-  await registerCompanies(tx, outcomes);
+  // A mapping may bring a new company, with an id and a name. Paid months keep the old one, and need its name.
+  await registerCompanies(tx, [
+    ...changed.map(({ before }) => companyOf(before)!),
+    ...outcomes.flatMap((outcome) => ('after' in outcome ? companyOf(outcome.after)! : [])),
+  ]);
   await updateMappings(
     tx,
     changed.map(({ before, after }) => ({ ...after, id: before.id })),
   );
-  // If a station has another project company now, its data in the ledger must follow.
-  await moveToCompanies(tx, changed);
+  // If a station has another project company now, its unpaid months must follow.
+  await moveToCompanies(
+    tx,
+    changed.flatMap(({ before, after: { partnerOrgId, platformStationId, projectCompanyId } }) =>
+      platformStationId === null || projectCompanyId === before.projectCompanyId
+        ? []
+        : { partnerOrgId, platformStationId, companyIds: [before.projectCompanyId, projectCompanyId] },
+    ),
+  );
   await insertMappings(
     tx,
     outcomes.flatMap((outcome) => (outcome.kind === 'CREATED' ? [outcome.after] : [])),
   );
-}
-
-/** A mapping may bring a new company, with an id and a name. The audit of the mapping shows both. */
-async function registerCompanies(tx: Transaction, outcomes: readonly MappingOutcome[]): Promise<void> {
-  const named = outcomes.flatMap((outcome) => ('after' in outcome ? companyOf(outcome.after)! : []));
-  const missing = new Map(named.map((company) => [company.id, company]));
-  for (const { id } of await listCompanies(tx, [...missing.keys()])) missing.delete(id);
-  await insertMissingCompanies(tx, [...missing.values()], { uniqueNames: false });
 }
 
 async function audit(

@@ -1,4 +1,5 @@
 /** Creates and changes our own stations, up to some hundred in one transaction (STN-1, STN-2). */
+
 import type { RowOutcome } from '../../domain/imports/import.ts';
 import {
   judgeStation,
@@ -12,6 +13,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
+import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
 import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
 import {
   generateStationIds,
@@ -51,6 +53,10 @@ export async function changeStations(
   );
   const stationsOf = (some: typeof written): Station[] => some.map(({ id, after }) => ({ id, ...after }));
   const changed = written.filter(({ before }) => before !== null);
+  await keepNamesOfEarlierPayments(
+    tx,
+    changed.filter(({ before, after }) => before!.householdName !== after.householdName).map(({ id }) => id),
+  );
   await updateStations(tx, stationsOf(changed));
   await renumberStations(
     tx,

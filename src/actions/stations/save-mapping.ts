@@ -8,6 +8,7 @@ import { type MappingRequest, OVERLAP_REASON_MAX } from '../../domain/stations/s
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { findPartner } from '../../store/partners/partners.ts';
+import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
 import {
   changeMapping,
   listMappingsOfStations,
@@ -95,6 +96,7 @@ export async function nameHousehold(
   author: Author,
 ): Promise<MappingRow> {
   if (mapping.householdName === householdName) return mapping;
+  if (mapping.platformStationId !== null) await keepNamesOfEarlierPayments(tx, [mapping.platformStationId]);
   await changeMapping(tx, mapping.id, { householdName });
   await recordOperation(tx, {
     ...author,

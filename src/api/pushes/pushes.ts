@@ -26,7 +26,7 @@ import { findPushOwner, listAnyPushes } from '../../store/pushes/push-lists.ts';
 import { listPushPauses, pausedSince } from '../../store/pushes/push-pauses.ts';
 import { findPush } from '../../store/pushes/pushes.ts';
 import { listTracedRows } from '../../store/pushes/row-traces.ts';
-import { listNamesOfStations } from '../../store/stations/station-names.ts';
+import { listNamesOfRows } from '../../store/stations/station-names.ts';
 import {
   count,
   currentPause,
@@ -234,13 +234,13 @@ export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
     // This check comes after reading the rows, so that no incomplete page is sent.
     await refuseIfRetired(store, push.pushId);
     const stationNos = new Set(rows.flatMap((row) => row.partnerStationNo ?? []));
-    const names = await listNamesOfStations(store, owner.partnerOrgId, [...stationNos]);
+    const names = await listNamesOfRows(store, owner.partnerOrgId, rows);
     // The payment orders that have locked bills of these stations, by `<station number>/<month>`.
     const holders = await listHoldersOfStations(store, owner.partnerOrgId, [...stationNos]);
     return {
-      items: rows.map((row) => {
+      items: rows.map((row, at) => {
         const trace = traceOf(row, language);
-        const station = names.get(row.partnerStationNo ?? '');
+        const station = names[at];
         const reason = trace.reason ?? trace.lastError?.code ?? null;
         return {
           ...trace,

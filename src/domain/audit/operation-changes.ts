@@ -76,6 +76,11 @@ const ACTIVATION: Words = {
   ACTIVE: { en: 'active', zh: '正常' },
   STOPPED: { en: 'stopped', zh: '已停止' },
 };
+const HISTORY_ACTIONS: Words = {
+  NEW: { en: 'new from a month', zh: '自某账期起变更' },
+  CORRECT: { en: 'correction of a mistake', zh: '更正错误' },
+  TAKE_BACK: { en: 'taken back', zh: '撤销变更' },
+};
 const SELECTIONS: Words = { WHOLE_SUBMISSION: { en: 'all', zh: '全部' } };
 const PAYMENT_OUTCOMES: Words = {
   PAID: { en: 'Paid', zh: '已付' },
@@ -106,6 +111,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   caps: field('slots', '并发数'),
   change: field('selection', '选择', SELECTION_CHANGES),
   clean: field('nothing found', '无异常'),
+  companies: field('project companies', '历任项目公司'),
   creatorUserId: field('responsible', '负责人'),
   cutOffMonth: field('up to month', '截止账期'),
   deductionAmount: money('deduction', '抵扣金额'),
@@ -121,6 +127,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   findings: field('findings', '异常数'),
   freezeAmount: money('frozen', '冻结金额'),
   hasWholeNumbers: field('with whole account numbers', '含完整账号'),
+  historyAction: field('kind of change', '变更方式', HISTORY_ACTIONS),
   hours: field('hours', '有效小时数'),
   householdName: field('household', '户主姓名'),
   importKind: field('content', '内容', IMPORT_KIND_WORDS),
@@ -128,12 +135,14 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   items: field('bills', '数量'),
   keepsVerdicts: field('unchanged bills keep their verdict', '未变账单保留校核结果'),
   keyName: field('key', '密钥'),
+  keptMonths: field('months that stay', '保持不变的账期'),
   label: field('name', '名称'),
   leftOut: field('left out', '未处理'),
   live: field('valid', '有效'),
   lockReleaseReason: field('release', '释放原因', RELEASE_REASON_WORDS),
   mode: field('for', '用途', SESSION_MODES),
   months: field('months', '账期'),
+  movedMonths: field('months that move', '随之变更的账期'),
   name: field('name', '名称'),
   numberFromMonth: field('new number from', '新站号起始月份'),
   offsetMonth: field('offset against', '抵减账期'),
@@ -144,6 +153,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   orgCode: field('code', '机构代码'),
   origin: field('receiver', '接收方'),
   overlapReason: field('reason for the overlap', '重叠原因'),
+  owners: field('owners', '历任户主'),
   paidToOthers: money('paid to other partners', '已付给其他合作方'),
   paysToPayees: field('pays to payees', '按收款人付款'),
   partnerQueryStatus: field('verification', '校核', VERIFICATION_WORDS),

@@ -4,6 +4,7 @@
  * An item is one bill to verify or to retry. It is pending, done, or left out for a reason. A started action has one
  * task, which gives it its status; a preview has none.
  */
+
 import {
   addUpGroups,
   bulkActionTaskCode,
@@ -21,8 +22,9 @@ import { PushedRowPlace } from '../entities/push.ts';
 import { wanted } from '../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { joinByStationNo, mappedStationColumn, stationNames } from '../lists/names.ts';
 import { numbersOfSelection } from '../lists/of-stations.ts';
+import { stationNamesIn } from '../lists/month-names.ts';
+import { joinByStationNo, mappedStationColumn } from '../lists/names.ts';
 import { AS, alias, narrowed, outerAlias, pick, sql, where } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 import { textInSql } from '../text-in-sql.ts';
@@ -136,7 +138,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
   const rows = await db.many(
     sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
-               ${stationNames}, ${mappedStationColumn}
+               ${stationNamesIn(item.billYearMonth)}, ${mappedStationColumn}
           FROM (SELECT * FROM ${item} FORCE INDEX (${index}) ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${page.limit + 1}) i
           ${joinByStationNo(item.partnerOrgId, presentNoOf(item.partnerOrgId, item.partnerStationNo))} ORDER BY ${item.itemNo}`,

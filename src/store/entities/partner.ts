@@ -238,7 +238,10 @@ export const StationMappingTable = defineEntity({
   },
 });
 
-/** A mapping is changed only while the guard of the partner's station is locked (ENG-16). */
+/**
+ * A mapping is changed only while the guard of the partner's station is locked (ENG-16). For its household and its
+ * company, the guard of its platform station is enough.
+ */
 export class StationMapping extends StationMappingTable.class {
   declare lockedTime: Date;
 }

@@ -52,6 +52,8 @@ export const EarlierPayment = defineEntity({
     reversedBy: text(80).nullable(),
     reversedTime: instant().nullable(),
     reversalReason: text(500).nullable(),
+    /** The month's owner, kept when a name of the station first changed. Null until then (HIS-3). */
+    householdName: text(64).nullable(),
   },
 });
 

@@ -33,3 +33,18 @@ export const CompanyChange = defineEntity({
     formerCompanyId: id(),
   },
 });
+
+/**
+ * The companies that a mapping has had in any period, also by mistake. A paid month may still belong to any of them. A
+ * mapping that never changed its company has no row, so its months need no further look (HIS-4).
+ */
+export const MappingCompany = defineEntity({
+  name: 'MappingCompany',
+  tableName: 'mapping_company',
+  indexes: [{ name: 'idx_mapping_company_company', properties: ['projectCompanyId'] }],
+  properties: {
+    platformStationId: id().primary().autoincrement(false),
+    partnerOrgId: id().primary().autoincrement(false),
+    projectCompanyId: id().primary().autoincrement(false),
+  },
+});

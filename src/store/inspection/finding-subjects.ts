@@ -1,4 +1,5 @@
 /** Looks up the names behind findings when they are shown. So stored findings and messages contain no names (OVP-7). */
+
 import { type FindingSubject, referencesOf } from '../../domain/inspection/finding-subject.ts';
 import type { Finding } from '../../domain/inspection/inspection.ts';
 import type { Db } from '../db.ts';
@@ -7,7 +8,8 @@ import { ProjectCompanyTable, StationMappingTable } from '../entities/partner.ts
 import { BillLock, OrderBill, PaymentOrderTable } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
-import { ITS_ACCOUNT, joinByStationNo, stationNames } from '../lists/names.ts';
+import { stationNamesIn } from '../lists/month-names.ts';
+import { ITS_ACCOUNT, joinByStationNo } from '../lists/names.ts';
 import { AS, outerAlias, pick, sql } from '../statement.ts';
 
 const namedAccount = outerAlias(PartnerAccount, 'a');
@@ -39,7 +41,7 @@ export async function nameFindings<Given extends Finding>(
 ): Promise<NamedFinding<Given>[]> {
   if (findings.length === 0) return [];
   const subjects = await db.many(
-    sql`SELECT ${stationNames}, ${STATION_NO} ${AS.textOrNull('namedStationNo')}, ${pick(order, 'orderNo')},
+    sql`SELECT ${stationNamesIn(MONTH)}, ${STATION_NO} ${AS.textOrNull('namedStationNo')}, ${pick(order, 'orderNo')},
                ${pushNoOf(push.pushId)} ${AS.textOrNull('pushNo')}, ${company.name.as('projectCompanyName')},
                ${MONTH} ${AS.textOrNull('billYearMonth')},
                COALESCE(asked.amount, ${orderBill.amount}, ${rowPlace.rent}, ${monthBill.rent})

@@ -9,10 +9,12 @@
  * In all functions, `filter` is what these lists have in common, and `ownConditions` are the further SQL conditions of
  * one list (null is skipped).
  */
+
 import { addMonths } from '../../domain/month.ts';
 import type { Db } from '../db.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { MappingCompany } from '../entities/station-history.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import {
   AS,
@@ -27,6 +29,7 @@ import {
   verbatim,
   where,
 } from '../statement.ts';
+import { mappingsOfCompany } from '../stations/company-moves.ts';
 
 const MONTHS_AT_ONCE = 12;
 /** All rows of such a company are sorted for each page. A larger one has enough rows to fill a page from the index. */
@@ -72,9 +75,8 @@ export interface BillTable<Row extends object> {
   readonly ofCompany?: {
     /** The company of a row of `table`. */
     readonly ofRow: Statement;
-    /** The text after `FROM` that finds a company's rows by `column`. */
-    readonly from: Statement;
-    readonly column: Column<string>;
+    /** Set if the table has an index that begins with `ofRow`. Otherwise its rows are found by their mappings. */
+    readonly index?: Statement;
   };
   /** Reads the complete rows, in any order. */
   rowsOf(ids: readonly string[]): Statement<Row>;
@@ -138,15 +140,22 @@ async function findKeys(
   if (filter.platformStationId !== null || filter.stationSelection !== null)
     return db.many(selectKeysOfStations(source, filter, ownConditions, page));
   if (ofCompany && (await isSmallCompany(db, projectCompanyId!))) {
+    const isOfCompany = sql`${ofCompany.ofRow} = ${projectCompanyId}`;
+    const [from, condition] = ofCompany.index
+      ? [sql`${source.table} FORCE INDEX (${ofCompany.index})`, isOfCompany]
+      : [
+          sql`(${mappingsOfCompany(projectCompanyId!)}) wanted ${source.joinToWanted}`,
+          sql`IF(wanted.hasMoved, ${isOfCompany}, TRUE)`,
+        ];
     const conditions = [
-      sql`${ofCompany.column} = ${projectCompanyId}`,
+      condition,
       partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`,
       ...monthRange(source, filter),
       afterCursor(source, page.after),
       ...given,
     ];
     return db.many(sql`
-      SELECT ${keyColumns(source)} FROM ${ofCompany.from} ${where(conditions)} ${newestFirst(source, page.limit)}`);
+      SELECT ${keyColumns(source)} FROM ${from} ${where(conditions)} ${newestFirst(source, page.limit)}`);
   }
   if (filter.partnerOrgId !== null)
     return findKeysOfPartner(db, source, filter.partnerOrgId, filter, ownConditions, page);
@@ -157,8 +166,10 @@ async function findKeys(
 
 async function isSmallCompany(db: Db, projectCompanyId: string): Promise<boolean> {
   const oneTooMany = await db.maybeOne(
-    sql`SELECT ${pick(mapping, 'id')} FROM ${mapping} FORCE INDEX (idx_mapping_company)
-         WHERE ${mapping.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${SMALL_COMPANY_STATIONS_MAX}`,
+    sql`(SELECT 1 FROM ${mapping} FORCE INDEX (idx_mapping_company)
+          WHERE ${mapping.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${SMALL_COMPANY_STATIONS_MAX})
+        UNION (SELECT 1 FROM ${moved} FORCE INDEX (idx_mapping_company_company)
+          WHERE ${moved.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${SMALL_COMPANY_STATIONS_MAX})`,
   );
   return oneTooMany === null;
 }
@@ -267,6 +278,7 @@ function selectKeysOfStations(
 }
 
 const mapping = alias(StationMappingTable, 'm');
+const moved = alias(MappingCompany, 'moved');
 const selectionItem = alias(StationSelectionItem, 'i');
 const partnerTable = alias(PartnerTable, 'p');
 /** Only the names of the result columns, for expressions that `pick` cannot name. */

@@ -18,15 +18,14 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { ProjectCompanyTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { loadRows } from '../lists/load-rows.ts';
+import { companyColumnsIn, namesInOrderOf, stationNamesIn } from '../lists/month-names.ts';
 import {
-  ITS_COMPANY,
   itsBasisChanges,
   joinByPlatformStation,
   joinByStationNo,
   mappedStationColumn,
   mappedStationId,
   notesOf,
-  stationNames,
 } from '../lists/names.ts';
 import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
 import {
@@ -40,6 +39,7 @@ import {
   sql,
   where,
 } from '../statement.ts';
+import { companyIdOf } from '../stations/periods.ts';
 import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
 import { DIFFERENCE_AMOUNTS, hasComparison, joinBillOf } from './difference-of-bill.ts';
 import { hasFailedPayment, isHeld } from './held-or-failed.ts';
@@ -66,8 +66,7 @@ export const DIFFERENCES = {
     ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}`,
   ofCompany: {
     ofRow: difference.projectCompanyId,
-    from: sql`${difference} FORCE INDEX (idx_difference_project)`,
-    column: difference.projectCompanyId,
+    index: sql`idx_difference_project`,
   },
   // Loads the rows. `joinBy…` adds the station's mapping, through which names, notes and `mappedStation…` are found.
   // `joinHolder` adds the payment order that has locked the month, for `holderColumns`.
@@ -82,7 +81,7 @@ export const DIFFERENCES = {
            ${pick(difference, 'partnerQueryStatus', 'preRentCheckResult', 'preRentCheckReason', ...PAYMENT)},
            ${pick(difference, 'acceptNo', 'dataVersion', 'financialVersion', ...TIMES)},
            ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')},
-           ${stationNames}, ${company.name.as('projectCompanyName')}, ${itsBasisChanges},
+           ${stationNamesIn(difference.shareMonth)}, ${company.name.as('projectCompanyName')}, ${itsBasisChanges},
            ${noteOfDifference.columns},
            ${holderColumns}
       FROM ${difference} ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
@@ -112,8 +111,8 @@ const companyMapping = alias(StationMappingTable, 'company_mapping');
 const companyAccount = alias(PartnerAccount, 'company_account');
 const IS_MAPPED_ACCOUNT = sql`${companyAccount.partnerOrgId} = ${companyMapping.partnerOrgId}
   AND ${companyAccount.partnerStationNo} = ${companyMapping.partnerStationNo}`;
-/** The project company of a partner's bill is that of its station's mapping. */
-const COMPANY_OF_BILL = sql`(SELECT ${companyMapping.projectCompanyId} FROM ${companyAccount} FORCE INDEX (PRIMARY)
+const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(companyMapping, partnerBill.billYearMonth)}
+  FROM ${companyAccount} FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN ${companyMapping} FORCE INDEX (uk_mapping_partner_station) ON ${IS_MAPPED_ACCOUNT}
   WHERE ${companyAccount.id} = ${partnerBill.customerAccountId})`;
 const noteOfPartnerBill = notesOf(partnerBill.billYearMonth);
@@ -149,19 +148,14 @@ export const PARTNER_BILLS = {
         ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`,
   ofCompany: {
     ofRow: COMPANY_OF_BILL,
-    from: sql`${companyMapping} FORCE INDEX (idx_mapping_company)
-      STRAIGHT_JOIN ${companyAccount} FORCE INDEX (uk_partner_account) ON ${IS_MAPPED_ACCOUNT}
-      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
-          ON ${partnerBill.customerAccountId} = ${companyAccount.id}`,
-    column: companyMapping.projectCompanyId,
   },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(partnerBill, 'id', 'partnerOrgId', 'billYearMonth')},
            ${pick(partnerBill, ...BILL_AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
            ${pick(partnerBill, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo')},
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)}, ${verdictMarkColumns(partnerBill)},
-           ${DETAILS}, ${ITS_COMPANY.id.as('projectCompanyId')}, ${ITS_COMPANY.name.as('projectCompanyName')},
-           ${mappedStationColumn}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns},
+           ${DETAILS}, ${companyColumnsIn(partnerBill.billYearMonth)},
+           ${mappedStationColumn}, ${stationNamesIn(partnerBill.billYearMonth)}, ${noteOfPartnerBill.columns}, ${holderColumns},
            ${asAccountGap(accountGapOfBill(partnerBill))}
       FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
@@ -269,20 +263,16 @@ const PLATFORM_BILLS = {
        AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
     STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ofCompany: {
-    ofRow: sql`(SELECT ${companyMapping.projectCompanyId} FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
+    ofRow: sql`(SELECT ${companyIdOf(companyMapping, ownBill.billYearMonth)}
+      FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
       WHERE ${companyMapping.partnerOrgId} = ${ownBill.partnerOrgId}
         AND ${companyMapping.platformStationId} = ${ownBill.smallStationId})`,
-    from: sql`${companyMapping} FORCE INDEX (idx_mapping_company)
-      STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${companyMapping.partnerOrgId}
-       AND ${ownAccount.smallStationId} = ${companyMapping.platformStationId}
-      STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
-    column: companyMapping.projectCompanyId,
   },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(ownBill, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, ...TIMES)},
            ${ownBill.customerAccountId.as('platformAccountId')}, ${ownBill.smallStationId.as('platformStationId')},
-           ${ITS_COMPANY.id.as('projectCompanyId')}, ${ITS_COMPANY.name.as('projectCompanyName')},
-           ${ownBill.delFlag.as('deleted')}, ${stationNames}, ${noteOfPlatformBill.columns}, ${holderColumns}
+           ${companyColumnsIn(ownBill.billYearMonth)},
+           ${ownBill.delFlag.as('deleted')}, ${stationNamesIn(ownBill.billYearMonth)}, ${noteOfPlatformBill.columns}, ${holderColumns}
       FROM ${ownBill} ${joinByPlatformStation(ownBill.partnerOrgId, ownBill.smallStationId)}
            ${joinHolder(ownBill.smallStationId, ownBill.billYearMonth)}
       ${noteOfPlatformBill.join} WHERE ${ownBill.id} IN (${ids})`,
@@ -318,7 +308,7 @@ const SNAPSHOTS = {
            ${pick(snapshot, 'platformRent', 'deductionAmount', 'freezeAmount')},
            ${pick(snapshot, ...PAYMENT, 'partnerQueryStatus', 'preRentCheckResult', 'acceptNo', 'dataVersion')},
            ${pick(snapshot, 'financialVersion', 'taskId', 'requestGeneration', 'snapshotTime', ...TIMES)},
-           ${stationNames},
+           ${stationNamesIn(snapshot.billYearMonth)},
            ${holderColumns}
       FROM ${snapshot} ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
            ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
@@ -352,7 +342,7 @@ const LOCKS = {
            ${pick(lock, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion', 'releaseTime')},
            ${pick(lock, 'releaseReason', 'createTime')}, ${pick(order, 'orderNo')},
            ${order.createUserId.as('orderCreatorUserId')},
-           ${stationNames}
+           ${namesInOrderOf(lock.orderBillId, lock.billYearMonth)}
       FROM ${lock} ${joinByPlatformStation(lock.partnerOrgId, lock.platformStationId)}
       LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId} WHERE ${lock.id} IN (${ids})`,
 };

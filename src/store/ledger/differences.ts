@@ -242,26 +242,19 @@ async function listStored(db: Db, rows: readonly DifferenceRow[]) {
   return found.filter((row) => keys.has(differenceKey(row)));
 }
 
-export function listDifferencesOfStation(
-  db: Db,
-  partnerOrgId: string,
-  stationId: string,
-): Promise<StoredDifference[]> {
-  return db.many<StoredDifference>(
-    sql`${STORED} WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = ${stationId}`,
-  );
-}
-
 /** Snapshots do not show the company, so the financial version stays. The caller must move the summaries (DIF-9). */
 export async function setProjectCompany(
   db: Db,
-  partnerOrgId: string,
-  stationId: string,
+  diffIds: readonly string[],
   projectCompanyId: string,
 ): Promise<void> {
-  await db.change(sql`UPDATE ${difference}
+  await db.changeExactly(
+    diffIds.length,
+    'moving differences to another project company',
+    sql`UPDATE ${difference} FORCE INDEX (PRIMARY)
       SET ${difference.projectCompanyId} = ${projectCompanyId}, ${difference.updateTime} = NOW(3)
-      WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = ${stationId}`);
+      WHERE ${difference.id} IN (${diffIds})`,
+  );
 }
 
 /** Differences of a partner without payments must not show results of payment checks (DIF-6). */

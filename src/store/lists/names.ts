@@ -1,7 +1,7 @@
 /**
  * Columns and joins that add a station's names and notes to the rows of a list.
  *
- * A list selects `stationNames`, and adds `joinByPlatformStation` or `joinByStationNo` to its FROM clause. All joins
+ * A list selects `stationNames`, or names from `month-names.ts` if its rows have a month. It adds `joinByPlatformStation` or `joinByStationNo` to its FROM clause. All joins
  * are outer, so a name may be null. The prefix "its" means "of the list's row", and keeps the aliases apart from the
  * list's own.
  */
@@ -13,7 +13,7 @@ import { isoInstant } from '../instant.ts';
 import { AS, type Columns, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
 import { isActiveIn } from '../stations/mapped-months.ts';
 import { numberOf } from '../stations/number-changes.ts';
-import { companyIdOf, formerNameOf } from '../stations/periods.ts';
+import { companyIdOf, formerNameOf, isFormerName } from '../stations/periods.ts';
 
 /** `stationId` is the id of the station mapping. */
 export type StationNames = RowOf<typeof stationNames>;
@@ -59,8 +59,13 @@ export function householdNameOf(
 }
 
 export const itsHousehold = householdOf(mapping, account, station.householdName);
-/** The name that the partner has pushed, if it differs from ours; otherwise null. */
-export const itsPartnerHousehold = sql`NULLIF(NULLIF(${account.householdName}, ${itsHousehold}), '')`;
+/** The name that the partner has pushed, if it is neither our present name nor a former owner's (HIS-6). */
+export const itsPartnerHousehold = sql`CASE WHEN COALESCE(${account.householdName}, '') IN ('', ${itsHousehold}) THEN NULL
+  WHEN ${isFormerName(mapping.platformStationId, account.householdName)} THEN NULL ELSE ${account.householdName} END`;
+export const ITS_MAPPING = {
+  partnerOrgId: mapping.partnerOrgId,
+  platformStationId: mapping.platformStationId,
+};
 export const ITS_COMPANY = { id: mapping.projectCompanyId, name: mapping.projectCompanyName };
 
 /** The household that owned the station in this month (HIS-1). */
@@ -89,7 +94,7 @@ export const itsStationNumbersIn = (
 ) => sql`${numberOf(mapping, month)} ${AS.textOrNull('partnerStationNo')},
   ${station.stationNo.as('platformStationNo')}`;
 
-const namesWith = (household: Statement) => sql`
+export const namesWith = (household: Statement) => sql`
   ${partnerName}, ${household} ${AS.textOrNull('householdName')},
   ${station.stationNo.as('platformStationNo')}, ${station.name.as('platformStationName')}`;
 

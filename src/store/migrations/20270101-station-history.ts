@@ -24,6 +24,16 @@ export class Migration20270101StationHistory extends ResumableMigration {
          primary key (partner_org_id, platform_station_id, from_month)
        ) default character set utf8mb4 collate utf8mb4_bin engine = InnoDB`,
     );
+    this.addSql(
+      `create table if not exists mapping_company (
+         platform_station_id bigint unsigned not null,
+         partner_org_id bigint unsigned not null,
+         project_company_id bigint unsigned not null,
+         primary key (platform_station_id, partner_org_id, project_company_id),
+         key idx_mapping_company_company (project_company_id)
+       ) default character set utf8mb4 collate utf8mb4_bin engine = InnoDB`,
+    );
+    await this.addColumns('earlier_payment', { household_name: 'varchar(64) null' });
     await this.addColumns('order_bill_names', { owner_id: 'bigint unsigned not null default 0' });
   }
 }

@@ -11,7 +11,15 @@ import { PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.t
 import { StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { ITS_ACCOUNT, itsLastMonth, joinByStationNo, namesOfMapping, notesOf } from '../lists/names.ts';
+import {
+  ITS_ACCOUNT,
+  itsCompanyIn,
+  itsHouseholdIn,
+  itsLastMonth,
+  joinByStationNo,
+  namesWith,
+  notesOf,
+} from '../lists/names.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 
@@ -75,14 +83,15 @@ export async function listMissingStations(
   const shown = found.slice(0, page.limit);
   const ids = shown.map((one) => one.id);
   // `joinByStationNo` also joins the partner's account, from which `ITS_ACCOUNT` and `itsLastMonth` read.
-  const notes = notesOf(sql`${month}`);
+  const asked = sql`${month}`;
+  const notes = notesOf(asked);
   const items = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId', 'projectCompanyName')},
-               ${itsLastMonth},
+    sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId')},
+               ${itsLastMonth}, ${itsCompanyIn(asked).name} ${AS.text('projectCompanyName')},
                ${EXPECTED_RENT} ${AS.textOrNull('expectedAmount')},
-               ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')}, ${namesOfMapping}, ${notes.columns}
+               ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')}, ${namesWith(itsHouseholdIn(asked))}, ${notes.columns}
           FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)} ${notes.join}
           ${joinExpectedRent(month, { ...ITS_ACCOUNT, partnerOrgId: mapping.partnerOrgId, platformStationId: mapping.platformStationId })}
          WHERE ${mapping.id} IN (${ids})`,

@@ -1,11 +1,13 @@
 /** Reads monthly statements and their bills. Only the entries of the one month are read, however old the data is. */
+
 import { FIGURES, type Figure, type Figures } from '../../domain/statements/figures.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { StatementEntry } from '../entities/monthly-statement.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { wanted } from '../ledger/bill-page.ts';
-import { joinByPlatformStation, stationNames } from '../lists/names.ts';
+import { stationNamesIn } from '../lists/month-names.ts';
+import { joinByPlatformStation } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import { alias, joined, pick, picked, type Statement, sql, where } from '../statement.ts';
 import { type EntryKey, isAfterKey, storedFigures } from './entries.ts';
@@ -90,7 +92,7 @@ export async function listStatementBills(
     after && isAfterKey(entry, after),
   ];
   const rows = await db.many(
-    sql`SELECT ${pick(page, 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}, ${stationNames},
+    sql`SELECT ${pick(page, 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}, ${stationNamesIn(difference.shareMonth)},
                ${pick(difference, 'partnerBillId')},
                ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')}
           FROM (SELECT ${pick(entry, 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}

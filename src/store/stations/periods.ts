@@ -1,9 +1,12 @@
 /** Reads who owned a station in a month, and to which project company it belonged (HIS-1). */
+
 import type { Db } from '../db.ts';
+import { IncomeDifference } from '../entities/difference.ts';
 import { CompanyChange, OwnerChange } from '../entities/station-history.ts';
 import { alias, type Columns, pick, type Statement, sql } from '../statement.ts';
 
 const owner = alias(OwnerChange, 'owner_period');
+const compared = alias(IncomeDifference, 'company_month');
 const company = alias(CompanyChange, 'company_period');
 
 /** The same as `ownerIdIn`, for statements. */
@@ -20,11 +23,20 @@ export function formerNameOf(platformStationId: Statement, month: Statement): St
     ORDER BY ${owner.fromMonth} LIMIT 1)`;
 }
 
-/** The project company that owes the mapping's rent of this month. */
-export function companyIdOf(
-  mapping: Columns<'partnerOrgId' | 'platformStationId' | 'projectCompanyId'>,
-  month: Statement,
-): Statement {
+type MappingColumns = Columns<'partnerOrgId' | 'platformStationId' | 'projectCompanyId'>;
+
+/**
+ * The project company that owes the mapping's rent of this month. The difference has it, and keeps it while the month
+ * is in an order or paid (HIS-3). So one company pays the whole month.
+ */
+export function companyIdOf(mapping: MappingColumns, month: Statement): Statement {
+  return sql`COALESCE((SELECT ${compared.projectCompanyId} FROM ${compared} FORCE INDEX (uk_income_difference)
+    WHERE ${compared.partnerOrgId} = ${mapping.partnerOrgId} AND ${compared.stationId} = ${mapping.platformStationId}
+      AND ${compared.shareMonth} = ${month}), ${periodCompanyIdOf(mapping, month)})`;
+}
+
+/** The project company of the month's period. */
+export function periodCompanyIdOf(mapping: MappingColumns, month: Statement): Statement {
   return sql`COALESCE((SELECT ${company.formerCompanyId} FROM ${company} FORCE INDEX (PRIMARY)
     WHERE ${company.partnerOrgId} = ${mapping.partnerOrgId}
       AND ${company.platformStationId} = ${mapping.platformStationId} AND ${company.fromMonth} > ${month}
@@ -60,4 +72,10 @@ export async function listCompanyChanges(
                ORDER BY ${company.fromMonth}`,
         );
   return Map.groupBy(rows, (row) => row.platformStationId);
+}
+
+/** Whether one of the station's earlier owners had this name. */
+export function isFormerName(platformStationId: Statement, name: Statement): Statement {
+  return sql`(SELECT COUNT(*) > 0 FROM ${owner} FORCE INDEX (uk_owner_change)
+    WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.formerName} = ${name})`;
 }

@@ -1,31 +1,24 @@
-/** Ids and names of a partner's stations, by their numbers. */
+/** The mappings and households of pushed rows, by the partner's station number and the month. */
 
 import type { Db } from '../db.ts';
-import { PartnerAccount } from '../entities/income.ts';
-import { StationMappingTable } from '../entities/partner.ts';
-import { householdNameOf } from '../lists/names.ts';
-import { alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { stationNamesIn } from '../lists/month-names.ts';
+import { joinByStationNo, type StationNames } from '../lists/names.ts';
+import { sql } from '../statement.ts';
 
-const m = alias(StationMappingTable, 'm');
-const a = outerAlias(PartnerAccount, 'a');
+const TEXT = sql`VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`;
 
-/** `stationId` is the id of the station mapping. */
-export type NamedStationNo = RowOf<typeof COLUMNS>;
-
-const COLUMNS = sql`${pick(m, 'partnerStationNo')}, ${m.id.as('stationId')}, ${householdNameOf(m, a)}`;
-
-/** The key is the station number. Numbers without a mapping are left out. */
-export async function listNamesOfStations(
+/** In the same order. The names are null for a number without a mapping. */
+export async function listNamesOfRows(
   db: Db,
   partnerOrgId: string,
-  partnerStationNos: readonly string[],
-): Promise<Map<string, NamedStationNo>> {
-  if (partnerStationNos.length === 0) return new Map();
-  const rows = await db.many(
-    sql`SELECT ${COLUMNS}
-          FROM ${m} LEFT JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId}
-           AND ${a.partnerStationNo} = ${m.partnerStationNo}
-         WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${partnerStationNos})`,
+  rows: readonly { readonly partnerStationNo: string | null; readonly billYearMonth: string | null }[],
+): Promise<StationNames[]> {
+  if (rows.length === 0) return [];
+  const asked = JSON.stringify(rows.map((row) => [row.partnerStationNo, row.billYearMonth]));
+  return db.many(
+    sql`SELECT ${stationNamesIn(sql`asked.askedMonth`)}
+          FROM JSON_TABLE(${asked}, '$[*]' COLUMNS (position FOR ORDINALITY,
+                 askedNo ${TEXT} PATH '$[0]', askedMonth ${TEXT} PATH '$[1]')) asked
+          ${joinByStationNo(sql`${partnerOrgId}`, sql`asked.askedNo`)} ORDER BY asked.position`,
   );
-  return new Map(rows.map((one) => [one.partnerStationNo, one]));
 }

@@ -37,6 +37,7 @@ import { findBillOfMonth, findSettlingBill } from '../../../store/payments/overp
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceOffset } from '../../events/announce.ts';
+import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import type { Requester } from '../orders/second-person.ts';
@@ -136,6 +137,7 @@ export function approveSettlement(
     if (undoneId !== null && target !== null) await reduceWriteOffs(tx, [target]);
     if (target !== null) await announceOffset(tx, target, undoneId !== null);
     const bills = target === null ? [overpaid] : [overpaid, target];
+    await followPayments(tx, bills);
     await refreshAccounts(tx, 'PAYMENT', partnerOrgId, await listDifferencesOfBills(tx, partnerOrgId, bills));
     await recheckStations(tx, bills, partnerOrgId);
     return audit(tx, id, 'OVERPAYMENT_APPROVE', decidedBy, reason);

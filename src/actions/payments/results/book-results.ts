@@ -21,6 +21,7 @@ import {
 import { attachBill, listKeptOfEvents } from '../../../store/payments/results/unmatched-results.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceBookings } from '../../events/announce.ts';
+import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
@@ -177,6 +178,10 @@ export async function writeBookings(
       eventId: withReason.map(({ eventId }) => eventId).join(','),
     });
   }
+  await followPayments(
+    tx,
+    changed.map((bill) => ({ ...bill, partnerOrgId: order.partnerOrgId })),
+  );
   await refreshAccounts(tx, 'PAYMENT', order.partnerOrgId, differences);
   await recheckStations(tx, changed, order.partnerOrgId);
 }

@@ -29,6 +29,7 @@ import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceBills } from '../../events/announce.ts';
+import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import { reduceWriteOffs } from '../overpayments/reduce-write-offs.ts';
@@ -82,6 +83,7 @@ export function reverseEarlierPayment(
       before: null,
       after: { earlierPaymentId: id, billYearMonth, amount },
     });
+    await followPayments(tx, [payment]);
     await announceAndRefresh(tx, 'bills.reversed', [payment]);
     return getEarlierPayment(tx, id);
   });

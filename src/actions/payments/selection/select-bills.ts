@@ -21,13 +21,13 @@ import {
   deselectNamed,
   deselectUnpayable,
   listNamedBills,
-  listStationsOfOtherCompanies,
   type NamedBill,
   selectFiltered,
   selectHeld,
   selectNamed,
 } from '../../../store/payments/selection/session-bills.ts';
 import { findSession, type SessionRow } from '../../../store/payments/selection/sessions.ts';
+import { listCompaniesOfMonths } from '../../../store/stations/company-moves.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { noSuchSession, refuse } from '../refusals.ts';
 import { changeChosenBills, forgetDifferingFigures, storeSelectionFigures } from './session-figures.ts';
@@ -181,8 +181,13 @@ async function requireSessionCompanies(
   bills: readonly NamedBill[],
 ): Promise<void> {
   if (!projectCompanyIds || bills.length === 0) return;
-  const stationIds = bills.map(({ platformStationId }) => platformStationId);
-  const [stationNo] = await listStationsOfOtherCompanies(db, partnerOrgId, stationIds, projectCompanyIds);
+  const months = await listCompaniesOfMonths(
+    db,
+    bills.map((bill) => ({ ...bill, partnerOrgId })),
+  );
+  const stationNo = months.find(
+    (month) => !projectCompanyIds.includes(month.projectCompanyId),
+  )?.partnerStationNo;
   if (stationNo === undefined) return;
   throw new RefusedError('invalid', 'OTHER_COMPANIES', {
     en: `Nothing was selected: station ${stationNo} belongs to a project company that the session does not include.`,

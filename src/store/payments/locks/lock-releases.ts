@@ -64,7 +64,7 @@ function locksOf({ version, statuses, orderBillIds }: ReleaseScope): Statement {
 /** The first `limit` locks after the cursor (LCK-16). */
 export function listNextLocks(db: Db, scope: ReleaseScope, cursor: string, limit: number) {
   return db.many(
-    sql`SELECT ${pick(lock, 'id', 'platformStationId')} FROM ${lock} ${indexHintOf(scope)}
+    sql`SELECT ${pick(lock, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')} FROM ${lock} ${indexHintOf(scope)}
       WHERE ${locksOf(scope)} AND ${lock.id} > ${cursor} ORDER BY ${lock.id} LIMIT ${limit}`,
   );
 }

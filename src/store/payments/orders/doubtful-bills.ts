@@ -1,11 +1,13 @@
 /** The bills of an order that may have been paid before (RES-5). */
+
 import type { Db } from '../../db.ts';
 import { DoubtfulMonth } from '../../entities/order-figures.ts';
 import { OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { loadRows } from '../../lists/load-rows.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { namesInOrderOf } from '../../lists/month-names.ts';
+import { joinByPlatformStation } from '../../lists/names.ts';
 import {
   AS,
   alias,
@@ -115,7 +117,7 @@ export async function listDoubtfulBills(
   const rows = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(bill, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount')}, ${stationNames},
+    sql`SELECT ${pick(bill, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount')}, ${namesInOrderOf(bill.id, bill.billYearMonth)},
                (SELECT SUM(${unmatched.amount}) ${DISMISSED}) ${AS.textOrNull('dismissedAmount')},
                NULLIF(COALESCE((SELECT -SUM(${reversal.amount}) ${REVERSED}), 0)
                  + COALESCE((SELECT SUM(${earlier.amount}) ${REVERSED_EARLIER}), 0), 0) ${AS.textOrNull('reversedAmount')},

@@ -2,13 +2,15 @@
  * Lists the open overpayments of all months (OVP-1). An index has the bills whose stored paid amount exceeds their
  * worth. Their amounts are then worked out from the payments, so a settlement shows before its refresh has run.
  */
+
 import type { Bills } from '../../../domain/overview/today.ts';
 import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { stationNamesIn } from '../../lists/month-names.ts';
+import { joinByPlatformStation } from '../../lists/names.ts';
 import { AS, alias, pick, type Statement, sql, where } from '../../statement.ts';
 import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
 import { pendingSettlementsOf } from './settlements.ts';
@@ -83,7 +85,7 @@ export function listOverpayments(
       : sql`(${bill.customerAccountId} > ${after.accountId}
           OR (${bill.customerAccountId} = ${after.accountId} AND ${bill.id} > ${after.partnerBillId}))`;
   return db.many(
-    sql`SELECT ${bill.id.as('partnerBillId')}, ${bill.customerAccountId.as('accountId')}, ${stationNames},
+    sql`SELECT ${bill.id.as('partnerBillId')}, ${bill.customerAccountId.as('accountId')}, ${stationNamesIn(bill.billYearMonth)},
                ${pick(bill, 'partnerOrgId', 'billYearMonth')}, ${pick(mapping, 'platformStationId')},
                ${paidForMonth(MONTH)} ${AS.text('paidAmount')}, ${payableValueOf(bill)} ${AS.text('billAmount')},
                ${writtenOffForMonth(MONTH)} ${AS.text('writtenOff')}, ${OVERPAID} ${AS.text('overpaid')},

@@ -1,4 +1,5 @@
 /** Statements on the settlements of overpayments. A caller that writes must hold the guard of the platform station. */
+
 import type {
   NewSettlementEntry,
   OffsetWarning,
@@ -10,7 +11,8 @@ import { OverpaymentSettlement, SettlementEntry } from '../../entities/overpayme
 import { StationMappingTable } from '../../entities/partner.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { stationNamesIn } from '../../lists/month-names.ts';
+import { joinByPlatformStation } from '../../lists/names.ts';
 import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../../statement.ts';
 import { ASKED, askedMonths, type BillColumns, type PartnerMonth } from '../results/paid-amounts.ts';
 
@@ -113,7 +115,7 @@ async function listWhere(db: Db, condition: Statement) {
     sql`SELECT ${pick(settlement, 'id', 'partnerOrgId', 'platformStationId', 'partnerBillId', 'billYearMonth')},
                ${pick(settlement, 'kind', 'amount', 'offsetMonth', 'undoesSettlementId', 'warnings', 'reason')},
                ${pick(settlement, 'status', 'requestedBy', 'createTime', 'decidedBy', 'decidedTime')},
-               ${pick(settlement, 'decisionReason')}, ${stationNames}
+               ${pick(settlement, 'decisionReason')}, ${stationNamesIn(settlement.billYearMonth)}
           FROM ${settlement} ${joinByPlatformStation(settlement.partnerOrgId, settlement.platformStationId)}
          WHERE ${condition} ORDER BY ${settlement.id} DESC`,
   );

@@ -13,7 +13,7 @@ import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { itsHouseholdIn, joinByPlatformStation, stationNamesWith } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, insertInto, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { lockingOrderNo } from '../locks/bill-locks.ts';
@@ -111,12 +111,14 @@ export async function markReversed(
 
 export type StoredEarlierPayment = Awaited<ReturnType<typeof listWhere>>[number];
 
+const NAME = sql`COALESCE(${earlier.householdName}, ${itsHouseholdIn(earlier.billYearMonth)})`;
+
 /** Newest first. */
 async function listWhere(db: Db, condition: Statement) {
   const rows = await db.many(
     sql`SELECT ${pick(earlier, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount', 'paidTime')},
                ${pick(earlier, 'remark', 'live', 'importId', 'recordedBy', 'createTime')},
-               ${pick(earlier, 'reversedBy', 'reversedTime', 'reversalReason')}, ${stationNames}
+               ${pick(earlier, 'reversedBy', 'reversedTime', 'reversalReason')}, ${stationNamesWith(NAME)}
           FROM ${earlier} ${joinByPlatformStation(earlier.partnerOrgId, earlier.platformStationId)}
          WHERE ${condition} ORDER BY ${earlier.id} DESC`,
   );

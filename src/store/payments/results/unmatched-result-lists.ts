@@ -1,4 +1,5 @@
 /** Lists of unmatched results for people (RES-3). */
+
 import type { UnmatchedStatus } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Db } from '../../db.ts';
 import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
@@ -7,7 +8,8 @@ import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
 import { loadRows } from '../../lists/load-rows.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { namesInOrderOf } from '../../lists/month-names.ts';
+import { joinByPlatformStation } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { paidFor } from './payment-facts.ts';
@@ -49,7 +51,7 @@ export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page
                ${pick(unmatched, 'orderBillId', 'outcome', 'amount', 'resultTime', 'bankReason', 'mismatch')},
                ${pick(unmatched, 'eventId', 'reversedEventId', 'receivedFrom', 'createTime', 'status')},
                ${pick(unmatched, 'decidedBy', 'decidedTime', 'decisionReason', 'bookedEventId', 'namedAs')},
-               ${pick(order, 'orderNo')}, ${stationNames}, ${itsBill.amount.as('billAmount')},
+               ${pick(order, 'orderNo')}, ${namesInOrderOf(unmatched.orderBillId, unmatched.billYearMonth)}, ${itsBill.amount.as('billAmount')},
                ${paidFor(itsBill)} ${AS.text('paidAmount')}
           FROM ${unmatched} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${order} ON ${order.id} = ${unmatched.paymentOrderId}
           LEFT JOIN ${itsBill} ON ${itsBill.id} = ${unmatched.orderBillId}

@@ -1,12 +1,14 @@
 /** Bills whose month was already paid to another partner. People decide whether these bills are paid, too (PAY-8). */
+
 import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../../entities/partner.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
-import { householdNameOf } from '../../lists/names.ts';
+import { householdOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, picked, type RowOf, sql } from '../../statement.ts';
+import { formerNameOf } from '../../stations/periods.ts';
 import { paidToOthers } from '../results/paid-amounts.ts';
 import { isPaidToOther } from './double-payments.ts';
 
@@ -36,7 +38,8 @@ const COLUMNS = sql`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')
   ${pick(bill, 'billYearMonth')}, ${payableValueOf(bill)} ${AS.text('amount')},
   ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
   ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')},
-  ${householdNameOf(mapping, account)},
+  NULLIF(COALESCE(${formerNameOf(mapping.platformStationId, bill.billYearMonth)}, ${householdOf(mapping, account)}), '')
+    ${AS.textOrNull('householdName')},
   ${platformStation.stationNo.as('platformStationNo')},
   ${platformStation.name.as('platformStationName')}`;
 

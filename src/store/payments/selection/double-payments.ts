@@ -15,7 +15,8 @@ import { wanted } from '../../ledger/bill-page.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
 import { loadRows } from '../../lists/load-rows.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { stationNamesIn } from '../../lists/month-names.ts';
+import { joinByPlatformStation } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, insertInto, narrowed, pick, type RowOf, type Statement, sql } from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
@@ -111,7 +112,7 @@ export async function listApprovals(db: Db, filter: ApprovalFilter, page: IdPage
   const items = await loadRows(
     db,
     ids,
-    sql`SELECT ${COLUMNS}, ${stationNames}
+    sql`SELECT ${COLUMNS}, ${stationNamesIn(storedApproval.billYearMonth)}
           FROM ${storedApproval}
                ${joinByPlatformStation(storedApproval.partnerOrgId, storedApproval.platformStationId)}
                  WHERE ${storedApproval.id} IN (${ids})`,

@@ -11,6 +11,7 @@ import { BillLock } from '../../entities/payment.ts';
 import { wanted, wantedStations } from '../../ledger/bill-page.ts';
 import { alias, type Statement, sql } from '../../statement.ts';
 import { isOutsideMapping } from '../../stations/mapped-months.ts';
+import { companyIdOf } from '../../stations/periods.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
 import { accountGapOf } from './account-gaps.ts';
@@ -104,10 +105,11 @@ export function isSelectable({ partnerOrgId, ownLocks: own }: SelectingSession):
     AND ${accountGap(partnerOrgId)} IS NULL) IS TRUE)`;
 }
 
-/** The condition that the snapshot's station belongs to one of the session's project companies (PAY-19). */
+/** The condition that the snapshot's month belongs to one of the session's project companies (PAY-19). */
 export function isOfCompanies({ projectCompanyIds }: Pick<SelectingSession, 'projectCompanyIds'>): Statement {
   if (!projectCompanyIds) return sql`TRUE`;
-  return sql`(SELECT ${companyMapping.projectCompanyId} FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
+  return sql`(SELECT ${companyIdOf(companyMapping, snapshot.billYearMonth)}
+    FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
     WHERE ${companyMapping.partnerOrgId} = ${snapshot.partnerOrgId}
       AND ${companyMapping.platformStationId} = ${snapshot.platformStationId}) IN (${projectCompanyIds})`;
 }

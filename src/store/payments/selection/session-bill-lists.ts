@@ -19,8 +19,10 @@ import { type BillPageRequest, readBillPage } from '../../ledger/bill-page.ts';
 import { SNAPSHOT_KEYS } from '../../ledger/bills.ts';
 import { holderColumns, joinHolder } from '../../ledger/holders.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
-import { joinByPlatformStation, stationNames } from '../../lists/names.ts';
+import { namesToPayIn } from '../../lists/month-names.ts';
+import { joinByPlatformStation } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
+import { companyIdOf } from '../../stations/periods.ts';
 import { isDifferingCandidate } from '../differing-bills.ts';
 import { asAccountGap } from './account-gaps.ts';
 import {
@@ -116,7 +118,7 @@ export async function listCandidates(
              ${pick(snapshot, 'billYearMonth', 'partnerBillId', 'partnerRent')},
              ${pick(snapshot, 'paymentStatus', 'paidAmount', 'currentPayable')},
              ${pick(snapshot, 'partnerQueryStatus', 'preRentCheckResult')},
-             ${snapshot.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
+             ${snapshot.deductionAmount.as('deduction')}, ${namesToPayIn(snapshot.billYearMonth)}, ${holderColumns},
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
              ${openResult} ${AS.text('openResult')}, ${outsideMapping} ${AS.text('outsideMapping')},
              ${ifProposal(session.partnerOrgId, bill.preRent)} ${AS.textOrNull('proposal')},
@@ -182,7 +184,7 @@ export async function countPartnerBills(
     JOIN ${account}
       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
-  const companyOfBill = sql`(SELECT ${mapping.projectCompanyId} FROM ${account} FORCE INDEX (PRIMARY)
+  const companyOfBill = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} FROM ${account} FORCE INDEX (PRIMARY)
     STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
        ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
     WHERE ${account.id} = ${bill.customerAccountId})`;
@@ -219,7 +221,7 @@ export function listChosen(
   const { after } = page;
   return db.many(
     sql`SELECT ${pick(sessionBill, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
-               ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
+               ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${namesToPayIn(sessionBill.billYearMonth)}, ${holderColumns}
           FROM ${sessionBill} FORCE INDEX (PRIMARY)
           LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot) ON ${snapshotOfChosen.partnerOrgId} = ${partner}
            AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}

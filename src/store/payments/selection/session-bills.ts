@@ -188,21 +188,6 @@ export async function listNamedBills(
   );
 }
 
-/** Those of the stations that belong to none of these project companies. @returns the partner's station numbers */
-export async function listStationsOfOtherCompanies(
-  db: Db,
-  partnerOrgId: string,
-  platformStationIds: readonly string[],
-  projectCompanyIds: readonly string[],
-): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT ${pick(mapping, 'partnerStationNo')} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-         WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${platformStationIds})
-           AND ${mapping.projectCompanyId} NOT IN (${projectCompanyIds}) ORDER BY ${mapping.platformStationId}`,
-  );
-  return rows.map(({ partnerStationNo }) => partnerStationNo);
-}
-
 export type SelectedBill = Picked<
   typeof sessionBill,
   'platformStationId' | 'billYearMonth' | 'partnerBillId'
