@@ -28,7 +28,7 @@ import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findMonthOfDifference } from '../../src/store/stations/notes.ts';
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
-import { listNamesOfStations } from '../../src/store/stations/station-names.ts';
+import { listNamesOfRows } from '../../src/store/stations/station-names.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import {
@@ -212,7 +212,7 @@ describe('control: filters', () => {
       ];
       const lists: ((db: Db) => Promise<Iterable<{ householdName: string | null }>>)[] = [
         async (db) => (await listSnapshots(db, NO_BILL_FILTER, FIRST_PAGE)).rows,
-        async (db) => (await listNamesOfStations(db, '1', ['S1'])).values(),
+        (db) => listNamesOfRows(db, '1', [{ partnerStationNo: 'S1', billYearMonth: '2026-01' }]),
         (db) => listOrderBillsById(db, '1', ['1']),
         (db) => listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
       ];

@@ -49,7 +49,7 @@ import {
 import { countPushes, findPushOwner, listAnyPushes, loadPushes } from '../../src/store/pushes/push-lists.ts';
 import { findMonthOfDifference, getNote, listNotes } from '../../src/store/stations/notes.ts';
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
-import { listNamesOfStations } from '../../src/store/stations/station-names.ts';
+import { listNamesOfRows } from '../../src/store/stations/station-names.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
 import {
   EARLIER,
@@ -186,8 +186,11 @@ describe('control: filters', () => {
         });
         expect(await getNote(db, '13')).to.include({ ...note, stationId: '4' });
         expect(await findMonthOfDifference(db, '9')).to.include({ stationId: '4' });
-        expect((await listNamesOfStations(db, '2', ['S1'])).get('S1')).to.include({ stationId: '4' });
-        expect((await listNamesOfStations(db, '2', ['S2'])).size).to.equal(0);
+        const pushed = ['S1', 'S2'].map((partnerStationNo) => ({ partnerStationNo, billYearMonth: null }));
+        expect((await listNamesOfRows(db, '2', pushed)).map((one) => one.stationId)).to.deep.equal([
+          '4',
+          null,
+        ]);
         expect((await searchOrders(db, searchTerms('PO1')))[0]).to.include({
           paymentOrderId: '11',
           partnerName: 'Sun',

@@ -295,7 +295,7 @@ describe('actors: difference', () => {
       const world = await makeWorld(store, { stations: 3, mapping: { project_company_id: '620' } });
       await pushAndCompare(world, [bill('2026-01')]);
       const requests = ['620', '621', '621'].map((projectCompanyId, index) => ({
-        partnerStationNo: world.mappings[index]!.partnerStationNo,
+        partnerStationNo: world.stations[index]!.partnerStationNo,
         projectCompanyId,
         reason: 'Wrong company',
       }));

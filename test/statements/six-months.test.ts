@@ -118,7 +118,16 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
         .filter((station) => station.partnerOrgId === partnerOrgId)
         .map((station): Bill => {
           const amounts = { rent: 9_000 + below(9_000), deduction: below(2) * 777, freeze: below(3) * 501 };
-          return { station, month, state: 'unverified', ...amounts, paid: 0, writtenOff: 0 };
+          return {
+            station,
+            month,
+            state: 'unverified',
+            ...amounts,
+            paid: 0,
+            writtenOff: 0,
+            paidByOrders: 0,
+            projectCompanyId: station.projectCompanyId,
+          };
         });
       books.bills.push(...bills);
       if (below(2) === 0) {
@@ -214,6 +223,7 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
         if (below(6) === 0) return { ...result, outcome: 'FAILED' };
         const fen = worthOf(bill) - bill.paid;
         bill.paid += fen;
+        bill.paidByOrders += fen;
         books.post(bill, 'paid', fen);
         payments.push({ bill, fen, path, versionId, orderBillId });
         return { ...result, outcome: 'PAID', amount: yuanOf(fen), paidTime: TIME };
@@ -221,8 +231,9 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
       await ask(world, path, { paymentOrderVersionId: versionId, results });
     }
 
-    async function returnPayment(): Promise<void> {
+    async function moveAndReturn(): Promise<void> {
       const { bill, fen, path, versionId, orderBillId } = payments.splice(below(payments.length), 1)[0]!;
+      await move(bill.station);
       const result = { eventId: `back-${orderBillId}`, outcome: 'RETURNED', orderBillId, returnedTime: TIME };
       await ask(world, path, { paymentOrderVersionId: versionId, results: [result] });
       const loss = lossOf(bill);
@@ -230,6 +241,8 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
       bill.writtenOff = Math.min(bill.writtenOff, excessOf(bill));
       books.post(bill, 'returned', fen);
       books.post(bill, 'writtenOff', lossOf(bill) - loss);
+      bill.paidByOrders -= fen;
+      books.moveIfUnpaid(bill);
       if (
         (await get(`/partner-bills/${(await storedOf(bill)).partnerBillId}`)).partnerQueryStatus !==
         'VERIFIED'
@@ -268,7 +281,7 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
         await world.settle(partnerOrgId);
       }
       await move(pickFrom(stations)!);
-      await returnPayment();
+      await moveAndReturn();
       for (const { partnerOrgId } of partners) await world.settle(partnerOrgId);
     }
 

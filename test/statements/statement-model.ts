@@ -22,6 +22,10 @@ export interface Bill {
   /** After returns, refunds and offsets. */
   paid: number;
   writtenOff: number;
+  /** After returns. */
+  paidByOrders: number;
+  /** That of the station, unless the bill was paid before the station moved. */
+  projectCompanyId: string;
 }
 
 export const worthOf = (bill: Bill) => bill.rent - bill.deduction - bill.freeze;
@@ -48,17 +52,24 @@ export class Books {
   #postings: Posting[] = [];
 
   post(bill: Bill, figure: Figure, fen: number): void {
-    const { partnerOrgId, projectCompanyId } = bill.station;
+    const { partnerOrgId } = bill.station;
+    const { projectCompanyId } = bill;
     if (fen === 0) return;
     this.#postings.push({ bill, partnerOrgId, projectCompanyId, figure, fen });
     this.used.add(figure);
   }
 
   move(station: Station, projectCompanyId: string): void {
-    const bills = this.bills.filter((bill) => bill.station === station);
-    for (const bill of bills) this.post(bill, 'moved', -owedOf(bill));
     station.projectCompanyId = projectCompanyId;
-    for (const bill of bills) this.post(bill, 'moved', owedOf(bill));
+    for (const bill of this.bills.filter((one) => one.station === station)) this.moveIfUnpaid(bill);
+  }
+
+  moveIfUnpaid(bill: Bill): void {
+    const { projectCompanyId } = bill.station;
+    if (bill.paid > 0 || bill.paidByOrders > 0 || bill.projectCompanyId === projectCompanyId) return;
+    this.post(bill, 'moved', -owedOf(bill));
+    bill.projectCompanyId = projectCompanyId;
+    this.post(bill, 'moved', owedOf(bill));
   }
 
   /** @returns the postings of the month that has ended */

@@ -169,6 +169,8 @@ export const imports: typeof zh.imports = {
   details: 'Explanation',
   fields: {
     partnerQueryStatus: 'Verification',
+    movedMonths: 'Unpaid months that move',
+    keptMonths: 'Months that stay, because they are in an order or paid',
     newProjectCompany: 'New project company',
     platformStationId: 'Our station',
     partnerStationId: 'Partner’s station id',

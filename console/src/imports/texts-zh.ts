@@ -153,6 +153,8 @@ export const imports = {
   /** Changed values that are not columns of every kind. */
   fields: {
     partnerQueryStatus: '校核状态',
+    movedMonths: '随之变更的未付账期',
+    keptMonths: '已在付款单中或已付、保持不变的账期',
     newProjectCompany: '新建项目公司',
     platformStationId: '平台电站',
     partnerStationId: '合作方电站编号',

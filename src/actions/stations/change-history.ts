@@ -7,7 +7,7 @@
 import type { Periods } from '../../domain/stations/edit-periods.ts';
 import type { Station } from '../../domain/stations/station.ts';
 import { RefusedError } from '../../errors/errors.ts';
-import { recordOperations } from '../../store/audit/operation-audit.ts';
+import { type Operation, recordOperations } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import {
   clearMappingNames,
@@ -48,7 +48,10 @@ export function saveHistory(store: Store, request: HistoryRequest, author: Autho
   });
 }
 
-export function lockStations(tx: Transaction, requests: readonly HistoryRequest[]): Promise<void> {
+export function lockStations(
+  tx: Transaction,
+  requests: readonly Pick<HistoryRequest, 'platformStationId'>[],
+): Promise<void> {
   return lockGuards(
     tx,
     requests.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
@@ -148,7 +151,7 @@ function changedStations(plans: readonly HistoryPlan[]): Station[] {
 
 async function audit(tx: Transaction, plans: readonly HistoryPlan[], author: Author): Promise<void> {
   const operations = plans.flatMap((plan) =>
-    plan.edits.map(({ platformStationId, mapping, before, after }) => {
+    plan.edits.map(({ platformStationId, mapping, before, after }): Operation => {
       const field = mapping === null ? 'owners' : 'companies';
       const textsOf = (periods: Periods) =>
         periods.map(({ fromMonth, value }) => `${fromMonth ?? ''} ${plan.nameOf(value) ?? '–'}`.trim());

@@ -49,6 +49,7 @@ export type MappingOutcome =
 
 /**
  * @param requests at most one for each station
+ * @param alsoLocked stations that the transaction changes afterwards; all guards are locked together (ENG-17)
  * @returns an outcome for each request, in the same order
  */
 export async function changeMappings(
@@ -56,6 +57,7 @@ export async function changeMappings(
   partnerOrgId: string,
   requests: readonly MappingRequest[],
   actor: string,
+  alsoLocked: readonly { readonly platformStationId: string }[] = [],
 ): Promise<MappingOutcome[]> {
   const stationNos = requests.map((requested) => requested.partnerStationNo);
   // Other writes about these stations must wait until the mappings are changed (ENG-16). Every change of a mapping
@@ -66,7 +68,7 @@ export async function changeMappings(
     stationNos.map((stationNo) => ({ key: partnerStationGuard(partnerOrgId, stationNo) })),
   );
   const before = await listMappingsOfStations(tx, partnerOrgId, stationNos);
-  const platformStationIds = [...before, ...requests].flatMap(
+  const platformStationIds = [...before, ...requests, ...alsoLocked].flatMap(
     ({ platformStationId }) => platformStationId ?? [],
   );
   await lockGuards(

@@ -2,6 +2,7 @@
  * Checks a file of stations and writes nothing (STN-5). For each row it finds the station, the company and the mapping,
  * and judges the mapping as if the earlier rows were written.
  */
+
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import * as naming from '../../domain/stations/naming-faults.ts';
@@ -21,6 +22,13 @@ import type { WantedCompany } from './change-companies.ts';
 import { judgeMappings, type MappingOutcome } from './change-mappings.ts';
 import { companyOf, findCompanies, type KnownCompanies } from './find-companies.ts';
 import { findPartners, refusalOf } from './find-named.ts';
+import {
+  type CheckedChange,
+  checkRowChanges,
+  NEW_COMPANY_ID,
+  NOTHING_TO_CHANGE,
+  type RowChange,
+} from './history-rows.ts';
 import {
   cellsMissing,
   changesOfMapping,
@@ -64,6 +72,8 @@ interface Row extends ReadRow<StationColumn> {
   readonly key: string;
   readonly mapping: NamedMapping | null;
   readonly company: Company | null;
+  /** It has taken the household and the company out of the row. */
+  readonly change: RowChange | null;
 }
 
 export async function* checkStationRows(
@@ -85,7 +95,9 @@ export async function* checkStationRows(
     for (const round of inRounds(rows, ({ key }) => key)) {
       for (const row of round) refuseRepeated(row, memory);
       const outcomes = await judgeRound(db, round, memory);
-      for (const row of round) verdicts.set(row, verdictOf(row, outcomes.get(row) ?? null, memory));
+      const changes = await checkRowChanges(db, round);
+      for (const row of round)
+        verdicts.set(row, verdictOf(row, outcomes.get(row) ?? null, changes.get(row), memory));
     }
     yield rows.map((row) => ({ row: row.row, verdict: verdicts.get(row)! }));
   }
@@ -155,8 +167,32 @@ async function findNamed(
       faults.push(partnerNoNeeded(partnerStationNo!));
 
     const company = chooseCompany(read, [companyOf(mapping), defaultCompanyOf(station)], companies, memory);
-    return { ...read, partner, station, key, mapping, company };
+    return takeChange({ ...read, partner, station, key, mapping, company, change: null });
   });
+}
+
+/** With the month of a change, household and company correct nothing. Only a new mapping takes its company as usual. */
+function takeChange(row: Row): Row {
+  const { cells, station, partner, mapping, company } = row;
+  const { changeFromMonth: fromMonth, householdName } = cells;
+  if (fromMonth === null || row.faults.length > 0) return row;
+  if (station === null || (householdName ?? company) === null) return { ...row, faults: [NOTHING_TO_CHANGE] };
+  const isNewMapping = partner !== null && mapping === null;
+  const whose = { platformStationId: station.id, partnerOrgId: partner?.partnerOrgId ?? null };
+  // A downloaded list has the station's own household and default company. Mappings may differ from these.
+  const keepsCompany = partner === null && company?.id != null && company.id === station.projectCompanyId;
+  const change = {
+    ...whose,
+    fromMonth,
+    householdName: householdName === station.householdName ? null : householdName,
+    company: isNewMapping || keepsCompany ? null : company,
+  };
+  return {
+    ...row,
+    cells: { ...cells, householdName: null },
+    company: isNewMapping ? company : null,
+    change,
+  };
 }
 
 const MAPPING_ONLY = [
@@ -237,6 +273,7 @@ const DESCRIBING = [
   'platformStationId',
   'platformStationName',
   'householdName',
+  'changeFromMonth',
 ] as const;
 
 function partnerStationNoOf({ mapping, cells }: Row): string {
@@ -248,9 +285,6 @@ function mappingRequestOf(row: Row) {
   const activeFromMonth = requested.activeFromMonth ?? (row.mapping === null ? FIRST_BILL_MONTH : undefined);
   return { ...requested, activeFromMonth, partnerOrgId: row.partner!.partnerOrgId };
 }
-
-/** Stands for the id that a new company will get. No company has it. */
-const NEW_COMPANY_ID = '0';
 
 /** Judges the mappings of rows for different stations. Adds to their faults. */
 async function judgeRound(
@@ -294,7 +328,12 @@ async function judgeRound(
   return outcomes;
 }
 
-function verdictOf(row: Row, outcome: MappingOutcome | null, memory: Memory): RowVerdict<StationRowRequest> {
+function verdictOf(
+  row: Row,
+  outcome: MappingOutcome | null,
+  changed: CheckedChange | undefined,
+  memory: Memory,
+): RowVerdict<StationRowRequest> {
   const { cells, faults, station, company } = row;
   if (faults.length > 0) return { outcome: 'REFUSED', refusal: refusalOf(faults) };
   // Only the first row of a station describes it. The company in a further row is that of its mapping.
@@ -303,7 +342,7 @@ function verdictOf(row: Row, outcome: MappingOutcome | null, memory: Memory): Ro
   const stationChanges = isFirst ? changesOfStation(row) : {};
   const changesStation = Object.keys(stationChanges).length > 0;
   const written = outcome !== null && 'after' in outcome ? outcome : null;
-  if (!changesStation && written === null) return { outcome: 'UNCHANGED' };
+  if (!changesStation && changed === undefined && written === null) return { outcome: 'UNCHANGED' };
 
   const fields = {
     stationNo: cells.platformStationNo!,
@@ -320,14 +359,16 @@ function verdictOf(row: Row, outcome: MappingOutcome | null, memory: Memory): Ro
       named: { platformStationId: station?.id ?? null, platformStationNo: fields.stationNo },
       company: company === null ? null : { id: company.id, name: company.name },
       station: changesStation ? stationRequest : null,
+      change: changed?.change,
       // With `seenTime`, the row is refused if the mapping changes after this check.
       mapping:
         written === null ? null : { ...mappingRequestOf(row), seenTime: written.before?.updateTime ?? null },
     },
     changes: {
-      ...showNewCompany(company, memory),
+      ...showNewCompany(company ?? changed?.change.company ?? null, memory),
       ...(written === null ? {} : changesOfRowMapping(row, written)),
       ...stationChanges,
+      ...changed?.shown,
     },
   };
 }

@@ -3,7 +3,14 @@
  * project companies must exist, unless a company is given with its id.
  */
 
-import { companyNotUnique, repeatedStation, unknownCompany } from '../../domain/stations/naming-faults.ts';
+import {
+  companiesDisagree,
+  companyNotUnique,
+  fault,
+  repeatedStation,
+  unknownCompany,
+  unknownCompanyId,
+} from '../../domain/stations/naming-faults.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
@@ -12,6 +19,13 @@ import type { CheckedRow, RowVerdict, StepwiseKind } from '../imports/import-kin
 import { changeMappings, judgeMappings, type MappingOutcome } from './change-mappings.ts';
 import { companyOf, findCompanies, type KnownCompanies } from './find-companies.ts';
 import { findPartners, findStations, refusalOf } from './find-named.ts';
+import {
+  CHANGE_MONTH_COLUMN,
+  checkRowChanges,
+  NOTHING_TO_CHANGE,
+  type RowChange,
+  writeRowChanges,
+} from './history-rows.ts';
 import {
   authorOf,
   cellsMissing,
@@ -34,10 +48,14 @@ const COLUMNS = {
   ...MAPPING_COLUMNS,
   partnerName: NAMING_COLUMNS.partnerName,
   platformStationId: NAMING_COLUMNS.platformStationId,
+  changeFromMonth: CHANGE_MONTH_COLUMN,
 } as const satisfies TableColumns;
 type Column = keyof typeof COLUMNS;
 
-export const mappingsKind: StepwiseKind<Column, MappingRequest> = {
+/** A row either changes the mapping, or moves it to another company from a month. */
+type RowRequest = MappingRequest | RowChange;
+
+export const mappingsKind: StepwiseKind<Column, RowRequest> = {
   name: 'mappings',
   role: 'operator',
   needs: 'partner',
@@ -58,6 +76,10 @@ export const mappingsKind: StepwiseKind<Column, MappingRequest> = {
       zh: '留空则新映射使用我方电站的项目公司。',
     },
     activeFromMonth: { en: 'A new mapping needs its first month.', zh: '新映射必须填写。' },
+    changeFromMonth: {
+      en: 'For a move: the first month of the project company in this row. If it is empty, the company corrects a mistake.',
+      zh: '划转时填写：本行项目公司的第一个账期。留空则视为更正错误。过户请用电站文件。',
+    },
     platformStationId: {
       en: 'Only if several of our stations have the same number.',
       zh: '仅当我方有多个电站使用同一站号时填写。',
@@ -71,13 +93,17 @@ export const mappingsKind: StepwiseKind<Column, MappingRequest> = {
 
   async write(tx, context, requests) {
     const { actor, reason } = authorOf(context);
-    const withReason = requests.map((requested) => ({ ...requested, reason }));
-    const outcomes = await changeMappings(tx, context.partnerOrgId!, withReason, actor);
-    return outcomes.map((outcome) =>
-      outcome.kind === 'REFUSED'
+    const moves = requests.filter((row) => 'fromMonth' in row);
+    const mappings = requests.flatMap((row) => ('fromMonth' in row ? [] : { ...row, reason }));
+    const outcomes = await changeMappings(tx, context.partnerOrgId!, mappings, actor, moves);
+    const moved = await writeRowChanges(tx, moves, { actor, reason });
+    return requests.map((row) => {
+      if ('fromMonth' in row) return moved.shift()!;
+      const outcome = outcomes.shift()!;
+      return outcome.kind === 'REFUSED'
         ? { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) }
-        : { outcome: outcome.kind },
-    );
+        : { outcome: outcome.kind };
+    });
   },
 };
 
@@ -86,12 +112,15 @@ async function checkRows(
   partnerOrgId: string,
   tableRows: readonly TableRow<Column>[],
   firstRows: FirstRows,
-): Promise<CheckedRow<Column, MappingRequest>[]> {
+): Promise<CheckedRow<Column, RowRequest>[]> {
   const rows = tableRows.map((row) => readRow(COLUMNS, row));
   const allCells = rows.map(({ cells }) => cells);
   const partners = await findPartners(db, partnerOrgId, allCells);
   const stations = await findStations(db, allCells);
-  const companies = await findCompanies(db, { names: allCells.map((cells) => cells.projectCompanyName) });
+  const companies = await findCompanies(db, {
+    ids: allCells.map((cells) => cells.changeFromMonth && cells.projectCompanyId),
+    names: allCells.map((cells) => cells.projectCompanyName),
+  });
   const stored = await listMappingsNamed(
     db,
     [],
@@ -118,26 +147,66 @@ async function checkRows(
     if (!isKept) faults.push(...stationFaults);
     if (faults.length > 0 && partnerStationNo !== null && before === null && read.isEmpty('activeFromMonth'))
       faults.push(cellsMissing(['activeFromMonth']));
+    const change = changeOf(read, before, company, companies);
     if (faults.length > 0) return null;
     const requested: MappingRequest = {
       ...requestOf(partnerStationNo!, cells),
-      ...company,
+      ...(change === null ? company : {}),
       platformStationId: station?.id,
       platformStationNo: station?.stationNo,
     };
-    return { requested, formerNo: before?.platformStationNo ?? null };
+    return { requested, formerNo: before?.platformStationNo ?? null, change, faults };
   });
 
   const requests = plans.flatMap((plan) =>
     plan === null ? [] : { ...plan.requested, ...REASON_GIVEN_LATER },
   );
   const outcomes = await judgeMappings(db, partnerOrgId, requests);
+  const moves = await checkRowChanges(
+    db,
+    plans.filter((plan) => plan !== null),
+  );
   return rows.map(({ row, faults }, at) => {
     const plan = plans[at]!;
-    if (plan === null) return { row, verdict: { outcome: 'REFUSED', refusal: refusalOf(faults) } };
-    return { row, verdict: verdictOf(plan.requested, plan.formerNo, outcomes.shift()!) };
+    const verdict = plan && verdictOf(plan.requested, plan.formerNo, outcomes.shift()!);
+    const moved = plan && moves.get(plan);
+    if (moved && verdict?.outcome === 'CHANGED') faults.push(MOVES_AND_CORRECTS);
+    if (verdict === null || faults.length > 0)
+      return { row, verdict: { outcome: 'REFUSED', refusal: refusalOf(faults) } };
+    if (!moved || verdict.outcome === 'REFUSED') return { row, verdict };
+    return { row, verdict: { outcome: 'CHANGED', request: moved.change, changes: moved.shown } };
   });
 }
+
+/** Null if the row has no month of a change. Adds to the row's faults. */
+function changeOf(
+  { cells: { changeFromMonth: fromMonth, projectCompanyName: name }, faults }: ReadRow<Column>,
+  before: NamedMapping | null,
+  { projectCompanyId: id }: Pick<MappingRequest, 'projectCompanyId'>,
+  companies: KnownCompanies,
+): RowChange | null {
+  if (fromMonth === null || faults.length > 0) return null;
+  const company = id === undefined ? null : companies.withId(id);
+  // A downloaded list has the id of the old company beside the name.
+  if (
+    company !== null &&
+    name !== null &&
+    !companies.named(name, companyOf(before)).some((one) => one.id === id)
+  )
+    faults.push(companiesDisagree(company.id, name));
+  if (before?.platformStationId != null && company !== null) {
+    const { platformStationId, partnerOrgId } = before;
+    return { platformStationId, partnerOrgId, fromMonth, householdName: null, company };
+  }
+  faults.push(id !== undefined && company === null ? unknownCompanyId(id) : NOTHING_TO_CHANGE);
+  return null;
+}
+
+const MOVES_AND_CORRECTS = fault(
+  'MOVES_AND_CORRECTS',
+  'A row with “New from” can change only the project company. Import its other changes separately.',
+  '填写了“变更起始账期”的行只能变更项目公司。其他更改请另行导入。',
+);
 
 /** People write the names of companies. With an id, both are taken as they are. Adds to the row's faults. */
 function chooseCompany(

@@ -2,6 +2,7 @@
  * The import of our stations. One file brings stations, their project companies and, optionally, their mappings to
  * partners. A row is written whole or not at all (STN-5).
  */
+
 import type { RowOutcome, RowRefusal } from '../../domain/imports/import.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import { companyNotUnique } from '../../domain/stations/naming-faults.ts';
@@ -15,6 +16,7 @@ import { changeMappings } from './change-mappings.ts';
 import { changeStations } from './change-stations.ts';
 import { checkStationRows } from './check-station-rows.ts';
 import { findStations } from './find-named.ts';
+import { writeRowChanges } from './history-rows.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS } from './mapping-rows.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 
@@ -48,6 +50,10 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
     activeFromMonth: {
       en: `The first month for which the partner sends bills. If it is empty, a new mapping covers all months from ${FIRST_BILL_MONTH} on.`,
       zh: `合作方开始推送账单的账期。留空则新映射包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
+    },
+    changeFromMonth: {
+      en: 'For a sale or a move: the first month of the household or company in this row. If it is empty, they correct a mistake.',
+      zh: '过户或划转时填写：本行户主或项目公司的第一个账期。留空则视为更正错误。',
     },
     platformStationId: {
       en: 'Optional: the id that your own platform has. With the id of an existing station, the row can change its number.',
@@ -120,7 +126,7 @@ async function writeRows(tx: Transaction, all: readonly StationRowRequest[], aut
 
   const idOf = await ensureCompanies(
     tx,
-    all.flatMap(({ company }) => company ?? []),
+    all.flatMap(({ company, change }) => company ?? change?.company ?? []),
     author,
   );
   const companyIdOf = ({ company }: StationRowRequest) => (company === null ? undefined : idOf(company)!);
@@ -164,6 +170,21 @@ async function writeRows(tx: Transaction, all: readonly StationRowRequest[], aut
         if (outcome.kind === 'REFUSED') refuse(ofPartner[at]!.row, faultOfMapping(outcome.refusal));
         else end(ofPartner[at]!.row, outcome.kind);
       }
+    }
+  }
+
+  const withChange = open().flatMap((row) => {
+    const { change } = row;
+    if (change === undefined) return [];
+    const company = change.company && { ...change.company, id: idOf(change.company) };
+    if (company?.id === null) refuse(row, companyNotUnique(company.name));
+    return company?.id === null ? [] : { row, change: { ...change, company } };
+  });
+  for (const round of inRounds(withChange, ({ change }) => change.platformStationId)) {
+    const changes = round.map(({ change }) => change);
+    for (const [at, ended] of (await writeRowChanges(tx, changes, author)).entries()) {
+      if (ended.outcome === 'REFUSED') refuse(round[at]!.row, ended.refusal);
+      else end(round[at]!.row, ended.outcome);
     }
   }
 }

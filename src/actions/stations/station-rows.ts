@@ -4,6 +4,7 @@ import type { StationRequest } from '../../domain/stations/station.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns } from '../../files/table.ts';
 import type { WantedCompany } from './change-companies.ts';
+import { CHANGE_MONTH_COLUMN, type RowChange } from './history-rows.ts';
 import { MAPPING_COLUMNS } from './mapping-rows.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
 
@@ -24,6 +25,7 @@ export const STATION_COLUMNS = {
   },
   platformStationId: NAMING_COLUMNS.platformStationId,
   ...rareMappingColumns,
+  changeFromMonth: CHANGE_MONTH_COLUMN,
 } as const satisfies TableColumns;
 export type StationColumn = keyof typeof STATION_COLUMNS;
 
@@ -34,6 +36,8 @@ export interface StationRowRequest {
   readonly company: WantedCompany | null;
   /** Null if the station stays as it is. It gets the row's company. */
   readonly station: StationRequest | null;
+  /** A new owner or company from a month. Its company is created if it does not exist. */
+  readonly change?: RowChange | undefined;
   /** Null if no mapping changes. It gets the row's station and company. */
   readonly mapping: (MappingRequest & { readonly partnerOrgId: string }) | null;
 }
