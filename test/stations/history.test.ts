@@ -133,7 +133,7 @@ describe('stations: changes of owner and company', () => {
   it('HIS-2 HIS-6 the buyer shows for all partners, and a pushed name of either owner raises no doubt', async () => {
     const other = await makePayableRoofs(world, { platformStationIds: [stationId], months: ['2026-05'] });
     await acceptPush(world.store, roofs.partnerOrgId, [
-      { mapping: roofs.mappings[0]!, householdName: '张三', bills: [bill('2026-06')] },
+      { mapping: roofs.mappings[0]!, header: { household_name: '张三' }, bills: [bill('2026-06')] },
     ]);
     await settle();
     await change({ ...sale(MARCH), formerName: '张三' });

@@ -1,5 +1,6 @@
 /** The mappings and households of pushed rows, by the partner's station number and the month. */
 
+import { presentNoOf } from './number-changes.ts';
 import type { Db } from '../db.ts';
 import { stationNamesIn } from '../lists/month-names.ts';
 import { joinByStationNo, type StationNames } from '../lists/names.ts';
@@ -19,6 +20,6 @@ export async function listNamesOfRows(
     sql`SELECT ${stationNamesIn(sql`asked.askedMonth`)}
           FROM JSON_TABLE(${asked}, '$[*]' COLUMNS (position FOR ORDINALITY,
                  askedNo ${TEXT} PATH '$[0]', askedMonth ${TEXT} PATH '$[1]')) asked
-          ${joinByStationNo(sql`${partnerOrgId}`, sql`asked.askedNo`)} ORDER BY asked.position`,
+          ${joinByStationNo(sql`${partnerOrgId}`, presentNoOf(sql`${partnerOrgId}`, sql`asked.askedNo`))} ORDER BY asked.position`,
   );
 }
