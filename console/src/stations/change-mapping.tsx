@@ -5,7 +5,7 @@
  * these overlaps, and `OverlapChoiceField` then asks the user how to resolve them.
  */
 
-import { Flex, Input } from 'antd';
+import { Alert, Flex, Input } from 'antd';
 import { useState } from 'react';
 import type { WrittenStationMapping } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -146,7 +146,7 @@ const TEXT_FIELDS = [
 type CorrectableMapping = ShownMapping & MappingTerms;
 
 export function CorrectMapping({ mapping, onSaved }: ChangeProps & { readonly mapping: CorrectableMapping }) {
-  const { mappingForms: words } = useTexts();
+  const { mappingForms: words, stationHistory } = useTexts();
   const saving = useSavingMapping();
   // The list may be loaded again while the dialog is open. Changes are those against what the dialog first showed.
   const [seen, setSeen] = useState<CorrectableMapping>(mapping);
@@ -188,6 +188,9 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps & { readonly ma
           </Field>
         ))}
       </div>
+      {'householdName' in change || 'projectCompanyId' in change ? (
+        <Alert type="warning" showIcon title={stationHistory.onlyCorrects} />
+      ) : null}
       <TermsFields terms={draft} onChange={set} />
       <OverlapChoiceField saving={saving} />
     </Flex>

@@ -21,6 +21,7 @@ import { StateTag } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
+import { ChangeHistory } from './change-history.tsx';
 import { CompleteMapping, CorrectMapping, EndMapping } from './change-mapping.tsx';
 import { CreateMapping } from './create-mapping.tsx';
 import { WaitingBills } from './waiting-bills.tsx';
@@ -126,9 +127,14 @@ interface MappingActionsProps {
 }
 
 function MappingActions(props: MappingActionsProps) {
+  const { platformStationId, platformStationNo } = props.mapping;
   return (
     <Flex gap={8} justify="end">
-      {props.mapping.platformStationId === null ? <CompleteMapping {...props} /> : null}
+      {platformStationId === null ? (
+        <CompleteMapping {...props} />
+      ) : (
+        <ChangeHistory platformStationId={platformStationId} platformStationNo={platformStationNo} />
+      )}
       <CorrectMapping {...props} />
       <EndMapping {...props} />
     </Flex>

@@ -1,5 +1,5 @@
 /** The dialogs that create and change one of our stations. */
-import { Flex } from 'antd';
+import { Alert, Flex } from 'antd';
 import { useState } from 'react';
 import {
   HOUSEHOLD_NAME_LENGTH_MAX,
@@ -70,7 +70,7 @@ export function CreateStation() {
 }
 
 export function ChangeStation({ station }: { station: OwnStation }) {
-  const { ownStations: words } = useTexts();
+  const { ownStations: words, stationHistory } = useTexts();
   const { platformStationId: id, projectCompanyId, projectCompanyName } = station;
   const stored: Draft = {
     stationNo: station.platformStationNo,
@@ -91,6 +91,9 @@ export function ChangeStation({ station }: { station: OwnStation }) {
             {words.id} {id}
           </span>
           <StationFields draft={draft} onChange={setDraft} />
+          {change.householdName === undefined ? null : (
+            <Alert type="warning" showIcon title={stationHistory.onlyCorrects} />
+          )}
         </Flex>
       }
       reason="optional"

@@ -1,6 +1,7 @@
 /** Our own stations, with their households, project companies and partners. */
+
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { Tag } from 'antd';
+import { Flex, Tag } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import {
@@ -21,6 +22,7 @@ import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
+import { ChangeHistory } from './change-history.tsx';
 import { ChangeStation, CreateStation } from './station-dialogs.tsx';
 
 export function OwnStationsPage() {
@@ -81,7 +83,16 @@ export function OwnStationsPage() {
           { title: words.household, render: (_, station) => station.householdName ?? '–' },
           { title: words.company, render: (_, station) => station.projectCompanyName ?? '–' },
           { title: words.partners, render: (_, station) => <Mappings station={station} /> },
-          { title: '', align: 'right', render: (_, station) => <ChangeStation station={station} /> },
+          {
+            title: '',
+            align: 'right',
+            render: (_, station) => (
+              <Flex gap={8} justify="end">
+                <ChangeHistory {...station} />
+                <ChangeStation station={station} />
+              </Flex>
+            ),
+          },
         ]}
       />
     </Page>

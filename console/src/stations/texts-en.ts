@@ -134,3 +134,52 @@ export const mappingForms: typeof zh.mappingForms = {
   noneWaiting: 'No bills wait for this mapping.',
   toStation: 'See the station',
 };
+
+export const stationHistory: typeof zh.stationHistory = {
+  open: 'Sale or move',
+  confirm: 'Confirm the change',
+  title: (stationNo) => `Owner and project company of station ${stationNo}`,
+  done: 'The change is recorded.',
+  onlyCorrects:
+    'Here, another household or project company corrects a mistake, in all unpaid months of the present one. For a sold house or a moved station, use “Sale or move”.',
+  subject: 'What changes?',
+  subjects: { OWNER: 'Owner', COMPANY: 'Project company' },
+  allPartners: 'All partners',
+  notMapped:
+    'The station has no mapping yet, so no month has a project company. Change its default company instead.',
+  noName: '(no name)',
+  period: (name, from) => (from === null ? name : `${name} (from ${from})`),
+  soFar: (periods) => `Recorded so far: ${periods}`,
+  action: 'Which is it?',
+  actions: {
+    OWNER: {
+      NEW: 'New from a month: the house was sold or inherited',
+      CORRECT: 'Correct a mistake: a name or a first month is wrong',
+      TAKE_BACK: 'Take back: the change of owner did not happen',
+    },
+    COMPANY: {
+      NEW: 'New from a month: the station has moved to another company',
+      CORRECT: 'Correct a mistake: a company or a first month is wrong',
+      TAKE_BACK: 'Take back: the move did not happen',
+    },
+  },
+  which: 'Period',
+  fromMonth: 'First month',
+  newName: 'New owner',
+  rightName: 'Correct name',
+  formerName: 'Former owner',
+  formerNameHint: 'Only if the name recorded so far is not the former owner’s.',
+  unchanged: 'This is recorded already.',
+  sameOwner:
+    'This is the owner of that month already. If that is because the partner pushes the new name, enter the former owner.',
+  noMonths: 'No existing bill changes. Later bills follow their month.',
+  summary: (moving, staying) =>
+    `Unpaid months that move: ${moving}.${staying === 0 ? '' : ` Months that stay: ${staying}.`}`,
+  keptAbout: 'A month that is in an order or paid stays. It moves only after a failure, a void or a return.',
+  payeeAbout: 'If you pay to payees, enter the new owner’s payee next.',
+  months: 'Affected months',
+  rent: 'Rent',
+  states: { UNPAID: 'Unpaid', IN_ORDER: 'In an order', PARTLY_PAID: 'Partly paid', PAID: 'Paid' },
+  stays: (name) => `stays with ${name}`,
+  restMoves: (before, after) => `paid to ${before}; the rest goes to ${after}`,
+};

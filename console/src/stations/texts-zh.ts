@@ -122,3 +122,50 @@ export const mappingForms = {
   noneWaiting: '没有账单在等待此映射。',
   toStation: '查看电站',
 };
+
+export const stationHistory = {
+  open: '过户／划转',
+  confirm: '确认变更',
+  title: (stationNo: string) => `电站 ${stationNo} 的户主与项目公司`,
+  done: '变更已登记。',
+  onlyCorrects:
+    '在这里改户主或项目公司是更正错误，对现任的所有未付账期生效。房屋过户或电站划转请用“过户／划转”。',
+  subject: '变更什么？',
+  subjects: { OWNER: '户主', COMPANY: '项目公司' },
+  allPartners: '所有合作方',
+  notMapped: '该电站还没有映射，没有账期属于任何项目公司。请直接更改电站的默认项目公司。',
+  noName: '（未登记）',
+  period: (name: string, from: string | null) => (from === null ? name : `${name}（${from}起）`),
+  soFar: (periods: string) => `目前的登记：${periods}`,
+  action: '是哪种情况？',
+  actions: {
+    OWNER: {
+      NEW: '自某账期起变更：房屋出售或继承',
+      CORRECT: '更正错误：姓名或起始账期登记有误',
+      TAKE_BACK: '撤销变更：这次过户没有发生',
+    },
+    COMPANY: {
+      NEW: '自某账期起变更：电站划转到另一家公司',
+      CORRECT: '更正错误：公司或起始账期登记有误',
+      TAKE_BACK: '撤销变更：这次划转没有发生',
+    },
+  },
+  which: '哪一条登记',
+  fromMonth: '起始账期',
+  newName: '新户主姓名',
+  rightName: '正确的姓名',
+  formerName: '原户主姓名',
+  formerNameHint: '仅当目前登记的不是原户主时填写。',
+  unchanged: '目前的登记已是如此，无需变更。',
+  sameOwner: '该账期的户主已是此人。如果是因为合作方已在推送新户主的姓名，请填写原户主姓名。',
+  noMonths: '现有账单不受影响。以后的账单按其账期归属。',
+  summary: (moving: number, staying: number) =>
+    `${moving} 个未付账期随之变更${staying === 0 ? '' : `，${staying} 个账期保持不变`}。`,
+  keptAbout: '已在付款单中或已付的账期不变；如果之后付款失败、作废或退票，再按新的登记归属。',
+  payeeAbout: '如果按收款人付款，请随后为新户主登记收款人。',
+  months: '涉及的账期',
+  rent: '租金',
+  states: { UNPAID: '未付', IN_ORDER: '在付款单中', PARTLY_PAID: '部分已付', PAID: '已付' },
+  stays: (name: string) => `仍为${name}`,
+  restMoves: (before: string, after: string) => `已付部分仍为${before}，余额付给${after}`,
+};
