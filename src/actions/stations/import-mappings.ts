@@ -186,13 +186,11 @@ function changeOf(
   companies: KnownCompanies,
 ): RowChange | null {
   if (fromMonth === null || faults.length > 0) return null;
-  const company = id === undefined ? null : companies.withId(id);
+  const named =
+    name === null ? undefined : companies.named(name, companyOf(before)).find((one) => one.id === id);
+  const company = named ?? (id === undefined ? null : companies.withId(id));
   // A downloaded list has the id of the old company beside the name.
-  if (
-    company !== null &&
-    name !== null &&
-    !companies.named(name, companyOf(before)).some((one) => one.id === id)
-  )
+  if (company !== null && name !== null && named === undefined)
     faults.push(companiesDisagree(company.id, name));
   if (before?.platformStationId != null && company !== null) {
     const { platformStationId, partnerOrgId } = before;
