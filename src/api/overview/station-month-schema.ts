@@ -28,7 +28,12 @@ const outcome = namedSchema(
       parameters: z
         .strictObject({
           partnerName: text.optional(),
-          amount: money.optional().meta({ description: 'What was paid, is payable, or was pushed.' }),
+          amount: money
+            .optional()
+            .meta({
+              description:
+                'What the bank has sent, without refunds and offsets; or what is payable, or was pushed.',
+            }),
           /** The amount that is still payable after a partial payment. */
           remaining: money.optional(),
           at: instant.optional().meta({
@@ -117,6 +122,17 @@ export const stationMonth = namedSchema(
       }),
     ),
     earlierPayments: z.array(earlierPayment).meta({ description: 'Newest first, including reversed ones.' }),
+    settlements: z
+      .array(
+        z.strictObject({
+          id,
+          kind: z.enum(['REFUNDED', 'OFFSET']),
+          amount: money,
+          billYearMonth: month.meta({ description: 'The overpaid month.' }),
+          offsetMonth: month.nullable(),
+        }),
+      )
+      .meta({ description: 'The refunds and offsets in force that change this month’s paid amount.' }),
     failedPayments: z
       .array(
         z.strictObject({

@@ -142,6 +142,9 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
         paidTime: isoInstant(payment.paidTime),
       })),
     earlierPayments: records.earlierPayments.filter(ofMonth),
+    settlements: records.settlements
+      .filter((one) => ofMonth(one) || one.offsetMonth === month)
+      .map(({ partnerOrgId: _partner, time: _time, ...settlement }) => settlement),
     failedPayments: records.failedPayments
       .filter((failure) => failure.partnerBillId === bill?.id)
       .map(({ partnerBillId: _bill, isLast, returned, ...failure }) => ({
@@ -195,7 +198,7 @@ type Bill = StationRecords['partnerBills'][number];
 function factsOf(
   { station, records, currentMonth, pausedStages }: StationContext,
   month: string,
-  ofMonth: Pick<MonthFacts, 'expected' | 'proposalCheck' | 'pushes' | 'payments'> & {
+  ofMonth: Pick<MonthFacts, 'expected' | 'proposalCheck' | 'pushes' | 'payments' | 'settlements'> & {
     readonly earlierPayments: StationRecords['earlierPayments'];
     readonly failedPayments: readonly (NonNullable<MonthFacts['failedPayment']> & {
       readonly isLast: boolean;

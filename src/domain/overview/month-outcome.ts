@@ -71,7 +71,14 @@ export interface MonthFacts {
     readonly since: string;
   } | null;
   /** Newest first, so an earlier payment is last; it may have no time. A negative amount is a reversal. */
-  readonly payments: readonly { readonly amount: string; readonly paidTime: string | null }[];
+  readonly payments: readonly {
+    readonly amount: string;
+    readonly paidTime: string | null;
+    readonly eventId?: string;
+    readonly reversedEventId?: string | null;
+  }[];
+  /** The refunds and offsets of the month's overpayment, and the offsets against the month. */
+  readonly settlements?: readonly { readonly amount: string; readonly offsetMonth: string | null }[];
   /** The last payment result, if it says that the payment failed. */
   readonly failedPayment: {
     readonly orderBillId: string;
@@ -134,15 +141,27 @@ function outcomeIfUnmatched({ openResult }: MonthFacts): MonthOutcome | null {
 }
 
 /** Applies only if something was paid and nothing is left to pay. */
-function outcomeIfPaid({ bill, payments }: MonthFacts): MonthOutcome | null {
+function outcomeIfPaid(facts: MonthFacts): MonthOutcome | null {
+  const { bill, payments } = facts;
   const paidAmount = bill === null ? sumOf(payments.map((one) => one.amount)) : amount(bill.paidAmount);
   if (!paidAmount.greaterThan(0)) return null;
   if (bill !== null && !unpaidOf(bill).isZero()) return null;
-  return outcome('PAID', 'NOBODY', { amount: moneyText(paidAmount), at: lastPaidTime(payments) });
+  return outcome('PAID', 'NOBODY', transferOf(facts, paidAmount));
+}
+
+/** The paid amount includes refunds and offsets (OVP-4). A sentence names only what the bank has sent (ROF-4). */
+function transferOf({ month, payments, settlements = [] }: MonthFacts, paid: Amount): GivenParameters {
+  const sent = settlements.reduce(
+    (sum, one) => (one.offsetMonth === month ? sum.minus(one.amount) : sum.plus(one.amount)),
+    paid,
+  );
+  return { amount: moneyText(sent), at: lastPaidTime(payments) };
 }
 
 function lastPaidTime(payments: MonthFacts['payments']): string | undefined {
-  return payments.find((payment) => !payment.amount.startsWith('-'))?.paidTime ?? undefined;
+  const takenBack = new Set(payments.flatMap(({ reversedEventId }) => reversedEventId ?? []));
+  const last = payments.find((one) => !one.amount.startsWith('-') && !takenBack.has(one.eventId ?? ''));
+  return last?.paidTime ?? undefined;
 }
 
 function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): MonthOutcome | null {
@@ -247,7 +266,8 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
   }
 }
 
-function outcomeOfPayableBill({ payments, failedPayment }: MonthFacts, bill: MonthBill): MonthOutcome {
+function outcomeOfPayableBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
+  const { failedPayment } = facts;
   if (bill.accountGap)
     return outcome('ACCOUNT_NEEDED', 'CLERK', { amount: bill.currentPayable, reason: bill.accountGap });
   if (failedPayment !== null) {
@@ -262,7 +282,7 @@ function outcomeOfPayableBill({ payments, failedPayment }: MonthFacts, bill: Mon
   }
   if (bill.paymentStatus !== 'PARTIALLY_PAID')
     return outcome('READY_FOR_PAYMENT', 'CLERK', { amount: bill.currentPayable });
-  const parts = { amount: bill.paidAmount, remaining: bill.currentPayable, at: lastPaidTime(payments) };
+  const parts = { ...transferOf(facts, amount(bill.paidAmount)), remaining: bill.currentPayable };
   return outcome('PARTIALLY_PAID', 'CLERK', parts);
 }
 

@@ -25,6 +25,7 @@ import { listOpenResultsOfStation } from '../payments/results/unmatched-result-l
 import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
+import { listRefundsAndOffsets } from './transfers.ts';
 
 /** If there are more pushes, only the newest are shown. */
 const PUSHES_MAX = 500;
@@ -112,6 +113,7 @@ const EMPTY_SIDE: OurSide = {
   locks: [],
   earlierPayments: [],
   openResults: [],
+  settlements: [],
 };
 
 /** Reads what is stored under the platform station: our own bills, differences, live bill locks, earlier payments. */
@@ -146,7 +148,10 @@ async function readOurSide(
   );
   const earlierPayments = await listEarlierPaymentsOfStation(db, where, months);
   const openResults = await listOpenResultsOfStation(db, platformStationId, months);
-  return { platformBills, differences, locks, earlierPayments, openResults };
+  const settlements = (await listRefundsAndOffsets(db, platformStationId)).filter(
+    (one) => one.partnerOrgId === partnerOrgId,
+  );
+  return { platformBills, differences, locks, earlierPayments, openResults, settlements };
 }
 
 async function listPayments(db: Db, partnerBillIds: readonly string[]) {

@@ -169,6 +169,36 @@ describe('overpayments', () => {
     }
   });
 
+  it('ROF-4 after an offset and a refund, a month names what the bank has transferred', async () => {
+    const months = async () => {
+      const { items } = await get(`/partner-bills?partnerOrgId=${roofs.partnerOrgId}`);
+      return (await get(`/stations/${items[0]!.stationId}/months?to=${FEBRUARY}`)).months.slice(0, 2);
+    };
+    const outcomes = async () =>
+      (await months()).map(({ outcome: { code, parameters } }) => [code, parameters.amount]);
+    await settle('OFFSET', '100.00');
+    expect(await outcomes()).to.deep.equal([
+      ['PARTIALLY_PAID', '0.00'],
+      ['PAID', '5132.20'],
+    ]);
+    await settle('REFUNDED', '4000.00');
+    await approve((await undo(await settle('OFFSET', '50.00'))).body.id);
+    await settle('OFFSET', '200.00');
+    expect(await outcomes()).to.deep.equal([
+      ['PAID', '0.00'],
+      ['PAID', '5132.20'],
+    ]);
+    const settlements = [
+      { kind: 'OFFSET', amount: '100.00', offsetMonth: FEBRUARY },
+      { kind: 'REFUNDED', amount: '4000.00', offsetMonth: null },
+      { kind: 'OFFSET', amount: '200.00', offsetMonth: FEBRUARY },
+    ].map((one) => ({ ...one, billYearMonth: JANUARY }));
+    expect((await months()).map((month) => month.settlements.map(({ id, ...one }) => one))).to.deep.equal([
+      [settlements[0], settlements[2]],
+      settlements,
+    ]);
+  });
+
   it('VER-14 a month that an offset has paid is not verified automatically', async () => {
     await settle('OFFSET', '300.00');
     await push({ [FEBRUARY]: '310.00' });

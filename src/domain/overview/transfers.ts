@@ -1,0 +1,109 @@
+/**
+ * Tells from a station's books which money has really moved, and whose it was (ROF-2, ROF-3).
+ *
+ * The books have more entries than the bank: a reversal takes back a mistaken entry, a partial return is three rows, and
+ * an offset moves no money.
+ */
+import { amount, moneyText, sumOf } from '../money.ts';
+import { shanghaiMonth } from '../month.ts';
+import { isRestEvent } from '../payments/results/payment-result.ts';
+import { ownerIdIn } from '../stations/periods.ts';
+
+/** `RETURN`: the bank has sent a payment back. `REFUND`: the household has. */
+export const TRANSFER_KINDS = ['PAYMENT', 'EARLIER_PAYMENT', 'RETURN', 'REFUND'] as const;
+export type TransferKind = (typeof TRANSFER_KINDS)[number];
+
+export interface BookedEntry {
+  readonly eventId: string;
+  readonly orderBillId: string;
+  readonly amount: string;
+  readonly reversedEventId: string | null;
+  readonly isReturn: boolean;
+}
+
+/**
+ * The payments and returns among the entries of orders. A return has the negated amount that came back.
+ * @param entries in the order in which they were booked
+ */
+export function movedMoneyOf<Entry extends BookedEntry>(entries: readonly Entry[]): Entry[] {
+  const paymentOf = new Map<string, Entry[]>();
+  const payments: Entry[][] = [];
+  for (const ofBill of Map.groupBy(entries, ({ orderBillId }) => orderBillId).values()) {
+    // The rest of a partial return is booked just before its return (RES-4).
+    let rest: Entry | null = null;
+    for (const entry of ofBill) {
+      if (entry.reversedEventId !== null) {
+        const moved = paymentOf.get(entry.reversedEventId) ?? [];
+        if (entry.isReturn) moved.push({ ...entry, amount: moneyText(sumOf([entry.amount, rest?.amount])) });
+        else moved.length = 0;
+        if (rest !== null) paymentOf.set(rest.eventId, moved);
+        rest = null;
+      } else if (isRestEvent(entry.eventId)) rest = entry;
+      else {
+        const moved = [entry];
+        paymentOf.set(entry.eventId, moved);
+        payments.push(moved);
+      }
+    }
+  }
+  return payments.flat();
+}
+
+export interface Owner {
+  readonly ownerId: string;
+  readonly householdName: string | null;
+  /** Null for the first owner. */
+  readonly fromMonth: string | null;
+}
+
+/**
+ * The owner who was paid for a month: the one that the order has kept. Without an order, it is the month's owner. The
+ * same holds if the order has paid the month's owner by name before the change of owner was recorded.
+ * @param owners oldest first
+ */
+export function paidOwnerOf(
+  owners: readonly Owner[],
+  month: string,
+  kept: { readonly ownerId: string | null; readonly householdName: string | null } | undefined,
+): string {
+  const changes = owners.flatMap(({ ownerId: id, fromMonth }) =>
+    fromMonth === null ? [] : { id, fromMonth },
+  );
+  const ofMonth = owners.find(({ ownerId }) => ownerId === ownerIdIn(changes, month))!;
+  const ofOrder = owners.find(({ ownerId }) => ownerId === kept?.ownerId);
+  const isNamed = ({ householdName }: Owner) => householdName === kept?.householdName;
+  return (ofOrder === undefined || (isNamed(ofMonth) && !isNamed(ofOrder)) ? ofMonth : ofOrder).ownerId;
+}
+
+/** The year in Shanghai in which money moved. An earlier payment without a time counts in the year of its month. */
+export function yearOf(time: string | null, billYearMonth: string): string {
+  return (time === null ? billYearMonth : shanghaiMonth(Date.parse(time))).slice(0, 4);
+}
+
+interface Counted {
+  readonly ownerId: string;
+  readonly year: string;
+  readonly amount: string;
+}
+
+export interface YearTotal extends Counted {
+  readonly sent: string;
+  readonly cameBack: string;
+}
+
+/** One total for each owner and year, in the order of the transfers. */
+export function totalsByYear(transfers: readonly Counted[]): YearTotal[] {
+  return [...Map.groupBy(transfers, ({ ownerId, year }) => `${ownerId} ${year}`).values()].map((some) => {
+    const amounts = some.map((one) => one.amount);
+    const sent = sumOf(amounts.filter((one) => amount(one).greaterThan(0)));
+    const net = sumOf(amounts);
+    const { ownerId, year } = some[0]!;
+    return {
+      ownerId,
+      year,
+      sent: moneyText(sent),
+      cameBack: moneyText(sent.minus(net)),
+      amount: moneyText(net),
+    };
+  });
+}

@@ -1,0 +1,85 @@
+/** Reads the money of a platform station, of all months and partners, with the names under which it was paid (ROF-2). */
+import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { OverpaymentSettlement } from '../entities/overpayment.ts';
+import { OrderBill, PaymentOrderTable } from '../entities/payment.ts';
+import { PaymentListCompany, PaymentListLine } from '../entities/payment-list.ts';
+import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
+import { instantOrNull, isoInstant } from '../instant.ts';
+import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
+import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
+
+const bill = alias(OrderBill, 'o');
+const company = outerAlias(PaymentListCompany, 'c');
+const earlier = alias(EarlierPayment, 'e');
+const failure = outerAlias(PaymentFailure, 'x');
+const line = outerAlias(PaymentListLine, 'l');
+const order = outerAlias(PaymentOrderTable, 'p');
+const payee = outerAlias(BankAccount, 'a');
+const payment = alias(PaymentFact, 'f');
+const settlement = alias(OverpaymentSettlement, 's');
+const unmatched = alias(UnmatchedResult, 'u');
+
+/** Payments and reversals, in the order in which they were booked. An order that was paid without a list has no line. */
+export async function listEntriesOfOrders(db: Db, platformStationId: string) {
+  const rows = await db.many(
+    sql`SELECT ${pick(payment, 'eventId', 'orderBillId', 'amount', 'reversedEventId', 'paidTime', 'paymentOrderId')},
+               ${pick(bill, 'partnerOrgId', 'billYearMonth')}, ${pick(order, 'orderNo')}, ${pick(failure, 'returned')},
+               ${pick(keptNames, 'ownerId')}, ${pick(line, 'reference')},
+               ${pick(payee, 'holder', 'bankName', 'lastFour')},
+               COALESCE(${keptNames.householdName}, ${line.householdName}) ${AS.textOrNull('householdName')},
+               COALESCE(${company.projectCompanyName}, ${keptNames.projectCompanyName})
+                 ${AS.textOrNull('projectCompanyName')}
+          FROM ${bill} FORCE INDEX (idx_order_bill_station)
+          STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+            ON ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
+          LEFT JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
+          LEFT JOIN ${failure} ON ${failure.eventId} = ${payment.eventId}
+          ${joinKeptNames(bill.id)}
+          LEFT JOIN ${payee} ON ${payee.id} = ${keptNames.payeeId}
+          LEFT JOIN ${line} ON ${line.orderBillId} = ${bill.id}
+          LEFT JOIN ${company} ON ${company.paymentOrderVersionId} = ${line.paymentOrderVersionId}
+           AND ${company.projectCompanyId} = ${line.projectCompanyId}
+         WHERE ${bill.platformStationId} = ${platformStationId} ORDER BY ${payment.id}`,
+  );
+  return rows.map(({ returned, paidTime, ...entry }) => ({
+    ...entry,
+    isReturn: returned === 1,
+    time: isoInstant(paidTime),
+  }));
+}
+
+export async function listValidEarlierPayments(db: Db, platformStationId: string) {
+  const rows = await db.many(
+    sql`SELECT ${pick(earlier, 'partnerOrgId', 'billYearMonth', 'amount', 'paidTime')}
+          FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+         WHERE ${earlier.platformStationId} = ${platformStationId} AND ${earlier.live} = 1`,
+  );
+  return rows.map(({ paidTime, ...one }) => ({ ...one, time: instantOrNull(paidTime) }));
+}
+
+/** The approved refunds and offsets that were not undone, oldest first. `time` is that of the approval. */
+export async function listRefundsAndOffsets(db: Db, platformStationId: string) {
+  const rows = await db.many(
+    sql`SELECT ${pick(settlement, 'id', 'partnerOrgId', 'billYearMonth', 'kind', 'amount', 'offsetMonth')},
+               ${pick(settlement, 'decidedTime')}
+          FROM ${settlement} FORCE INDEX (idx_settlement_station)
+         WHERE ${settlement.platformStationId} = ${platformStationId} AND ${settlement.status} = 'APPROVED'
+           AND ${settlement.undoesSettlementId} IS NULL AND ${settlement.kind} <> 'WRITTEN_OFF'
+         ORDER BY ${settlement.id}`,
+  );
+  return rows.map(({ decidedTime, kind, ...one }) => ({
+    ...one,
+    kind: kind as 'REFUNDED' | 'OFFSET',
+    time: isoInstant(decidedTime!),
+  }));
+}
+
+export async function countOpenResults(db: Db, platformStationId: string): Promise<number> {
+  const { results } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('results')} FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
+         WHERE ${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.status} = 'OPEN'`,
+  );
+  return Number(results);
+}
