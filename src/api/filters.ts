@@ -13,6 +13,10 @@ import { faultsOf, message } from './schema-texts.ts';
 
 /** These texts complete the error message that says how a parameter must be given. */
 const AS_TIME = { en: 'as a time such as 2026-11-12T02:30:00Z', zh: '时间，例如 2026-11-12T02:30:00Z' };
+const asIds = (countMax: number) => ({
+  en: `as at most ${countMax} ids with commas between them`,
+  zh: `用逗号分隔的编号，最多 ${countMax} 个`,
+});
 
 /** The schemas of a list's query parameters, by name. */
 export type Filters = Readonly<Record<string, z.ZodType>>;
@@ -27,6 +31,12 @@ const id = (description: string) =>
     .string()
     .refine(isId, message(AS_ID))
     .meta({ description, examples: ['860101'] });
+const ids = (description: string, countMax: number) =>
+  z
+    .string()
+    .transform((value) => value.split(','))
+    .refine((values) => values.length <= countMax && values.every(isId), message(asIds(countMax)))
+    .meta({ description, examples: ['860101,860102'] });
 const month = (description: string) =>
   z
     .string()
@@ -62,6 +72,7 @@ const months = {
 /** The kinds of parameters and the shared filters. */
 export const filter = {
   id,
+  ids,
   month,
   text,
   time,

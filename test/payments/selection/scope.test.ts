@@ -160,6 +160,22 @@ describe('payment: the scope of a selection', () => {
     expect(items[0]).to.include({ reason: 'PAID', proposal: null });
   });
 
+  it('PAY-20 the payable months are those of the chosen project companies', async () => {
+    const roofs = await makePayableRoofs(world, { months: [JANUARY, FEBRUARY], verified: false });
+    const stationOf = (index: number) => roofs.mappings[index]!.platformStationId;
+    await moveStation(roofs, 0, EAST);
+    await moveStation(roofs, 1, WEST);
+    await verify(
+      world,
+      roofs.bills.filter((one) => one.platformStationId === stationOf(one.billYearMonth === JANUARY ? 0 : 1)),
+    );
+    const path = `/partners/${roofs.partnerOrgId}/payable-months?projectCompanyIds=`;
+    expect((await get(`${path}${EAST}`)).months).to.deep.equal([JANUARY]);
+    expect((await get(`${path}${WEST},${NORTH}`)).months).to.deep.equal([FEBRUARY]);
+    expect((await get(`${path}${NORTH}`)).months).to.deep.equal([]);
+    expect((await world.plane.ask('GET', `${path}${EAST},x`)).status).to.equal(400);
+  });
+
   it('PAY-20 a partly paid month has something to pay, a paid one has not, and an unknown partner is refused', async () => {
     const { partnerOrgId } = await makePayableRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
     await payAll(world, { partnerOrgId, months: [JANUARY] }, '60.00');

@@ -57,7 +57,10 @@ function NewSelection() {
   // Not today's month, but the latest past month for which any partner has sent bills.
   const newest = useQuery(showTodayOptions()).data?.month;
   const payable = useQuery({
-    ...showPayableMonthsOptions({ path: { partnerOrgId: partnerOrgId ?? '' } }),
+    ...showPayableMonthsOptions({
+      path: { partnerOrgId: partnerOrgId ?? '' },
+      query: companyIds.length === 0 ? {} : { projectCompanyIds: companyIds.join(',') },
+    }),
     enabled: partnerOrgId !== undefined,
   });
   const months = chosenMonths ?? presetMonths(filters.billYearMonth, payable.data?.months ?? [], newest);

@@ -155,10 +155,11 @@ const payableMonthsRoute = show('GET /partners/{partnerOrgId}/payable-months', {
   id: 'showPayableMonths',
   summary: 'Show the months in which a partner has payable bills that are in no payment order',
   ids: { partnerOrgId: noSuchPartner },
+  filters: { projectCompanyIds: filter.ids('Only bills of these project companies.', COMPANIES_MAX) },
   answer: namedSchema('PayableMonths', z.strictObject({ months: z.array(month) })),
-  async read({ store }, { path: { partnerOrgId } }) {
+  async read({ store }, { path: { partnerOrgId } }, { projectCompanyIds }) {
     if ((await findPartner(store, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
-    return { months: await listPayableMonths(store, partnerOrgId) };
+    return { months: await listPayableMonths(store, partnerOrgId, projectCompanyIds) };
   },
 });
 

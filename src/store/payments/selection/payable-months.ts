@@ -1,30 +1,39 @@
 /** Finds the months in which a partner has something to pay (PAY-20). */
 import { PAYABLE_STATUSES, type PaymentStatus } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
-import { PartnerBill } from '../../entities/income.ts';
+import { PARTNER_BILLS } from '../../ledger/bills.ts';
 import { isHeld } from '../../ledger/held-or-failed.ts';
-import { alias, sql } from '../../statement.ts';
+import { type Statement, sql } from '../../statement.ts';
 
-const bill = alias(PartnerBill, 'b');
+const { table: bill, ofCompany } = PARTNER_BILLS;
 
-/** The months with a payable bill that is in no order, oldest first. */
-export async function listPayableMonths(db: Db, partnerOrgId: string): Promise<string[]> {
+/**
+ * The months with a payable bill that is in no order, oldest first.
+ * @param projectCompanyIds null: of all companies
+ */
+export async function listPayableMonths(
+  db: Db,
+  partnerOrgId: string,
+  projectCompanyIds: readonly string[] | null,
+): Promise<string[]> {
+  const isWanted = sql`${bill.partnerOrgId} = ${partnerOrgId}
+    AND ${projectCompanyIds === null ? sql`TRUE` : sql`${ofCompany.ofRow} IN (${projectCompanyIds})`}`;
   const months = new Set<string>();
   for (const status of PAYABLE_STATUSES) {
-    let month = await findNextMonth(db, partnerOrgId, status, '');
+    let month = await findNextMonth(db, isWanted, status, '');
     while (month !== null) {
       months.add(month);
-      month = await findNextMonth(db, partnerOrgId, status, month);
+      month = await findNextMonth(db, isWanted, status, month);
     }
   }
   return [...months].sort();
 }
 
 /** Stops at the month's first bill that is in no order, whereas DISTINCT would read all payable bills. */
-async function findNextMonth(db: Db, partnerOrgId: string, status: PaymentStatus, afterMonth: string) {
+async function findNextMonth(db: Db, isWanted: Statement, status: PaymentStatus, afterMonth: string) {
   const next = await db.maybeOne(
     sql`SELECT ${bill.billYearMonth.as('month')} FROM ${bill} FORCE INDEX (idx_partner_bill_status)
-         WHERE ${bill.paymentStatus} = ${status} AND ${bill.partnerOrgId} = ${partnerOrgId}
+         WHERE ${bill.paymentStatus} = ${status} AND ${isWanted}
            AND ${bill.billYearMonth} > ${afterMonth} AND NOT ${isHeld(bill.id)}
          ORDER BY ${bill.billYearMonth} LIMIT 1`,
   );
