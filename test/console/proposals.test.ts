@@ -249,7 +249,7 @@ describe('console: a quarterly partner with proposals', () => {
     await (await choosing).setFiles({ name: 'bills.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
     await button('确认导入').click();
     await sees('导入 1 行，租金合计 ¥100.00？', dialog());
-    await sees('付款按拟付租金', dialog());
+    await sees('付款按拟付租金，合计 ¥0.00', dialog());
     expect(browserErrors).to.deep.equal([]);
   });
 

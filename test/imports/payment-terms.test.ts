@@ -2,6 +2,7 @@
 
 import { expect } from 'chai';
 import { readingLines } from '../../src/cli/output/import-text.ts';
+import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
@@ -216,6 +217,79 @@ describe('terms of payment in files and pushes', () => {
       expect(lastColumnOf(await imports.check('kind=own-bills', tableOf('拟付租金', QUARTER)))).to.equal(
         null,
       );
+    });
+  });
+
+  describe('a partner with proposals', () => {
+    const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
+
+    it('AMT-1 a verified bill without a proposal is open work, and no list gives it a proposal of 0.00', async () => {
+      const roof = await makeRoof(PROPOSAL);
+      const table = tableOf('拟付租金', { '2025-03': '0', '2025-04': '' });
+      await imports.start((await imports.check(roof.query('bills'), table)).id);
+      await roof.bills();
+      const filter = { partnerOrgId: roof.partnerOrgId };
+      const { id } = await ask(world, '/bulk-verifications', {
+        ...filter,
+        monthFrom: '2025-03',
+        monthTo: '2025-04',
+      });
+      await ask(world, `/bulk-verifications/${id}/start`, { reason: 'We have no bills yet' });
+      await world.turn('bulk-action', NO_PARTNER);
+      const attentionIn = async (month: string) =>
+        (await get(`/today?month=${month}`)).attention.filter(
+          ({ code }) => code === 'BILLS_WITHOUT_PROPOSAL',
+        );
+      const link = {
+        list: 'partner-bills',
+        filter: { billYearMonth: '2025-04', paymentStatus: 'NO_PROPOSAL' },
+      };
+      expect(await attentionIn('2025-04')).to.deep.equal([
+        { code: 'BILLS_WITHOUT_PROPOSAL', count: 1, amount: null, link },
+      ]);
+      expect(await attentionIn('2025-03')).to.deep.equal([]);
+      const differences = await get(`/differences?partnerOrgId=${roof.partnerOrgId}`);
+      for (const { items } of [differences, await get(`/bulk-actions/${id}/items`)])
+        expect(items.map((one) => `${one.billYearMonth} ${one.lacksProposal}`)).to.have.members([
+          '2025-03 false',
+          '2025-04 true',
+        ]);
+    });
+
+    it('AMT-9 an import adds up the proposals of the rows that it takes, and no advances', async () => {
+      const roof = await makeRoof({});
+      const table = tableOf('preRent', {
+        '2026-01': '7',
+        '2026-02': '20.5',
+        '2026-03': '300',
+        '2026-13': '9',
+      });
+      expect((await imports.check(roof.query('bills'), table)).proposedAmount).to.equal(null);
+      await roof.change({ ...PROPOSAL, paymentBasisFrom: '2026-02' });
+      const checked = await imports.check(roof.query('bills'), table);
+      expect(checked).to.include({ amount: '300.00', proposedAmount: '320.50' });
+      await imports.start(checked.id);
+      expect((await imports.show(checked.id)).proposedAmount).to.equal('320.50');
+    });
+
+    it('AMT-9 a refused proposal is not called an advance', async () => {
+      for (const [terms, word] of [
+        [PROPOSAL, '“Proposal”'],
+        [{}, '“Pre-rent”'],
+      ] as const) {
+        const roof = await makeRoof(terms);
+        const table = tableOf('preRent', { '2026-01': '-5', '2026-02': '5' });
+        const { pushId } = (await roof.pushTable(table)).body;
+        const { items } = await get(`/missing-stations?month=2026-01&partnerOrgId=${roof.partnerOrgId}`);
+        const { months } = await get(`/stations/${items[0]!.stationId}/months?to=2026-01`);
+        const messages = [
+          (await imports.rowsOf((await imports.check(roof.query('bills'), table)).id))[0]!.message,
+          (await get(`/pushes/${pushId}/bills`)).items[0]!.message,
+          items[0]!.refusedPush!.message,
+          months[0]!.pushes[0]!.message,
+        ];
+        for (const message of messages) expect(message).to.contain(word);
+      }
     });
   });
 

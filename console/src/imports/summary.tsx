@@ -168,6 +168,7 @@ function Totals({ one }: { one: Import }) {
       formats.count(count),
     ]),
     ...(one.amount === null ? [] : [[words.kinds[one.kind].amount, formats.money(one.amount)]]),
+    ...(one.proposedAmount === null ? [] : [[words.proposedAmount, formats.money(one.proposedAmount)]]),
     ...(one.refusedAmount === null ? [] : [[words.refusedAmount, formats.money(one.refusedAmount)]]),
   ];
   return (
@@ -200,7 +201,9 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
           {keepsOnly ? null : (
             <span>{words.confirmAbout(formats.count(rows.CREATED), formats.count(rows.CHANGED))}</span>
           )}
-          {hasProposals(one) ? <span>{words.proposalsArePaid}</span> : null}
+          {hasProposals(one) ? (
+            <span>{words.proposalsArePaid(one.proposedAmount && formats.money(one.proposedAmount))}</span>
+          ) : null}
           {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
           {leftOut === 0 ? null : <span>{words.refusedToo(formats.count(leftOut))}</span>}
           <KeptRows one={one} />

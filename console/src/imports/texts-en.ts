@@ -115,6 +115,7 @@ export const imports: typeof zh.imports = {
   failed:
     'The import could not be completed; the page “Tasks” shows the reason. A retry continues where it stopped.',
   seeTasks: 'Show the tasks',
+  proposedAmount: 'Total of the proposals',
   refusedAmount: 'Refused amount',
   refusedRows: 'Download the refused rows',
   uploadCorrected: 'Upload the corrected file',
@@ -124,7 +125,10 @@ export const imports: typeof zh.imports = {
   keepTitle: (rows) => `Keep ${counted(rows, 'row')} for a person to decide?`,
   confirmAbout: (created, changed) =>
     `${created} new, ${changed} changed. Each row is checked again when it is saved.`,
-  proposalsArePaid: 'The proposals are paid. Their total may differ from the total rent.',
+  proposalsArePaid: (amount) =>
+    amount === null
+      ? 'Proposals are paid, but these rows have none.'
+      : `The proposals are paid: ${amount} in total.`,
   billsReplaced: 'A changed bill replaces the former one and must be verified again.',
   unreadMoney: (headings) =>
     `Not read, but it looks like money: ${headings.map((heading) => `“${heading}”`).join(', ')}.`,

@@ -105,6 +105,7 @@ export const imports = {
   stopped: '导入已停止。在“任务”页面恢复后，会从中断处继续。',
   failed: '导入未能完成，原因见“任务”页面。重试后会从中断处继续。',
   seeTasks: '查看任务',
+  proposedAmount: '拟付租金合计',
   refusedAmount: '被拒绝的金额',
   refusedRows: '下载被拒绝的行',
   uploadCorrected: '上传更正后的文件',
@@ -114,7 +115,8 @@ export const imports = {
   keepTitle: (rows: string) => `保留这 ${rows} 行，等待人工处理？`,
   confirmAbout: (created: string, changed: string) =>
     `新建 ${created} 行，更改 ${changed} 行。写入时会再检查一次。`,
-  proposalsArePaid: '付款按拟付租金，金额可能与租金合计不同。',
+  proposalsArePaid: (amount: string | null) =>
+    amount === null ? '付款按拟付租金，但这些行都没有填写。' : `付款按拟付租金，合计 ${amount}。`,
   billsReplaced: '被更改的账单将替换原账单，需要重新校核。',
   unreadMoney: (headings: readonly string[]) =>
     `${headings.map((heading) => `“${heading}”`).join('')}看起来是金额，但不会被读取。`,

@@ -19,11 +19,7 @@ export function BillFacts({ bill }: { bill: PartnerBill }) {
       {bill.comparison === null ? (
         <span>{words.notCompared}</span>
       ) : (
-        <BothSides
-          sides={bill.comparison}
-          basis={bill.paymentBasis}
-          proposal={<Proposal bill={bill} strong />}
-        />
+        <BothSides sides={bill.comparison} basis={bill.paymentBasis} lacksProposal={bill.preRent === null} />
       )}
       {bill.proposalCheck === null ? null : <ProposalSum check={bill.proposalCheck} />}
       <Flex vertical gap={8} style={{ flex: '1 1 320px', whiteSpace: 'normal' }}>
@@ -48,16 +44,10 @@ export function BillFacts({ bill }: { bill: PartnerBill }) {
 }
 
 /** The amount that the partner proposes to pay. With the basis RENT, `preRent` is an advance, and is not shown here. */
-export function Proposal({
-  bill,
-  strong = false,
-}: {
-  bill: Pick<PartnerBill, 'paymentBasis' | 'preRent'>;
-  strong?: boolean;
-}) {
+export function Proposal({ bill }: { bill: Pick<PartnerBill, 'paymentBasis' | 'preRent'> }) {
   const { proposals: words } = useTexts();
   if (bill.paymentBasis === 'RENT') return <Amount value={null} />;
-  return bill.preRent === null ? words.none : <Amount value={bill.preRent} strong={strong} />;
+  return bill.preRent === null ? words.none : <Amount value={bill.preRent} />;
 }
 
 export function PushChanges({ bill }: { bill: PartnerBill }) {

@@ -1,6 +1,5 @@
 /** The compared amounts of the partner's bill and our own. */
 import { Flex } from 'antd';
-import type { ReactNode } from 'react';
 import { AMOUNT_SUFFIXES } from '../../../src/domain/ledger/compared-amounts.ts';
 import type { BillComparison, PaymentBasis } from '../api/client.ts';
 import { Amount } from '../parts/amount.tsx';
@@ -14,11 +13,11 @@ const BESIDE_PROPOSAL = ['Settlement', 'Deduction', 'Freeze'] as const;
 interface BothSidesProps {
   readonly sides: Sides;
   readonly basis: PaymentBasis;
-  /** Replaces the proposal of `sides`, which is 0.00 also if the bill has none. */
-  readonly proposal?: ReactNode;
+  /** The proposal of `sides` is 0.00 also if the bill has none. */
+  readonly lacksProposal: boolean;
 }
 
-export function BothSides({ sides, basis, proposal }: BothSidesProps) {
+export function BothSides({ sides, basis, lacksProposal }: BothSidesProps) {
   const { differences: words, proposals } = useTexts();
   const compared = basis === 'RENT' ? AMOUNT_SUFFIXES : (['Rent'] as const);
   const table = (
@@ -56,7 +55,8 @@ export function BothSides({ sides, basis, proposal }: BothSidesProps) {
       {table}
       {sides.status === 'PLATFORM_ONLY' ? null : (
         <div>
-          {proposals.proposal} {proposal ?? <Amount value={sides.partnerPreRent} strong />}
+          {proposals.proposal}{' '}
+          {lacksProposal ? proposals.none : <Amount value={sides.partnerPreRent} strong />}
           <div className="soft">{proposals.onlyRentCompared}</div>
         </div>
       )}

@@ -124,7 +124,13 @@ export function DifferencesPage() {
         emptyText={words.empty}
         rowKey="id"
         expandable={{
-          expandedRowRender: (difference) => <BothSides sides={difference} basis={difference.paymentBasis} />,
+          expandedRowRender: (difference) => (
+            <BothSides
+              sides={difference}
+              basis={difference.paymentBasis}
+              lacksProposal={difference.lacksProposal}
+            />
+          ),
         }}
         columns={[
           { title: words.station, render: (_, row) => <StationCell {...row} month={row.billYearMonth} /> },

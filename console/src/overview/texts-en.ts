@@ -161,6 +161,8 @@ export const attention: typeof zh.attention = {
   SETTLEMENTS_PENDING: (count, amount) =>
     `${counted(count, 'settlement')} of overpayments to approve${amountSuffix(amount)}`,
   BILLS_UNQUALIFIED: (count, amount) => `${counted(count, 'unqualified bill')}${amountSuffix(amount)}`,
+  BILLS_WITHOUT_PROPOSAL: (count) =>
+    `${counted(count, 'bill')} without a proposal, for the partner to send again`,
   BILLS_HELD: (count, amount) =>
     `${counted(count, 'bill')} held for a correction or an approval${amountSuffix(amount)}`,
   BILLS_LACK_ACCOUNT: (count, amount) =>

@@ -152,6 +152,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   BILLS_OVERPAID: (count, amount) => `${count} 个账期多付，共 ${amount}，尚未处理`,
   SETTLEMENTS_PENDING: (count, amount) => `${count} 项多付处理等待批准，共 ${amount}`,
   BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单校核不合格${amount === null ? '' : `，共 ${amount}`}`,
+  BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重推`,
   BILLS_HELD: (count, amount) =>
     `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款人或付款账户，共 ${amount}`,

@@ -8,6 +8,7 @@ import {
   RELEASE_REASON_WORDS,
   VERIFICATION_WORDS,
 } from '../../../src/domain/ledger/bill-words.ts';
+import type { PaymentBasis } from '../../../src/domain/ledger/payment-terms.ts';
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
 import {
   AUDIT_STATUS_WORDS,
@@ -41,8 +42,19 @@ export function codeWords(language: Language) {
     /** A reason is a code or a text that a person wrote. Such a text is returned as it is. */
     reason: wordOf(REASON_WORDS),
     /** Why a bill was refused. Names the wrong field if the API reports one. */
-    refusal: ({ reason, pointer }: { readonly reason?: string; readonly pointer?: string }) => {
-      const field = reason === 'INVALID_FIELD' && pointer !== undefined ? fieldWord(pointer, language) : null;
+    refusal: ({
+      reason,
+      pointer,
+      paymentBasis,
+    }: {
+      readonly reason?: string;
+      readonly pointer?: string;
+      readonly paymentBasis?: PaymentBasis;
+    }) => {
+      const field =
+        reason === 'INVALID_FIELD' && pointer !== undefined
+          ? fieldWord(pointer, language, paymentBasis)
+          : null;
       if (field !== null) return language === 'zh' ? `${field}有误` : `wrong ${field.toLowerCase()}`;
       return reason === undefined ? '' : wordOf(REASON_WORDS)(reason);
     },

@@ -268,12 +268,10 @@ function isDespiteDifference(requested: VerdictRequest, bill: VerifiableBill): b
   return requested.partnerQueryStatus === 'VERIFIED' && DIFFERING_STATUSES.includes(bill.diffStatus!);
 }
 
-/** The difference for the audit's entry (VER-3). Amounts that are zero are left out. */
+/** The difference for the audit's entry (VER-3). Amounts that are zero or not compared (AMT-1) are left out. */
 function differenceOf(bill: VerifiableBill) {
-  const amounts = DIFFERENCE_AMOUNTS.filter((name) => bill[name] !== '0.00').map((name) => [
-    name,
-    bill[name],
-  ]);
+  const compared = bill.paymentBasis === 'RENT' ? DIFFERENCE_AMOUNTS : (['diffRent'] as const);
+  const amounts = compared.filter((name) => bill[name] !== '0.00').map((name) => [name, bill[name]]);
   return { verifiedDespite: bill.diffStatus, ...Object.fromEntries(amounts) };
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { type BasisChanges, basisOfRow, type PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
@@ -23,6 +24,7 @@ import { type BillRow, billRows, type PushTable, type TableEvents } from './tabl
 
 export interface JudgedTable {
   readonly partnerOrgId: string;
+  readonly basisChanges: BasisChanges;
   readonly table: PushTable;
   readonly rules: RowRules;
   readonly events: TableEvents;
@@ -57,9 +59,16 @@ export async function* billVerdicts(
       const verdict = judged.rowResults.isAccepted(read.index)
         ? acceptedVerdict(read.values, bills.get(keyOf(storedKeyOf(read))), judged.rules, keepsVerdicts)
         : ({ outcome: 'REFUSED', refusal: refusalOf(read, judged) } as const);
-      return { row: read.row, verdict: { ...verdict, amount: read.values.rent as string | null } };
+      const isProposal = verdict.outcome !== 'REFUSED' && basisOf(read, judged) === 'PROPOSAL';
+      // `countImportRows` adds up this value.
+      const found = { proposal: isProposal ? (read.values.preRent as string | null) : null };
+      return { row: read.row, verdict: { ...verdict, amount: read.values.rent as string | null, found } };
     });
   }
+}
+
+function basisOf({ values }: ReadRow, { basisChanges }: JudgedTable): PaymentBasis {
+  return basisOfRow(basisChanges, values.billYearMonth as string | null);
 }
 
 function readRow(row: BillRow, index: number, rules: RowRules): ReadRow {
@@ -148,7 +157,8 @@ function mappingFault({ values, index }: ReadRow, { rowResults, rules }: JudgedT
 }
 
 /** The messages of a push address the partner's engineers. Those that a clerk could not act on are replaced. */
-function forClerks(fault: Refusal, { values, bill, index }: ReadRow, judged: JudgedTable): Text {
+function forClerks(fault: Refusal, read: ReadRow, judged: JudgedTable): Text {
+  const { values, bill, index } = read;
   const isOutdated =
     judged.rowResults.mappingOf(index)?.renumbered && fault.pointer.endsWith('/partnerStationNo');
   if (fault.reason === 'UNKNOWN_STATION' && isOutdated) return fault.message;
@@ -167,7 +177,11 @@ function forClerks(fault: Refusal, { values, bill, index }: ReadRow, judged: Jud
     };
   }
   if (fault.pointer === '/dataVersion' && !bill.has('dataVersion')) return VERSION_MISSING;
-  return { en: withFieldWords(fault.message.en, 'en'), zh: withFieldWords(fault.message.zh, 'zh') };
+  const basis = basisOf(read, judged);
+  return {
+    en: withFieldWords(fault.message.en, 'en', basis),
+    zh: withFieldWords(fault.message.zh, 'zh', basis),
+  };
 }
 
 const VERSION_MISSING: Text = {

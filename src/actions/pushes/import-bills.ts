@@ -116,6 +116,7 @@ async function judgeTable(store: Store, context: ImportContext, table: PushTable
   const kept = resources.move();
   return {
     partnerOrgId,
+    basisChanges: terms.basisChanges,
     table,
     rules,
     events,

@@ -147,6 +147,9 @@ const listAllItems = list('GET /bulk-actions/{id}/items', {
     ...stationFields,
     billYearMonth: month.nullable(),
     amount: money.meta({ description: 'The rent at the time of the preview.' }),
+    lacksProposal: z
+      .boolean()
+      .meta({ description: 'The bill should have a proposal, but has none; `amount` is then 0.00.' }),
     differenceStatus: differenceStatus.nullable().meta({
       description: 'How the bill compared with ours at the time of the preview; null for a retry.',
     }),
@@ -179,6 +182,7 @@ const listAllItems = list('GET /bulk-actions/{id}/items', {
       items: items.map((item) => ({
         ...item,
         state: itemStateName(item.state),
+        lacksProposal: Number(item.lacksProposal) === 1,
         endTime: instantOrNull(item.endTime),
       })),
       nextCursor,

@@ -83,6 +83,9 @@ export const fileImport = namedSchema(
     resultsConfirmedBecause: text.nullable(),
     ...sharedFields,
     amount: money.nullable().meta({ description: 'Of the new and changed rows. Null: they have no money.' }),
+    proposedAmount: money
+      .nullable()
+      .meta({ description: 'The proposals of the new and changed bills. Null: they have none.' }),
     refusedAmount: money.nullable(),
     keptRows: count.meta({ description: 'Refused rows that the import keeps as unmatched results.' }),
     refusals: z.array(z.strictObject({ code: text, rows: count })),
@@ -141,6 +144,7 @@ export function importView(
     allPaid: one.choices?.statements.allPaid ?? false,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),
+    proposedAmount: amountOf(groups.filter(isWriting), 'proposed'),
     refusedAmount: amountOf(refused),
     keptRows: rowsOf(refused.filter(({ isKept }) => isKept)),
     refusals: [...Map.groupBy(refused, ({ code }) => code!)].map(([code, all]) => ({
@@ -195,7 +199,7 @@ function rowsOf(groups: readonly RowGroup[]): number {
   return groups.reduce((total, { rows }) => total + rows, 0);
 }
 
-function amountOf(groups: readonly RowGroup[]): string | null {
-  const amounts = groups.flatMap(({ amount }) => amount ?? []);
+function amountOf(groups: readonly RowGroup[], name: 'amount' | 'proposed' = 'amount'): string | null {
+  const amounts = groups.flatMap((group) => group[name] ?? []);
   return amounts.length === 0 ? null : moneyText(sumOf(amounts));
 }

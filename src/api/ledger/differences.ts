@@ -71,6 +71,9 @@ const difference = namedSchema(
     diffDeduction: money,
     status: differenceStatus,
     paymentBasis,
+    lacksProposal: z
+      .boolean()
+      .meta({ description: 'The bill should have a proposal, but has none; `partnerPreRent` is then 0.00.' }),
     /** Whether both the partner's bill and ours exist. */
     bothSidesReady: z.boolean(),
     partnerQueryStatus: verification.nullable(),
@@ -141,6 +144,7 @@ export const listDifferencesRoute = list('GET /differences', {
     const items = rows.map(({ basisChanges, ...row }) => ({
       ...withHolder(withNotes(row)),
       paymentBasis: basisOfMonth(basisChanges, row.billYearMonth),
+      lacksProposal: Number(row.lacksProposal) === 1,
       bothSidesReady: row.bothSidesReady === 1,
       ...isoTimes(row),
     }));

@@ -1,6 +1,7 @@
 /** The stations whose bill for a month is missing. If the bill was sent but refused, `refusedPush` says when and why. */
 
 import { z } from 'zod';
+import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
 import { refusalForClerks } from '../../domain/pushes/pushed-field-words.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
@@ -69,7 +70,7 @@ export const listMissingStationsRoute = list('GET /missing-stations', {
     const { items, nextCursor } = await listMissingStations(store, { ...given, month }, page);
     return {
       month,
-      items: items.map(({ refusedPush: refused, ...station }) => ({
+      items: items.map(({ refusedPush: refused, basisChanges, ...station }) => ({
         ...withNotes(station),
         refusedPush:
           refused === null
@@ -78,7 +79,7 @@ export const listMissingStationsRoute = list('GET /missing-stations', {
                 pushId: refused.pushId,
                 acceptedAt: isoInstant(refused.acceptedAt),
                 reason: refused.reason,
-                message: refusalForClerks(language, refused),
+                message: refusalForClerks(language, refused, basisOfMonth(basisChanges, month)),
               },
       })),
       nextCursor,

@@ -28,12 +28,10 @@ const outcome = namedSchema(
       parameters: z
         .strictObject({
           partnerName: text.optional(),
-          amount: money
-            .optional()
-            .meta({
-              description:
-                'What the bank has sent, without refunds and offsets; or what is payable, or was pushed.',
-            }),
+          amount: money.optional().meta({
+            description:
+              'What the bank has sent, without refunds and offsets; or what is payable, or was pushed.',
+          }),
           /** The amount that is still payable after a partial payment. */
           remaining: money.optional(),
           at: instant.optional().meta({
@@ -86,6 +84,7 @@ export const stationMonth = namedSchema(
   z.strictObject({
     month,
     expected: z.boolean().meta({ description: 'Whether the station’s mapping is active in the month.' }),
+    paymentBasis,
     outcome,
     pushes: z.array(monthPush).meta({ description: 'Newest first.' }),
     partnerBill: z.strictObject({ id, ...amounts, paymentBasis, pushId: id, acceptNo: id }).nullable(),

@@ -7,7 +7,7 @@
 
 import { z } from 'zod';
 import { readProposalChecks } from '../../actions/ledger/approve-proposals.ts';
-import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
+import { basisOfMonth, lastBillMonthOf, type PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { type MonthFacts, outcomeOf } from '../../domain/overview/month-outcome.ts';
 import { placeName } from '../../domain/pushes/place.ts';
@@ -93,7 +93,13 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
     );
-    const { partnerPaused: _paused, paymentCycle: _own, partnerCycle: _ofPartner, ...shown } = station;
+    const {
+      partnerPaused: _paused,
+      paymentCycle: _own,
+      partnerCycle: _ofPartner,
+      basisChanges: _basis,
+      ...shown
+    } = station;
     return {
       station: withAbsentMonths(shown),
       asOf: new Date(nowMs).toISOString(),
@@ -128,12 +134,13 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
   const platformBill = records.platformBills.find(ofMonth) ?? null;
   const difference = records.differences.find(ofMonth) ?? null;
   const lock = records.locks.find(ofMonth) ?? null;
+  const paymentBasis = basisOfMonth(station.basisChanges, month);
   // These parts are needed twice: in the answer, and to decide the outcome.
   const history = {
     // A bill is expected in the months for which the station mapping is valid.
     expected: isActive(station, month),
     proposalCheck: context.checks.get(bill?.id ?? '') ?? null,
-    pushes: records.pushes.filter(ofMonth).map((push) => pushView(push, bill, language)),
+    pushes: records.pushes.filter(ofMonth).map((push) => pushView(push, bill, language, paymentBasis)),
     lock: lock === null ? null : lockView(lock),
     payments: records.payments
       .filter((payment) => payment.partnerBillId === bill?.id)
@@ -157,6 +164,7 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
   };
   return {
     month,
+    paymentBasis,
     ...history,
     outcome: outcomeOf(factsOf(context, month, { ...history, bill, difference })),
     partnerBill:
@@ -225,7 +233,12 @@ function factsOf(
   };
 }
 
-function pushView(push: StationRecords['pushes'][number], bill: Bill | null, language: Language) {
+function pushView(
+  push: StationRecords['pushes'][number],
+  bill: Bill | null,
+  language: Language,
+  basis: PaymentBasis,
+) {
   return {
     pushId: push.pushId,
     pushNo: push.pushNo,
@@ -236,7 +249,7 @@ function pushView(push: StationRecords['pushes'][number], bill: Bill | null, lan
     place: placeName(push.place),
     reason: push.reason,
     pointer: push.pointer,
-    message: refusalForClerks(language, push),
+    message: refusalForClerks(language, push, basis),
     // True if the stored bill was written from this pushed row.
     isCurrent: bill?.pushId === push.pushId && bill.pushRowNo === push.rowNo,
   };

@@ -257,6 +257,12 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
     itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
     item('VERIFICATIONS_LOST', figures.pushedAgain, bills({ lostVerification: 'PUSHED_AGAIN' })),
     itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
+    {
+      code: 'BILLS_WITHOUT_PROPOSAL',
+      count: figures.withoutProposal ?? 0,
+      amount: null,
+      link: bills({ paymentStatus: 'NO_PROPOSAL' }),
+    },
     item('BILLS_HELD', figures.held, bills({ paymentStatus: 'PRE_RENT_FAILED' })),
     item('BILLS_LACK_ACCOUNT', figures.lackingAccount ?? NO_BILLS, bills({ lacksAccount: 'true' })),
     itemOfPart('BILLS_PAYABLE', 'PAYABLE'),

@@ -7,6 +7,7 @@
 
 import { z } from 'zod';
 import { readPushCoverage, refuseIfRetired } from '../../actions/pushes/push-coverage.ts';
+import { basisOfRow } from '../../domain/ledger/payment-terms.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { ACTORS } from '../../domain/overview/month-outcome-codes.ts';
 import { PUSH_STATES } from '../../domain/pushes/funnel.ts';
@@ -21,6 +22,7 @@ import { readRowCursor } from '../../http/query.ts';
 import { coverageSchema, rowTracesSchema } from '../../partner-api/reply-schemas.ts';
 import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
+import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { listHoldersOfStations } from '../../store/ledger/holders.ts';
 import { findPushOwner, listAnyPushes } from '../../store/pushes/push-lists.ts';
 import { listPushPauses, pausedSince } from '../../store/pushes/push-pauses.ts';
@@ -235,16 +237,18 @@ export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
     await refuseIfRetired(store, push.pushId);
     const stationNos = new Set(rows.flatMap((row) => row.partnerStationNo ?? []));
     const names = await listNamesOfRows(store, owner.partnerOrgId, rows);
+    const terms = await findPartnerTerms(store, owner.partnerOrgId);
     // The payment orders that have locked bills of these stations, by `<station number>/<month>`.
     const holders = await listHoldersOfStations(store, owner.partnerOrgId, [...stationNos]);
     return {
       items: rows.map((row, at) => {
         const trace = traceOf(row, language);
         const station = names[at];
+        const basis = basisOfRow(terms?.basisChanges ?? null, row.billYearMonth);
         const reason = trace.reason ?? trace.lastError?.code ?? null;
         return {
           ...trace,
-          message: trace.message === null ? null : withFieldWords(trace.message, language),
+          message: trace.message === null ? null : withFieldWords(trace.message, language, basis),
           stationId: station?.stationId ?? null,
           householdName: station?.householdName ?? null,
           remedy: remedyOf(trace.place, reason),

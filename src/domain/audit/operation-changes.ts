@@ -168,7 +168,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   paymentStatus: field('payment', '付款状态', PAYMENT_STATUS_WORDS),
   platformRent: money('our rent', '我方租金'),
   platformStationId: field('our station', '平台电站'),
-  preRent: money('pre-rent', '预付租金'),
+  preRent: money('pre-rent or proposal', '预付或拟付租金'),
   projectCompanyIds: field('project company ids', '项目公司编号'),
   projectCompanyName: field('project company', '项目公司'),
   proposalCheck: field('check of proposals', '拟付租金核对', PROPOSAL_RESULT_WORDS),

@@ -53,4 +53,6 @@ export interface RowGroup {
   readonly rows: number;
   /** Null if none of the rows has an amount. */
   readonly amount: string | null;
+  /** The sum of the proposals, if any of the rows is a bill with one. */
+  readonly proposed?: string;
 }

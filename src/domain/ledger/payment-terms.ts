@@ -1,5 +1,5 @@
 /** A partner's terms that say how much is paid, and when (AMT-1 to AMT-3). */
-import { addMonths, FIRST_BILL_MONTH } from '../month.ts';
+import { addMonths, FIRST_BILL_MONTH, isMonth } from '../month.ts';
 
 /** RENT: a bill is worth its rent less deduction and frozen amount. PROPOSAL: it is worth its `preRent`. */
 export const PAYMENT_BASES = ['RENT', 'PROPOSAL'] as const;
@@ -15,6 +15,11 @@ export type BasisChanges = readonly BasisChange[] | null;
 
 export function basisOfMonth(changes: BasisChanges, month: string): PaymentBasis {
   return changes?.findLast(({ fromMonth }) => fromMonth <= month)?.basis ?? 'RENT';
+}
+
+/** For a pushed row, whose month may be missing or invalid. */
+export function basisOfRow(changes: BasisChanges, month: string | null): PaymentBasis {
+  return month !== null && isMonth(month) ? basisOfMonth(changes, month) : latestBasis(changes);
 }
 
 /** The basis of the newest months. */

@@ -1,9 +1,8 @@
 /** The details that a partner sends with a bill, and the values that the last push has changed (VER-5, VER-6). */
 
-import { FIELD_WORDS } from '../pushes/pushed-field-words.ts';
+import { fieldWordsOf } from '../pushes/pushed-field-words.ts';
 import type { Language, Text } from '../text.ts';
 import type { PaymentBasis } from './payment-terms.ts';
-import { PROPOSAL_WORD } from './term-words.ts';
 
 /** These fields explain a bill. They are not compared with our own bill. */
 export const BILL_DETAILS = [
@@ -73,6 +72,5 @@ export function describePushChange(
   basis: PaymentBasis = 'RENT',
 ): string {
   const [from, to] = [before, after].map((value) => describeValue(field, value, language));
-  const name = field === 'preRent' && basis === 'PROPOSAL' ? PROPOSAL_WORD : FIELD_WORDS[field];
-  return `${name[language]}: ${from} → ${to}`;
+  return `${fieldWordsOf(basis)[field][language]}: ${from} → ${to}`;
 }

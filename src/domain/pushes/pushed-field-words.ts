@@ -1,5 +1,7 @@
 /** Words for the fields of a pushed bill. Partners see the technical names of the fields, clerks see these words. */
 
+import type { PaymentBasis } from '../ledger/payment-terms.ts';
+import { PROPOSAL_WORD } from '../ledger/term-words.ts';
 import type { Language } from '../text.ts';
 import type { Words } from '../words.ts';
 import type { BillField, StationField } from './pushed-fields.ts';
@@ -28,6 +30,11 @@ export const FIELD_WORDS: Words<BillField | StationField> = {
   rowId: { en: 'Row id', zh: '行编号' },
 };
 
+/** `preRent` is an advance with the basis RENT, and the amount to pay with PROPOSAL (AMT-9). */
+export function fieldWordsOf(basis: PaymentBasis): typeof FIELD_WORDS {
+  return basis === 'RENT' ? FIELD_WORDS : { ...FIELD_WORDS, preRent: PROPOSAL_WORD };
+}
+
 /**
  * Some field names, such as `rent`, are also English words. So in English texts, only names with a capital letter are
  * replaced.
@@ -45,24 +52,28 @@ function patternOfNames(names: readonly string[]): RegExp {
   return new RegExp(`"[^"]*"|(?<![\\w/])(${names.join('|')})(?![\\w/]) ?`, 'g');
 }
 
-export function refusalForClerks(language: Language, stored: StoredRefusalText): string | null {
+export function refusalForClerks(
+  language: Language,
+  stored: StoredRefusalText,
+  basis: PaymentBasis = 'RENT',
+): string | null {
   const message = refusalTextIn(language, stored);
-  return message === null ? null : withFieldWords(message, language);
+  return message === null ? null : withFieldWords(message, language, basis);
 }
 
 /** The word for the field at the end of a JSON pointer. @returns null if the pointer does not end with a field name */
-export function fieldWord(pointer: string, language: Language): string | null {
+export function fieldWord(pointer: string, language: Language, basis: PaymentBasis = 'RENT'): string | null {
   const name = pointer.slice(pointer.lastIndexOf('/') + 1);
-  return (FIELD_WORDS as Words)[name]?.[language] ?? null;
+  return (fieldWordsOf(basis) as Words)[name]?.[language] ?? null;
 }
 
 /**
  * Replaces field names by words in a message about a refused bill. Text in quotation marks stays as it was received.
  */
-export function withFieldWords(message: string, language: Language): string {
+export function withFieldWords(message: string, language: Language, basis: PaymentBasis = 'RENT'): string {
   return message.replace(NAME_PATTERNS[language], (found, name: BillField | StationField | undefined) => {
     if (name === undefined) return found;
-    const word = FIELD_WORDS[name][language];
+    const word = fieldWordsOf(basis)[name][language];
     return language === 'zh' ? `“${word}”` : `“${word}”${found.endsWith(' ') ? ' ' : ''}`;
   });
 }

@@ -20,11 +20,12 @@ import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import { Task, TaskStopRequest } from '../entities/engine.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { wanted } from '../ledger/bill-page.ts';
+import { lacksProposalColumn } from '../ledger/worth.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { numbersOfSelection } from '../lists/of-stations.ts';
 import { stationNamesIn } from '../lists/month-names.ts';
 import { joinByStationNo, mappedStationColumn } from '../lists/names.ts';
+import { numbersOfSelection } from '../lists/of-stations.ts';
 import { AS, alias, narrowed, outerAlias, pick, sql, where } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 import { textInSql } from '../text-in-sql.ts';
@@ -138,7 +139,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
   const rows = await db.many(
     sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
-               ${stationNamesIn(item.billYearMonth)}, ${mappedStationColumn}
+               ${stationNamesIn(item.billYearMonth)}, ${mappedStationColumn}, ${lacksProposalColumn(item.partnerBillId, item.amount)}
           FROM (SELECT * FROM ${item} FORCE INDEX (${index}) ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${page.limit + 1}) i
           ${joinByStationNo(item.partnerOrgId, presentNoOf(item.partnerOrgId, item.partnerStationNo))} ORDER BY ${item.itemNo}`,

@@ -89,17 +89,19 @@ export function listVerdicts(db: Db, importId: string, rowNos: readonly number[]
 export async function countImportRows(db: Db, importId: string): Promise<RowGroup[]> {
   const groups = await db.many(
     sql`SELECT ${pick(r, 'outcome', 'code', 'isDone')}, COUNT(*) ${AS.text('count')},
-               ${IS_KEPT} ${AS.numeric('isKept')}, SUM(${r.amount}) ${AS.textOrNull('total')}
+               ${IS_KEPT} ${AS.numeric('isKept')}, SUM(${r.amount}) ${AS.textOrNull('total')},
+               SUM(CAST(${r.cells}->>'$.proposal' AS DECIMAL(20, 2))) ${AS.textOrNull('proposed')}
           FROM ${r} FORCE INDEX (PRIMARY) WHERE ${r.importId} = ${importId}
          GROUP BY ${r.outcome}, ${r.code}, ${r.isDone}, isKept`,
   );
-  return groups.map(({ outcome, code, isDone, isKept, count, total }) => ({
+  return groups.map(({ outcome, code, isDone, isKept, count, total, proposed }) => ({
     outcome: outcome as RowOutcome,
     code,
     isDone: isDone === 1,
     ...(Number(isKept) === 1 ? { isKept: true as const } : {}),
     rows: Number(count),
     amount: total,
+    ...(proposed === null ? {} : { proposed }),
   }));
 }
 

@@ -46,6 +46,7 @@ import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import { verdictMarkColumns } from './verdict-marks.ts';
 import { STATE_HASH } from './verifications.ts';
+import { lacksProposalColumn } from './worth.ts';
 
 const PAYMENT = ['paymentStatus', 'paidAmount', 'currentPayable'] as const;
 const TIMES = ['createTime', 'updateTime'] as const;
@@ -82,7 +83,7 @@ export const DIFFERENCES = {
            ${pick(difference, 'acceptNo', 'dataVersion', 'financialVersion', ...TIMES)},
            ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')},
            ${stationNamesIn(difference.shareMonth)}, ${company.name.as('projectCompanyName')}, ${itsBasisChanges},
-           ${noteOfDifference.columns},
+           ${noteOfDifference.columns}, ${lacksProposalColumn(difference.partnerBillId, difference.partnerPreRent)},
            ${holderColumns}
       FROM ${difference} ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
            ${joinHolder(difference.stationId, difference.shareMonth)} ${noteOfDifference.join}

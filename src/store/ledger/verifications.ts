@@ -53,7 +53,7 @@ export const STATE_HASH = sql`SHA2(CONCAT_WS('/', COALESCE(${bill.partnerQuerySt
 const VERIFIABLE_BILLS = sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')},
     ${pick(account, 'partnerStationNo')},
     ${pick(mapping, 'platformStationId')}, ${pick(bill, 'billYearMonth', 'rent', 'acceptNo', 'dataVersion')},
-    ${pick(bill, 'partnerQueryStatus', 'unqualifiedReason', 'rejectedBy')}, ${pick(partner, 'paymentFlow')},
+    ${pick(bill, 'partnerQueryStatus', 'unqualifiedReason', 'rejectedBy', 'paymentBasis')}, ${pick(partner, 'paymentFlow')},
     ${billedAmountOf(bill)} ${AS.text('billedAmount')}, ${difference.id.as('diffId')},
     ${difference.acceptNo.as('diffAcceptNo')}, ${difference.status.as('diffStatus')},
     ${pick(difference, 'bothSidesReady', ...DIFFERENCE_AMOUNTS)},

@@ -1,5 +1,8 @@
 /** The worth of a partner's bill, as SQL expressions. `src/domain/ledger/worth.ts` has the same rule (AMT-1). */
-import { type Columns, type Statement, sql } from '../statement.ts';
+import { PartnerBill } from '../entities/income.ts';
+import { AS, alias, type Columns, type Statement, sql } from '../statement.ts';
+
+const zeroBill = alias(PartnerBill, 'zero_bill');
 
 type ValuedColumns = Columns<
   'paymentBasis' | 'rent' | 'preRent' | 'deductionAmount' | 'freezeAmount' | 'paidAmount'
@@ -14,4 +17,13 @@ export function payableValueOf(bill: ValuedColumns): Statement {
 /** The amount with which a bill counts as rent on Today and in statements: its rent, or its proposal. */
 export function billedAmountOf(bill: ValuedColumns): Statement {
   return sql`IF(${bill.paymentBasis} = 'RENT', ${bill.rent}, COALESCE(${bill.preRent}, GREATEST(0, ${bill.paidAmount})))`;
+}
+
+/**
+ * For lists that have a bill's amount as a copy, in which a missing proposal is 0.00. The bill is read only if that
+ * amount is 0.00.
+ */
+export function lacksProposalColumn(partnerBillId: Statement, copied: Statement) {
+  return sql`IF(${copied} = 0, EXISTS (SELECT 1 FROM ${zeroBill} WHERE ${zeroBill.id} = ${partnerBillId}
+    AND ${zeroBill.paymentBasis} = 'PROPOSAL' AND ${zeroBill.preRent} IS NULL), 0) ${AS.numeric('lacksProposal')}`;
 }

@@ -13,6 +13,7 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import {
   ITS_ACCOUNT,
+  itsBasisChanges,
   itsCompanyIn,
   itsHouseholdIn,
   itsLastMonth,
@@ -89,7 +90,7 @@ export async function listMissingStations(
     db,
     ids,
     sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId')},
-               ${itsLastMonth}, ${itsCompanyIn(asked).name} ${AS.text('projectCompanyName')},
+               ${itsLastMonth}, ${itsBasisChanges}, ${itsCompanyIn(asked).name} ${AS.text('projectCompanyName')},
                ${EXPECTED_RENT} ${AS.textOrNull('expectedAmount')},
                ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')}, ${namesWith(itsHouseholdIn(asked))}, ${notes.columns}
           FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)} ${notes.join}

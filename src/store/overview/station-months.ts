@@ -17,7 +17,7 @@ import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
-import { itsPartnerHousehold, joinByStationNo, stationNames } from '../lists/names.ts';
+import { itsBasisChanges, itsPartnerHousehold, joinByStationNo, stationNames } from '../lists/names.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
@@ -62,7 +62,7 @@ export async function findStation(db: Db, stationId: string) {
       'activeToMonth',
       'absentMonths',
       'paymentCycle',
-    )}, ${partner.paymentCycle.as('partnerCycle')},
+    )}, ${partner.paymentCycle.as('partnerCycle')}, ${itsBasisChanges},
         ${stationNames}, ${mapping.partnerStationNo.as('partnerStationNo')}, ${partner.paused.as('partnerPaused')},
         ${mapping.id.as('stationId')}, ${partner.name.as('partnerName')},
         ${itsPartnerHousehold} ${AS.textOrNull('partnerHouseholdName')}

@@ -30,6 +30,7 @@ function formatOutcome(month: StationMonth, formats: Formats): OutcomeParameters
   const { difference, ...parameters } = month.outcome.parameters;
   return {
     ...parameters,
+    paymentBasis: month.paymentBasis,
     ...(parameters.at === undefined ? {} : { at: formats.day(parameters.at) }),
     ...(parameters.month === undefined ? {} : { month: formats.month(parameters.month) }),
     ...(parameters.amount === undefined ? {} : { amount: formats.money(parameters.amount) }),
@@ -137,7 +138,7 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
 }
 
 /** The refused pushes that the month's sentence does not name. */
-function EarlierRefusals({ month: { pushes, outcome } }: { month: StationMonth }) {
+function EarlierRefusals({ month: { pushes, outcome, paymentBasis } }: { month: StationMonth }) {
   const { station: words, refusal } = useTexts();
   const formats = useFormats();
   const named = ['REFUSED', 'PUSH_BLOCKED_BY_PAYMENT'].includes(outcome.code)
@@ -146,7 +147,7 @@ function EarlierRefusals({ month: { pushes, outcome } }: { month: StationMonth }
   const refused = pushes.filter(({ receipt, pushId }) => receipt === 'REFUSED' && pushId !== named);
   const [last] = refused;
   if (last === undefined) return null;
-  const why = refusal({ reason: last.reason ?? '', pointer: last.pointer ?? '' });
+  const why = refusal({ reason: last.reason ?? '', pointer: last.pointer ?? '', paymentBasis });
   return (
     <div className="soft refusals">
       {words.refusedBefore(formats.day(last.acceptedAt), why, refused.length)}
