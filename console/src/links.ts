@@ -5,6 +5,8 @@ import type { ListLink, Operation } from './api/client.ts';
 /** @param month `YYYY-MM`; the page opens this month */
 export const stationPath = (stationId: string, month?: string) =>
   `/stations/${stationId}${month === undefined ? '' : `#${month}`}`;
+/** The same page, by the id of our station. */
+export const roofPath = (platformStationId: string) => `/own-stations/${platformStationId}`;
 export const pushPath = (pushId: string) => `/pushes/${pushId}`;
 export const bulkActionPath = (id: string) => `/bulk-actions/${id}`;
 export const partnerPath = (partnerOrgId: string) => `/partners/${partnerOrgId}`;

@@ -136,6 +136,10 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./stations/stations-page.tsx')).OwnStationsPage }),
         },
         {
+          path: 'own-stations/:platformStationId',
+          lazy: async () => ({ Component: (await import('./overview/own-station-page.tsx')).OwnStationPage }),
+        },
+        {
           path: 'project-companies',
           lazy: async () => ({
             Component: (await import('./stations/companies-page.tsx')).ProjectCompaniesPage,

@@ -15,6 +15,7 @@ import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { listMissingStationsRoute } from './overview/missing-stations.ts';
+import { showRoof } from './overview/roof.ts';
 import { searchRoute } from './overview/search.ts';
 import { showStationMonths } from './overview/station-months.ts';
 import { showToday } from './overview/today.ts';
@@ -55,6 +56,7 @@ const DECLARED = [
   listCompanyMonths,
   searchRoute,
   showStationMonths,
+  showRoof,
   listMissingStationsRoute,
   ...STATION_LIST_ROUTES,
   ...NOTE_ROUTES,

@@ -2,7 +2,6 @@
 
 import { expect } from 'chai';
 import { readingLines } from '../../src/cli/output/import-text.ts';
-import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
@@ -227,15 +226,17 @@ describe('terms of payment in files and pushes', () => {
       const roof = await makeRoof(PROPOSAL);
       const table = tableOf('拟付租金', { '2025-03': '0', '2025-04': '' });
       await imports.start((await imports.check(roof.query('bills'), table)).id);
-      await roof.bills();
+      const bills = await roof.bills();
       const filter = { partnerOrgId: roof.partnerOrgId };
       const { id } = await ask(world, '/bulk-verifications', {
         ...filter,
         monthFrom: '2025-03',
         monthTo: '2025-04',
       });
-      await ask(world, `/bulk-verifications/${id}/start`, { reason: 'We have no bills yet' });
-      await world.turn('bulk-action', NO_PARTNER);
+      const verdict = { partnerQueryStatus: 'VERIFIED', reason: 'We have no bills yet' };
+      const verifications = bills.map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, ...verdict }));
+      await ask(world, '/verifications', { verifications });
+      expect(await roof.statuses()).to.deep.equal(['SETTLED', 'NO_PROPOSAL']);
       const attentionIn = async (month: string) =>
         (await get(`/today?month=${month}`)).attention.filter(
           ({ code }) => code === 'BILLS_WITHOUT_PROPOSAL',

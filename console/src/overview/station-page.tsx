@@ -1,29 +1,33 @@
 /**
- * One station. Answers "Where is my rent for September?": for each of twelve months, one sentence, who must act, and
- * what happened.
+ * One roof, across its partners and owners (ROF-1). Answers "Where is my rent for September?" with a sentence for each
+ * month, and "What did I get last year?" with the bank's transfers.
  *
- * The server gives each month an outcome: a code that selects the sentence, and the values for it. In the address,
- * `?to=2026-09` sets the newest month that is shown, and `#2026-03` opens that month.
+ * The address names one of the roof's mappings. `?to=2026-09` sets the newest month that is shown, `#2026-03` opens
+ * that month, and `?view=transfers` shows the transfers.
  */
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Descriptions, Flex } from 'antd';
-import { useLocation, useParams } from 'react-router';
+import { Alert, Card, Flex, Segmented, Tabs } from 'antd';
+import { useLocation, useNavigate, useParams } from 'react-router';
 import { isBillMonth } from '../../../src/domain/month.ts';
-import { type StationMonths, showStationMonthsOptions } from '../api/client.ts';
+import { type Roof, type StationMonths, showRoofOptions, showStationMonthsOptions } from '../api/client.ts';
 import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
-import { useFormats } from '../formats.ts';
 import { StationAccount } from '../ledger/station-account.tsx';
+import { stationPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StationOverpayments } from '../payments/overpayments/overpayments.tsx';
+import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';
 import { WaitingBills } from '../stations/waiting-bills.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { OutcomeCode } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
-import { Month } from './station/month.tsx';
-import { Paging } from './station/paging.tsx';
+import { Months } from './station/months.tsx';
+import { Periods } from './station/periods.tsx';
+import { Transfers } from './station/transfers.tsx';
+
+type Station = StationMonths['station'];
 
 /** Months with these outcomes can be retried once the mapping is complete or the fault is repaired. */
 const RETRIABLE: readonly OutcomeCode[] = ['MAPPING_INCOMPLETE', 'PROCESSING_FAILED'];
@@ -46,9 +50,8 @@ export function StationPage() {
     <Page
       title={station === undefined ? words.title : (station.householdName ?? station.partnerStationNo)}
       about={
-        station === undefined
-          ? undefined
-          : words.about(station.partnerName ?? station.partnerOrgId, station.partnerStationNo)
+        station &&
+        (station.platformStationNo === null ? words.noPlatform : words.platform(station.platformStationNo))
       }
       actions={hasFailed ? <RetryAllButton choice={{ stationId }} /> : undefined}
     >
@@ -58,53 +61,92 @@ export function StationPage() {
       {station?.partnerHouseholdName ? (
         <Alert type="warning" showIcon title={paymentList.otherName(station.partnerHouseholdName)} />
       ) : null}
-      <Loaded query={query}>{(answer) => <Months answer={answer} />}</Loaded>
+      <Loaded query={query}>{(answer) => <Parts answer={answer} />}</Loaded>
     </Page>
   );
 }
 
-function Months({ answer }: { answer: StationMonths }) {
-  const { station: words } = useTexts();
-  const formats = useFormats();
-  const { station, months } = answer;
+function Parts({ answer }: { answer: StationMonths }) {
+  const { roof: words } = useTexts();
+  const [{ view }, change] = useFilters(['view']);
+  const { station } = answer;
+  const { stationId, platformStationId } = station;
+  const isMapped = platformStationId !== null;
+  const roof = useQuery({ ...showRoofOptions({ path: { id: platformStationId ?? '' } }), enabled: isMapped });
+  const months = (
+    <Flex vertical gap={14}>
+      <PartnerChoice stationId={stationId} roof={roof.data} />
+      <StationAccount stationId={stationId} />
+      <StationOverpayments stationId={stationId} />
+      <Months answer={answer} roof={roof.data} />
+    </Flex>
+  );
   return (
     <>
-      <Descriptions
-        size="small"
-        items={[
-          {
-            key: 'platform',
-            label: null,
-            children:
-              station.platformStationNo === null
-                ? words.noPlatform
-                : words.platform(station.platformStationNo),
-          },
-          { key: 'company', label: words.company, children: station.projectCompanyName },
-          {
-            key: 'period',
-            label: words.period,
-            children: words.active(
-              formats.month(station.activeFromMonth),
-              station.activeToMonth === null ? null : formats.month(station.activeToMonth),
-            ),
-          },
-        ]}
-      />
-      <WaitingBills stationId={station.stationId} isMapped={station.platformStationId !== null} />
-      {station.platformStationId === null ? (
-        <Flex>
-          <CompleteMapping mapping={station} />
-        </Flex>
-      ) : null}
-      <StationAccount stationId={station.stationId} />
-      <StationOverpayments stationId={station.stationId} />
-      <div className="months">
-        {months.map((month) => (
-          <Month key={month.month} month={month} answer={answer} />
-        ))}
-      </div>
-      <Paging answer={answer} />
+      <Card size="small" title={words.periods} extra={<Changes station={station} />}>
+        {isMapped ? (
+          <Loaded query={roof}>{({ periods }) => <Periods periods={periods} />}</Loaded>
+        ) : (
+          <Periods
+            periods={[{ ...station, fromMonth: station.activeFromMonth, toMonth: station.activeToMonth }]}
+          />
+        )}
+      </Card>
+      <WaitingBills stationId={stationId} isMapped={isMapped} />
+      {isMapped ? (
+        <Tabs
+          // The owner's sheet hides everything else from a print, so it must leave with its tab.
+          destroyOnHidden
+          activeKey={view === 'transfers' ? view : 'months'}
+          onChange={(key) => change({ view: key === 'months' ? null : key })}
+          items={[
+            { key: 'months', label: words.monthsTab, children: months },
+            {
+              key: 'transfers',
+              label: words.transfersTab,
+              children: <Loaded query={roof}>{(loaded) => <Transfers roof={loaded} />}</Loaded>,
+            },
+          ]}
+        />
+      ) : (
+        months
+      )}
     </>
+  );
+}
+
+/** The buttons for the mapping in the address. */
+function Changes({ station }: { station: Station }) {
+  return (
+    <Flex gap={8} wrap>
+      {station.platformStationId === null ? (
+        <CompleteMapping mapping={station} />
+      ) : (
+        <ChangeHistory
+          platformStationId={station.platformStationId}
+          platformStationNo={station.platformStationNo}
+        />
+      )}
+    </Flex>
+  );
+}
+
+/** An account and its overpayments belong to one mapping. */
+function PartnerChoice({ stationId, roof }: { stationId: string; roof: Roof | undefined }) {
+  const { roof: words } = useTexts();
+  const navigate = useNavigate();
+  const { search } = useLocation();
+  const partners = new Map(roof?.periods.toReversed().map((one) => [one.stationId, one.partnerName]));
+  if (partners.size < 2) return null;
+  return (
+    <div className="filters">
+      <span className="soft">{words.ofPartner}</span>
+      <Segmented
+        aria-label={words.ofPartner}
+        value={stationId}
+        options={[...partners].map(([value, label]) => ({ value, label }))}
+        onChange={(chosen) => navigate(`${stationPath(chosen)}${search}`, { replace: true })}
+      />
+    </div>
   );
 }

@@ -72,7 +72,6 @@ export const missing: typeof zh.missing = {
 
 export const station: typeof zh.station = {
   title: 'Household',
-  about: (partner, number) => `${partner} · station ${number}`,
   platform: (number) => `Platform station ${number}`,
   noPlatform: 'Not mapped to a platform station yet',
   company: 'Project company',
@@ -95,6 +94,8 @@ export const station: typeof zh.station = {
   locked: (order, by, since) =>
     `Payment order ${order} (${by}) has held it since ${since}. It cannot be pushed again until that ends.`,
   payments: 'Payments',
+  settled: 'settled',
+  inParts: (count) => ` (the paid amount is the sum of ${count} transfers, and the date is that of the last)`,
   paidBefore: (amount) => `; ${amount} was paid before`,
   approval: 'Approval',
   noPayments: 'Nothing has been paid yet.',
@@ -243,4 +244,52 @@ export const companyMonths: typeof zh.companyMonths = {
     PLATFORM_ONLY: (count) => `${count} only ours`,
   },
   asOf: (time) => `Payable and paid as of ${time}`,
+};
+
+export const roof: typeof zh.roof = {
+  periods: 'Owners, project companies and partners',
+  months: 'Months',
+  owner: 'Owner',
+  noName: 'No name',
+  partnerNo: 'Partner’s station number',
+  notMapped: 'This station has no mapping yet, so it gets no bills.',
+  toMappings: 'Add a station mapping',
+  monthsTab: 'Months',
+  transfersTab: 'Bank transfers',
+  ofPartner: 'The partner whose account and overpayments are shown',
+  noTransfers: 'The bank has transferred nothing yet.',
+  openResults: (count) =>
+    `Not included: ${counted(String(count), 'unmatched result')} from the bank. Decide this before you print.`,
+  otherNames: (names) =>
+    `Some of these payments went to ${names.map((name) => `“${name}”`).join(', ')}. If that is another person, record the change of owner before you hand out the sheet.`,
+  years: 'Totals by year and owner',
+  year: 'Year',
+  allYears: 'All years',
+  inYear: (year) => year,
+  sent: 'Sent',
+  cameBack: 'Came back',
+  received: 'Received',
+  print: 'Print',
+  printsOne: 'Only this owner’s sheet is printed.',
+  sheet: (owner, year) => `Rent transfers for ${owner}${year === null ? '' : `, ${year}`}`,
+  until: (month) => `until ${month}`,
+  ownedIn: (months) => `Owner: ${months}`,
+  asOf: (day) => `As of ${day}`,
+  columns: ['Date', 'Month', 'Kind', 'Owner and account', 'Paid by', 'Payment reference', 'Amount'],
+  kinds: {
+    PAYMENT: 'Payment',
+    EARLIER_PAYMENT: 'Earlier payment',
+    RETURN: 'Returned by the bank',
+    REFUND: 'Refund',
+  },
+  holder: (name) => `Holder: ${name}`,
+  order: (orderNo) => `Order ${orderNo}`,
+  totalOf: (year) => `Received in ${year}`,
+  lessReturned: (sent, cameBack) => ` (${sent} sent, ${cameBack} came back)`,
+  offsets: 'Offsets (not transferred, and in no total)',
+  offset: (day, amount, overpaid, against) =>
+    `${day}: ${amount} that was overpaid for ${overpaid} is offset against the rent of ${against}`,
+  countedBy: 'A transfer counts in the year of its date.',
+  withoutDate: ' An earlier payment without a date counts in the year of its month.',
+  refundDate: ' The date of a refund is the day on which we confirmed it.',
 };

@@ -67,7 +67,6 @@ export const missing = {
 
 export const station = {
   title: '农户',
-  about: (partner: string, number: string) => `${partner} · 站号 ${number}`,
   platform: (number: string) => `平台电站 ${number}`,
   noPlatform: '尚未对应平台电站',
   company: '项目公司',
@@ -90,6 +89,8 @@ export const station = {
   locked: (order: string, by: string, since: string) =>
     `付款单 ${order}（${by}）自${since}起占用。占用期间不能重推。`,
   payments: '付款',
+  settled: '已结清',
+  inParts: (count: number) => `（已付金额是 ${count} 次转账的合计，日期为最近一次）`,
   paidBefore: (amount: string) => `；此前已付 ${amount}`,
   approval: '批准',
   noPayments: '还没有付款。',
@@ -226,4 +227,46 @@ export const companyMonths = {
     PLATFORM_ONLY: (count: string) => `${count} 张仅我方有`,
   },
   asOf: (time: string) => `应付和已付截至 ${time}`,
+};
+
+export const roof = {
+  periods: '户主、项目公司与合作方',
+  months: '账期',
+  owner: '户主',
+  noName: '未登记姓名',
+  partnerNo: '合作方站号',
+  notMapped: '该电站还没有电站映射，因此收不到账单。',
+  toMappings: '添加电站映射',
+  monthsTab: '各账期',
+  transfersTab: '银行转账',
+  ofPartner: '显示哪个合作方的账户和多付款',
+  noTransfers: '还没有银行转账。',
+  openResults: (count: number) => `有 ${count} 条付款结果与账面不符，尚未计入。请先处理，再打印。`,
+  otherNames: (names: readonly string[]) =>
+    `其中有付款是付给${names.map((name) => `“${name}”`).join('')}的。如果不是同一个人，请先登记过户，再把明细交给户主。`,
+  years: '各户主的年度合计',
+  year: '年份',
+  allYears: '全部年份',
+  inYear: (year: string) => `${year}年`,
+  sent: '转出',
+  cameBack: '退回',
+  received: '实收',
+  print: '打印',
+  printsOne: '只打印下面这位户主的明细。',
+  sheet: (owner: string, year: string | null) => `${owner} ${year === null ? '' : `${year}年`}租金转账明细`,
+  until: (month: string) => `${month}及以前`,
+  ownedIn: (months: string) => `户主期间：${months}`,
+  asOf: (day: string) => `截至${day}`,
+  columns: ['日期', '账期', '类型', '户主及收款账户', '付款公司', '付款参考号', '金额'],
+  kinds: { PAYMENT: '付款', EARLIER_PAYMENT: '历史付款', RETURN: '银行退票', REFUND: '农户退回' },
+  holder: (name: string) => `户名 ${name}`,
+  order: (orderNo: string) => `付款单 ${orderNo}`,
+  totalOf: (year: string) => `${year}年实收合计`,
+  lessReturned: (sent: string, cameBack: string) => `（转出 ${sent}，退回 ${cameBack}）`,
+  offsets: '抵减（没有转账，不计入合计）',
+  offset: (day: string, amount: string, overpaid: string, against: string) =>
+    `${day}：${overpaid}多付的 ${amount} 抵减${against}的租金`,
+  countedBy: '年度合计按转账日期计算。',
+  withoutDate: '没有日期的历史付款计入其账期所在的年份。',
+  refundDate: '农户退回的日期是我方确认的日期。',
 };

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Flex } from 'antd';
 import type { ReactNode } from 'react';
-import { type BillsAndAmount, listOrderBillsOptions, type OrderBill } from '../api/client.ts';
+import { type BillsAndAmount, listOrderBillsOptions, type PaymentOrderBill } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { Loaded } from '../parts/loaded.tsx';
@@ -47,7 +47,7 @@ export function MarkedNotice({ mark, sum, title }: MarkedProps) {
 
 interface InAuditProps extends MarkedProps {
   readonly orderId: string;
-  readonly children: (bill: OrderBill) => ReactNode;
+  readonly children: (bill: PaymentOrderBill) => ReactNode;
 }
 
 /** For the dialog of the audit, which covers the table, so that nobody approves these bills unseen. */

@@ -13,7 +13,7 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { stationPath } from '../links.ts';
+import { roofPath, stationPath } from '../links.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { SearchField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
@@ -75,7 +75,7 @@ export function OwnStationsPage() {
             title: words.stationNo,
             render: (_, station) => (
               <div>
-                {station.platformStationNo}
+                <Link to={roofPath(station.platformStationId)}>{station.platformStationNo}</Link>
                 <div className="soft">{station.platformStationName}</div>
               </div>
             ),

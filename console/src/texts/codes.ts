@@ -52,8 +52,6 @@ export type LostVerification = NonNullable<PartnerBill['lostVerification']>;
 export type AttentionCode = Today['attention'][number]['code'];
 
 /** The values in an outcome's sentence. Amounts, times and months are already formatted in the user's language. */
-export type OutcomeParameters = {
-  readonly [Name in keyof MonthOutcome['parameters'] & {
-    readonly paymentBasis?: PartnerBill['paymentBasis'];
-  }]?: string;
+export type OutcomeParameters = { readonly [Name in keyof MonthOutcome['parameters']]?: string } & {
+  readonly paymentBasis?: PartnerBill['paymentBasis'];
 };

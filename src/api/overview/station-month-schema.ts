@@ -84,8 +84,14 @@ export const stationMonth = namedSchema(
   z.strictObject({
     month,
     expected: z.boolean().meta({ description: 'Whether the station’s mapping is active in the month.' }),
+    householdName: text
+      .nullable()
+      .meta({ description: 'The name under which the month is paid or in an order, or else its owner.' }),
     paymentBasis,
     outcome,
+    transferred: money.meta({
+      description: 'The payments less returns and reversals, without `settlements`.',
+    }),
     pushes: z.array(monthPush).meta({ description: 'Newest first.' }),
     partnerBill: z.strictObject({ id, ...amounts, paymentBasis, pushId: id, acceptNo: id }).nullable(),
     proposalCheck,

@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { readProposalChecks } from '../../actions/ledger/approve-proposals.ts';
 import { basisOfMonth, lastBillMonthOf, type PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
-import { type MonthFacts, outcomeOf } from '../../domain/overview/month-outcome.ts';
+import { type MonthFacts, outcomeOf, transferredOf } from '../../domain/overview/month-outcome.ts';
 import { placeName } from '../../domain/pushes/place.ts';
 import { refusalForClerks } from '../../domain/pushes/pushed-field-words.ts';
 import { isActive } from '../../domain/stations/mapping-period.ts';
@@ -162,11 +162,14 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
         failedTime: isoInstant(failure.failedTime),
       })),
   };
+  const facts = factsOf(context, month, { ...history, bill, difference });
   return {
     month,
+    householdName: (records.households.find(ofMonth) ?? station).householdName,
     paymentBasis,
     ...history,
-    outcome: outcomeOf(factsOf(context, month, { ...history, bill, difference })),
+    outcome: outcomeOf(facts),
+    transferred: transferredOf(facts),
     partnerBill:
       bill === null
         ? null

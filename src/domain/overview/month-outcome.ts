@@ -146,16 +146,21 @@ function outcomeIfPaid(facts: MonthFacts): MonthOutcome | null {
   const paidAmount = bill === null ? sumOf(payments.map((one) => one.amount)) : amount(bill.paidAmount);
   if (!paidAmount.greaterThan(0)) return null;
   if (bill !== null && !unpaidOf(bill).isZero()) return null;
-  return outcome('PAID', 'NOBODY', transferOf(facts, paidAmount));
+  return outcome('PAID', 'NOBODY', transferOf(facts));
 }
 
 /** The paid amount includes refunds and offsets (OVP-4). A sentence names only what the bank has sent (ROF-4). */
-function transferOf({ month, payments, settlements = [] }: MonthFacts, paid: Amount): GivenParameters {
+export function transferredOf({ month, bill, payments, settlements = [] }: MonthFacts): string {
+  if (bill === null) return moneyText(sumOf(payments.map((one) => one.amount)));
   const sent = settlements.reduce(
     (sum, one) => (one.offsetMonth === month ? sum.minus(one.amount) : sum.plus(one.amount)),
-    paid,
+    amount(bill.paidAmount),
   );
-  return { amount: moneyText(sent), at: lastPaidTime(payments) };
+  return moneyText(sent);
+}
+
+function transferOf(facts: MonthFacts): GivenParameters {
+  return { amount: transferredOf(facts), at: lastPaidTime(facts.payments) };
 }
 
 function lastPaidTime(payments: MonthFacts['payments']): string | undefined {
@@ -282,7 +287,7 @@ function outcomeOfPayableBill(facts: MonthFacts, bill: MonthBill): MonthOutcome 
   }
   if (bill.paymentStatus !== 'PARTIALLY_PAID')
     return outcome('READY_FOR_PAYMENT', 'CLERK', { amount: bill.currentPayable });
-  const parts = { ...transferOf(facts, amount(bill.paidAmount)), remaining: bill.currentPayable };
+  const parts = { ...transferOf(facts), remaining: bill.currentPayable };
   return outcome('PARTIALLY_PAID', 'CLERK', parts);
 }
 

@@ -7,7 +7,7 @@
 import { amount, moneyText, sumOf } from '../money.ts';
 import { shanghaiMonth } from '../month.ts';
 import { isRestEvent } from '../payments/results/payment-result.ts';
-import { ownerIdIn } from '../stations/periods.ts';
+import { type Owner, ownerIn } from './roof-periods.ts';
 
 /** `RETURN`: the bank has sent a payment back. `REFUND`: the household has. */
 export const TRANSFER_KINDS = ['PAYMENT', 'EARLIER_PAYMENT', 'RETURN', 'REFUND'] as const;
@@ -49,30 +49,20 @@ export function movedMoneyOf<Entry extends BookedEntry>(entries: readonly Entry[
   return payments.flat();
 }
 
-export interface Owner {
-  readonly ownerId: string;
-  readonly householdName: string | null;
-  /** Null for the first owner. */
-  readonly fromMonth: string | null;
-}
-
 /**
- * The owner who was paid for a month: the one that the order has kept. Without an order, it is the month's owner. The
- * same holds if the order has paid the month's owner by name before the change of owner was recorded.
+ * The owner who was paid for a month. The kept name decides first, because a change of owner may have been recorded
+ * after the payment. Then comes the owner that the order has kept, and then the month's owner.
  * @param owners oldest first
  */
 export function paidOwnerOf(
   owners: readonly Owner[],
   month: string,
-  kept: { readonly ownerId: string | null; readonly householdName: string | null } | undefined,
+  kept: { readonly ownerId?: string | null; readonly householdName: string | null },
 ): string {
-  const changes = owners.flatMap(({ ownerId: id, fromMonth }) =>
-    fromMonth === null ? [] : { id, fromMonth },
-  );
-  const ofMonth = owners.find(({ ownerId }) => ownerId === ownerIdIn(changes, month))!;
-  const ofOrder = owners.find(({ ownerId }) => ownerId === kept?.ownerId);
-  const isNamed = ({ householdName }: Owner) => householdName === kept?.householdName;
-  return (ofOrder === undefined || (isNamed(ofMonth) && !isNamed(ofOrder)) ? ofMonth : ofOrder).ownerId;
+  const likely = [...owners.filter(({ ownerId }) => ownerId === kept.ownerId), ownerIn(owners, month)];
+  const isNamed = ({ householdName }: Owner) =>
+    householdName !== null && householdName === kept.householdName;
+  return ([...likely, ...owners].find(isNamed) ?? likely[0]!).ownerId;
 }
 
 /** The year in Shanghai in which money moved. An earlier payment without a time counts in the year of its month. */

@@ -17,10 +17,18 @@ import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
-import { itsBasisChanges, itsPartnerHousehold, joinByStationNo, stationNames } from '../lists/names.ts';
+import { itsShownHouseholdIn } from '../lists/month-names.ts';
+import {
+  itsBasisChanges,
+  itsPartnerHousehold,
+  joinByPlatformStation,
+  joinByStationNo,
+  stationNames,
+} from '../lists/names.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
+import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
@@ -114,6 +122,7 @@ const EMPTY_SIDE: OurSide = {
   earlierPayments: [],
   openResults: [],
   settlements: [],
+  households: [],
 };
 
 /** Reads what is stored under the platform station: our own bills, differences, live bill locks, earlier payments. */
@@ -151,7 +160,13 @@ async function readOurSide(
   const settlements = (await listRefundsAndOffsets(db, platformStationId)).filter(
     (one) => one.partnerOrgId === partnerOrgId,
   );
-  return { platformBills, differences, locks, earlierPayments, openResults, settlements };
+  const households = await db.many(
+    sql`SELECT ${ASKED.month} ${AS.text('billYearMonth')},
+               ${itsShownHouseholdIn(ASKED.month)} ${AS.textOrNull('householdName')}
+          FROM ${askedMonths(months.map((billYearMonth) => ({ ...where, billYearMonth })))}
+          ${joinByPlatformStation(ASKED.partner, ASKED.station)}`,
+  );
+  return { platformBills, differences, locks, earlierPayments, openResults, settlements, households };
 }
 
 async function listPayments(db: Db, partnerBillIds: readonly string[]) {

@@ -34,12 +34,13 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
           FROM ${bill} FORCE INDEX (idx_order_bill_station)
           STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
             ON ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
-          LEFT JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
-          LEFT JOIN ${failure} ON ${failure.eventId} = ${payment.eventId}
+          LEFT JOIN ${order} FORCE INDEX (PRIMARY) ON ${order.id} = ${payment.paymentOrderId}
+          LEFT JOIN ${failure} FORCE INDEX (PRIMARY) ON ${failure.eventId} = ${payment.eventId}
           ${joinKeptNames(bill.id)}
-          LEFT JOIN ${payee} ON ${payee.id} = ${keptNames.payeeId}
-          LEFT JOIN ${line} ON ${line.orderBillId} = ${bill.id}
-          LEFT JOIN ${company} ON ${company.paymentOrderVersionId} = ${line.paymentOrderVersionId}
+          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId}
+          LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${bill.id}
+          LEFT JOIN ${company} FORCE INDEX (PRIMARY)
+            ON ${company.paymentOrderVersionId} = ${line.paymentOrderVersionId}
            AND ${company.projectCompanyId} = ${line.projectCompanyId}
          WHERE ${bill.platformStationId} = ${platformStationId} ORDER BY ${payment.id}`,
   );
@@ -52,7 +53,7 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
 
 export async function listValidEarlierPayments(db: Db, platformStationId: string) {
   const rows = await db.many(
-    sql`SELECT ${pick(earlier, 'partnerOrgId', 'billYearMonth', 'amount', 'paidTime')}
+    sql`SELECT ${pick(earlier, 'partnerOrgId', 'billYearMonth', 'amount', 'paidTime', 'householdName')}
           FROM ${earlier} FORCE INDEX (uk_earlier_payment)
          WHERE ${earlier.platformStationId} = ${platformStationId} AND ${earlier.live} = 1`,
   );

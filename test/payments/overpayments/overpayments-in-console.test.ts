@@ -143,8 +143,10 @@ describe('overpayments in the console', () => {
     }
     await untilPayable('0.00');
     await page.reload();
-    await page.getByText('¥110.00 由2026年7月的多付款抵减，不另行转账').waitFor();
-    await page.getByText('已付款 ¥132.20').waitFor();
+    await page.getByText('已结清；本账期有 ¥110.00 由2026年7月的多付款抵减，不另行转账').waitFor();
+    await page
+      .getByText('已付款 ¥5,132.20；多付的 ¥110.00 已抵减2026年8月的租金；农户已退回多付的 ¥4,890.00')
+      .waitFor();
     await isAccessible(page);
     expect(await inspect()).to.equal('VERIFIED');
 

@@ -6,17 +6,17 @@ import { useEffect, useRef, useState } from 'react';
 import { Link, useLocation } from 'react-router';
 import type { StationMonth, StationMonths } from '../../api/client.ts';
 import { copyText } from '../../copy-text.ts';
-import { type Formats, useFormats } from '../../formats.ts';
+import { useFormats } from '../../formats.ts';
 import { ApproveDeduction } from '../../ledger/approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy } from '../../ledger/approve-proposals.tsx';
 import { unmatchedResultsPath } from '../../links.ts';
 import { AddNote } from '../../parts/note-cell.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { AccountRemedy } from '../../payments/accounts/account-remedy.tsx';
-import { useOverpaymentSentences } from '../../payments/overpayments/overpayments.tsx';
-import type { Actor, OutcomeParameters } from '../../texts/codes.ts';
+import type { Actor } from '../../texts/codes.ts';
 import { useTexts } from '../../texts/language.ts';
 import { hasHistory, MonthHistory } from './month-history.tsx';
+import { useMonthSentence } from './month-sentence.ts';
 
 const TONES: Readonly<Record<Actor, Tone>> = {
   PARTNER: 'warn',
@@ -25,24 +25,16 @@ const TONES: Readonly<Record<Actor, Tone>> = {
   NOBODY: 'good',
 };
 
-/** Formats the values of an outcome for its sentence. A difference is shown without its sign, and only if rents differ. */
-function formatOutcome(month: StationMonth, formats: Formats): OutcomeParameters {
-  const { difference, ...parameters } = month.outcome.parameters;
-  return {
-    ...parameters,
-    paymentBasis: month.paymentBasis,
-    ...(parameters.at === undefined ? {} : { at: formats.day(parameters.at) }),
-    ...(parameters.month === undefined ? {} : { month: formats.month(parameters.month) }),
-    ...(parameters.amount === undefined ? {} : { amount: formats.money(parameters.amount) }),
-    ...(parameters.remaining === undefined ? {} : { remaining: formats.money(parameters.remaining) }),
-    ...(difference === undefined || Number(difference) === 0
-      ? {}
-      : { difference: formats.money(difference.replace('-', '')) }),
-  };
+interface MonthProps {
+  readonly month: StationMonth;
+  readonly station: StationMonths['station'];
+  /** Differs from the month only if several partners have this month. */
+  readonly headingId: string;
+  readonly namesPartner: boolean;
 }
 
-export function Month({ month, answer }: { month: StationMonth; answer: StationMonths }) {
-  const { station: words, outcomes, actors, unmatched, proposals } = useTexts();
+export function Month({ month, station, headingId, namesPartner }: MonthProps) {
+  const { station: words, actors, unmatched, proposals } = useTexts();
   const formats = useFormats();
   const { hash } = useLocation();
   const { message } = App.useApp();
@@ -55,23 +47,7 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
     article.current?.scrollIntoView({ block: 'center' });
   }, [isLinked]);
   const { outcome, partnerBill, payable, proposalCheck } = month;
-  const aboutOverpayments = useOverpaymentSentences(answer.station.stationId, month.month);
-  // A bill that was raised after its payment waits again, but not with its whole amount.
-  const paid = payable?.paidAmount ?? '0.00';
-  const waitsAgain = paid !== '0.00' && outcome.code !== 'PAID' && month.verification?.status !== 'VERIFIED';
-  const aboutPayment = waitsAgain ? words.paidBefore(formats.money(paid)) : '';
-  const values = formatOutcome(month, formats);
-  const proposal = partnerBill?.paymentBasis === 'PROPOSAL' ? partnerBill.preRent : null;
-  const aboutProposal =
-    proposal !== null && outcome.code === 'WAITS_FOR_VERIFICATION'
-      ? words.proposed(formats.money(proposal))
-      : '';
-  const isNothingProposed = proposal !== null && outcome.code === 'NOTHING_DUE';
-  const sentenceOf = (shown: OutcomeParameters) =>
-    (isNothingProposed ? words.nothingProposed : outcomes[outcome.code](shown)) +
-    aboutProposal +
-    aboutPayment +
-    aboutOverpayments;
+  const sentence = useMonthSentence(station.stationId, month);
   const approval =
     partnerBill === null || payable === null
       ? null
@@ -80,20 +56,25 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
           paymentBasis: partnerBill.paymentBasis,
           proposalCheck,
         });
-  // The copy goes to the household, and the reason of a rejection is internal (EVT-9).
-  const { reason: _internal, ...withoutReason } = values;
-  const copied = sentenceOf(outcome.code === 'UNQUALIFIED' ? withoutReason : values);
-  const household = answer.station.householdName ?? answer.station.partnerStationNo;
+  const household = month.householdName ?? station.partnerStationNo;
+  // The page's title is the present owner.
+  const names = [
+    month.householdName === station.householdName ? null : month.householdName,
+    namesPartner ? station.partnerName : null,
+  ].filter((name) => name !== null);
   const copy = async () => {
-    await copyText(words.sentence(household, formats.month(month.month), copied));
+    await copyText(words.sentence(household, formats.month(month.month), sentence.forHousehold));
     message.success(words.copied);
   };
   return (
-    <article ref={article} aria-labelledby={month.month} className={isLinked ? 'chosen' : ''}>
+    <article ref={article} aria-labelledby={headingId} className={isLinked ? 'chosen' : ''}>
       <div className="line">
-        <h2 id={month.month}>{formats.month(month.month)}</h2>
+        <div>
+          <h2 id={headingId}>{formats.month(month.month)}</h2>
+          {names.length === 0 ? null : <div className="soft">{names.join(' · ')}</div>}
+        </div>
         <Flex gap={12} align="center" wrap>
-          <span className="sentence">{sentenceOf(values)}</span>
+          <span className="sentence">{sentence.forClerk}</span>
           {outcome.actor === 'NOBODY' ? null : (
             <StateTag tone={TONES[outcome.actor]}>{actors[outcome.actor]}</StateTag>
           )}
@@ -106,7 +87,7 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
             />
           ) : null}
           {outcome.code === 'ACCOUNT_NEEDED' ? (
-            <AccountRemedy reason={outcome.parameters.reason} stationId={answer.station.stationId} />
+            <AccountRemedy reason={outcome.parameters.reason} stationId={station.stationId} />
           ) : null}
           {outcome.code === 'RESULT_UNMATCHED' ? (
             <Link to={unmatchedResultsPath(outcome.parameters.paymentOrderId)}>{unmatched.handle}</Link>
@@ -118,7 +99,7 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
               {words.details} {open ? <UpOutlined /> : <DownOutlined />}
             </Button>
           ) : null}
-          <AddNote stationId={answer.station.stationId} month={month.month} />
+          <AddNote stationId={station.stationId} month={month.month} />
           <Tooltip title={words.copy}>
             <Button type="text" size="small" icon={<CopyOutlined />} aria-label={words.copy} onClick={copy} />
           </Tooltip>
@@ -130,7 +111,7 @@ export function Month({ month, answer }: { month: StationMonth; answer: StationM
       ))}
       {open && hasHistory(month) ? (
         <div className="history">
-          <MonthHistory month={month} station={answer.station} />
+          <MonthHistory month={month} station={station} />
         </div>
       ) : null}
     </article>

@@ -92,16 +92,14 @@ export function OverpaidAtStation({ amount }: { amount: string | null }) {
   return amount === null ? null : <StateTag tone="warn">{words.atStation(formats.money(amount))}</StateTag>;
 }
 
-function useOfStation(stationId: string) {
-  return {
-    open: useOverpayments({ stationId }).data?.pages.flatMap((page) => page.items) ?? [],
-    settlements: useSettlements({ stationId }).data?.pages.flatMap((page) => page.items) ?? [],
-  };
+function useOpenOfStation(stationId: string): Overpayment[] {
+  return useOverpayments({ stationId }).data?.pages.flatMap((page) => page.items) ?? [];
 }
 
 /** Covers all months of the station, also those that its page does not show now. */
 export function StationOverpayments({ stationId }: { stationId: string }) {
-  const { open, settlements } = useOfStation(stationId);
+  const open = useOpenOfStation(stationId);
+  const settlements = useSettlements({ stationId }).data?.pages[0]?.items ?? [];
   return (
     <>
       {open.length === 0 ? null : <Overpayments filters={{ stationId }} />}
@@ -110,18 +108,7 @@ export function StationOverpayments({ stationId }: { stationId: string }) {
   );
 }
 
-/** The sentences that follow a month's outcome. "Paid" alone would be wrong for money that was offset. */
-export function useOverpaymentSentences(stationId: string, month: string): string {
-  const { overpayments: words } = useTexts();
-  const formats = useFormats();
-  const { open, settlements } = useOfStation(stationId);
-  const offsets = settlements.filter(
-    (one) => one.offsetMonth === month && one.status === 'APPROVED' && one.undoesSettlementId === null,
-  );
-  return [
-    ...offsets.map((one) => words.offsetOf(formats.money(one.amount), formats.month(one.billYearMonth))),
-    ...open
-      .filter((one) => one.billYearMonth === month)
-      .map((one) => words.ofMonth(formats.money(one.overpaid))),
-  ].join('');
+/** The amount by which the month is overpaid, or null. */
+export function useOpenOverpayment(stationId: string, month: string): string | null {
+  return useOpenOfStation(stationId).find((one) => one.billYearMonth === month)?.overpaid ?? null;
 }

@@ -19,6 +19,8 @@ export const overpayments = {
   pending: (amount: string) => `${amount} 待批准`,
   ofMonth: (amount: string) => `；多付 ${amount}，尚未处理`,
   offsetOf: (amount: string, month: string) => `；本账期有 ${amount} 由${month}的多付款抵减，不另行转账`,
+  offsetInto: (amount: string, month: string) => `；多付的 ${amount} 已抵减${month}的租金`,
+  refunded: (amount: string) => `；农户已退回多付的 ${amount}`,
   inSelection: '如要从这次付款中抵减，请先处理并批准，再提交付款。',
   atStation: (amount: string) => `此前多付 ${amount}`,
   show: '查看多付款',

@@ -1,0 +1,143 @@
+/** Reads one of our stations across its partners and owners. It reads only this station's rows (ROF-1 to ROF-3). */
+import { amount, moneyText } from '../../domain/money.ts';
+import { shanghaiTime } from '../../domain/month.ts';
+import { type Owner, ownerIn, ownersOf, periodsOf } from '../../domain/overview/roof-periods.ts';
+import { movedMoneyOf, paidOwnerOf, totalsByYear, yearOf } from '../../domain/overview/transfers.ts';
+import { renumberingsOf } from '../../domain/stations/station-numbers.ts';
+import type { Db } from '../../store/db.ts';
+import {
+  countOpenResults,
+  listEntriesOfOrders,
+  listRefundsAndOffsets,
+  listValidEarlierPayments,
+} from '../../store/overview/transfers.ts';
+import type { NamedMapping } from '../../store/stations/named.ts';
+import { listNumberChanges } from '../../store/stations/number-changes.ts';
+import { listCompanyChanges, listOwnerChanges } from '../../store/stations/periods.ts';
+import { listCompanyNames, loadStations } from '../../store/stations/station-lists.ts';
+
+const WITHOUT_ORDER = {
+  householdName: null,
+  projectCompanyName: null,
+  paymentOrderId: null,
+  orderNo: null,
+  reference: null,
+  payee: null,
+};
+
+/** @returns null if there is no such station */
+export async function readRoof(db: Db, platformStationId: string) {
+  const [station] = await loadStations(db, [platformStationId]);
+  if (station === undefined) return null;
+  const { mappings } = station;
+  const present = mappings.findLast(({ activeToMonth }) => activeToMonth === null) ?? mappings.at(-1);
+  const changes = (await listOwnerChanges(db, [platformStationId])).get(platformStationId) ?? [];
+  const owners = ownersOf(changes, present?.householdName ?? station.householdName);
+  const periods = [];
+  for (const mapping of mappings)
+    periods.push(...(await readPeriods(db, platformStationId, mapping, owners)));
+  return {
+    platformStationId,
+    platformStationNo: station.stationNo,
+    platformStationName: station.name,
+    owners,
+    periods: periods.sort((one, other) => one.fromMonth.localeCompare(other.fromMonth)),
+    ...(await readMoney(db, platformStationId, owners)),
+    openResults: await countOpenResults(db, platformStationId),
+  };
+}
+
+async function readPeriods(
+  db: Db,
+  platformStationId: string,
+  mapping: NamedMapping,
+  owners: readonly Owner[],
+) {
+  const { stationId, partnerOrgId, partnerName, partnerStationNo } = mapping;
+  const companyChanges =
+    (await listCompanyChanges(db, partnerOrgId, [platformStationId])).get(platformStationId) ?? [];
+  const changes = (await listNumberChanges(db, [stationId])).get(stationId) ?? [];
+  const renumberings = renumberingsOf({ partnerStationNo, changes });
+  const names = await listCompanyNames(
+    db,
+    companyChanges.map(({ formerCompanyId }) => formerCompanyId),
+  );
+  names.set(mapping.projectCompanyId, mapping.projectCompanyName);
+  return periodsOf({ ...mapping, companyChanges, renumberings }, owners).map((period) => ({
+    ...period,
+    projectCompanyName: names.get(period.projectCompanyId) ?? null,
+    stationId,
+    partnerOrgId,
+    partnerName,
+  }));
+}
+
+async function readMoney(db: Db, platformStationId: string, owners: readonly Owner[]) {
+  const ofOrders = movedMoneyOf(await listEntriesOfOrders(db, platformStationId)).map((entry) =>
+    transferOf(entry, owners),
+  );
+  const earlier = (await listValidEarlierPayments(db, platformStationId)).map((payment) => ({
+    ...WITHOUT_ORDER,
+    ...payment,
+    kind: 'EARLIER_PAYMENT' as const,
+    ownerId: paidOwnerOf(owners, payment.billYearMonth, payment),
+  }));
+  const payments = [...earlier, ...ofOrders];
+  // An overpayment is settled by the owner who has got it.
+  const settled = (await listRefundsAndOffsets(db, platformStationId)).map((one) => {
+    const { partnerOrgId, billYearMonth } = one;
+    const paid = payments.findLast(
+      (it) => it.billYearMonth === billYearMonth && it.partnerOrgId === partnerOrgId,
+    );
+    return { ...one, ownerId: paid?.ownerId ?? ownerIn(owners, billYearMonth).ownerId };
+  });
+  const refunds = settled
+    .filter(({ kind }) => kind === 'REFUNDED')
+    .map(({ id: _id, offsetMonth: _none, ...refund }) => ({
+      ...WITHOUT_ORDER,
+      ...refund,
+      kind: 'REFUND' as const,
+      amount: moneyText(amount(refund.amount).negated()),
+    }));
+  const transfers = [...payments, ...refunds]
+    .map((one) => ({ ...one, year: yearOf(one.time, one.billYearMonth) }))
+    .sort((one, other) => sortKeyOf(one).localeCompare(sortKeyOf(other)));
+  const offsets = settled.flatMap(({ kind: _kind, partnerOrgId: _partner, offsetMonth, ...offset }) =>
+    offsetMonth === null ? [] : [{ ...offset, offsetMonth, year: yearOf(offset.time, offsetMonth) }],
+  );
+  return { transfers, offsets, years: totalsByYear(transfers) };
+}
+
+/** A return often has only its day. So transfers are sorted by day, and stay in the order of the books within one. */
+function sortKeyOf({
+  time,
+  billYearMonth,
+}: {
+  readonly time: string | null;
+  readonly billYearMonth: string;
+}): string {
+  return time === null ? billYearMonth : shanghaiTime(time).slice(0, 'YYYY-MM-DD'.length);
+}
+
+function transferOf(
+  entry: Awaited<ReturnType<typeof listEntriesOfOrders>>[number],
+  owners: readonly Owner[],
+) {
+  const { time, billYearMonth, partnerOrgId, householdName, projectCompanyName, holder, bankName, lastFour } =
+    entry;
+  const { paymentOrderId, orderNo, reference } = entry;
+  return {
+    kind: entry.isReturn ? ('RETURN' as const) : ('PAYMENT' as const),
+    time,
+    amount: entry.amount,
+    billYearMonth,
+    partnerOrgId,
+    ownerId: paidOwnerOf(owners, billYearMonth, entry),
+    householdName,
+    projectCompanyName,
+    paymentOrderId,
+    orderNo,
+    reference,
+    payee: holder === null ? null : { holder, bankName: bankName!, lastFour: lastFour! },
+  };
+}
