@@ -1,5 +1,6 @@
 /**
- * Import stages: check an uploaded file, and write its rows once a person has started the import (IMP rules).
+ * Import stages: check an uploaded file, and write its rows once a person has started the import (IMP rules). They
+ * also approve or reject the payees of a whole import (PYE-7).
  *
  * Reads: the import, its file and its rows.
  * Writes: what the import's kind writes, and in the same transaction the result of each row.
@@ -9,7 +10,13 @@
 import { checkImport, isBeingChecked } from '../src/actions/imports/check-import.ts';
 import { KINDS } from '../src/actions/imports/kinds.ts';
 import { pushImport, writeNextRows } from '../src/actions/imports/run-import.ts';
+import { decideNextPayees } from '../src/actions/payees/decide-import.ts';
 import type { ImportTask } from '../src/domain/imports/import-state.ts';
+import {
+  type DecisionTask,
+  isDecisionTask,
+  progressOfDecision,
+} from '../src/domain/payees/import-decision.ts';
 import type {
   ClaimedTask,
   LongWork,
@@ -21,6 +28,7 @@ import { assert } from '../src/errors/errors.ts';
 import { findImport, lockImport } from '../src/store/imports/imports.ts';
 import { removeOldImports } from '../src/store/imports/old-imports.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
+import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 
 interface ImportTaskData {
@@ -58,6 +66,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
 
 async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
   const task = await lockClaimedTask(tx, claimed);
+  if (isDecisionTask(task.taskData)) return decideStep(tx, task, task.taskData);
   const { importId, checkNo } = task.taskData as ImportTaskData;
   const stored = await lockImport(tx, importId);
   assert(stored !== null, `task ${task.taskCode} carries out no import`);
@@ -69,5 +78,13 @@ async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResu
   const rowNo = await writeNextRows(tx, stored, kind);
   if (rowNo === null) return SUCCEEDED;
   await recordProgressIfRunning(tx, task, { rowNo });
+  return CONTINUES;
+}
+
+async function decideStep(tx: Transaction, task: TaskRow, decision: DecisionTask): Promise<TaskResult> {
+  const before = progressOfDecision(task.result);
+  const progress = await decideNextPayees(tx, decision, before);
+  if (progress === null) return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: before };
+  await recordProgressIfRunning(tx, task, progress);
   return CONTINUES;
 }

@@ -68,6 +68,7 @@ const FULL_ALONE = [
   'test/bulk/large.test.ts',
   'test/api/{exports,large-lists}.test.ts',
   'test/stations/large-imports.test.ts',
+  'test/growth/payees.test.ts',
   'test/fairness/*.test.ts',
   'test/files/limits.test.ts',
   'test/pushes/{large-push,ndjson-station-source}.test.ts',

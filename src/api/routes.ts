@@ -22,6 +22,7 @@ import { showToday } from './overview/today.ts';
 import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
 import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
+import { IMPORTED_PAYEE_ROUTES } from './payees/imported-payees.ts';
 import { ORDER_ROUTES } from './payments/orders/payment-orders.ts';
 import { OVERPAYMENT_ROUTES } from './payments/overpayments/overpayments.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/results/earlier-payments.ts';
@@ -91,6 +92,7 @@ const DECLARED = [
   ...HISTORY_ROUTES,
   ...COMPANY_ROUTES,
   ...BANK_ACCOUNT_ROUTES,
+  ...IMPORTED_PAYEE_ROUTES,
   ...IMPORT_KIND_ROUTES,
   ...IMPORT_ROUTES,
   ...IMPORT_ROW_ROUTES,

@@ -40,6 +40,7 @@ import {
 } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/rows/factory.ts';
+import { givePayees, givePayingAccounts } from '../support/rows/payees.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/rows/related-rows.ts';
 
 export let test: TestStore;
@@ -59,6 +60,8 @@ export function setUpLists(): void {
            WHERE ${PlatformBills.partnerOrgId} = ${other.partnerOrgId}`,
     );
     await insertRow(test.store, ProjectCompanies, { id: 1, name: 'Roof company' });
+    await givePayees(test.store, [rows.platformStationId, other.platformStationId]);
+    await givePayingAccounts(test.store, ['1'], { isWaiting: true });
     for (const month of ['2026-09', '2026-10'])
       await insertRow(test.store, ProjectDifferences, {
         project_company_id: 99,

@@ -24,6 +24,7 @@ import { openTestStore, type TestStore, withRollback } from '../support/database
 import { Audits, InspectionFindings } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import { insertRow, makeMapping, makeMappings } from '../support/rows/factory.ts';
+import { givePayees } from '../support/rows/payees.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/rows/related-rows.ts';
 
 /**
@@ -61,6 +62,7 @@ describe('control: lists by pasted station numbers', () => {
     plane = await startControlPlane({ engine: makeEngine(test.store).engine });
     wanted = await makeRelatedRows(test.store);
     other = await makeRelatedRows(test.store);
+    await givePayees(test.store, [wanted.platformStationId, other.platformStationId]);
     const { status, body } = await plane.ask('POST', '/station-selections', {
       text: `${wanted.platformStationNo}\nNO-SUCH-ROOF`,
     });
@@ -93,6 +95,7 @@ describe('control: lists by pasted station numbers', () => {
     ['/double-payment-approvals', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/earlier-payments', 'recordedBy', (made: RelatedRows) => [`clerk of ${made.partnerOrgId}`]],
     ['/unmatched-results', 'receivedFrom', (made: RelatedRows) => [`bank of ${made.partnerOrgId}`]],
+    ['/bank-accounts', 'platformStationId', (made: RelatedRows) => [made.platformStationId]],
     ['/overpayments', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/overpayment-settlements', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/operations', 'target', (made: RelatedRows) => [...made.targets]],

@@ -72,6 +72,8 @@ describe('control: roles', () => {
         / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,
         'clerk',
       ],
+      [/ \/(bank-accounts\/.*|imports\/.*\/payees)\/reject$/, 'clerk', 'operator'],
+      [/\/(bank-accounts|payees|paying-accounts)\b/, 'clerk'],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
       [/ \/(own-stations|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],

@@ -17,8 +17,10 @@ import {
 } from '../../store/imports/imports.ts';
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { NO_SECRET_KEY } from '../payees/refusals.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
+import { removeImportFile } from './remove-file.ts';
 import { sealSamples } from './samples.ts';
 
 /** A person has asked for another check. */
@@ -56,6 +58,9 @@ export async function checkImport(
       if (!isFinalRefusal(refused)) throw error;
       await removeRows();
       await end([], { code: refused.code, message: refused.detail });
+      // The upload could not tell from the first rows that the file has account numbers (PYE-4).
+      if (refused.code === NO_SECRET_KEY)
+        await removeImportFile(run.store, stored.id, { actor: 'system', reason: null });
       return refused;
     }
     await end(await countImportRows(run.store, stored.id), null);

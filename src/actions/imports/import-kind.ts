@@ -71,6 +71,8 @@ interface KindBase<Name extends string, Request> {
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead. */
   readonly needs: 'partner' | 'partner-or-column' | 'order';
   readonly columns: TableColumns<Name>;
+  /** A file with this optional column is refused, and not stored, unless there is a key to encrypt it. */
+  readonly needsKeyFor?: Name;
   /** A sentence for people about each column that needs one. */
   readonly hints?: Readonly<Partial<Record<Name, Text>>>;
   /** Further hints for a partner with proposals. */

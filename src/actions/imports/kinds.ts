@@ -5,6 +5,7 @@ import { resultsImport } from '../payments/results/results-import.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { mappingsKind } from '../stations/import-mappings.ts';
 import { ownBillsKind } from '../stations/import-own-bills.ts';
+import { payeesKind } from '../stations/import-payees.ts';
 import { stationsKind } from '../stations/import-stations.ts';
 import type { ImportKind } from './import-kind.ts';
 
@@ -15,4 +16,5 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   bills: billsImport,
   'earlier-payments': earlierPaymentsKind,
   results: resultsImport,
+  payees: payeesKind,
 };

@@ -98,21 +98,25 @@ export async function rejectAccount(store: Store, id: string, rejection: Rejecti
   await store.transaction('reject bank account', async (tx) => {
     const version = await lockVersion(tx, id);
     if (!rejection.isClerk && !hasEntered(version, rejection.actor)) throw refusals.notYours();
-    if (version.status !== 'WAITING') throw refusals.wrongStatus(version.status);
-    await rejectVersions(tx, [version], rejection);
+    const [refusal] = await rejectVersions(tx, [version], rejection);
+    if (refusal !== undefined) throw refusal;
   });
 }
 
-/** Rejects those of the locked versions that wait. The audit calls it a withdrawal if the author has entered them. */
+/**
+ * Rejects those of the locked versions that wait. The audit calls it a withdrawal if the author has entered them.
+ * @returns why versions were left out
+ */
 export async function rejectVersions(
   tx: Transaction,
   versions: readonly StoredVersion[],
   author: Author,
-): Promise<void> {
+): Promise<RefusedError[]> {
   const waiting = versions.filter(({ status }) => status === 'WAITING');
   await decideIfWaiting(tx, idsOf(waiting), 'REJECTED', author.actor);
   for (const [isOwn, some] of Map.groupBy(waiting, (version) => hasEntered(version, author.actor)))
     await recordVersions(tx, isOwn ? 'WITHDRAW' : 'REJECT', some, author);
+  return versions.flatMap(({ status }) => (status === 'WAITING' ? [] : refusals.wrongStatus(status)));
 }
 
 /**

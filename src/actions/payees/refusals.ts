@@ -12,10 +12,12 @@ export function noSuchAccount(): RefusedError {
   });
 }
 
+export const NO_SECRET_KEY = 'SECRET_KEY_NOT_CONFIGURED';
+
 export function noSecretKey(): RefusedError {
-  return new RefusedError('conflict', 'SECRET_KEY_NOT_CONFIGURED', {
-    en: 'Account numbers are stored only encrypted, and no secret key is configured. Ask an admin to set ROOFTALLY_SECRET_KEYS and restart, and then try again.',
-    zh: '账号必须加密保存，但系统尚未配置主密钥。请管理员设置 ROOFTALLY_SECRET_KEYS 并重启后再试。',
+  return new RefusedError('conflict', NO_SECRET_KEY, {
+    en: 'Account numbers are stored only encrypted, and no secret key is configured. Ask an admin to set ROOFTALLY_SECRET_KEYS and restart, and then try again. Until then, import stations without a column of account numbers.',
+    zh: '账号必须加密保存，但系统尚未配置主密钥。请管理员设置 ROOFTALLY_SECRET_KEYS 并重启后再试。在此之前，导入电站时请删除账号列。',
   });
 }
 
@@ -81,4 +83,25 @@ export function warningsNotAccepted(warnings: readonly AccountWarning[]): Refuse
     zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后核对。`,
   };
   return new RefusedError('conflict', 'WARNINGS_NOT_ACCEPTED', detail, { warnings });
+}
+
+export function stillRunning(): RefusedError {
+  return new RefusedError('conflict', 'IMPORT_STILL_RUNNING', {
+    en: 'The import, or a decision on its payees, is still running. Wait for its end.',
+    zh: '导入仍在进行，或其收款账户正在审批中。请等待结束。',
+  });
+}
+
+export function changedSinceShown(): RefusedError {
+  return new RefusedError('conflict', 'PAYEES_CHANGED_SINCE_SHOWN', {
+    en: 'The waiting payees or their warnings have changed since they were shown. Load them again, and check them.',
+    zh: '显示之后，待批准的收款账户或其提醒已有变化。请刷新后重新核对。',
+  });
+}
+
+export function nothingToDecide(): RefusedError {
+  return new RefusedError('conflict', 'NOTHING_CHOSEN', {
+    en: 'No payee of this import waits, or each has a warning that you have not accepted.',
+    zh: '此导入没有待批准的收款账户，或每个账户都有您尚未确认的提醒。',
+  });
 }

@@ -10,7 +10,8 @@ import type { StationRequest } from '../../domain/stations/station.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import type { RowEnd, StepwiseKind } from '../imports/import-kind.ts';
+import type { ImportContext, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
+import { PAYEE_HINTS } from '../payees/payee-rows.ts';
 import { ensureCompanies } from './change-companies.ts';
 import { changeMappings } from './change-mappings.ts';
 import { changeStations } from './change-stations.ts';
@@ -18,10 +19,10 @@ import { checkStationRows } from './check-station-rows.ts';
 import { findStations } from './find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS } from './mapping-rows.ts';
+import { checkWithPayees, writeRowPayees } from './station-row-payees.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 
 type Ends = Map<StationRowRequest, RowEnd>;
-type Author = ReturnType<typeof authorOf>;
 
 export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   name: 'stations',
@@ -29,8 +30,10 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   needs: 'partner-or-column',
   needsReason: true,
   columns: STATION_COLUMNS,
+  needsKeyFor: 'accountNo',
   hints: {
     ...MAPPING_HINTS,
+    ...PAYEE_HINTS,
     platformStationNo: {
       en: 'A new number creates a station. If the station exists, empty cells change nothing.',
       zh: '新站号将新建电站。电站已存在时，留空的单元格不作更改。',
@@ -61,7 +64,8 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
     },
   },
 
-  check: (store, { partnerOrgId }, table) => checkStationRows(store, partnerOrgId, table),
+  check: (store, { partnerOrgId }, table) =>
+    checkWithPayees(store, table, (rows) => checkStationRows(store, partnerOrgId, rows)),
 
   async write(tx, context, requests) {
     const ends: Ends = new Map();
@@ -71,7 +75,7 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
       open.length > 0;
       open = requests.filter((row) => !ends.has(row))
     ) {
-      const isConflict = await hitsUniqueKey(() => writeOrRefuse(tx, open, authorOf(context), ends));
+      const isConflict = await hitsUniqueKey(() => writeOrRefuse(tx, open, context, ends));
       // Another transaction has just created one of the stations. The next attempt sees it.
       if (isConflict && ++conflicts > CONFLICTS_MAX) throw new Error('stations are being created elsewhere');
     }
@@ -88,13 +92,13 @@ class Rollback extends Error {}
 async function writeOrRefuse(
   tx: Transaction,
   rows: readonly StationRowRequest[],
-  author: Author,
+  context: ImportContext,
   ends: Ends,
 ) {
   const attempt: Ends = new Map();
   const refused = () => [...attempt].filter(([, end]) => end.outcome === 'REFUSED');
   const writing = tx.nested(async (savepoint) => {
-    await writeRows(savepoint, rows, author, attempt);
+    await writeRows(savepoint, rows, context, attempt);
     if (refused().length > 0) throw new Rollback();
   });
   await writing.catch((error) => {
@@ -103,7 +107,13 @@ async function writeOrRefuse(
   for (const [row, end] of refused().length > 0 ? refused() : attempt) ends.set(row, end);
 }
 
-async function writeRows(tx: Transaction, all: readonly StationRowRequest[], author: Author, ends: Ends) {
+async function writeRows(
+  tx: Transaction,
+  all: readonly StationRowRequest[],
+  context: ImportContext,
+  ends: Ends,
+) {
+  const author = authorOf(context);
   const refuse = (row: StationRowRequest, { code, message }: RowRefusal) =>
     ends.set(row, { outcome: 'REFUSED', refusal: { code, message } });
   // A row has created something if its station or its mapping is new.
@@ -186,5 +196,10 @@ async function writeRows(tx: Transaction, all: readonly StationRowRequest[], aut
       if (ended.outcome === 'REFUSED') refuse(round[at]!.row, ended.refusal);
       else end(round[at]!.row, ended.outcome);
     }
+  }
+
+  for (const [row, ended] of await writeRowPayees(tx, context, open())) {
+    if (ended.outcome === 'REFUSED') refuse(row, ended.refusal);
+    else end(row, ended.outcome);
   }
 }

@@ -3,6 +3,7 @@
 import type { StationRequest } from '../../domain/stations/station.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns } from '../../files/table.ts';
+import { PAYEE_COLUMNS, type PayeeRequest } from '../payees/payee-rows.ts';
 import type { WantedCompany } from './change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from './history-rows.ts';
 import { MAPPING_COLUMNS } from './mapping-rows.ts';
@@ -26,6 +27,7 @@ export const STATION_COLUMNS = {
   platformStationId: NAMING_COLUMNS.platformStationId,
   ...rareMappingColumns,
   changeFromMonth: CHANGE_MONTH_COLUMN,
+  ...PAYEE_COLUMNS,
 } as const satisfies TableColumns;
 export type StationColumn = keyof typeof STATION_COLUMNS;
 
@@ -40,6 +42,7 @@ export interface StationRowRequest {
   readonly change?: RowChange | undefined;
   /** Null if no mapping changes. It gets the row's station and company. */
   readonly mapping: (MappingRequest & { readonly partnerOrgId: string }) | null;
+  readonly payee?: PayeeRequest;
 }
 
 /**

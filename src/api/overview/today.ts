@@ -31,6 +31,7 @@ import type { Db } from '../../store/db.ts';
 import { listLatestResults } from '../../store/inspection/inspections.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
 import { listNamedPartners, readOpenMatters } from '../../store/overview/today.ts';
+import { countAccounts } from '../../store/payees/account-lists.ts';
 import { ALL_OVERPAYMENTS, sumOverpayments } from '../../store/payments/overpayments/overpayments.ts';
 import { sumPendingSettlements } from '../../store/payments/overpayments/settlements.ts';
 import { sumOpenResults } from '../../store/payments/results/unmatched-results.ts';
@@ -292,6 +293,18 @@ async function listAttentionWithoutMonth(db: Db): Promise<AttentionItem[]> {
       code: 'SETTLEMENTS_PENDING',
       ...(await sumPendingSettlements(db)),
       link: link('overpayment-settlements', { status: 'PENDING' }),
+    },
+    {
+      code: 'ACCOUNTS_HELD',
+      count: await countAccounts(db, 'HELD'),
+      amount: null,
+      link: link('bank-accounts', { status: 'HELD' }),
+    },
+    {
+      code: 'ACCOUNTS_WAITING',
+      count: await countAccounts(db, 'WAITING'),
+      amount: null,
+      link: link('bank-accounts', { status: 'WAITING' }),
     },
     {
       code: 'MAPPINGS_INCOMPLETE',

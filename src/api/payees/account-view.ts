@@ -30,6 +30,10 @@ export const bankAccount = namedSchema(
     bankName: text,
     bankCode: text.nullable(),
     warnings: z.array(accountWarning),
+    replaces: z
+      .strictObject({ holder: text, accountNo: text, bankName: text })
+      .nullable()
+      .meta({ description: 'For a waiting change: the version that its approval would replace.' }),
     platformStationId: id.nullable(),
     platformStationNo: text.nullable(),
     stationId: id
@@ -54,11 +58,25 @@ export const bankAccount = namedSchema(
 );
 
 export function accountView(listed: ListedAccount): Answer<typeof bankAccount> {
-  const { subjectId, ownerId, lastFour, fingerprint, isOwners, ...shown } = listed;
+  const {
+    subjectId,
+    ownerId,
+    lastFour,
+    fingerprint,
+    isOwners,
+    oldHolder,
+    oldLastFour,
+    oldBankName,
+    ...shown
+  } = listed;
   return {
     ...shown,
     accountNo: maskedAccount(lastFour),
     warnings: warningsOf(listed.warnings),
+    replaces:
+      oldHolder === null
+        ? null
+        : { holder: oldHolder, accountNo: maskedAccount(oldLastFour!), bankName: oldBankName! },
     platformStationId: listed.kind === 'PAYEE' ? subjectId : null,
     projectCompanyId: listed.kind === 'PAYING' ? subjectId : null,
     isOwnerUnclear: Number(isOwners) === 0,

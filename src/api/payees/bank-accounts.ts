@@ -61,6 +61,8 @@ const listAll = list('GET /bank-accounts', {
       column('fromMonth', 'Payee from', '收款起始账期'),
       'status',
       column('warnings', 'Warnings', '提醒'),
+      column('replaces.holder', 'Holder before', '原户名'),
+      column('replaces.accountNo', 'Account number before', '原账号'),
       column('enteredBy', 'Entered by', '录入人'),
       'createTime',
       column('decidedBy', 'Decided by', '审批人'),

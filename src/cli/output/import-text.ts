@@ -9,6 +9,7 @@ import { table } from './table.ts';
 /** The parts of the API's answers that are shown. */
 export interface ImportReport {
   readonly id: string;
+  readonly kind?: string;
   readonly state: ImportState;
   readonly checkNo: number;
   readonly progress: { readonly done: number; readonly total: number } | null;
@@ -125,6 +126,13 @@ export function resultLines(report: ImportReport): string[] {
     lines.push(
       say({ en: `The bills are now push ${pushNo ?? pushId}.`, zh: `账单已成为推送 ${pushNo ?? pushId}。` }),
     );
+  if (state === 'DONE' && CREATED + CHANGED > 0 && hasPayees(report))
+    lines.push(
+      say({
+        en: `New payees count only after another clerk has approved them, at /console/imports/${id}`,
+        zh: `新的收款账户须由另一位财务在 /console/imports/${id} 批准后才生效`,
+      }),
+    );
   if (state === 'CHECKED')
     lines.push(
       pendingRows > 0
@@ -142,4 +150,9 @@ export function resultLines(report: ImportReport): string[] {
       }),
     );
   return lines;
+}
+
+function hasPayees({ kind, columns }: ImportReport): boolean {
+  const hasNumbers = columns.some(({ name, samples }) => name === 'accountNo' && samples.length > 0);
+  return hasNumbers && (kind === 'payees' || kind === 'stations');
 }

@@ -10,6 +10,7 @@ export const IMPORT_KIND_WORDS: Words<ImportKindName> = {
   bills: { en: 'Partner’s bills', zh: '合作方账单' },
   'earlier-payments': { en: 'Earlier payments', zh: '历史付款' },
   results: { en: 'Bank’s results', zh: '付款结果' },
+  payees: { en: 'Payees', zh: '收款账户' },
 };
 
 export const ROW_OUTCOME_WORDS: Words<RowOutcome> = {

@@ -8,6 +8,7 @@ export const IMPORT_KINDS = [
   'bills',
   'earlier-payments',
   'results',
+  'payees',
 ] as const;
 export type ImportKindName = (typeof IMPORT_KINDS)[number];
 

@@ -31,6 +31,8 @@ export const ATTENTION_CODES = [
   'PAYMENTS_FAILED',
   'BILLS_OVERPAID',
   'SETTLEMENTS_PENDING',
+  'ACCOUNTS_HELD',
+  'ACCOUNTS_WAITING',
   'MISSING_STATIONS',
   'PUSHES_WITH_EXCEPTIONS',
   'MAPPINGS_INCOMPLETE',
@@ -62,6 +64,7 @@ export const LINKED_LISTS = [
   'tasks',
   'findings',
   'unmatched-results',
+  'bank-accounts',
 ] as const;
 export type LinkedList = (typeof LINKED_LISTS)[number];
 

@@ -12,12 +12,13 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Page } from '../lists/page.ts';
-import { AS, alias, pick, picked, type RowOf, type Statement, sql } from '../statement.ts';
+import { AS, alias, outerAlias, picked, type RowOf, type Statement, sql } from '../statement.ts';
 import { ownerIdOf } from '../stations/periods.ts';
 import { VERSION } from './versions.ts';
 import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } from './warnings.ts';
 
 const v = alias(BankAccount, 'v');
+const replaced = outerAlias(BankAccount, 'replaced');
 const like = alias(BankAccount, 'alike');
 const mapping = alias(StationMappingTable, 'm');
 const wanted = picked(StationMappingTable, 'wanted');
@@ -34,7 +35,13 @@ export interface AccountFilter {
   readonly sameNumberAs: string | null;
 }
 
-const LISTED = sql`${VERSION}, ${itsStation.stationNo.as('platformStationNo')},
+/** An owner has at most one approved or held version. */
+const JOIN_REPLACED = sql`LEFT JOIN ${replaced} FORCE INDEX (idx_bank_account_subject)
+  ON ${v.status} = 'WAITING' AND ${replaced.kind} = ${v.kind} AND ${replaced.subjectId} = ${v.subjectId}
+ AND ${replaced.ownerId} = ${v.ownerId} AND ${replaced.status} IN ('APPROVED', 'HELD')`;
+
+const LISTED = sql`${VERSION}, ${replaced.holder.as('oldHolder')}, ${replaced.lastFour.as('oldLastFour')},
+  ${replaced.bankName.as('oldBankName')}, ${itsStation.stationNo.as('platformStationNo')},
   ${itsCompany.name.as('projectCompanyName')}, ${ITS_HOUSEHOLD} ${AS.textOrNull('householdName')},
   ${ownerIdOf(itsStation.id, v.fromMonth)} = ${v.ownerId} ${AS.numeric('isOwners')},
   (SELECT MAX(${mapping.id}) FROM ${mapping} FORCE INDEX (idx_mapping_platform)
@@ -87,7 +94,7 @@ export function loadAccounts(db: Db, ids: readonly string[]): Promise<ListedAcco
   return loadRows(
     db,
     ids,
-    sql`SELECT ${LISTED} FROM ${v} FORCE INDEX (PRIMARY) ${JOIN_SUBJECT} WHERE ${v.id} IN (${ids})`,
+    sql`SELECT ${LISTED} FROM ${v} FORCE INDEX (PRIMARY) ${JOIN_SUBJECT} ${JOIN_REPLACED} WHERE ${v.id} IN (${ids})`,
   );
 }
 
@@ -108,28 +115,4 @@ export async function countAccounts(db: Db, status: AccountStatus): Promise<numb
          WHERE ${v.status} = ${status}`,
   );
   return Number(versions);
-}
-
-/** The versions of an import, in groups with equal status and warnings. */
-export function groupImportedPayees(db: Db, importId: string) {
-  return db.many(
-    sql`SELECT ${pick(v, 'status', 'warnings')}, COUNT(*) ${AS.text('versions')}, MAX(${v.id}) ${AS.text('lastId')}
-          FROM ${v} FORCE INDEX (idx_bank_account_import) WHERE ${v.importId} = ${importId}
-         GROUP BY ${v.status}, ${v.warnings} ORDER BY ${v.status}, ${v.warnings}`,
-  );
-}
-
-/** The next waiting versions of an import, oldest first. */
-export async function listWaitingOfImport(
-  db: Db,
-  importId: string,
-  { afterId, lastId }: { readonly afterId: string; readonly lastId: string },
-  limit: number,
-): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT ${pick(v, 'id')} FROM ${v} FORCE INDEX (idx_bank_account_import)
-         WHERE ${v.importId} = ${importId} AND ${v.id} > ${afterId} AND ${v.id} <= ${lastId} AND ${v.status} = 'WAITING'
-         ORDER BY ${v.id} LIMIT ${limit}`,
-  );
-  return rows.map(({ id }) => id);
 }

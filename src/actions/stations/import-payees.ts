@@ -1,0 +1,143 @@
+/** The import of payees for stations that exist. Each new version then waits for another person (PYE-4). */
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import { fault, NO_STATION_NAMED } from '../../domain/stations/naming-faults.ts';
+import type { TableColumns, TableRow } from '../../files/table.ts';
+import type { Store } from '../../store/transaction.ts';
+import type { CheckedRow, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
+import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
+import {
+  changesOfPayee,
+  ownerIdOf,
+  PAYEE_COLUMNS,
+  PAYEE_HINTS,
+  type PayeeRequest,
+  PayeesInFile,
+  type RowPayee,
+  readPayee,
+  requestOfPayee,
+  writePayees,
+} from '../payees/payee-rows.ts';
+import { findMappings, findStations, type Named, type NamingCells, refusalOf } from './find-named.ts';
+import { readRow } from './mapping-rows.ts';
+import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
+
+const { holder, accountNo, bankName, ...optionalColumns } = PAYEE_COLUMNS;
+
+/** Here the short headings can only mean the account. */
+const COLUMNS = {
+  platformStationNo: OWN_STATION_NO_COLUMN,
+  holder: { ...holder, otherHeadings: [...holder.otherHeadings, '户名'], required: true },
+  accountNo: { ...accountNo, otherHeadings: [...accountNo.otherHeadings, '账号', '卡号'], required: true },
+  bankName: { ...bankName, otherHeadings: [...bankName.otherHeadings, '银行', '行名'], required: true },
+  ...optionalColumns,
+  partnerName: NAMING_COLUMNS.partnerName,
+  partnerStationNo: NAMING_COLUMNS.partnerStationNo,
+  platformStationId: NAMING_COLUMNS.platformStationId,
+} as const satisfies TableColumns;
+
+type Column = keyof typeof COLUMNS;
+type Request = PayeeRequest & { readonly subjectId: string };
+type Entry = RowPayee & { readonly subjectId: string };
+
+export const payeesKind: StepwiseKind<Column, Request> = {
+  name: 'payees',
+  role: 'clerk',
+  needs: 'partner-or-column',
+  needsReasonToChange: true,
+  rowsPerStep: 500,
+  columns: COLUMNS,
+  hints: {
+    ...PAYEE_HINTS,
+    platformStationNo: {
+      en: 'Give our number or the partner’s. The station must exist.',
+      zh: '填写平台站号或合作方站号均可。电站必须已存在。',
+    },
+  },
+
+  admit: async (store) => void requireKeys(store),
+
+  async *check(store, { partnerOrgId }, table) {
+    const inFile = new PayeesInFile(store);
+    for await (const rows of table.rows()) yield await checkRows(store, partnerOrgId, rows, inFile);
+  },
+
+  write: writePayees,
+};
+
+async function checkRows(
+  store: Store,
+  partnerOrgId: string | null,
+  tableRows: readonly TableRow<Column>[],
+  inFile: PayeesInFile,
+): Promise<CheckedRow<Column, Request>[]> {
+  const read = tableRows.map((row) => readRow(COLUMNS, row));
+  const stations = await findStationIds(
+    store,
+    partnerOrgId,
+    read.map(({ cells }) => cells),
+  );
+  const rows = read.map(({ row, faults }, at) => {
+    const { payee, faults: ofPayee } = readPayee(row);
+    const { found: subjectId, faults: ofStation } = stations[at]!;
+    const all = [...faults, ...ofStation, ...ofPayee];
+    return { row, faults: all, entry: all.length > 0 ? null : { ...payee!, subjectId: subjectId! } };
+  });
+  const entries = rows.flatMap(({ entry }) => entry ?? []);
+  const judged = await judgeEntries(store, 'PAYEE', entries);
+  const judgedOf = new Map(entries.map((entry, at) => [entry, judged[at]!]));
+  return rows.map(({ row, faults, entry }) => ({
+    row,
+    verdict:
+      entry === null
+        ? refused(refusalOf(faults))
+        : verdictOf(store, row.rowNo, entry, judgedOf.get(entry)!, inFile),
+  }));
+}
+
+function verdictOf(
+  store: Store,
+  rowNo: number,
+  entry: Entry,
+  judged: Judged,
+  inFile: PayeesInFile,
+): RowVerdict<Request> {
+  if (judged.outcome === 'REFUSED') return judged;
+  const claim = inFile.claim(rowNo, `${entry.subjectId}:${ownerIdOf(judged)}`, entry);
+  if (typeof claim === 'object') return refused(claim);
+  if (claim === 'SAME' || judged.outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
+  return {
+    outcome: judged.outcome,
+    request: { ...requestOfPayee(store, entry), subjectId: entry.subjectId },
+    changes: changesOfPayee(entry, judged.before.at(-1)),
+  };
+}
+
+function refused(refusal: RowRefusal): RowVerdict<Request> {
+  return { outcome: 'REFUSED', refusal };
+}
+
+/** A station needs no mapping, unless the row names it by a partner's number. */
+async function findStationIds(
+  store: Store,
+  partnerOrgId: string | null,
+  rows: readonly NamingCells[],
+): Promise<Named<string>[]> {
+  const stations = await findStations(store, rows);
+  const byPartner = rows.filter(({ partnerStationNo }) => partnerStationNo != null);
+  const mappings = await findMappings(store, partnerOrgId, byPartner);
+  const mappingOf = new Map(byPartner.map((row, at) => [row, mappings[at]!]));
+  return rows.map((row, at) => {
+    const mapping = mappingOf.get(row);
+    const { found: station, faults } = stations[at]!;
+    if (mapping !== undefined && mapping.faults.length > 0) return { found: null, faults: mapping.faults };
+    const found = station?.id ?? mapping?.found?.platformStationId ?? null;
+    if (found !== null || faults.length > 0) return { found, faults };
+    return { found, faults: [mapping === undefined ? NO_STATION_NAMED : OUR_STATION_UNCLEAR] };
+  });
+}
+
+const OUR_STATION_UNCLEAR = fault(
+  'FIELDS_MISSING',
+  'The partner’s station number leads to none or several of our stations. Give our station number, or the partner.',
+  '该合作方站号未对应我方电站，或对应多个。请填写平台站号或合作方。',
+);

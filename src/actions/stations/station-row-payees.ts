@@ -1,0 +1,156 @@
+/** The optional payee in a row of a file of stations. A row is written with its payee, or not at all (PYE-4). */
+import { fault } from '../../domain/stations/naming-faults.ts';
+import type { Table, TableRow } from '../../files/table.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import type { CheckedRow, ImportContext, RowEnd } from '../imports/import-kind.ts';
+import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
+import {
+  changesOfPayee,
+  ownerIdOf,
+  PayeesInFile,
+  type RowPayee,
+  readPayee,
+  requestOfPayee,
+  writePayees,
+} from '../payees/payee-rows.ts';
+import { findStations } from './find-named.ts';
+import { readRow } from './mapping-rows.ts';
+import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
+
+type Checked = CheckedRow<StationColumn, StationRowRequest>;
+type Check = (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>;
+
+/**
+ * Adds the payees to the verdicts of `checkStations`.
+ * @throws RefusedError if the file has account numbers, and there is no key
+ */
+export async function* checkWithPayees(
+  store: Store,
+  table: Table<StationColumn>,
+  checkStations: Check,
+): AsyncGenerator<readonly Checked[]> {
+  if (!table.layout.columns.some(({ name, samples }) => name === 'accountNo' && samples.length > 0))
+    return yield* checkStations(table);
+  requireKeys(store);
+  const inFile = new PayeesInFile(store);
+  // The check of stations must know of a wrong payee, because it judges each row as if the earlier ones were written.
+  const withFaults: Table<StationColumn> = {
+    ...table,
+    async *rows() {
+      for await (const rows of table.rows()) yield rows.map(addFaultsOfPayee);
+    },
+  };
+  for await (const checked of checkStations(withFaults)) yield await addPayees(store, checked, inFile);
+}
+
+function addFaultsOfPayee(row: TableRow<StationColumn>): TableRow<StationColumn> {
+  const added = readPayee(row).faults.map(({ message }) => ({ column: 'accountNo' as const, message }));
+  return { ...row, faults: [...row.faults, ...added] };
+}
+
+/** The first month of the new owner, if the row records a sale. */
+function buyersMonthOf({ verdict }: Checked): string | null {
+  const change = 'request' in verdict ? verdict.request.change : undefined;
+  return change?.householdName == null ? null : change.fromMonth;
+}
+
+async function addPayees(
+  store: Store,
+  checked: readonly Checked[],
+  inFile: PayeesInFile,
+): Promise<Checked[]> {
+  const rows = checked.flatMap((one) => {
+    const { payee } = readPayee(one.row);
+    if (payee === null || one.verdict.outcome === 'REFUSED') return [];
+    const { cells } = readRow(STATION_COLUMNS, one.row);
+    return { one, cells, payee: { ...payee, fromMonth: payee.fromMonth ?? buyersMonthOf(one) } };
+  });
+  // A row with an id may give its station another number.
+  const stations = await findStations(
+    store,
+    rows.map(({ cells: { platformStationId, platformStationNo } }) =>
+      platformStationId === null ? { platformStationNo } : { platformStationId },
+    ),
+  );
+  const stored = rows.flatMap(({ one, payee }, at) => {
+    const station = stations[at]!.found;
+    return station === null ? [] : { one, ...payee, subjectId: station.id };
+  });
+  const judged = await judgeEntries(store, 'PAYEE', stored);
+  const judgedOf = new Map(stored.map(({ one }, at) => [one, judged[at]!]));
+  const verdicts = new Map(
+    rows.map(({ one, cells, payee }, at) => {
+      const platformStationId = stations[at]!.found?.id ?? null;
+      const named = { platformStationId, platformStationNo: cells.platformStationNo! };
+      return [one, verdictOf(store, one, { named, payee }, judgedOf.get(one) ?? null, inFile)];
+    }),
+  );
+  return checked.map((one) => ({ row: one.row, verdict: verdicts.get(one) ?? one.verdict }));
+}
+
+/** @param asStored null if the station is new */
+function verdictOf(
+  store: Store,
+  checked: Checked,
+  { named, payee }: Pick<StationRowRequest, 'named'> & { readonly payee: RowPayee },
+  asStored: Judged | null,
+  inFile: PayeesInFile,
+): Checked['verdict'] {
+  const { row, verdict } = checked;
+  const buyersMonth = buyersMonthOf(checked);
+  if (buyersMonth !== null && payee.fromMonth! < buyersMonth)
+    return { outcome: 'REFUSED', refusal: BEFORE_THE_BUYER };
+  // The sale is not stored yet, so the stored payee of that month is still the seller's.
+  const judged = buyersMonth === null ? asStored : null;
+  if (judged?.outcome === 'REFUSED') return judged;
+  const owner = judged === null ? 'new' : ownerIdOf(judged);
+  const claim = inFile.claim(
+    row.rowNo,
+    `${named.platformStationId ?? `new ${named.platformStationNo}`}:${owner}`,
+    payee,
+  );
+  if (typeof claim === 'object') return { outcome: 'REFUSED', refusal: claim };
+  if (claim === 'SAME' || judged?.outcome === 'UNCHANGED') return verdict;
+  const rest =
+    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
+  return {
+    outcome: verdict.outcome === 'CREATED' ? 'CREATED' : (judged?.outcome ?? 'CREATED'),
+    request: { ...rest, payee: requestOfPayee(store, payee) },
+    changes: {
+      ...('changes' in verdict && verdict.changes),
+      ...changesOfPayee(payee, judged?.before.at(-1)),
+    },
+  };
+}
+
+/** Call it after the rows' stations and changes of owner are written. @returns the ends of the rows with a payee */
+export async function writeRowPayees(
+  tx: Transaction,
+  context: ImportContext,
+  all: readonly StationRowRequest[],
+): Promise<Map<StationRowRequest, RowEnd>> {
+  const rows = all.filter(({ payee }) => payee !== undefined);
+  const stations = await findStations(
+    tx,
+    rows.map(({ named }) => named),
+  );
+  const ends = new Map<StationRowRequest, RowEnd>();
+  const found = rows.flatMap((row, at) => {
+    const { found: station, faults } = stations[at]!;
+    if (station === null) ends.set(row, { outcome: 'REFUSED', refusal: faults[0]! });
+    return station === null ? [] : { row, request: { ...row.payee!, subjectId: station.id } };
+  });
+  const written = await writePayees(
+    tx,
+    context,
+    found.map(({ request }) => request),
+  );
+  for (const [at, { row }] of found.entries()) ends.set(row, written[at]!);
+  return ends;
+}
+
+const BEFORE_THE_BUYER = fault(
+  'INVALID_FIELD',
+  'The payee in this row must belong to the row’s household, but “Payee from” is before that household’s first month. Empty the cell, and enter the seller’s account separately.',
+  '此行的收款账户应属于此行的户主，但“收款起始账期”早于该户主的起始账期。请清空该单元格；原户主的账户请另行录入。',
+);
