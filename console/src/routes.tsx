@@ -140,6 +140,10 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./overview/own-station-page.tsx')).OwnStationPage }),
         },
         {
+          path: 'bank-accounts',
+          lazy: async () => ({ Component: (await import('./payees/accounts-page.tsx')).BankAccountsPage }),
+        },
+        {
           path: 'project-companies',
           lazy: async () => ({
             Component: (await import('./stations/companies-page.tsx')).ProjectCompaniesPage,

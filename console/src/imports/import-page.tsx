@@ -8,6 +8,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { useMayDo } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { Refusal } from '../parts/refusal.tsx';
+import { ImportedPayees } from '../payees/imported-payees.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
@@ -94,6 +95,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
       />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending} />
+      <ImportedPayees one={one} />
       <Warnings one={one} />
       <Refusal error={check.error} />
       {one.columns.length === 0 ? null : (

@@ -221,7 +221,7 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
 }
 
 /** The page that shows what was imported. */
-function resultPathOf({ kind, partnerOrgId, paymentOrderId, pushId }: Import): string | null {
+function resultPathOf({ id, kind, partnerOrgId, paymentOrderId, pushId }: Import): string | null {
   switch (kind) {
     case 'stations':
       return '/own-stations';
@@ -233,6 +233,8 @@ function resultPathOf({ kind, partnerOrgId, paymentOrderId, pushId }: Import): s
       return pushId === null ? null : pushPath(pushId);
     case 'earlier-payments':
       return withQuery('/earlier-payments', { partnerOrgId });
+    case 'payees':
+      return withQuery('/bank-accounts', { importId: id });
     case 'results':
       return paymentOrderId === null ? null : orderPath(paymentOrderId);
   }

@@ -55,6 +55,13 @@ export const imports: typeof zh.imports = {
       see: 'Show the earlier payments',
       amount: 'Total paid',
     },
+    payees: {
+      action: 'Import payees',
+      about:
+        'Holder, account number and bank, one row for each station. They count once another person has approved them.',
+      see: 'Show the payees',
+      amount: 'Total',
+    },
     results: {
       action: 'Import the bank’s results',
       about:

@@ -3,7 +3,7 @@
  * month, and "What did I get last year?" with the bank's transfers.
  *
  * The address names one of the roof's mappings. `?to=2026-09` sets the newest month that is shown, `#2026-03` opens
- * that month, and `?view=transfers` shows the transfers.
+ * that month, and `?view=transfers` and `?view=payees` show the other tabs.
  */
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Card, Flex, Segmented, Tabs } from 'antd';
@@ -16,6 +16,7 @@ import { StationAccount } from '../ledger/station-account.tsx';
 import { stationPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
+import { StationPayees } from '../payees/station-payees.tsx';
 import { StationOverpayments } from '../payments/overpayments/overpayments.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';
@@ -67,7 +68,7 @@ export function StationPage() {
 }
 
 function Parts({ answer }: { answer: StationMonths }) {
-  const { roof: words } = useTexts();
+  const { roof: words, bankAccounts } = useTexts();
   const [{ view }, change] = useFilters(['view']);
   const { station } = answer;
   const { stationId, platformStationId } = station;
@@ -97,7 +98,7 @@ function Parts({ answer }: { answer: StationMonths }) {
         <Tabs
           // The owner's sheet hides everything else from a print, so it must leave with its tab.
           destroyOnHidden
-          activeKey={view === 'transfers' ? view : 'months'}
+          activeKey={view === 'transfers' || view === 'payees' ? view : 'months'}
           onChange={(key) => change({ view: key === 'months' ? null : key })}
           items={[
             { key: 'months', label: words.monthsTab, children: months },
@@ -105,6 +106,11 @@ function Parts({ answer }: { answer: StationMonths }) {
               key: 'transfers',
               label: words.transfersTab,
               children: <Loaded query={roof}>{(loaded) => <Transfers roof={loaded} />}</Loaded>,
+            },
+            {
+              key: 'payees',
+              label: bankAccounts.ofStation.title,
+              children: <StationPayees platformStationId={platformStationId} />,
             },
           ]}
         />

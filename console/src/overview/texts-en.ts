@@ -161,6 +161,8 @@ export const attention: typeof zh.attention = {
   BILLS_OVERPAID: (count, amount) => `${counted(count, 'overpaid month')} to settle${amountSuffix(amount)}`,
   SETTLEMENTS_PENDING: (count, amount) =>
     `${counted(count, 'settlement')} of overpayments to approve${amountSuffix(amount)}`,
+  ACCOUNTS_HELD: (count) => `${counted(count, 'held bank account')} to change or free`,
+  ACCOUNTS_WAITING: (count) => `${counted(count, 'bank account')} to approve`,
   BILLS_UNQUALIFIED: (count, amount) => `${counted(count, 'unqualified bill')}${amountSuffix(amount)}`,
   BILLS_WITHOUT_PROPOSAL: (count) =>
     `${counted(count, 'bill')} without a proposal, for the partner to send again`,

@@ -5,6 +5,7 @@ import {
   BankOutlined,
   CalendarOutlined,
   CarryOutOutlined,
+  CreditCardOutlined,
   DashboardOutlined,
   DiffOutlined,
   FileTextOutlined,
@@ -47,6 +48,7 @@ const PAGES = [
   { path: '/audit', text: 'audit', icon: <HistoryOutlined /> },
   { path: '/operations', text: 'operations', icon: <DashboardOutlined /> },
   { path: '/own-stations', text: 'ownStations', icon: <HomeOutlined /> },
+  { path: '/bank-accounts', text: 'bankAccounts', icon: <CreditCardOutlined /> },
   { path: '/partners', text: 'partners', icon: <ShopOutlined /> },
   { path: '/users', text: 'users', icon: <TeamOutlined />, role: 'admin' },
 ] as const satisfies readonly NavigationEntry[];

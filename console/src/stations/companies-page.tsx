@@ -15,7 +15,7 @@ import { useTexts } from '../texts/language.ts';
 import { CreateCompany, RenameCompany } from './company-dialogs.tsx';
 
 export function ProjectCompaniesPage() {
-  const { ownStations, monthlyStatement } = useTexts();
+  const { ownStations, monthlyStatement, bankAccounts } = useTexts();
   const { companies: words } = ownStations;
   const formats = useFormats();
   const [search, setSearch] = useState('');
@@ -67,6 +67,14 @@ export function ProjectCompaniesPage() {
             title: '',
             render: (_, { projectCompanyId }) => (
               <Link to={`/statements?projectCompanyId=${projectCompanyId}`}>{monthlyStatement.title}</Link>
+            ),
+          },
+          {
+            title: '',
+            render: (_, { projectCompanyId }) => (
+              <Link to={`/bank-accounts?projectCompanyId=${projectCompanyId}`}>
+                {bankAccounts.payingAccount}
+              </Link>
             ),
           },
           { title: '', align: 'right', render: (_, company) => <RenameCompany company={company} /> },

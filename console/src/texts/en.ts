@@ -7,6 +7,7 @@ import * as inspection from '../inspection/texts-en.ts';
 import * as ledger from '../ledger/texts-en.ts';
 import * as overview from '../overview/texts-en.ts';
 import * as partners from '../partners/texts-en.ts';
+import * as payees from '../payees/texts-en.ts';
 import * as paying from '../payments/accounts/texts-en.ts';
 import * as paymentList from '../payments/lists/texts-en.ts';
 import * as overpayments from '../payments/overpayments/texts-en.ts';
@@ -35,6 +36,7 @@ export const en: Texts = {
     operations: 'Operations',
     imports: 'Imports',
     bulkActions: 'Bulk actions',
+    bankAccounts: 'Bank accounts',
     ownStations: 'Our stations',
     partners: 'Partners',
     manual: 'Manual',
@@ -119,6 +121,7 @@ export const en: Texts = {
   ...overview,
   ...partners,
   ...paying,
+  ...payees,
   ...paymentList,
   ...payments,
   ...results,

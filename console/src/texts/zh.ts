@@ -10,6 +10,7 @@ import * as inspection from '../inspection/texts-zh.ts';
 import * as ledger from '../ledger/texts-zh.ts';
 import * as overview from '../overview/texts-zh.ts';
 import * as partners from '../partners/texts-zh.ts';
+import * as payees from '../payees/texts-zh.ts';
 import * as paying from '../payments/accounts/texts-zh.ts';
 import * as paymentList from '../payments/lists/texts-zh.ts';
 import * as overpayments from '../payments/overpayments/texts-zh.ts';
@@ -37,6 +38,7 @@ export const zh = {
     operations: '运行状况',
     imports: '导入',
     bulkActions: '批量操作',
+    bankAccounts: '银行账户',
     ownStations: '我方电站',
     partners: '合作方',
     manual: '手册',
@@ -120,6 +122,7 @@ export const zh = {
   ...overview,
   ...partners,
   ...paying,
+  ...payees,
   ...paymentList,
   ...payments,
   ...results,

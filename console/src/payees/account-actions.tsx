@@ -1,0 +1,122 @@
+/** The buttons that approve, reject, withdraw, hold and free one version of a bank account. */
+import { useQueryClient } from '@tanstack/react-query';
+import { Alert, Checkbox, Descriptions, Flex } from 'antd';
+import { useState } from 'react';
+import { hasEntered } from '../../../src/domain/payees/bank-account.ts';
+import { isSamePerson } from '../../../src/domain/users/user-name.ts';
+import {
+  approveBankAccount,
+  type BankAccount,
+  freeBankAccount,
+  holdBankAccount,
+  rejectBankAccount,
+} from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
+import { ActionButton } from '../parts/action-button.tsx';
+import { useTexts } from '../texts/language.ts';
+import { useMe } from '../use-has-role.ts';
+
+export function AccountActions({ account }: { account: BankAccount }) {
+  const { bankAccounts: words } = useTexts();
+  const me = useMe();
+  if (me === undefined) return null;
+  const { id, status, heldBy, isOwnerUnclear } = account;
+  const withReason = (send: typeof holdBankAccount) => ({
+    role: 'clerk' as const,
+    reason: 'required' as const,
+    button: { size: 'small' as const },
+    run: (reason: string) => send({ path: { id }, body: { reason }, throwOnError: true }),
+  });
+  const needsOther = <span className="soft">{words.needsOther}</span>;
+  if (status === 'APPROVED')
+    return isOwnerUnclear ? null : <ActionButton {...words.hold} {...withReason(holdBankAccount)} />;
+  if (status === 'HELD')
+    return isSamePerson(heldBy!, me.name) ? (
+      needsOther
+    ) : (
+      <ActionButton {...words.free} {...withReason(freeBankAccount)} />
+    );
+  if (status !== 'WAITING') return null;
+  const isOwn = hasEntered(account, me.name);
+  return (
+    <Flex gap={8} justify="end" align="center" wrap>
+      {isOwnerUnclear ? null : isOwn ? needsOther : <Approve account={account} />}
+      <ActionButton
+        {...words.reject}
+        {...(isOwn ? words.withdraw : {})}
+        {...withReason(rejectBankAccount)}
+        role={isOwn && me.roles.includes('operator') ? 'operator' : 'clerk'}
+      />
+    </Flex>
+  );
+}
+
+/** After a refusal, the page shows what has changed since it was loaded. */
+export function useReloadIfRefused(): (request: Promise<unknown>) => Promise<unknown> {
+  const queries = useQueryClient();
+  return (request) =>
+    request.catch((error) => {
+      void queries.invalidateQueries();
+      throw error;
+    });
+}
+
+function Approve({ account }: { account: BankAccount }) {
+  const { bankAccounts: words } = useTexts();
+  const reloadIfRefused = useReloadIfRefused();
+  // A warning that arrives while the dialog is open must be ticked anew.
+  const [accepted, setAccepted] = useState<BankAccount['warnings']>([]);
+  const { id, warnings, replaces } = account;
+  const isAccepted = warnings.every((warning) => accepted.includes(warning));
+  const subject = account.projectCompanyName ?? `${account.platformStationNo} ${account.householdName ?? ''}`;
+  const facts = [
+    [words.subject, subject],
+    [words.holder, account.holder],
+    [words.accountNo, account.accountNo],
+    [words.bankName, `${account.bankName} ${account.bankCode ?? ''}`],
+  ];
+  return (
+    <ActionButton
+      role="clerk"
+      label={words.approve.label}
+      title={words.approve.title}
+      about={
+        <Flex vertical gap={12}>
+          <Descriptions
+            size="small"
+            column={1}
+            items={facts.map(([label, children]) => ({ key: label!, label, children }))}
+          />
+          {replaces === null
+            ? null
+            : words.before(`${replaces.holder} ${replaces.accountNo} ${replaces.bankName}`)}
+          {warnings.map((warning) => (
+            <Alert key={warning} type="warning" showIcon title={words.warningsAbout[warning]} />
+          ))}
+          {warnings.length === 0 ? null : (
+            <Checkbox
+              checked={isAccepted}
+              onChange={({ target }) => setAccepted(target.checked ? warnings : [])}
+            >
+              {words.approve.accept}
+            </Checkbox>
+          )}
+          <span>{words.approve.about}</span>
+        </Flex>
+      }
+      reason="optional"
+      ready={isAccepted}
+      button={{ size: 'small', type: 'primary' }}
+      onOpen={() => setAccepted([])}
+      run={(reason) =>
+        reloadIfRefused(
+          approveBankAccount({
+            path: { id },
+            body: { acceptedWarnings: accepted, ...optionalReason(reason) },
+            throwOnError: true,
+          }),
+        )
+      }
+    />
+  );
+}

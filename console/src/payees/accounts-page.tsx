@@ -1,0 +1,154 @@
+/** All versions of payees and paying accounts. With a company or a station in the address, one can be entered. */
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { Tag } from 'antd';
+import { Link } from 'react-router';
+import {
+  type BankAccount,
+  type ListBankAccountsData,
+  listBankAccountsInfiniteOptions,
+  listBankAccountsOptions,
+  showOwnStationOptions,
+  showProjectCompanyOptions,
+} from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
+import { newImportPath, stationPath, withQuery } from '../links.ts';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { LinkButton } from '../parts/link-button.tsx';
+import { WithRole } from '../parts/missing-roles.tsx';
+import { Page } from '../parts/page.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { useTexts } from '../texts/language.ts';
+import { useAccountColumns } from './account-columns.tsx';
+import { EnterPayingAccount } from './enter-account.tsx';
+import { StationPayees } from './station-payees.tsx';
+
+const FILTERS = [
+  'kind',
+  'status',
+  'warning',
+  'importId',
+  'projectCompanyId',
+  'sameNumberAs',
+  'stationSelection',
+] as const;
+
+export function BankAccountsPage() {
+  const [{ platformStationId }] = useFilters(['platformStationId']);
+  return platformStationId === undefined ? <AllAccounts /> : <OfStation id={platformStationId} />;
+}
+
+/** For a station that has no mapping, and so no page of its own. */
+function OfStation({ id }: { id: string }) {
+  const { bankAccounts: words } = useTexts();
+  const { data: station } = useQuery(showOwnStationOptions({ path: { id } }));
+  return (
+    <Page title={words.title} about={station?.platformStationNo}>
+      <StationPayees platformStationId={id} />
+    </Page>
+  );
+}
+
+function AllAccounts() {
+  const { bankAccounts: words } = useTexts();
+  const [filters, change] = useFilters(FILTERS);
+  const { importId, projectCompanyId, sameNumberAs } = filters;
+  const given = filters as NonNullable<ListBankAccountsData['query']>;
+  const query = useInfiniteQuery({ ...listBankAccountsInfiniteOptions({ query: given }), ...PAGED });
+  const { data: company } = useQuery({
+    ...showProjectCompanyOptions({ path: { id: projectCompanyId ?? '' } }),
+    enabled: projectCompanyId !== undefined,
+  });
+  const columns = useAccountColumns();
+  const tags = [
+    ['importId', importId && words.filters.importId(importId)],
+    ['projectCompanyId', projectCompanyId && (company?.projectCompanyName ?? projectCompanyId)],
+    ['sameNumberAs', sameNumberAs && words.filters.sameNumberAs],
+  ] as const;
+  const choices = [
+    ['kind', words.filters.kind, words.kinds],
+    ['status', words.status, words.statuses],
+    ['warning', words.filters.warning, words.warnings],
+  ] as const;
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={
+        <>
+          {company === undefined ? (
+            <>
+              <WithRole role="clerk" label={words.importFile}>
+                <LinkButton to={newImportPath('payees')}>{words.importFile}</LinkButton>
+              </WithRole>
+              <LinkButton to="/project-companies">{words.ofCompanies}</LinkButton>
+            </>
+          ) : (
+            <EnterForCompany id={company.projectCompanyId} name={company.projectCompanyName} />
+          )}
+          <ExportButtons list="bank-accounts" filters={filters} />
+        </>
+      }
+    >
+      <div className="filters">
+        {choices.map(([name, label, values]) => (
+          <ChoiceField
+            key={name}
+            label={label}
+            choices={values}
+            value={filters[name]}
+            onChange={(value) => change({ [name]: value })}
+          />
+        ))}
+        <StationsField
+          value={filters.stationSelection}
+          onChange={(value) => change({ stationSelection: value })}
+        />
+        {tags.map(([name, text]) =>
+          text === undefined ? null : (
+            <Tag key={name} closable onClose={() => change({ [name]: null })} style={{ alignSelf: 'center' }}>
+              {text}
+            </Tag>
+          ),
+        )}
+      </div>
+      <RecordTable<BankAccount>
+        query={query}
+        label={words.title}
+        emptyText={Object.keys(filters).length === 0 ? words.empty : words.nothingFound}
+        rowKey="id"
+        columns={[
+          { title: words.subject, render: (_, account) => <Subject account={account} /> },
+          ...columns,
+        ]}
+      />
+    </Page>
+  );
+}
+
+function EnterForCompany({ id, name }: { id: string; name: string }) {
+  const { data } = useQuery(listBankAccountsOptions({ query: { projectCompanyId: id } }));
+  const hasOne = data?.items.some(({ status }) => status !== 'REJECTED') ?? false;
+  return <EnterPayingAccount id={id} name={name} hasOne={hasOne} />;
+}
+
+function Subject({ account }: { account: BankAccount }) {
+  const { bankAccounts: words } = useTexts();
+  const formats = useFormats();
+  const { projectCompanyId, platformStationId, stationId, fromMonth } = account;
+  const ownPage = withQuery('/bank-accounts', { projectCompanyId, platformStationId });
+  return (
+    <div>
+      <Link to={stationId === null ? ownPage : withQuery(stationPath(stationId), { view: 'payees' })}>
+        {account.projectCompanyName ?? account.householdName ?? words.ofStation.unnamed}
+      </Link>
+      <div className="soft">
+        {fromMonth === null
+          ? words.kinds.PAYING
+          : `${account.platformStationNo} · ${words.since(formats.month(fromMonth))}`}
+      </div>
+    </div>
+  );
+}
