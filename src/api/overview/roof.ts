@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { readRoof } from '../../actions/overview/read-roof.ts';
 import { TRANSFER_KINDS } from '../../domain/overview/transfers.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
 import { count, id, instant, money, month, namedSchema, text } from '../fields.ts';
 import { show } from '../route.ts';
 import { notFound } from '../stations/stations.ts';
@@ -80,6 +81,7 @@ export const showRoof = show('GET /own-stations/{id}/overview', {
       platformStationId: id,
       platformStationNo: text,
       platformStationName: text,
+      asOf: instant,
       owners: z.array(owner).meta({ description: 'Oldest first, and at least one.' }),
       periods: z.array(period).meta({ description: 'Oldest first. Empty if the station has no mapping.' }),
       transfers: z.array(transfer).meta({ description: 'Oldest first.' }),
@@ -91,6 +93,6 @@ export const showRoof = show('GET /own-stations/{id}/overview', {
   async read({ store }, { path }) {
     const roof = await readRoof(store, String(BigInt(path.id)));
     if (roof === null) throw notFound(path.id);
-    return roof;
+    return { ...roof, asOf: new Date(await readMonthTimeMs(store)).toISOString() };
   },
 });

@@ -90,7 +90,7 @@ export async function countImportRows(db: Db, importId: string): Promise<RowGrou
   const groups = await db.many(
     sql`SELECT ${pick(r, 'outcome', 'code', 'isDone')}, COUNT(*) ${AS.text('count')},
                ${IS_KEPT} ${AS.numeric('isKept')}, SUM(${r.amount}) ${AS.textOrNull('total')},
-               SUM(CAST(${r.cells}->>'$.proposal' AS DECIMAL(20, 2))) ${AS.textOrNull('proposed')}
+               SUM(CAST(JSON_UNQUOTE(JSON_EXTRACT(${r.cells}, '$.proposal')) AS DECIMAL(20, 2))) ${AS.textOrNull('proposed')}
           FROM ${r} FORCE INDEX (PRIMARY) WHERE ${r.importId} = ${importId}
          GROUP BY ${r.outcome}, ${r.code}, ${r.isDone}, isKept`,
   );

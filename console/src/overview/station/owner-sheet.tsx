@@ -45,7 +45,7 @@ export function OwnerSheet({ roof, owner, year }: { roof: Roof; owner: Owner; ye
         {[
           station.platform(roof.platformStationNo),
           months && words.ownedIn(months),
-          words.asOf(formats.day(new Date().toISOString())),
+          words.asOf(formats.day(roof.asOf)),
         ]
           .filter(Boolean)
           .join(' · ')}
