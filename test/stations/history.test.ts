@@ -3,11 +3,15 @@
  *
  * Each test has one station of 张三 and company A, with verified bills of 110.00 from January to April.
  */
+
 import { expect } from 'chai';
+import { payeeIdOf } from '../../src/store/payees/in-force.ts';
+import { AS, sql } from '../../src/store/statement.ts';
 import { listOwnerChanges } from '../../src/store/stations/periods.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
+import { givePayees } from '../support/rows/payees.ts';
 import {
   ask,
   FEBRUARY,
@@ -253,6 +257,29 @@ describe('stations: changes of owner and company', () => {
     await settle();
     expect(await shown('projectCompanyName', `projectCompanyId=${B}`)).to.deep.equal([]);
     await assertNoFindings(world.store, ['MAPPINGS_OVERLAP']);
+  });
+
+  it('HIS-3 LST-7 a revision takes the new company, and the books follow it', async () => {
+    const { orderId } = await order(JANUARY);
+    await change(move(JANUARY));
+    const session = { mode: 'REVISE', paymentOrderId: orderId };
+    await submitAll(world, { ...roofs, months: [JANUARY] }, { session, selection: { orderBills: true } });
+    await settle();
+    expect((await get(`/payment-orders/${orderId}/bills`)).items[0]).to.include({ projectCompanyName: B });
+    expect(await shown('projectCompanyName')).to.deep.equal([B, B, B, B]);
+  });
+
+  it('HIS-2 PYE-2 the buyer keeps the payee when the sale is corrected to a later month', async () => {
+    await change(sale(FEBRUARY));
+    const [payee] = await givePayees(world.store, [stationId], { holder: '李四', fromMonth: FEBRUARY });
+    await change({ subject: 'OWNER', action: 'CORRECT', period: FEBRUARY, fromMonth: MARCH });
+    const payeeIn = async (month: string) =>
+      (
+        await world.store.one(
+          sql`SELECT ${payeeIdOf(sql`${stationId}`, sql`${month}`)} ${AS.textOrNull('id')}`,
+        )
+      ).id;
+    expect([await payeeIn(FEBRUARY), await payeeIn(MARCH)]).to.deep.equal([null, payee!.id]);
   });
 
   it('HIS-3 the rest of a partly paid month is paid by the company that has paid its first part', async () => {

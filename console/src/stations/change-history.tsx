@@ -97,7 +97,7 @@ function Preview({
   edit: HistoryEdit;
   change: StationHistoryChange;
 }) {
-  const { stationHistory: words, bills: labels } = useTexts();
+  const { stationHistory: words, bills: labels, filters } = useTexts();
   const formats = useFormats();
   const isSale = edit.subject === 'OWNER' && edit.action === 'NEW';
   if (!isChanged) return <Alert type="info" showIcon title={isSale ? words.sameOwner : words.unchanged} />;
@@ -132,7 +132,7 @@ function Preview({
             dataSource={months}
             columns={[
               { title: labels.month, render: (_, month) => formats.month(month.billYearMonth) },
-              ...(hasPartners ? [{ title: labels.partner, dataIndex: 'partnerName' }] : []),
+              ...(hasPartners ? [{ title: filters.partner, dataIndex: 'partnerName' }] : []),
               { title: words.rent, align: 'right', render: (_, month) => <Amount value={month.rent} /> },
               {
                 title: labels.status,

@@ -3,7 +3,7 @@ import type { HistoryAction, HistorySubject } from '../../../src/domain/stations
 import type { PreviewStationHistoryData, StationHistory } from '../api/client.ts';
 import type { CompanyChoice } from './company-field.tsx';
 
-export type HistoryEdit = PreviewStationHistoryData['body'];
+export type HistoryEdit = NonNullable<PreviewStationHistoryData['body']>;
 
 export interface HistoryDraft {
   readonly subject: HistorySubject;

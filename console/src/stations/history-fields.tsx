@@ -21,7 +21,7 @@ const ALL_PARTNERS = '';
 
 export function HistoryFields(props: FieldsProps) {
   const { history, draft, onChange } = props;
-  const { stationHistory: words, bills } = useTexts();
+  const { stationHistory: words, filters: labelOf } = useTexts();
   const formats = useFormats();
   const { subject, action } = draft;
   const periods = periodsOf(history, draft);
@@ -41,7 +41,7 @@ export function HistoryFields(props: FieldsProps) {
         />
       </fieldset>
       {subject === 'OWNER' || history.mappings.length < 2 ? null : (
-        <Field label={bills.partner}>
+        <Field label={labelOf.partner}>
           {(field) => (
             <Select
               {...field}

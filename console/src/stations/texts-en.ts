@@ -175,7 +175,8 @@ export const stationHistory: typeof zh.stationHistory = {
   noMonths: 'No existing bill changes. Later bills follow their month.',
   summary: (moving, staying) =>
     `Unpaid months that move: ${moving}.${staying === 0 ? '' : ` Months that stay: ${staying}.`}`,
-  keptAbout: 'A month that is in an order or paid stays. It moves only after a failure, a void or a return.',
+  keptAbout:
+    'A month that is in an order or paid stays. It moves only after a failure, a void or a return. If you pay to payees, such a bill stays off a payment list that is not made yet.',
   payeeAbout: 'If you pay to payees, enter the new owner’s payee next.',
   months: 'Affected months',
   rent: 'Rent',

@@ -39,7 +39,7 @@ export async function moveToCompanies(tx: Transaction, moves: readonly CompanyMo
 }
 
 /**
- * Call this after months were paid or freed, before their accounts are refreshed. The statement books the money under
+ * Call this after months were paid, freed or revised, before their accounts are refreshed. The statement books the money under
  * the company whose order it belongs to, and only then moves what is left.
  */
 export async function followPayments(

@@ -1,4 +1,5 @@
 /** Decides whose account an entry is, and whether it is a new version (PYE-1, PYE-2). */
+import { laterMonth } from '../month.ts';
 import { type Change, ownerIdIn } from '../stations/periods.ts';
 import type { AccountDetails, AccountStatus } from './bank-account.ts';
 
@@ -53,9 +54,14 @@ export function judgeEntry<Stored extends Version>(
   return { outcome: before.length === 0 ? 'CREATED' : 'CHANGED', ownerId, fromMonth, before };
 }
 
-/** False if the version's month has passed to another owner since it was entered. Then it counts for nobody. */
+/**
+ * False if the version's month has passed to a later owner since it was entered. Then it counts for nobody. A buyer
+ * keeps the version if the sale is corrected to a later month.
+ */
 export function isOwners(version: Pick<Version, 'ownerId' | 'fromMonth'>, changes: OwnerChanges): boolean {
-  return version.fromMonth === null || ownerIdIn(changes, version.fromMonth) === version.ownerId;
+  if (version.fromMonth === null) return true;
+  const firstMonth = changes.find(({ id }) => id === version.ownerId)?.fromMonth ?? version.fromMonth;
+  return ownerIdIn(changes, laterMonth(version.fromMonth, firstMonth)) === version.ownerId;
 }
 
 function isSame(version: Version, entry: Entry): boolean {

@@ -39,7 +39,7 @@ import {
   sql,
   where,
 } from '../statement.ts';
-import { companyIdOf } from '../stations/periods.ts';
+import { bookedCompanyIdOf } from '../stations/periods.ts';
 import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
 import { DIFFERENCE_AMOUNTS, hasComparison, joinBillOf } from './difference-of-bill.ts';
 import { hasFailedPayment, isHeld } from './held-or-failed.ts';
@@ -112,7 +112,7 @@ const companyMapping = alias(StationMappingTable, 'company_mapping');
 const companyAccount = alias(PartnerAccount, 'company_account');
 const IS_MAPPED_ACCOUNT = sql`${companyAccount.partnerOrgId} = ${companyMapping.partnerOrgId}
   AND ${companyAccount.partnerStationNo} = ${companyMapping.partnerStationNo}`;
-const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(companyMapping, partnerBill.billYearMonth)}
+const COMPANY_OF_BILL = sql`(SELECT ${bookedCompanyIdOf(companyMapping, partnerBill.billYearMonth)}
   FROM ${companyAccount} FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN ${companyMapping} FORCE INDEX (uk_mapping_partner_station) ON ${IS_MAPPED_ACCOUNT}
   WHERE ${companyAccount.id} = ${partnerBill.customerAccountId})`;
@@ -264,7 +264,7 @@ const PLATFORM_BILLS = {
        AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
     STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ofCompany: {
-    ofRow: sql`(SELECT ${companyIdOf(companyMapping, ownBill.billYearMonth)}
+    ofRow: sql`(SELECT ${bookedCompanyIdOf(companyMapping, ownBill.billYearMonth)}
       FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
       WHERE ${companyMapping.partnerOrgId} = ${ownBill.partnerOrgId}
         AND ${companyMapping.platformStationId} = ${ownBill.smallStationId})`,

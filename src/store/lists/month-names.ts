@@ -1,6 +1,8 @@
 /** The names for lists whose rows are about a month. They need the joins of `names.ts` (HIS-5). */
+
 import { AS, type Statement, sql } from '../statement.ts';
 import { keptNameOf, nameInOrderOf } from '../stations/kept-months.ts';
+import { bookedCompanyIdOf } from '../stations/periods.ts';
 import { ITS_MAPPING, itsCompanyIn, itsHouseholdIn, type StationNames, stationNamesWith } from './names.ts';
 
 /** The name under which the month is in an order or was paid, or else that of the month's owner. */
@@ -31,6 +33,6 @@ export function namesInOrderOf(orderBillId: Statement, month: Statement): Statem
 export function companyColumnsIn(
   month: Statement,
 ): Statement<Readonly<Record<'projectCompanyId' | 'projectCompanyName', string | null>>> {
-  const { id, name } = itsCompanyIn(month);
+  const { id, name } = itsCompanyIn(month, bookedCompanyIdOf);
   return sql`${id} ${AS.textOrNull('projectCompanyId')}, ${name} ${AS.textOrNull('projectCompanyName')}`;
 }

@@ -74,8 +74,11 @@ export function itsHouseholdIn(month: Statement): Statement {
 }
 
 /** The project company of this month (HIS-1). The mapping has the name of its present company only. */
-export function itsCompanyIn(month: Statement): { readonly id: Statement; readonly name: Statement } {
-  const id = companyIdOf(mapping, month);
+export function itsCompanyIn(
+  month: Statement,
+  idOf = companyIdOf,
+): { readonly id: Statement; readonly name: Statement } {
+  const id = idOf(mapping, month);
   const formerName = sql`(SELECT ${company.name} FROM ${company} WHERE ${company.id} = ${id})`;
   return {
     id,

@@ -13,7 +13,7 @@ import { loadRows } from '../lists/load-rows.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Page } from '../lists/page.ts';
 import { AS, alias, outerAlias, picked, type RowOf, type Statement, sql } from '../statement.ts';
-import { ownerIdOf } from '../stations/periods.ts';
+import { isOwnersVersion } from '../stations/periods.ts';
 import { VERSION } from './versions.ts';
 import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } from './warnings.ts';
 
@@ -43,7 +43,7 @@ const JOIN_REPLACED = sql`LEFT JOIN ${replaced} FORCE INDEX (idx_bank_account_su
 const LISTED = sql`${VERSION}, ${replaced.holder.as('oldHolder')}, ${replaced.lastFour.as('oldLastFour')},
   ${replaced.bankName.as('oldBankName')}, ${itsStation.stationNo.as('platformStationNo')},
   ${itsCompany.name.as('projectCompanyName')}, ${ITS_HOUSEHOLD} ${AS.textOrNull('householdName')},
-  ${ownerIdOf(itsStation.id, v.fromMonth)} = ${v.ownerId} ${AS.numeric('isOwners')},
+  IF(${itsStation.id} IS NULL, TRUE, ${isOwnersVersion(v)}) ${AS.numeric('isOwners')},
   (SELECT MAX(${mapping.id}) FROM ${mapping} FORCE INDEX (idx_mapping_platform)
     WHERE ${mapping.platformStationId} = ${itsStation.id}) ${AS.textOrNull('stationId')}`;
 export type ListedAccount = RowOf<typeof LISTED>;

@@ -2,7 +2,7 @@
 import type { AccountKind } from '../../domain/payees/bank-account.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { alias, type Statement, sql } from '../statement.ts';
-import { ownerIdOf } from '../stations/periods.ts';
+import { isOwnersVersion, ownerIdOf } from '../stations/periods.ts';
 
 const version = alias(BankAccount, 'in_force');
 
@@ -17,13 +17,12 @@ function newest(selected: Statement, kind: AccountKind, subjectId: Statement, ow
  * The id of the version that takes all unpaid months of this month's owner, or null. Its status may still forbid a
  * payment.
  *
- * If a sale was recorded later, and the version's own month has passed to another owner, nobody knows whose account it
+ * If a sale was recorded later, and the version's own month has passed to a later owner, nobody knows whose account it
  * is. Then neither owner has a payee, and no older version returns.
  */
 export function payeeIdOf(platformStationId: Statement, month: Statement): Statement {
-  const isOwners = sql`${ownerIdOf(version.subjectId, version.fromMonth)} = ${version.ownerId}`;
   return newest(
-    sql`IF(${isOwners}, ${version.id}, NULL)`,
+    sql`IF(${isOwnersVersion(version)}, ${version.id}, NULL)`,
     'PAYEE',
     platformStationId,
     ownerIdOf(platformStationId, month),

@@ -10,7 +10,7 @@ import type { StoredDifference } from '../ledger/differences.ts';
 import { ASKED, askedMonths, type PartnerMonth, paidForMonth } from '../payments/results/paid-amounts.ts';
 import { AS, alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { keptByOrder, namesInOrder } from './kept-months.ts';
-import { companyIdOf, periodCompanyIdOf } from './periods.ts';
+import { bookedCompanyIdOf, periodCompanyIdOf } from './periods.ts';
 
 const mapping = alias(StationMappingTable, 'm');
 const difference = alias(IncomeDifference, 'd');
@@ -65,7 +65,7 @@ export async function listCompaniesOfMonths(db: Db, months: readonly PartnerMont
   if (months.length === 0) return [];
   return db.many(
     sql`SELECT ${ASKED.station} ${AS.text('stationId')}, ${ASKED.month} ${AS.text('shareMonth')},
-               ${pick(mapping, 'partnerStationNo')}, ${companyIdOf(mapping, ASKED.month)} ${AS.text('projectCompanyId')}
+               ${pick(mapping, 'partnerStationNo')}, ${bookedCompanyIdOf(mapping, ASKED.month)} ${AS.text('projectCompanyId')}
           FROM ${askedMonths(months)} STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
             ON ${mapping.partnerOrgId} = ${ASKED.partner} AND ${mapping.platformStationId} = ${ASKED.station}
          ORDER BY asked.position`,

@@ -6,6 +6,7 @@ import { CompanyChange, OwnerChange } from '../entities/station-history.ts';
 import { alias, type Columns, pick, type Statement, sql } from '../statement.ts';
 
 const owner = alias(OwnerChange, 'owner_period');
+const itsOwner = alias(OwnerChange, 'owner_of_version');
 const compared = alias(IncomeDifference, 'company_month');
 const company = alias(CompanyChange, 'company_period');
 
@@ -14,6 +15,13 @@ export function ownerIdOf(platformStationId: Statement, month: Statement): State
   return sql`COALESCE((SELECT ${owner.id} FROM ${owner} FORCE INDEX (uk_owner_change)
     WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.fromMonth} <= ${month}
     ORDER BY ${owner.fromMonth} DESC LIMIT 1), 0)`;
+}
+
+/** The same as `isOwners`, for statements. */
+export function isOwnersVersion(version: Columns<'subjectId' | 'ownerId' | 'fromMonth'>): Statement {
+  const firstMonth = sql`(SELECT ${itsOwner.fromMonth} FROM ${itsOwner} WHERE ${itsOwner.id} = ${version.ownerId})`;
+  const month = sql`GREATEST(${version.fromMonth}, COALESCE(${firstMonth}, ''))`;
+  return sql`(${ownerIdOf(version.subjectId, month)} = ${version.ownerId})`;
 }
 
 /** The name of the month's owner if the station has changed hands since, and otherwise null. Empty if it had none. */
@@ -26,13 +34,22 @@ export function formerNameOf(platformStationId: Statement, month: Statement): St
 type MappingColumns = Columns<'partnerOrgId' | 'platformStationId' | 'projectCompanyId'>;
 
 /**
- * The project company that owes the mapping's rent of this month. The difference has it, and keeps it while the month
- * is in an order or paid (HIS-3). So one company pays the whole month.
+ * The project company that a new or revised order gives the month: that of its period, unless a part of it is paid. One
+ * company pays the whole month (HIS-3).
  */
 export function companyIdOf(mapping: MappingColumns, month: Statement): Statement {
+  return companyOfDifference(mapping, month, sql`${compared.paidAmount} > 0`);
+}
+
+/** The project company under which lists and reports show the month. It stays while the month is in an order or paid. */
+export function bookedCompanyIdOf(mapping: MappingColumns, month: Statement): Statement {
+  return companyOfDifference(mapping, month, sql`TRUE`);
+}
+
+function companyOfDifference(mapping: MappingColumns, month: Statement, condition: Statement): Statement {
   return sql`COALESCE((SELECT ${compared.projectCompanyId} FROM ${compared} FORCE INDEX (uk_income_difference)
     WHERE ${compared.partnerOrgId} = ${mapping.partnerOrgId} AND ${compared.stationId} = ${mapping.platformStationId}
-      AND ${compared.shareMonth} = ${month}), ${periodCompanyIdOf(mapping, month)})`;
+      AND ${compared.shareMonth} = ${month} AND ${condition}), ${periodCompanyIdOf(mapping, month)})`;
 }
 
 /** The project company of the month's period. */

@@ -26,8 +26,11 @@ import {
   findVersion,
   type VersionRow,
 } from '../../../store/payments/orders/payment-orders.ts';
+import { filterMoved } from '../../../store/stations/company-moves.ts';
+import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../../store/tasks/running-tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { followPayments } from '../../ledger/move-to-companies.ts';
 import type { Submit } from '../orders/submit-context.ts';
 import { beginPhase } from '../orders/submit-context.ts';
 import { createPhaseTask } from '../orders/submit-task.ts';
@@ -68,7 +71,7 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
   // Only in a revision: move the locks of kept bills. `lastItemId` is the last platform station that is done.
   const kept = await listKeptBills(tx, version.id, progress.lastItemId, locksMax);
   if (kept.length > 0) {
-    await moveKeptLocks(tx, version, earlier, kept);
+    await moveKeptLocks(tx, submit, earlier, kept);
     await addHeldLocks(tx, version.sessionId, kept.length);
     return saveProgress(tx, task, submit, {
       lastItemId: kept.at(-1)!.platformStationId,
@@ -93,7 +96,7 @@ async function saveProgress(
 
 async function moveKeptLocks(
   tx: Transaction,
-  version: VersionRow,
+  { version, partnerOrgId }: Submit,
   earlier: VersionRow | null,
   kept: readonly KeptBill[],
 ): Promise<void> {
@@ -111,12 +114,22 @@ async function moveKeptLocks(
       versionId: earlier.id,
     });
   }
+  // Rare: the revision has given a month the new company of its period, and the books follow (HIS-3).
+  const moved = await filterMoved(
+    tx,
+    kept.map((bill) => ({ ...bill, partnerOrgId })),
+  );
+  await lockGuards(
+    tx,
+    moved.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+  );
   await relabelLocks(
     tx,
     version,
     earlier,
     kept.map(({ lockId, orderBillId }) => ({ lockId: lockId!, orderBillId })),
   );
+  await followPayments(tx, moved);
 }
 
 async function finish(

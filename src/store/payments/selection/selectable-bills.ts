@@ -11,7 +11,7 @@ import { BillLock } from '../../entities/payment.ts';
 import { wanted, wantedStations } from '../../ledger/bill-page.ts';
 import { alias, type Statement, sql } from '../../statement.ts';
 import { isOutsideMapping } from '../../stations/mapped-months.ts';
-import { companyIdOf } from '../../stations/periods.ts';
+import { bookedCompanyIdOf } from '../../stations/periods.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
 import { accountGapOf } from './account-gaps.ts';
@@ -108,7 +108,7 @@ export function isSelectable({ partnerOrgId, ownLocks: own }: SelectingSession):
 /** The condition that the snapshot's month belongs to one of the session's project companies (PAY-19). */
 export function isOfCompanies({ projectCompanyIds }: Pick<SelectingSession, 'projectCompanyIds'>): Statement {
   if (!projectCompanyIds) return sql`TRUE`;
-  return sql`(SELECT ${companyIdOf(companyMapping, snapshot.billYearMonth)}
+  return sql`(SELECT ${bookedCompanyIdOf(companyMapping, snapshot.billYearMonth)}
     FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
     WHERE ${companyMapping.partnerOrgId} = ${snapshot.partnerOrgId}
       AND ${companyMapping.platformStationId} = ${snapshot.platformStationId}) IN (${projectCompanyIds})`;

@@ -22,7 +22,7 @@ import { payableValueOf } from '../../ledger/worth.ts';
 import { namesToPayIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
-import { companyIdOf } from '../../stations/periods.ts';
+import { bookedCompanyIdOf } from '../../stations/periods.ts';
 import { isDifferingCandidate } from '../differing-bills.ts';
 import { asAccountGap } from './account-gaps.ts';
 import {
@@ -184,7 +184,7 @@ export async function countPartnerBills(
     JOIN ${account}
       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
-  const companyOfBill = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} FROM ${account} FORCE INDEX (PRIMARY)
+  const companyOfBill = sql`(SELECT ${bookedCompanyIdOf(mapping, bill.billYearMonth)} FROM ${account} FORCE INDEX (PRIMARY)
     STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
        ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
     WHERE ${account.id} = ${bill.customerAccountId})`;
