@@ -187,6 +187,7 @@ export const imports: typeof zh.imports = {
     partnerStationId: 'Partner’s station id',
     projectCompanyId: 'Project company’s id',
     projectCompanyName: 'Project company',
+    absentMonths: 'Months away from the partner',
     overlapReason: 'Reason for overlap',
   },
 };

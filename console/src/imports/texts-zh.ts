@@ -168,6 +168,7 @@ export const imports = {
     partnerStationId: '合作方电站编号',
     projectCompanyId: '项目公司编号',
     projectCompanyName: '项目公司',
+    absentMonths: '不属于该合作方的账期',
     overlapReason: '重叠原因',
   } as Readonly<Record<string, string>>,
 };

@@ -79,6 +79,8 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
   if (found === undefined) return [];
   // If the search text names a month, the link to a station opens this month.
   const month = findMonth(searchText);
+  const matchedText = ({ matchedBy, matched }: Found['stations'][number]) =>
+    matched === undefined ? null : `${words.matchedBy[matchedBy]} ${matched}`;
   const groups = [
     {
       label: found.moreStations ? `${words.stations} · ${words.more}` : words.stations,
@@ -87,7 +89,9 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
         label: (
           <OptionLabel
             main={station.householdName ?? station.partnerStationNo}
-            side={`${station.partnerStationNo} · ${station.partnerName ?? ''}`}
+            side={[matchedText(station), station.partnerStationNo, station.partnerName]
+              .filter(Boolean)
+              .join(' · ')}
           />
         ),
       })),

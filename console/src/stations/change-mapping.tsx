@@ -12,6 +12,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { CompanyField } from './company-field.tsx';
+import { AbsentMonthsField } from './mapping-months.tsx';
 import { MonthInput, PeriodFields } from './month-fields.tsx';
 import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
@@ -29,6 +30,7 @@ export interface ShownMapping {
   readonly projectCompanyName: string;
   readonly activeFromMonth: string;
   readonly activeToMonth: string | null;
+  readonly absentMonths?: string[] | undefined;
   readonly householdName: string | null;
 }
 
@@ -164,6 +166,13 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps & { readonly ma
         onChange={(id) => set({ platformStationId: id ?? mapping.platformStationId })}
       />
       <PeriodFields period={draft} onChange={(months) => set(requireFirstMonth(months))} />
+      {seen.absentMonths === undefined ? null : (
+        <AbsentMonthsField
+          stored={seen.absentMonths}
+          value={draft.absentMonths ?? []}
+          onChange={(absentMonths) => set({ absentMonths })}
+        />
+      )}
       <CompanyField
         existingOnly
         value={draft}
@@ -224,6 +233,7 @@ const CORRECTABLE_FIELDS = [
   'projectCompanyId',
   'activeFromMonth',
   'activeToMonth',
+  'absentMonths',
   'householdName',
   'paymentCycle',
   'openingBalance',

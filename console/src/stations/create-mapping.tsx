@@ -1,15 +1,19 @@
 /**
  * A button and its dialog, which creates the mapping for a station of a partner. The platform station can be added
- * later. If the mapping overlaps with another partner's, the dialog stays open and asks how to solve this.
+ * later. If the mapping overlaps with another partner's, the dialog stays open and asks how to solve this. If the
+ * partner has had the station before, the station returns to that mapping (NUM-6).
  */
 
-import { Flex } from 'antd';
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Flex } from 'antd';
 import { useState } from 'react';
 import { STATION_NO_LENGTH_MAX } from '../../../src/domain/stations/station.ts';
 import { NO_OPENING_BALANCE } from '../../../src/domain/stations/station-mapping.ts';
-import type { WrittenStationMapping } from '../api/client.ts';
+import { listStationMappingsOptions, type WrittenStationMapping } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { PartnerField } from '../parts/filter-fields.tsx';
+import { Refusal } from '../parts/refusal.tsx';
 import { useTexts } from '../texts/language.ts';
 import { type CompanyChoice, CompanyField, companyInBody } from './company-field.tsx';
 import { PeriodFields } from './month-fields.tsx';
@@ -37,27 +41,31 @@ interface CreateMappingProps {
 }
 
 export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
-  const { mappingForms: words } = useTexts();
+  const { mappingForms: words, stationNumbers } = useTexts();
+  const formats = useFormats();
   const saving = useSavingMapping();
   const [partner, setPartner] = useState(partnerOrgId);
   const [mapping, setMapping] = useState(EMPTY);
   const set = (fields: Partial<typeof EMPTY>) => setMapping({ ...mapping, ...fields });
   const { company, partnerStationId, activeFromMonth, paymentCycle, openingBalance, ...given } = mapping;
-  const isComplete = given.partnerStationNo.trim() !== '' && (company ?? given.platformStationId) !== null;
+  const stationNo = given.partnerStationNo.trim();
+  const existing = useQuery({
+    ...listStationMappingsOptions({ query: { partnerOrgId: partner ?? '', partnerStationNo: stationNo } }),
+    enabled: partner !== undefined && stationNo !== '',
+  });
+  const lastMonth = existing.data?.items[0]?.activeToMonth ?? null;
+  const isReturn = lastMonth !== null && activeFromMonth !== null && lastMonth < activeFromMonth;
+  const isComplete = existing.isSuccess && (isReturn || (company ?? given.platformStationId) !== null);
   const create = async (reason: string) => {
     const optional = {
-      ...(company === null ? {} : companyInBody(company)),
+      ...(company === null || isReturn ? {} : companyInBody(company)),
       ...(partnerStationId.trim() === '' ? {} : { partnerStationId }),
       // The mapping may exist already. Fields that the user has left alone must not reset its terms.
       ...(paymentCycle === null ? {} : { paymentCycle }),
       ...(openingBalance === NO_OPENING_BALANCE ? {} : { openingBalance }),
     };
-    onSaved(
-      await saving.save(
-        { ...given, ...optional, partnerOrgId: partner!, activeFromMonth: activeFromMonth! },
-        reason,
-      ),
-    );
+    const from = isReturn ? { returnFromMonth: activeFromMonth } : { activeFromMonth: activeFromMonth! };
+    onSaved(await saving.save({ ...given, ...optional, ...from, partnerOrgId: partner! }, reason));
   };
   const about = (
     <Flex vertical gap={12}>
@@ -82,12 +90,22 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
         value={mapping.platformStationId}
         onChange={(platformStationId) => set({ platformStationId })}
       />
-      <CompanyField
-        hint={words.companyHint}
-        value={company}
-        onChange={(chosen) => set({ company: chosen })}
-      />
+      {isReturn ? null : (
+        <CompanyField
+          hint={words.companyHint}
+          value={company}
+          onChange={(chosen) => set({ company: chosen })}
+        />
+      )}
       <PeriodFields period={mapping} onChange={set} />
+      {isReturn ? (
+        <Alert
+          type="info"
+          role="status"
+          title={stationNumbers.returns(formats.month(lastMonth), formats.month(activeFromMonth))}
+        />
+      ) : null}
+      <Refusal error={existing.error} />
       <TermsFields terms={mapping} onChange={set} />
       <OverlapChoiceField saving={saving} />
     </Flex>

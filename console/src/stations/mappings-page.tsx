@@ -23,7 +23,9 @@ import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { ChangeHistory } from './change-history.tsx';
 import { CompleteMapping, CorrectMapping, EndMapping } from './change-mapping.tsx';
+import { ChangeNumber } from './change-number.tsx';
 import { CreateMapping } from './create-mapping.tsx';
+import { MappingMonths } from './mapping-months.tsx';
 import { WaitingBills } from './waiting-bills.tsx';
 
 export function MappingsPage() {
@@ -92,8 +94,7 @@ export function MappingsPage() {
           { title: stationWords.company, dataIndex: 'projectCompanyName' },
           {
             title: stationWords.period,
-            render: (_, { activeFromMonth: from, activeToMonth: to }) =>
-              stationWords.active(formats.month(from), to === null ? null : formats.month(to)),
+            render: (_, mapping) => <MappingMonths mapping={mapping} />,
           },
           {
             title: forms.cycle,
@@ -136,6 +137,7 @@ function MappingActions(props: MappingActionsProps) {
         <ChangeHistory platformStationId={platformStationId} platformStationNo={platformStationNo} />
       )}
       <CorrectMapping {...props} />
+      <ChangeNumber mapping={props.mapping} />
       <EndMapping {...props} />
     </Flex>
   );

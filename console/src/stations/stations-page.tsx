@@ -12,7 +12,6 @@ import {
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
-import { useFormats } from '../formats.ts';
 import { roofPath, stationPath } from '../links.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { SearchField } from '../parts/filter-fields.tsx';
@@ -23,6 +22,7 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { ChangeHistory } from './change-history.tsx';
+import { MappingMonths } from './mapping-months.tsx';
 import { ChangeStation, CreateStation } from './station-dialogs.tsx';
 
 export function OwnStationsPage() {
@@ -109,19 +109,16 @@ function CompanyFilter({ id, onClose }: { id: string; onClose: () => void }) {
 }
 
 function Mappings({ station }: { station: OwnStation }) {
-  const { ownStations: words, station: stationWords } = useTexts();
-  const formats = useFormats();
+  const { ownStations: words } = useTexts();
   if (station.mappings.length === 0) return <StateTag tone="warn">{words.notMapped}</StateTag>;
-  return station.mappings.map(
-    ({ stationId, partnerName, partnerStationNo, activeFromMonth: from, activeToMonth: to }) => (
-      <div key={stationId}>
-        <Link to={stationPath(stationId)}>
-          {partnerName} {partnerStationNo}
-        </Link>
-        <div className="soft">
-          {stationWords.active(formats.month(from), to === null ? null : formats.month(to))}
-        </div>
+  return station.mappings.map(({ stationId, partnerName, partnerStationNo, ...months }) => (
+    <div key={stationId}>
+      <Link to={stationPath(stationId)}>
+        {partnerName} {partnerStationNo}
+      </Link>
+      <div className="soft">
+        <MappingMonths mapping={months} />
       </div>
-    ),
-  );
+    </div>
+  ));
 }

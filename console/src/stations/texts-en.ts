@@ -110,11 +110,11 @@ export const mappingForms: typeof zh.mappingForms = {
     overlapWith: (partner, station, from, to) =>
       `station ${station} of ${partner} (${to === null ? `since ${from}` : `${from} to ${to}`})`,
     MAPPING_HAS_BILLS:
-      'This station has bills, so it cannot be mapped to another platform station. If the mapping is wrong, end it, ask the partner to push the station under a new number, and map the new number to the correct platform station.',
+      'This station has bills, so it cannot be mapped to another platform station. If its number is wrong or was swapped, use “Change number”. If the partner has no such station, also end this mapping. The correct platform station can then get the number.',
     MAPPING_HAS_OPEN_BILLS: (months) =>
       `This station has unpaid bills in ${months}, so the mapping must include these months. Pay them first, or mark them as unqualified.`,
     PLATFORM_STATION_TAKEN: (station) =>
-      `Station ${station} of this partner is already mapped to this platform station. Check both; one of them is wrong.`,
+      `Station ${station} of this partner is already mapped to this platform station. If the station returns to this partner, enter the number ${station}. If the partner has renumbered it, use “Change number” there.`,
     CHANGED_MEANWHILE:
       'Somebody has just changed the opening balance. Close this dialog, reload the page, and check it again.',
     REASON_NEEDED: 'This change concerns existing bills. Please give a reason.',
@@ -183,4 +183,29 @@ export const stationHistory: typeof zh.stationHistory = {
   states: { UNPAID: 'Unpaid', IN_ORDER: 'In an order', PARTLY_PAID: 'Partly paid', PAID: 'Paid' },
   stays: (name) => `stays with ${name}`,
   restMoves: (before, after) => `paid to ${before}; the rest goes to ${after}`,
+};
+
+export const stationNumbers: typeof zh.stationNumbers = {
+  change: 'Change number',
+  title: (station) => `Change the partner’s number of station ${station}`,
+  about: 'It stays the same station, with its bills and payments. Nothing is paid twice.',
+  former: 'Former numbers',
+  before: (station, month) => `Former number ${station}: before ${month}`,
+  mistaken: (station) => `Entered by mistake: ${station}`,
+  kind: 'What kind of change is it?',
+  correct: 'Correct a mistake: the present number is wrong',
+  newFrom: 'New from a month: the partner has renumbered the station',
+  takeBack: (station) => `Take the last change back, and return to ${station}`,
+  newNo: 'New number',
+  fromMonth: 'New from',
+  takenBack: 'The last change of the number is taken back.',
+  unpaid: (station, months) => `These unpaid months get the number ${station}: ${months.join(', ')}.`,
+  noneUnpaid: 'No unpaid month is concerned.',
+  kept: (months) =>
+    `These months are paid or in an order. Their amounts and existing payment lists stay: ${months.join(', ')}.`,
+  changed: 'The number was changed.',
+  separator: '; ',
+  absentMonths: 'Months away from the partner',
+  returns: (lastMonth, month) =>
+    `The station was with this partner until ${lastMonth}, and returns in ${month}. Its earlier months, bills and project company stay.`,
 };

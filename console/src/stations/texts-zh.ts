@@ -101,11 +101,11 @@ export const mappingForms = {
     overlapWith: (partner: string, station: string, from: string, to: string | null) =>
       `${partner}的电站 ${station}（${to === null ? `${from}起` : `${from}至${to}`}）`,
     MAPPING_HAS_BILLS:
-      '该电站已有账单，不能改为映射到其他平台电站。如果映射有误，请先终止它，再请合作方以新站号推送，并将新站号映射到正确的平台电站。',
+      '该电站已有账单，不能改为映射到其他平台电站。如果站号填错或两个电站填反，请使用“更改站号”；如果该电站不属于此合作方，还须终止此映射。之后即可把原站号用于正确的平台电站。',
     MAPPING_HAS_OPEN_BILLS: (months: string) =>
       `该电站在 ${months} 还有未付账单，映射必须包含这些月份。请先付清，或将其校核为不合格。`,
     PLATFORM_STATION_TAKEN: (station: string) =>
-      `该合作方的电站 ${station} 已映射到此平台电站。请核对两个电站，其中一个有误。`,
+      `该合作方的电站 ${station} 已映射到此平台电站。如果电站回归此合作方，请填写站号 ${station}；如果合作方换了站号，请在该电站使用“更改站号”。`,
     CHANGED_MEANWHILE: '期初余额刚被其他人更改。请关闭此窗口，刷新页面后重新核对。',
     REASON_NEEDED: '此更改涉及已有账单，请填写原因。',
   },
@@ -169,4 +169,30 @@ export const stationHistory = {
   states: { UNPAID: '未付', IN_ORDER: '在付款单中', PARTLY_PAID: '部分已付', PAID: '已付' },
   stays: (name: string) => `仍为${name}`,
   restMoves: (before: string, after: string) => `已付部分仍为${before}，余额付给${after}`,
+};
+
+export const stationNumbers = {
+  change: '更改站号',
+  title: (station: string) => `更改电站 ${station} 的合作方站号`,
+  about: '更改后仍是同一个电站，账单和付款记录都保留，不会重复付款。',
+  former: '曾用站号',
+  before: (station: string, month: string) => `曾用站号 ${station}：${month}之前`,
+  mistaken: (station: string) => `曾误填为 ${station}`,
+  kind: '这是哪种更改？',
+  correct: '更正错误：现在的站号填错了',
+  newFrom: '自某月起变更：合作方换了新站号',
+  takeBack: (station: string) => `撤销上次变更，恢复为 ${station}`,
+  newNo: '新站号',
+  fromMonth: '变更起始账期',
+  takenBack: '上次的站号变更将被撤销。',
+  unpaid: (station: string, months: readonly string[]) =>
+    `以下未付账期将使用站号 ${station}：${months.join('、')}。`,
+  noneUnpaid: '不涉及未付账期。',
+  kept: (months: readonly string[]) =>
+    `以下账期已付或已在付款单中，金额和已生成的付款清单不变：${months.join('、')}。`,
+  changed: '站号已更改。',
+  separator: '；',
+  absentMonths: '不属于该合作方的账期',
+  returns: (lastMonth: string, month: string) =>
+    `该电站在${lastMonth}及之前属于此合作方，将自${month}起回归。以前的账期、账单和项目公司保持不变。`,
 };

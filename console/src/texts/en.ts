@@ -87,7 +87,12 @@ export const en: Texts = {
     label: 'Search household, station, partner, push or payment order',
     hint: 'Press / to search',
     nothing:
-      'Nothing found. Try a household’s name, a station number, a partner, a push, a trace id or a payment order.',
+      'Nothing found. Try a household’s name, a station number, a partner, a push, a trace id, a payment order or a payment reference.',
+    matchedBy: {
+      FORMER_HOUSEHOLD_NAME: 'Former owner',
+      FORMER_STATION_NO: 'Former number',
+      PAYMENT_REFERENCE: 'Payment reference',
+    },
     stations: 'Households and stations',
     partners: 'Partners',
     pushes: 'Pushes',

@@ -88,7 +88,12 @@ export const zh = {
   search: {
     label: '搜索农户、站号、合作方、推送或付款单',
     hint: '按 / 搜索',
-    nothing: '没有找到。可以输入农户姓名、站号、合作方名称、推送编号、追踪编号或付款单号。',
+    nothing: '没有找到。可以输入农户姓名、站号、合作方名称、推送编号、追踪编号、付款单号或付款参考号。',
+    matchedBy: {
+      FORMER_HOUSEHOLD_NAME: '原户主',
+      FORMER_STATION_NO: '曾用站号',
+      PAYMENT_REFERENCE: '付款参考号',
+    } as Readonly<Record<string, string>>,
     stations: '农户与电站',
     partners: '合作方',
     pushes: '推送',
