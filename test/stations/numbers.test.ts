@@ -1,5 +1,6 @@
 /** A partner's number is corrected or changes from a month, and a station returns to an earlier partner. */
 import { expect } from 'chai';
+import { PartnerAccount } from '../../src/store/entities/income.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
@@ -20,6 +21,7 @@ import {
 } from '../support/worlds/payments.ts';
 import { acceptPush, bill, placesByRow } from '../support/worlds/stages.ts';
 
+const account = alias(PartnerAccount);
 const line = alias(PaymentListLine);
 
 describe('stations: the partner’s numbers, and returns', () => {
@@ -32,7 +34,7 @@ describe('stations: the partner’s numbers, and returns', () => {
   let third: string;
 
   before(async () => {
-    world = await openPayments();
+    world = await openPayments({ combineStages: true });
     api = await startPartnerApi(world.store);
   });
   after(async () => {
@@ -78,9 +80,11 @@ describe('stations: the partner’s numbers, and returns', () => {
   };
   const search = async (text: string) => (await ask(world, '/search', { text })).stations;
   const accounts = async () =>
-    (await world.plane.ask('GET', `/partner-accounts?partnerOrgId=${home.partnerOrgId}`)).body.items.map(
-      (account) => account.partnerStationNo,
-    );
+    (
+      await world.store.many(
+        sql`SELECT ${pick(account, 'partnerStationNo')} FROM ${account} WHERE ${account.partnerOrgId} = ${home.partnerOrgId}`,
+      )
+    ).map((one) => one.partnerStationNo);
   const importFile = (kind: string, lines: readonly string[]) =>
     importsOn(world.plane, world.engine).check(
       `kind=${kind}&partnerOrgId=${home.partnerOrgId}`,
@@ -149,7 +153,7 @@ describe('stations: the partner’s numbers, and returns', () => {
       [second, null],
     ]);
     expect(await accounts()).to.deep.equal([second]);
-    expect((await partner().get(`/api/v1/bill-results?partnerStationNo=${first}`)).body.items).to.have.length(
+    expect((await partner().get(`/api/v1/bills?partnerStationNo=${first}`)).body.items).to.have.length(
       4,
     );
     for (const kind of ['own-bills', 'bills']) {
@@ -201,7 +205,7 @@ describe('stations: the partner’s numbers, and returns', () => {
     // The factory stores the push without a check, as if it had been checked before the change.
     const { pushId } = await late();
     await home.settle();
-    expect(Object.values(await placesByRow(world.store, pushId)).join()).to.contain('STATION_FAILED');
+    expect(await placesByRow(world.store, pushId)).to.deep.equal(['STATION_FAILED']);
     expect(await accounts()).to.deep.equal([second]);
   });
 

@@ -43,6 +43,7 @@ export function AbsentMonthsField({ stored, value, onChange }: AbsentMonthsProps
         <Select
           {...field}
           mode="multiple"
+          virtual={false}
           value={value}
           options={[...new Set(offered)]
             .sort()
