@@ -87,7 +87,7 @@ describe('stations: the partner’s numbers, and returns', () => {
     ).map((one) => one.partnerStationNo);
   const importFile = (kind: string, lines: readonly string[]) =>
     importsOn(world.plane, world.engine).check(
-      `kind=${kind}&partnerOrgId=${home.partnerOrgId}`,
+      `kind=${kind}&partner=${home.partnerOrgId}`,
       lines.join('\n'),
     );
   const rowsOf = (id: string) => importsOn(world.plane, world.engine).rowsOf(id);
@@ -139,7 +139,7 @@ describe('stations: the partner’s numbers, and returns', () => {
 
     const { stationSelection, stations } = await ask(world, '/station-selections', { text: first });
     const pushes = await world.plane.ask('GET', `/pushes?stationSelection=${stationSelection}`);
-    expect([stations, pushes.body.items.length]).to.deep.equal([1, 2]);
+    expect([stations, pushes.body.items?.length], pushes.text).to.deep.equal([1, 2]);
     await assertNoFindings(world.store);
   });
 
@@ -153,9 +153,7 @@ describe('stations: the partner’s numbers, and returns', () => {
       [second, null],
     ]);
     expect(await accounts()).to.deep.equal([second]);
-    expect((await partner().get(`/api/v1/bills?partnerStationNo=${first}`)).body.items).to.have.length(
-      4,
-    );
+    expect((await partner().get(`/api/v1/bills?partnerStationNo=${first}`)).body.items).to.have.length(4);
     for (const kind of ['own-bills', 'bills']) {
       const { id } = await importFile(kind, [
         '合作方站号,账期,租金',
@@ -216,7 +214,7 @@ describe('stations: the partner’s numbers, and returns', () => {
     await makeList(order);
     await makeMapping(world.store, home.partnerOrgId, { partner_station_no: third });
     const refusal = await change(second, third);
-    expect([refusal.body.code, refusal.body.detail.includes(`${third}-X`)]).to.deep.equal([
+    expect([refusal.body.code, refusal.text.includes(`${third}-X`)]).to.deep.equal([
       'STATION_NO_IN_USE',
       true,
     ]);
@@ -240,6 +238,50 @@ describe('stations: the partner’s numbers, and returns', () => {
     const found = await ask(world, '/search', { text: lines[0]!.reference.toLowerCase() });
     expect(found.stations[0]).to.include({ partnerStationNo: third, matchedBy: 'PAYMENT_REFERENCE' });
     expect(found.paymentOrders.map((one) => one.paymentOrderId)).to.deep.equal([order.orderId]);
+    await assertNoFindings(world.store);
+  });
+
+  it('NUM-2 NUM-6 a file of mappings changes numbers and returns stations, and a second import changes nothing', async () => {
+    const { partnerOrgId } = home;
+    const [wrong, twin, corrected, ended] = [
+      await makeMapping(world.store, partnerOrgId),
+      await makeMapping(world.store, partnerOrgId),
+      await makeMapping(world.store, partnerOrgId),
+      await makeMapping(world.store, partnerOrgId, {
+        active_from_month: monthOf(1),
+        active_to_month: monthOf(2),
+      }),
+    ].map((mapping) => mapping.partnerStationNo);
+    const file = [
+      '合作方站号,新站号,变更起始账期,回归月份,期初余额',
+      `${first},${second},2025-02,,`,
+      `${wrong},${third},,,`,
+      `${twin},${third},,,`,
+      `${corrected},D-${first},,,5`,
+      `unknown,E-${first},,,`,
+      `${ended},,,2025-05,`,
+    ];
+    const { id } = await importFile('mappings', file);
+    expect((await rowsOf(id))[0]!.changes).to.deep.equal({
+      partnerStationNo: [first, second],
+      changeFromMonth: [null, monthOf(2)],
+      movedMonths: [null, '2025-02, 2025-03'],
+    });
+    await importsOn(world.plane, world.engine).start(id, { reason: 'Letter' });
+    const endsOf = async (importId: string) =>
+      (await rowsOf(importId)).map(({ code, outcome }) => code ?? outcome);
+    const refused = ['RENUMBERS_AND_CORRECTS', 'STATION_NOT_MAPPED'];
+    expect(await endsOf(id)).to.deep.equal(['CHANGED', 'CHANGED', 'REPEATED_IN_FILE', ...refused, 'CHANGED']);
+    expect(await accounts()).to.deep.equal([second]);
+    expect((await rowsOf(id)).at(-1)!.changes).to.deep.include({ absentMonths: [null, '2025-03,2025-04'] });
+    const again = await importFile('mappings', file);
+    expect(await endsOf(again.id)).to.deep.equal([
+      'UNCHANGED',
+      'UNCHANGED',
+      'STATION_NO_IN_USE',
+      ...refused,
+      'UNCHANGED',
+    ]);
     await assertNoFindings(world.store);
   });
 

@@ -39,6 +39,7 @@ import {
   readRow,
   requestOf,
 } from './mapping-rows.ts';
+import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } from './number-rows.ts';
 import { NAMING_COLUMNS } from './station-columns.ts';
 
 /** The columns of the exported list, so that a download can be corrected and uploaded. */
@@ -49,13 +50,15 @@ const COLUMNS = {
   partnerName: NAMING_COLUMNS.partnerName,
   platformStationId: NAMING_COLUMNS.platformStationId,
   changeFromMonth: CHANGE_MONTH_COLUMN,
+  newStationNo: NEW_NUMBER_COLUMN,
+  returnFromMonth: { kind: 'month', heading: { en: 'Returns in', zh: '回归月份' } },
 } as const satisfies TableColumns;
 type Column = keyof typeof COLUMNS;
 
 /** A row either changes the mapping, or moves it to another company from a month. */
 type RowRequest = MappingRequest | RowChange;
 
-export const mappingsKind: StepwiseKind<Column, RowRequest> = {
+export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
   name: 'mappings',
   role: 'operator',
   needs: 'partner',
@@ -77,8 +80,16 @@ export const mappingsKind: StepwiseKind<Column, RowRequest> = {
     },
     activeFromMonth: { en: 'A new mapping needs its first month.', zh: '新映射必须填写。' },
     changeFromMonth: {
-      en: 'For a move: the first month of the project company in this row. If it is empty, the company corrects a mistake.',
-      zh: '划转时填写：本行项目公司的第一个账期。留空则视为更正错误。过户请用电站文件。',
+      en: 'For a move or a renumbering: the first month of the project company or the new number in this row. If it is empty, they correct a mistake.',
+      zh: '划转或更换站号时填写：本行项目公司或新站号的第一个账期。留空则视为更正错误。过户请用电站文件。',
+    },
+    newStationNo: {
+      en: 'Only to change the partner’s number. “Partner’s station number” then has the present one.',
+      zh: '仅在更改合作方站号时填写，此时“合作方站号”填现在的站号。',
+    },
+    returnFromMonth: {
+      en: 'Only if the station returns to this partner. Its earlier months stay. Leave “Active to” empty.',
+      zh: '仅当电站回归该合作方时填写，以前的账期保持不变。“失效月份”请留空。',
     },
     platformStationId: {
       en: 'Only if several of our stations have the same number.',
@@ -88,16 +99,24 @@ export const mappingsKind: StepwiseKind<Column, RowRequest> = {
 
   async *check(store, { partnerOrgId }, table) {
     const firstRows = new FirstRows();
-    for await (const rows of table.rows()) yield await checkRows(store, partnerOrgId!, rows, firstRows);
+    const file = { partnerOrgId: partnerOrgId!, columns: COLUMNS, firstRows };
+    for await (const rows of table.rows())
+      yield await checkNumberRows<Column, RowRequest>(store, file, rows, (others) =>
+        checkRows(store, partnerOrgId!, others, firstRows),
+      );
   },
 
-  async write(tx, context, requests) {
+  async write(tx, context, rows) {
     const { actor, reason } = authorOf(context);
+    const numbers = rows.filter((row) => 'number' in row);
+    const requests = rows.flatMap((row) => ('number' in row ? [] : row));
+    const renumbered = await writeNumberRows(tx, context.partnerOrgId!, numbers, requests, { actor, reason });
     const moves = requests.filter((row) => 'fromMonth' in row);
     const mappings = requests.flatMap((row) => ('fromMonth' in row ? [] : { ...row, reason }));
     const outcomes = await changeMappings(tx, context.partnerOrgId!, mappings, actor, moves);
     const moved = await writeRowChanges(tx, moves, { actor, reason });
-    return requests.map((row) => {
+    return rows.map((row) => {
+      if ('number' in row) return renumbered.shift()!;
       if ('fromMonth' in row) return moved.shift()!;
       const outcome = outcomes.shift()!;
       return outcome.kind === 'REFUSED'
@@ -151,6 +170,7 @@ async function checkRows(
     if (faults.length > 0) return null;
     const requested: MappingRequest = {
       ...requestOf(partnerStationNo!, cells),
+      returnFromMonth: cells.returnFromMonth ?? undefined,
       ...(change === null ? company : {}),
       platformStationId: station?.id,
       platformStationNo: station?.stationNo,

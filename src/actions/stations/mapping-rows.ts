@@ -97,6 +97,7 @@ export const MAPPING_HINTS = {
 const LENGTHS_MAX: Readonly<Record<string, number>> = {
   platformStationNo: STATION_NO_LENGTH_MAX,
   partnerStationNo: STATION_NO_LENGTH_MAX,
+  newStationNo: STATION_NO_LENGTH_MAX,
   partnerStationId: STATION_NO_LENGTH_MAX,
   householdName: HOUSEHOLD_NAME_LENGTH_MAX,
   platformStationName: NAME_LENGTH_MAX,
