@@ -24,7 +24,7 @@ import { kindOf } from '../tasks/guards.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const mapping = alias(StationMappingTable, 'm');
-const selectionItem = alias(StationSelectionItem);
+const selectionItem = alias(StationSelectionItem, 'item');
 const pushedRow = alias(PushedRow, 'r');
 const rowPlace = alias(PushedRowPlace, 'w');
 const handover = alias(DiffHandover, 'h');
