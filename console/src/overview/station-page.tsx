@@ -20,6 +20,7 @@ import { StationPayees } from '../payees/station-payees.tsx';
 import { StationOverpayments } from '../payments/overpayments/overpayments.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';
+import { ChangeNumber } from '../stations/change-number.tsx';
 import { WaitingBills } from '../stations/waiting-bills.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { OutcomeCode } from '../texts/codes.ts';
@@ -133,6 +134,7 @@ function Changes({ station }: { station: Station }) {
           platformStationNo={station.platformStationNo}
         />
       )}
+      <ChangeNumber mapping={{ ...station, id: station.stationId }} />
     </Flex>
   );
 }

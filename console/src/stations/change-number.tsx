@@ -22,7 +22,11 @@ type Kind = 'CORRECT' | 'NEW_FROM' | 'TAKE_BACK';
 
 const EMPTY = { kind: null as Kind | null, typedNo: '', month: null as string | null };
 
-export function ChangeNumber({ mapping }: { readonly mapping: StationMapping }) {
+export function ChangeNumber({
+  mapping,
+}: {
+  readonly mapping: Pick<StationMapping, 'id' | 'partnerOrgId' | 'partnerStationNo'>;
+}) {
   const { stationNumbers: words } = useTexts();
   const formats = useFormats();
   // Null until the dialog is opened, so that the rows of the list load nothing.
