@@ -37,7 +37,7 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
       {bill.accountGap === null ? null : (
         <div className="marks">
           <StateTag tone="warn">{paying.notices[bill.accountGap]}</StateTag>
-          <AccountRemedy reason={bill.accountGap} stationId={bill.stationId} />
+          <AccountRemedy reason={bill.accountGap} platformStationId={bill.platformStationId} />
         </div>
       )}
       {stopped === undefined ? null : (

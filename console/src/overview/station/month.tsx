@@ -87,7 +87,7 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
             />
           ) : null}
           {outcome.code === 'ACCOUNT_NEEDED' ? (
-            <AccountRemedy reason={outcome.parameters.reason} stationId={station.stationId} />
+            <AccountRemedy reason={outcome.parameters.reason} platformStationId={station.platformStationId} />
           ) : null}
           {outcome.code === 'RESULT_UNMATCHED' ? (
             <Link to={unmatchedResultsPath(outcome.parameters.paymentOrderId)}>{unmatched.handle}</Link>

@@ -19,10 +19,10 @@ export const paying: typeof zh.paying = {
   remedies: {
     NO_PAYEE: 'Enter a payee',
     PAYEE_WAITING: 'Review',
-    PAYEE_HELD: 'Replace or free',
+    PAYEE_HELD: 'Change or free',
     NO_PAYING_ACCOUNT: 'Enter a paying account',
     PAYING_ACCOUNT_WAITING: 'Review',
-    PAYING_ACCOUNT_HELD: 'Replace or free',
+    PAYING_ACCOUNT_HELD: 'Change or free',
   },
   lacksAccount: 'Without an approved account',
 

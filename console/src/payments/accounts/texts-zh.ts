@@ -17,10 +17,10 @@ export const paying = {
   remedies: {
     NO_PAYEE: '录入收款人',
     PAYEE_WAITING: '去批准',
-    PAYEE_HELD: '更换或恢复',
+    PAYEE_HELD: '变更或恢复',
     NO_PAYING_ACCOUNT: '录入付款账户',
     PAYING_ACCOUNT_WAITING: '去批准',
-    PAYING_ACCOUNT_HELD: '更换或恢复',
+    PAYING_ACCOUNT_HELD: '变更或恢复',
   } as Readonly<Record<AccountGap, string>>,
   lacksAccount: '缺少已批准的账户',
 

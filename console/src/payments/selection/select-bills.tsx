@@ -456,10 +456,10 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
           : [
               {
                 title: words.why,
-                render: (_: unknown, { reason, stationId }: PaymentCandidate) => (
+                render: (_: unknown, { reason, platformStationId }: PaymentCandidate) => (
                   <>
                     {reason === null ? '–' : payments.reason(reason)}
-                    <AccountRemedy reason={reason} stationId={stationId} />
+                    <AccountRemedy reason={reason} platformStationId={platformStationId} />
                   </>
                 ),
               },
