@@ -168,6 +168,7 @@ describe('control: partners', () => {
         paymentBasis: 'RENT',
         paymentBasisFrom: null,
         paymentCycle: null,
+        paysToPayees: false,
       };
       // A change of the payment flow also requests a full refresh, which has its own entry.
       const [audited, refreshEntry, ...others] = await listAudit(testStore.store);

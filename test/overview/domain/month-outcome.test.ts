@@ -119,6 +119,10 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     },
     ['PARTIALLY_PAID', 'CLERK', { amount: '80.00', remaining: '40.00', at: PAID_AT }],
   ],
+  'a bill whose payee was held after its payment failed': [
+    { bill: bill({ accountGap: 'PAYEE_HELD' }), failedPayment },
+    ['ACCOUNT_NEEDED', 'CLERK', { amount: '120.00', reason: 'PAYEE_HELD' }],
+  ],
   'a bill whose payment failed': [
     { failedPayment },
     ['PAYMENT_FAILED', 'CLERK', { ...afterFailure, amount: '120.00' }],
