@@ -13,7 +13,8 @@ import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-p
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { Mappings, ProjectCompanies } from '../../support/database/tables.ts';
-import { insertRow } from '../../support/rows/factory.ts';
+import { countRowsRead } from '../../support/database/rows-read.ts';
+import { insertRow, makePropStations } from '../../support/rows/factory.ts';
 import { type GivenAccount, givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import {
   ask,
@@ -174,6 +175,22 @@ describe('payment: paying to payees', () => {
     expect(await gaps()).to.deep.equal([null, null]);
     expect((await lackingToday())?.count ?? 0).to.equal(lacking.count - 2);
     expect((await ask(world, `${session}/bills`, {})).toSubmit.billCount).to.equal(2);
+  });
+
+  it('PYT-2 PYT-4 the accounts of other stations and companies are not read', async () => {
+    await approveOrder();
+    const session = `/payment-sessions/${(await openSession(world, roofs)).id}`;
+    const countReads = async () => {
+      const before = await countRowsRead(world.store);
+      for (const path of [`${session}/candidate-totals`, orderPath('/bills')]) await get(path);
+      return (await countRowsRead(world.store)) - before;
+    };
+    await countReads();
+    const alone = await countReads();
+    const others = (await makePropStations(world.store, 200)).map(({ id }) => id);
+    await givePayees(world.store, others);
+    await givePayingAccounts(world.store, others);
+    expect(await countReads()).to.be.below(alone + others.length / 2);
   });
 
   it('PYT-2 a change between selecting and building leaves the bill out of the order', async () => {
