@@ -12,10 +12,6 @@ export interface ExamplePayee {
   readonly waits: boolean;
 }
 
-interface Identified {
-  readonly id: string;
-}
-
 const BANK_NAME = '示例农村商业银行齐河支行';
 const PAYING_ACCOUNT_NO = '990000371425000017';
 
@@ -27,18 +23,25 @@ export async function enterExampleAccounts(
 ): Promise<void> {
   const enter = async (filter: string, path: string, details: object, waits: boolean) => {
     if ((await listAll(admin, `bank-accounts?${filter}`)).length > 0) return;
-    const { id } = await admin.post<Identified>(`${ADMIN_API}/${path}`, { ...details, bankName: BANK_NAME });
+    const { id } = await admin.post<{ id: string }>(`${ADMIN_API}/${path}`, {
+      ...details,
+      bankName: BANK_NAME,
+    });
     // The admin token cannot approve, because it names no person.
     if (!waits)
       await approveAccount(store, id, { actor: WANG, reason: null, acceptedWarnings: ACCOUNT_WARNINGS });
   };
-  const companies = await listAll<Identified & { name: string }>(admin, 'project-companies?');
-  const holder = companies.find(({ id }) => id === projectCompanyId)!.name;
+  const { projectCompanyName: holder } = await admin.get<{ projectCompanyName: string }>(
+    `${ADMIN_API}/project-companies/${projectCompanyId}`,
+  );
   const path = `project-companies/${projectCompanyId}/paying-accounts`;
   await enter(`projectCompanyId=${projectCompanyId}`, path, { holder, accountNo: PAYING_ACCOUNT_NO }, false);
   for (const { platformStationNo, household, accountNo, waits } of payees) {
-    const [station] = await listAll<Identified>(admin, `own-stations?search=${platformStationNo}`);
-    const { id } = station!;
+    const [station] = await listAll<{ platformStationId: string }>(
+      admin,
+      `own-stations?search=${platformStationNo}`,
+    );
+    const id = station!.platformStationId;
     await enter(
       `platformStationId=${id}`,
       `own-stations/${id}/payees`,
