@@ -145,10 +145,16 @@ describe('payees: imports', () => {
     const { id } = await world.importFile('operator', 'stations', file);
     expect(await endsOf(id)).to.deep.equal(['CREATED', 'CREATED', 'INVALID_FIELD']);
     const [doubtful, buyers] = await listOf(id);
-    expect(buyers).to.deep.include({ householdName: '李明', fromMonth: '2026-06', warnings: [] });
-    expect(doubtful.warnings).to.deep.equal(['OTHER_HOLDER']);
-    expect([await world.inForceId(sold, '2026-05'), await world.inForceId(sold, '2026-06')]).to.deep.equal([sellers!.id, buyers.id]);
-    expect((await world.importFile('operator', 'stations', file)).rows).to.include({ UNCHANGED: 2, REFUSED: 1 });
+    expect(buyers).to.deep.include({ householdName: '李明', fromMonth: '2026-06', warnings: ['CHANGED'] });
+    expect(doubtful.warnings).to.deep.equal(['CHANGED', 'OTHER_HOLDER']);
+    expect([await world.inForceId(sold, '2026-05'), await world.inForceId(sold, '2026-06')]).to.deep.equal([
+      sellers!.id,
+      buyers.id,
+    ]);
+    expect((await world.importFile('operator', 'stations', file)).rows).to.include({
+      UNCHANGED: 2,
+      REFUSED: 1,
+    });
   });
 
   it('PYE-4 without a key, a file with accounts is refused with advice, and no piece of it is stored', async () => {

@@ -115,7 +115,7 @@ describe('payees: versions', () => {
     const buyers = await enterApproved(stationId, { fromMonth: '2026-08' });
     const heirs = await enterApproved(stationId, { fromMonth: '2026-05', holder: '继承人' });
     expect([buyers.warnings, heirs.warnings, heirs.householdName]).to.deep.equal([
-      [],
+      ['CHANGED'],
       ['CHANGED', 'OTHER_HOLDER'],
       '卖方',
     ]);
@@ -235,7 +235,9 @@ describe('payees: versions', () => {
     expect(shown.accountNo).to.equal(`****${same.accountNo.slice(-4)}`);
     for (const person of ['viewer', 'operator'] as const)
       expect((await act(person, shown.id, 'reveal')).code).to.equal('ROLE_MISSING');
-    expect(await act('zhao', shown.id, 'reveal')).to.deep.equal({ accountNo: same.accountNo });
+    expect(await act('zhao', shown.id, 'reveal', { reason: `is it ${same.accountNo}?` })).to.deep.equal({
+      accountNo: same.accountNo,
+    });
     const audit = await listAudit(world.store);
     expect(audit.at(-1)).to.include({ action: 'PAYEE_REVEAL', actor: 'zhao' });
     const { text: exported } = await world.plane.ask('GET', '/bank-accounts?format=csv');

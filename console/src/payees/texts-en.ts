@@ -12,7 +12,8 @@ export const bankAccounts: typeof zh.bankAccounts = {
   statuses: wordsIn('en', ACCOUNT_STATUS_WORDS),
   warnings: wordsIn('en', ACCOUNT_WARNING_WORDS),
   warningsAbout: {
-    CHANGED: 'It replaces an account. Confirm it with the owner, by a contact that you already have.',
+    CHANGED:
+      'The station or company has had another account. Ask the owner, by a contact that you already have; after a sale, see the contract.',
     SHARED:
       'Another station or company has this number too. That can be normal, and is also the usual fraud.',
     OTHER_HOLDER:

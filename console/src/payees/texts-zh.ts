@@ -11,7 +11,7 @@ export const bankAccounts = {
   statuses: wordsIn('zh', ACCOUNT_STATUS_WORDS),
   warnings: wordsIn('zh', ACCOUNT_WARNING_WORDS),
   warningsAbout: {
-    CHANGED: '将替换原有账户。请通过已知的联系方式向本人确认。',
+    CHANGED: '该电站或项目公司原有其他账户。请通过已知的联系方式向本人确认；过户的请核对合同。',
     SHARED: '其他电站或项目公司也使用此账号。这可能正常，也是常见的冒领手法。',
     OTHER_HOLDER: '户名不是该账期的户主或项目公司，或尚未登记户主。请核对授权或继承材料。',
     DOUBTFUL_NUMBER: '卡号未通过校验，或以多个 0 结尾。少数真实卡号也会如此，请对照银行卡核对。',

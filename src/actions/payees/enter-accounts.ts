@@ -149,7 +149,7 @@ async function enterRound(
   });
 }
 
-type Adding = AccountEntry & { readonly ownerId: string; readonly before: readonly StoredVersion[] };
+type Adding = AccountEntry & Extract<Judged, { readonly ownerId: string }>;
 
 async function addVersions(
   tx: Transaction,
@@ -202,9 +202,9 @@ async function addVersions(
   return added;
 }
 
-function warningsOfEntry(kind: AccountKind, { before, accountNo }: Adding): AccountWarning[] {
+function warningsOfEntry(kind: AccountKind, { hadAccount, accountNo }: Adding): AccountWarning[] {
   const warnings: AccountWarning[] = [];
-  if (before.some(({ status }) => status !== 'WAITING')) warnings.push('CHANGED');
+  if (hadAccount) warnings.push('CHANGED');
   // The account of a company is no card, and has no Luhn digit.
   if (kind === 'PAYEE' && isDoubtful(accountNo)) warnings.push('DOUBTFUL_NUMBER');
   return warnings;

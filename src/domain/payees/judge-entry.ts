@@ -29,6 +29,8 @@ export type EntryVerdict<Stored> =
       readonly fromMonth: string;
       /** The owner's live versions, oldest first. */
       readonly before: readonly Stored[];
+      /** Also for a buyer's first payee: an invented sale redirects the rent like a changed card. */
+      readonly hadAccount: boolean;
     };
 
 /**
@@ -51,7 +53,8 @@ export function judgeEntry<Stored extends Version>(
   if (inForce !== undefined) return { outcome: 'UNCHANGED', inForce };
   if (entry.fromMonth === null && changes.length > 0) return { outcome: 'MONTH_NEEDED' };
   const before = live.filter((one) => one.ownerId === ownerId);
-  return { outcome: before.length === 0 ? 'CREATED' : 'CHANGED', ownerId, fromMonth, before };
+  const hadAccount = live.some(({ status }) => status !== 'WAITING');
+  return { outcome: before.length === 0 ? 'CREATED' : 'CHANGED', ownerId, fromMonth, before, hadAccount };
 }
 
 /**
