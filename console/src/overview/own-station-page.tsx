@@ -7,6 +7,7 @@ import { stationPath } from '../links.ts';
 import { LinkButton } from '../parts/link-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
+import { StationPayees } from '../payees/station-payees.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { useTexts } from '../texts/language.ts';
 import { Transfers } from './station/transfers.tsx';
@@ -34,6 +35,7 @@ export function OwnStationPage() {
               title={roofWords.notMapped}
               action={<LinkButton to="/station-mappings">{roofWords.toMappings}</LinkButton>}
             />
+            <StationPayees platformStationId={id} />
             <Transfers roof={loaded} />
           </>
         )}

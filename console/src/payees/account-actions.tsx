@@ -21,20 +21,29 @@ export function AccountActions({ account }: { account: BankAccount }) {
   const me = useMe();
   if (me === undefined) return null;
   const { id, status, heldBy, isOwnerUnclear } = account;
-  const withReason = (send: typeof holdBankAccount) => ({
-    role: 'clerk' as const,
-    reason: 'required' as const,
-    button: { size: 'small' as const },
-    run: (reason: string) => send({ path: { id }, body: { reason }, throwOnError: true }),
-  });
+  const request = (reason: string) => ({ path: { id }, body: { reason }, throwOnError: true }) as const;
   const needsOther = <span className="soft">{words.needsOther}</span>;
   if (status === 'APPROVED')
-    return isOwnerUnclear ? null : <ActionButton {...words.hold} {...withReason(holdBankAccount)} />;
+    return isOwnerUnclear ? null : (
+      <ActionButton
+        {...words.hold}
+        role="clerk"
+        reason="required"
+        button={{ size: 'small' }}
+        run={(reason) => holdBankAccount(request(reason))}
+      />
+    );
   if (status === 'HELD')
     return isSamePerson(heldBy!, me.name) ? (
       needsOther
     ) : (
-      <ActionButton {...words.free} {...withReason(freeBankAccount)} />
+      <ActionButton
+        {...words.free}
+        role="clerk"
+        reason="required"
+        button={{ size: 'small' }}
+        run={(reason) => freeBankAccount(request(reason))}
+      />
     );
   if (status !== 'WAITING') return null;
   const isOwn = hasEntered(account, me.name);
@@ -44,7 +53,9 @@ export function AccountActions({ account }: { account: BankAccount }) {
       <ActionButton
         {...words.reject}
         {...(isOwn ? words.withdraw : {})}
-        {...withReason(rejectBankAccount)}
+        reason="required"
+        button={{ size: 'small' }}
+        run={(reason) => rejectBankAccount(request(reason))}
         role={isOwn && me.roles.includes('operator') ? 'operator' : 'clerk'}
       />
     </Flex>

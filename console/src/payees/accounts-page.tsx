@@ -1,4 +1,4 @@
-/** All versions of payees and paying accounts. With a company or a station in the address, one can be entered. */
+/** All versions of payees and paying accounts. With a company in the address, its account can be entered. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
@@ -7,13 +7,12 @@ import {
   type ListBankAccountsData,
   listBankAccountsInfiniteOptions,
   listBankAccountsOptions,
-  showOwnStationOptions,
   showProjectCompanyOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { newImportPath, stationPath, withQuery } from '../links.ts';
+import { newImportPath, roofPath, withQuery } from '../links.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
@@ -23,7 +22,6 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useAccountColumns } from './account-columns.tsx';
 import { EnterPayingAccount } from './enter-account.tsx';
-import { StationPayees } from './station-payees.tsx';
 
 const FILTERS = [
   'kind',
@@ -36,22 +34,6 @@ const FILTERS = [
 ] as const;
 
 export function BankAccountsPage() {
-  const [{ platformStationId }] = useFilters(['platformStationId']);
-  return platformStationId === undefined ? <AllAccounts /> : <OfStation id={platformStationId} />;
-}
-
-/** For a station that has no mapping, and so no page of its own. */
-function OfStation({ id }: { id: string }) {
-  const { bankAccounts: words } = useTexts();
-  const { data: station } = useQuery(showOwnStationOptions({ path: { id } }));
-  return (
-    <Page title={words.title} about={station?.platformStationNo}>
-      <StationPayees platformStationId={id} />
-    </Page>
-  );
-}
-
-function AllAccounts() {
   const { bankAccounts: words } = useTexts();
   const [filters, change] = useFilters(FILTERS);
   const { importId, projectCompanyId, sameNumberAs } = filters;
@@ -137,13 +119,14 @@ function EnterForCompany({ id, name }: { id: string; name: string }) {
 function Subject({ account }: { account: BankAccount }) {
   const { bankAccounts: words } = useTexts();
   const formats = useFormats();
-  const { projectCompanyId, platformStationId, stationId, fromMonth } = account;
-  const ownPage = withQuery('/bank-accounts', { projectCompanyId, platformStationId });
+  const { projectCompanyId, platformStationId, fromMonth } = account;
+  const path =
+    platformStationId === null
+      ? withQuery('/bank-accounts', { projectCompanyId })
+      : withQuery(roofPath(platformStationId), { view: 'payees' });
   return (
     <div>
-      <Link to={stationId === null ? ownPage : withQuery(stationPath(stationId), { view: 'payees' })}>
-        {account.projectCompanyName ?? account.householdName ?? words.ofStation.unnamed}
-      </Link>
+      <Link to={path}>{account.projectCompanyName ?? account.householdName ?? words.ofStation.unnamed}</Link>
       <div className="soft">
         {fromMonth === null
           ? words.kinds.PAYING

@@ -36,9 +36,6 @@ export const bankAccount = namedSchema(
       .meta({ description: 'For a waiting change: the version that its approval would replace.' }),
     platformStationId: id.nullable(),
     platformStationNo: text.nullable(),
-    stationId: id
-      .nullable()
-      .meta({ description: 'A mapping of the station, for /stations/{stationId}/months.' }),
     fromMonth: month.nullable().meta({ description: 'The payee belongs to the owner of this month.' }),
     householdName: text.nullable().meta({ description: 'The household of `fromMonth`.' }),
     isOwnerUnclear: z.boolean().meta({

@@ -20,7 +20,6 @@ import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } f
 const v = alias(BankAccount, 'v');
 const replaced = outerAlias(BankAccount, 'replaced');
 const like = alias(BankAccount, 'alike');
-const mapping = alias(StationMappingTable, 'm');
 const wanted = picked(StationMappingTable, 'wanted');
 
 export interface AccountFilter {
@@ -43,9 +42,7 @@ const JOIN_REPLACED = sql`LEFT JOIN ${replaced} FORCE INDEX (idx_bank_account_su
 const LISTED = sql`${VERSION}, ${replaced.holder.as('oldHolder')}, ${replaced.lastFour.as('oldLastFour')},
   ${replaced.bankName.as('oldBankName')}, ${itsStation.stationNo.as('platformStationNo')},
   ${itsCompany.name.as('projectCompanyName')}, ${ITS_HOUSEHOLD} ${AS.textOrNull('householdName')},
-  IF(${itsStation.id} IS NULL, TRUE, ${isOwnersVersion(v)}) ${AS.numeric('isOwners')},
-  (SELECT MAX(${mapping.id}) FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-    WHERE ${mapping.platformStationId} = ${itsStation.id}) ${AS.textOrNull('stationId')}`;
+  IF(${itsStation.id} IS NULL, TRUE, ${isOwnersVersion(v)}) ${AS.numeric('isOwners')}`;
 export type ListedAccount = RowOf<typeof LISTED>;
 
 export async function listAccounts(

@@ -1,0 +1,118 @@
+/** Two clerks import, approve, change and hold bank accounts in a real browser. */
+import { expect } from 'chai';
+import type { Locator, Page } from 'playwright-core';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import {
+  type ConsoleWorld,
+  settle,
+  startConsoleWorld,
+  type Visit,
+} from '../support/browser/console-world.ts';
+import { cardNo, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
+import { askControlOrThrow } from '../support/system/rooftally.ts';
+
+/** The first start on a machine may have to download a browser. */
+const START_TIMEOUT_MS = 10 * 60_000;
+const TEST_TIMEOUT_MS = 240_000;
+
+describe('payees: console', function () {
+  this.timeout(TEST_TIMEOUT_MS);
+  let world: ConsoleWorld;
+  let first: Visit;
+  let second: Visit;
+
+  before(async function () {
+    this.timeout(START_TIMEOUT_MS);
+    world = await startConsoleWorld({
+      withPushes: false,
+      environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING },
+    });
+    first = await world.visit({ locale: 'zh-CN' });
+    second = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
+  });
+  after(() => world?.stop());
+  afterEach(() => expect([...first.browserErrors, ...second.browserErrors]).to.deep.equal([]));
+
+  /** Opens a dialog with a button, fills it, and confirms it with its last button. */
+  async function inDialog(
+    within: Locator,
+    name: string | RegExp,
+    fill?: (dialog: Locator) => Promise<unknown>,
+  ) {
+    await within.getByRole('button', { name }).first().click();
+    const dialog = within.page().getByRole('dialog');
+    await fill?.(dialog);
+    await dialog.getByRole('button').last().click();
+    await dialog.waitFor({ state: 'hidden' });
+  }
+  const fillAccount = (accountNo: string) => async (dialog: Locator) => {
+    await dialog.getByLabel('账号', { exact: true }).fill(accountNo);
+    await dialog.getByLabel('开户行', { exact: true }).fill('中国农业银行');
+  };
+  const row = (page: Page, text: string) => page.getByRole('row').filter({ hasText: text });
+  const expectAccessible = async (page: Page) => {
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+  };
+
+  it('PYE-4 PYE-7 PYE-9 one clerk imports payees and replaces a card, and another approves them', async () => {
+    const { items } = await askControlOrThrow(world.system.url, 'GET', '/own-stations?limit=200');
+    const stations = items
+      .filter(({ householdName, mappings }) => householdName !== null && mappings.length > 0)
+      .slice(0, 3);
+    const lines = stations.map(({ platformStationNo, householdName }, at) =>
+      [platformStationNo, at === 2 ? '东庄村委会' : householdName, cardNo(at), '中国建设银行'].join(),
+    );
+    await first.open('/bank-accounts');
+    await first.page.getByRole('link', { name: '导入收款账户' }).click();
+    const buffer = Buffer.from(['电站编号,户名,账号,开户行', ...lines].join('\n'));
+    await first.page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'payees.csv', mimeType: 'text/csv', buffer });
+    await inDialog(first.page.locator('main'), /^确认导入/);
+    await first.page.getByText('须由其他财务人员处理').waitFor();
+
+    await second.open(new URL(first.page.url()).pathname.replace('/console', ''));
+    await expectAccessible(second.page);
+    await inDialog(second.page.locator('main'), '批量批准', (dialog) =>
+      dialog.getByText('将批准 2 个，1 个继续等待。').waitFor(),
+    );
+    await second.page.getByText('已批准 2 个').waitFor();
+    await second.page.getByRole('link', { name: '户名不一致 1' }).click();
+    await row(second.page, '待批准').getByText('东庄村委会').waitFor();
+    await expectAccessible(second.page);
+
+    const { householdName, mappings } = stations[0]!;
+    await first.open(`/stations/${mappings[0]!.stationId}?view=payees`);
+    await inDialog(
+      first.page.getByRole('group', { name: householdName! }),
+      '变更收款账户',
+      fillAccount(cardNo(77)),
+    );
+    await first.page.getByText('有账户等待批准').waitFor();
+    await expectAccessible(first.page);
+
+    await second.open('/today');
+    await second.page.getByRole('link', { name: /2 个银行账户等待批准/ }).click();
+    const change = row(second.page, '账户有变更');
+    await inDialog(change, '显示完整账号');
+    await change.getByText(cardNo(77)).waitFor();
+    await inDialog(change, /^批\s?准$/, (dialog) => dialog.getByLabel('我已核实以上提醒').check());
+    await change.waitFor({ state: 'hidden' });
+  });
+
+  it('PYE-5 PYE-8 a paying account is entered, approved, held and freed, each step by the other clerk', async () => {
+    await first.open('/project-companies');
+    await first.page.getByRole('link', { name: '付款账户' }).first().click();
+    await inDialog(first.page.locator('main'), '录入付款账户', fillAccount('37050186690800001234'));
+    const path = first.page.url().split('/console')[1]!;
+    const giveReason = (dialog: Locator) => dialog.getByLabel('原因').fill('银行通知');
+    await second.open(path);
+    await inDialog(row(second.page, '****1234'), /^批\s?准$/);
+    await inDialog(row(second.page, '****1234'), /^暂\s?停$/, giveReason);
+    await row(second.page, '须由其他财务人员处理').waitFor();
+    await first.open(path);
+    await inDialog(row(first.page, '已暂停'), /^恢\s?复$/, giveReason);
+    await row(first.page, '已批准').waitFor();
+  });
+});
