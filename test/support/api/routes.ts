@@ -97,11 +97,16 @@ export async function askEveryGet(
   return answers;
 }
 
-async function listPaths(store: Store, route: string): Promise<string[]> {
+/** The paths of a route, with the ids that the database has and with `otherIds`. */
+export async function listPaths(
+  store: Store,
+  route: string,
+  otherIds: readonly string[] = INVALID_IDS,
+): Promise<string[]> {
   if (!route.includes('{')) return [route];
   const found = ID_QUERIES.find(([pattern]) => pattern.test(route));
   if (found === undefined) throw new Error(`say in ID_QUERIES which table has the ids of ${route}`);
   const rows = await store.many(found[1]);
-  const values = [...rows.map((row) => encodeURIComponent(String(row.value))), ...INVALID_IDS];
+  const values = [...rows.map((row) => encodeURIComponent(String(row.value))), ...otherIds];
   return values.map((value) => route.replace(/\{\w+\}/, value));
 }
