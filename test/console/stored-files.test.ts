@@ -20,26 +20,32 @@ describe('console: stored files', () => {
   it('SEC-3 SEC-4 a viewer is offered a masked copy, and an admin removes the file', async () => {
     const content = [Buffer.from(`站号,身份证号,生效月份\nID-1,${ID},\nID-2,${ID},去年\n`)];
     const importer = { name: '林会计', isAdminToken: false };
-    const upload = { kind: KINDS.stations, partner: null, order: null, fileName: '电站.csv', content, importer };
+    const upload = {
+      kind: KINDS.stations,
+      partner: null,
+      order: null,
+      fileName: '电站.csv',
+      content,
+      importer,
+    };
     const path = `/imports/${await importAtOnce(world.system.store, upload, null)}`;
 
     const viewer = await world.visit({ locale: 'zh-CN', roles: [] });
     await viewer.open(path);
     await viewer.page.getByRole('link', { name: '下载脱敏副本' }).waitFor();
-    expect(await viewer.page.locator('main').innerText()).to.contain('****5678').and.not.to.contain(ID);
+    expect(await viewer.page.locator('main').textContent())
+      .to.contain('****5678')
+      .and.not.to.contain(ID);
     expect(await viewer.page.getByRole('button', { name: '删除文件' }).count()).to.equal(0);
-await viewer.page.screenshot({path:'/tmp/w/sec-1.png'}); //SHOT
 
     const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
     await open(path);
     await page.getByRole('button', { name: '删除文件' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox').fill('含身份证号');
-await page.screenshot({path:'/tmp/w/sec-2.png',animations:'disabled'}); //SHOT
     await dialog.getByRole('button', { name: '删除文件' }).click();
     await page.getByText('删除此文件。').waitFor();
     expect(await page.getByRole('link', { name: /下载原文件|被拒绝的行/ }).count()).to.equal(0);
-await page.screenshot({path:'/tmp/w/sec-3.png',animations:'disabled'}); //SHOT
     expect(browserErrors).to.deep.equal([]);
   });
 });

@@ -24,7 +24,6 @@ export function FileButtons({ one }: { one: Import }) {
           title={words.removeFileTitle}
           about={words.removeFileAbout}
           reason="required"
-          button={{ danger: true }}
           run={(reason) => removeImportFile({ path: { id }, body: { reason }, throwOnError: true })}
         />
       ) : null}

@@ -1,4 +1,5 @@
 /** The two routes that take a small file of payment results, and answer at once with a receipt for each row (PAY-17). */
+import { maskCardNumbers } from '../../../domain/masked.ts';
 import { z } from 'zod';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import type { CheckedResult } from '../../../actions/payments/results/check-results.ts';
@@ -130,7 +131,7 @@ function receiptOf({ row, verdict }: CheckedResult, language: Language): Receipt
     householdName,
     billYearMonth,
     code: refusal?.code ?? null,
-    message: refusal?.message[language] ?? null,
+    message: refusal && maskCardNumbers(refusal.message[language]),
   };
 }
 
