@@ -133,7 +133,7 @@ describe('secrets: a month with known account numbers', function () {
       bankName: '建设银行',
       reason: `开户 ${PAYING}`,
     };
-    const { id } = await ask(`/project-companies/${company.id}/paying-accounts`, account);
+    const { id } = await ask(`/project-companies/${company.projectCompanyId}/paying-accounts`, account);
     await ask(`/bank-accounts/${id}/approve`, { acceptedWarnings: ACCOUNT_WARNINGS }, users.get('clerk'));
   }
 
@@ -201,6 +201,7 @@ describe('secrets: a month with known account numbers', function () {
       expect([status < 500, await findNumbers(bytes, NUMBERS)], path).to.deep.equal([true, []]);
       if (status === 200) answered += bytes;
     }
+    expect(answered, 'Bull Board').to.contain('"queues":');
     expect(answered)
       .to.contain(`账户****${SECOND.slice(-4)}已销户`)
       .and.to.contain(`card ****${THIRD.slice(-4)} is`);

@@ -23,7 +23,7 @@ import {
 import { importsOn } from '../support/api/imports.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import type { TestStore } from '../support/database/database.ts';
-import { Callbacks, Credentials, ImportRows, Imports } from '../support/database/tables.ts';
+import { Callbacks, Credentials, ImportRows, Imports, PaymentFailures } from '../support/database/tables.ts';
 import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 import { changeRow, insertRow, makePartner } from '../support/rows/factory.ts';
 import { cardNo } from '../support/rows/payees.ts';
@@ -136,6 +136,24 @@ describe('secrets: uploaded files', () => {
     expect(await findInDatabase(store, PRIVATE)).to.deep.equal([]);
   });
 
+  it('SEC-3 each refused row gets its own cells back, across groups, pages and pieces of the file', async () => {
+    const numbers = Array.from({ length: 1_600 }, (_, at) => at);
+    const lineOf = (at: number) => `B-${at},${'注'.repeat(120)}${at},${at % 3 === 0 ? '' : '去年'}`;
+    const { id } = await imports.check(
+      'kind=stations',
+      ['站号,说明,生效月份', ...numbers.map(lineOf)].join('\n'),
+    );
+    store.secretKeys = [NEW, OLD];
+    await rotateKey(store, () => {});
+    store.secretKeys = [NEW];
+    const [, ...lines] = (await get('clerk', `/imports/${id}/refused-rows?format=csv`)).text
+      .trim()
+      .split('\r\n');
+    expect(lines.map((line) => line.split(',', 3).join())).to.deep.equal(
+      numbers.filter((at) => at % 3 > 0).map(lineOf),
+    );
+  });
+
   it('SEC-2 SEC-3 no other part of a file gives a number away', async () => {
     const rows = [
       ['站号', '户主姓名'],
@@ -183,6 +201,13 @@ describe('secrets: uploaded files', () => {
     store.secretKeys = [];
     const id = await importAsBefore();
     await expectNothingFor('viewer', id);
+    const failure = { bill_year_month: '2026-09', partner_bill_id: 1, order_bill_id: 1, payment_order_id: 1 };
+    await insertRow(store, PaymentFailures, {
+      ...failure,
+      event_id: 'e-1',
+      failed_time: '2026-10-01',
+      reason: `${ID} 不符`,
+    });
     await rotateKey(store, () => {});
     expect(await findInDatabase(store, [ID])).to.deep.equal(['import_file_piece.content']);
     store.secretKeys = [NEW];
