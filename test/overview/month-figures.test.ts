@@ -479,6 +479,10 @@ describe('control: a month with bills in every state', () => {
       const order = { paymentOrderId: '1', orderNo: 'PO1' };
       const october = {
         month: OCTOBER,
+        householdName: 'Wang',
+        paymentBasis: 'RENT',
+        transferred: '3.00',
+        settlements: [],
         expected: true,
         pushes: [
           {
@@ -512,6 +516,7 @@ describe('control: a month with bills in every state', () => {
             paymentOrderVersionId: '1',
             orderBillId: '1',
             reversedEventId: null,
+            payeeId: null,
           },
         ],
         earlierPayments: [],
@@ -563,6 +568,9 @@ describe('control: a month with bills in every state', () => {
           Object.entries(october).map(([name, value]) => [name, Array.isArray(value) ? [] : null]),
         ),
         month: '2026-09',
+        householdName: 'Wang',
+        paymentBasis: 'RENT',
+        transferred: '0.00',
         expected: false,
         outcome: { code: 'NOT_EXPECTED', actor: 'NOBODY', parameters: {} },
       };

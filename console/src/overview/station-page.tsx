@@ -55,7 +55,14 @@ export function StationPage() {
         station &&
         (station.platformStationNo === null ? words.noPlatform : words.platform(station.platformStationNo))
       }
-      actions={hasFailed ? <RetryAllButton choice={{ stationId }} /> : undefined}
+      actions={
+        station && (
+          <>
+            {hasFailed ? <RetryAllButton choice={{ stationId }} /> : null}
+            <Changes station={station} />
+          </>
+        )
+      }
     >
       {station === undefined ? null : (
         <PauseNotice partnerOrgId={station.partnerOrgId} stages={BILL_STAGES} />
@@ -77,7 +84,6 @@ function Parts({ answer }: { answer: StationMonths }) {
   const roof = useQuery({ ...showRoofOptions({ path: { id: platformStationId ?? '' } }), enabled: isMapped });
   const months = (
     <Flex vertical gap={14}>
-      <PartnerChoice stationId={stationId} roof={roof.data} />
       <StationAccount stationId={stationId} />
       <StationOverpayments stationId={stationId} />
       <Months answer={answer} roof={roof.data} />
@@ -85,7 +91,7 @@ function Parts({ answer }: { answer: StationMonths }) {
   );
   return (
     <>
-      <Card size="small" title={words.periods} extra={<Changes station={station} />}>
+      <Card size="small" title={words.periods}>
         {isMapped ? (
           <Loaded query={roof}>{({ periods }) => <Periods periods={periods} />}</Loaded>
         ) : (
@@ -93,6 +99,7 @@ function Parts({ answer }: { answer: StationMonths }) {
             periods={[{ ...station, fromMonth: station.activeFromMonth, toMonth: station.activeToMonth }]}
           />
         )}
+        <PartnerChoice stationId={stationId} roof={roof.data} />
       </Card>
       <WaitingBills stationId={stationId} isMapped={isMapped} />
       {isMapped ? (
@@ -125,7 +132,7 @@ function Parts({ answer }: { answer: StationMonths }) {
 /** The buttons for the mapping in the address. */
 function Changes({ station }: { station: Station }) {
   return (
-    <Flex gap={8} wrap>
+    <>
       {station.platformStationId === null ? (
         <CompleteMapping mapping={station} />
       ) : (
@@ -135,11 +142,11 @@ function Changes({ station }: { station: Station }) {
         />
       )}
       <ChangeNumber mapping={{ ...station, id: station.stationId }} />
-    </Flex>
+    </>
   );
 }
 
-/** An account and its overpayments belong to one mapping. */
+/** A number, an account and its overpayments belong to one mapping. */
 function PartnerChoice({ stationId, roof }: { stationId: string; roof: Roof | undefined }) {
   const { roof: words } = useTexts();
   const navigate = useNavigate();
@@ -147,7 +154,7 @@ function PartnerChoice({ stationId, roof }: { stationId: string; roof: Roof | un
   const partners = new Map(roof?.periods.toReversed().map((one) => [one.stationId, one.partnerName]));
   if (partners.size < 2) return null;
   return (
-    <div className="filters">
+    <div className="filters" style={{ marginTop: 12 }}>
       <span className="soft">{words.ofPartner}</span>
       <Segmented
         aria-label={words.ofPartner}

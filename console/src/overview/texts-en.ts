@@ -258,7 +258,7 @@ export const roof: typeof zh.roof = {
   toMappings: 'Add a station mapping',
   monthsTab: 'Months',
   transfersTab: 'Bank transfers',
-  ofPartner: 'The partner whose account and overpayments are shown',
+  ofPartner: 'Account, overpayments and “Change number” are for the partner',
   noTransfers: 'The bank has transferred nothing yet.',
   openResults: (count) =>
     `Not included: ${counted(String(count), 'unmatched result')} from the bank. Decide this before you print.`,

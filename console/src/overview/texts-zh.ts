@@ -241,7 +241,7 @@ export const roof = {
   toMappings: '添加电站映射',
   monthsTab: '各账期',
   transfersTab: '银行转账',
-  ofPartner: '显示哪个合作方的账户和多付款',
+  ofPartner: '农户账户、多付款和更改站号针对的合作方',
   noTransfers: '还没有银行转账。',
   openResults: (count: number) => `有 ${count} 条付款结果与账面不符，尚未计入。请先处理，再打印。`,
   otherNames: (names: readonly string[]) =>
