@@ -1,5 +1,6 @@
 /** A partner's number is corrected or changes from a month, and a station returns to an earlier partner. */
 import { expect } from 'chai';
+import { mappingsOverlap } from '../../src/actions/inspection/checks/mappings-overlap.ts';
 import { PartnerAccount } from '../../src/store/entities/income.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
@@ -86,10 +87,7 @@ describe('stations: the partner’s numbers, and returns', () => {
       )
     ).map((one) => one.partnerStationNo);
   const importFile = (kind: string, lines: readonly string[]) =>
-    importsOn(world.plane, world.engine).check(
-      `kind=${kind}&partner=${home.partnerOrgId}`,
-      lines.join('\n'),
-    );
+    importsOn(world.plane, world.engine).check(`kind=${kind}&partner=${home.partnerOrgId}`, lines.join('\n'));
   const rowsOf = (id: string) => importsOn(world.plane, world.engine).rowsOf(id);
   const approve = ({ orderId, versionId }: { orderId: string; versionId: string }) =>
     ask(world, `/payment-orders/${orderId}/audit-results`, {
@@ -323,6 +321,16 @@ describe('stations: the partner’s numbers, and returns', () => {
     expect(await codeOf(put({ absentMonths: [monthOf(4)] }))).to.equal('MAPPING_OVERLAP');
     expect(await codeOf(put({ absentMonths: [3, 4, 5, 6].map(monthOf) }))).to.equal('MAPPING_HAS_OPEN_BILLS');
     expect(await codeOf(put({ activeToMonth: monthOf(7) }, other))).to.equal('MAPPING_OVERLAP');
+
+    const endOtherIn = (month: number) =>
+      world.store.change(
+        sql`UPDATE ${Mappings} SET ${Mappings.activeToMonth} = ${monthOf(month)} WHERE ${Mappings.partnerOrgId} = ${other.partnerOrgId}`,
+      );
+    await endOtherIn(8);
+    const { rows } = await mappingsOverlap.find(world.store);
+    expect(rows).to.have.length(1);
+    expect(rows[0]).to.include({ sharedFromMonth: monthOf(7), sharedToMonth: monthOf(8) });
+    await endOtherIn(6);
 
     const undone = (await put({ activeToMonth: monthOf(6) })).body;
     expect([undone.activeToMonth, undone.absentMonths]).to.deep.equal([monthOf(3), undefined]);

@@ -2,14 +2,13 @@
  * Inspection rule. Each pair of overlapping mappings is reported once, for the mapping with the higher id. A mapping
  * whose `activeToMonth` is null has no end.
  */
-
-import { periodOf } from '../../../domain/stations/mapping-period.ts';
 import { StationMappingTable } from '../../../store/entities/partner.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
-import type { FoundRow, Reader } from '../../../store/inspection/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { STATION_MAPPINGS } from '../../../store/inspection/scan-keys.ts';
-import { AS, alias, pick, sql } from '../../../store/statement.ts';
+import { alias, pick, type Statement, sql } from '../../../store/statement.ts';
+import { isActiveIn } from '../../../store/stations/mapped-months.ts';
 import type { InvariantRule } from '../rule.ts';
 
 const m = alias(StationMappingTable, 'm');
@@ -46,20 +45,30 @@ export const mappingsOverlap: InvariantRule = {
   find: (reader) => findInRanges(reader, STATION_MAPPINGS, listOverlappingMappings),
 };
 
+const isShared = (month: Statement) => sql`(${isActiveIn(m, month)} AND ${isActiveIn(other, month)})`;
+const LATER_START = sql`GREATEST(${m.activeFromMonth}, ${other.activeFromMonth})`;
+const ABSENT_MONTHS = sql`CONCAT('[', REPLACE(CONCAT_WS(',', ${m.absentMonths}, ${other.absentMonths}), '-', ''), ']')`;
+const AFTER_ABSENCE = sql`INSERT(PERIOD_ADD(absence.month, 1), 5, 0, '-')`;
+/** Shared months begin with the later mapping, or when a station returns (NUM-6). Null if there are none. */
+const FIRST_SHARED_MONTH = sql`IF(${isShared(LATER_START)}, ${LATER_START},
+  (SELECT MIN(${AFTER_ABSENCE}) FROM JSON_TABLE(${ABSENT_MONTHS}, '$[*]' COLUMNS (month INT PATH '$')) absence
+    WHERE ${isShared(AFTER_ABSENCE)}))`;
+
 /**
  * Two partners' mappings of the same platform station that cover the same month (DEC-28). Station 0 means "not mapped".
  * NULLIF leaves it out; with `> 0` and outdated statistics, MySQL read all mappings again for each one.
  */
-async function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const pairs = await reader.many(
-    sql`SELECT ${m.id.as('targetId')}, ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
-            ${other.partnerOrgId.as('otherPartnerOrgId')}, ${other.partnerStationNo.as('otherPartnerStationNo')},
-            GREATEST(${m.activeFromMonth}, ${other.activeFromMonth}) ${AS.text('fromMonth')},
+function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  return reader.many<FoundRow>(
+    sql`SELECT ${m.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
+            ${other.partnerOrgId} otherPartnerOrgId,
+            ${other.partnerStationNo} otherPartnerStationNo,
+            ${FIRST_SHARED_MONTH} sharedFromMonth,
             IF(${m.activeToMonth} IS NULL
                OR ${other.activeToMonth} < ${m.activeToMonth}, ${other.activeToMonth},
-               ${m.activeToMonth}) ${AS.textOrNull('toMonth')},
-            CONCAT_WS(',', ${m.absentMonths}, ${other.absentMonths}) ${AS.text('absentMonths')},
-            ${pick(m, 'overlapReason')}
+               ${m.activeToMonth}) sharedToMonth,
+            COALESCE(${m.overlapReason}, ${other.overlapReason}) overlapReason
        FROM ${m}
        STRAIGHT_JOIN ${other} FORCE INDEX (idx_mapping_platform)
          ON ${other.platformStationId} = NULLIF(${m.platformStationId}, 0)
@@ -68,13 +77,7 @@ async function listOverlappingMappings(reader: Reader, range: KeyRange): Promise
         AND (${m.activeToMonth} IS NULL OR ${other.activeFromMonth} <= ${m.activeToMonth})
         AND (${other.activeToMonth} IS NULL OR ${m.activeFromMonth} <= ${other.activeToMonth})
         AND ${m.overlapReason} IS NULL AND ${other.overlapReason} IS NULL
-      ORDER BY ${m.id}, ${other.id}`,
+        AND ${FIRST_SHARED_MONTH} IS NOT NULL
+      ORDER BY ${m.id}, ${other.id} ${FINDINGS_LIMIT}`,
   );
-  // After a return, the other partner's months lie between this mapping's first and last month (NUM-6).
-  const found = pairs.flatMap(({ fromMonth, toMonth, absentMonths, ...pair }) => {
-    const shared = periodOf(fromMonth, toMonth, absentMonths.split(','));
-    if (shared === null) return [];
-    return { ...pair, sharedFromMonth: shared.activeFromMonth, sharedToMonth: shared.activeToMonth };
-  });
-  return found.map((pair) => ({ ...pair, total: found.length }));
 }
