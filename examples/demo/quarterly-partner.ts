@@ -166,8 +166,8 @@ function describeBill({
   if (accountGap !== null) {
     const { en, zh } = ACCOUNT_GAP_WORDS[accountGap];
     return {
-      en: `  ${partnerStationNo}: ${currentPayable} CNY cannot be selected yet. ${en}.`,
-      zh: `  ${partnerStationNo}：${currentPayable} 元暂时不能付款，${zh}。`,
+      en: `  ${partnerStationNo}: ${currentPayable} CNY payable, but it cannot be selected yet. ${en}.`,
+      zh: `  ${partnerStationNo}：可付 ${currentPayable} 元，但${zh}，暂时不能选择。`,
     };
   }
   if (paymentStatus !== 'PRE_RENT_FAILED' || proposalCheck === null)

@@ -25,6 +25,7 @@ import { addMonths } from '../../src/domain/month.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { askEveryGet } from '../support/api/routes.ts';
 import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import {
   ADMIN_TOKEN,
@@ -46,7 +47,7 @@ describe('the demo, on a complete system', () => {
 
   before(async function () {
     this.timeout(STORY_TIMEOUT_MS);
-    system = await startTestSystem();
+    system = await startTestSystem({ environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING } });
     firstRun = { differences: await runDemoPushes(), text: output.join('\n') };
   });
   after(() => system.stop());
@@ -104,7 +105,9 @@ describe('the demo, on a complete system', () => {
       expect(await runQuarterlyPartner(await makeDemoContext()), run).to.deep.equal([]);
       expect(output.join('\n'), run)
         .to.contain('JF371425-0201: 300.00 CNY payable')
-        .and.contain('JF371425-0202: 330.00 CNY payable')
+        .and.contain(
+          'JF371425-0202: 330.00 CNY payable, but it cannot be selected yet. The payee waits for approval.',
+        )
         .and.contain(
           'JF371425-0203: held. Our own bills cover 300.00 CNY, and the proposal is 100.00 CNY more.',
         );
