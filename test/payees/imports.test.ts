@@ -187,6 +187,15 @@ describe('payees: imports', () => {
     expect(rows.CREATED).to.equal(1);
   });
 
+  it('PYE-4 a file of stations with only a card number imports its stations, also without a key, and warns', async () => {
+    world.store.secretKeys = [];
+    const file = ['电站编号,户主姓名,项目公司,合作方,银行卡号', `N-1,王强,临邑,,${cardNo(1)}`];
+    const { rows, warnings } = await world.importFile('operator', 'stations', file);
+    expect(rows.CREATED).to.equal(1);
+    expect(warnings).to.have.length(1);
+    expect(warnings[0]).to.contain('No payees are entered');
+  });
+
   it('PYE-5 PYE-7 neither uploader nor starter approves, singly or all at once', async () => {
     const { id } = await world.importFile(
       'li',

@@ -19,7 +19,7 @@ import { FileButtons, FileNotice } from './stored-file.tsx';
 import { Summary } from './summary.tsx';
 import { useCheckAgain } from './use-check-again.ts';
 import { useImportKinds } from './use-import-kinds.ts';
-import { BasisWarnings, Warnings } from './warnings.tsx';
+import { FirstWarnings, Warnings } from './warnings.tsx';
 
 /** A stopped or failed import goes on when somebody resumes its task. */
 const REFRESH_MS: Partial<Record<Import['state'], number>> = {
@@ -87,7 +87,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const hasRows = one.state !== 'CHECKING' && Object.values(one.rows).some((count) => count > 0);
   return (
     <>
-      <BasisWarnings one={one} />
+      <FirstWarnings one={one} />
       <FileNotice one={one} />
       <PauseNotice
         partnerOrgId={one.partnerOrgId ?? undefined}

@@ -6,8 +6,8 @@ import { importPath } from '../links.ts';
 import { useTexts } from '../texts/language.ts';
 import { unreadMoneyOf } from './unread-money.ts';
 
-/** Another amount would be paid than the file suggests (AMT-9). */
-export function BasisWarnings({ one }: { one: Import }) {
+/** The import would do something else than the file suggests (AMT-9, PYE-4). */
+export function FirstWarnings({ one }: { one: Import }) {
   if (one.state !== 'CHECKED') return null;
   return one.warnings.map((warning) => <Alert key={warning} type="warning" showIcon title={warning} />);
 }

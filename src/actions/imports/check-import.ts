@@ -82,9 +82,9 @@ async function checkTable(
 ): Promise<void> {
   const kind = KINDS[stored.kind];
   const { layout, basis, basisChanges = null } = table;
-  const ofBasis =
-    basis === undefined ? {} : { basis, basisChanges, warnings: kind.warningsOf?.(layout, basis) ?? [] };
-  const toStore = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis });
+  const ofBasis = basis === undefined ? {} : { basis, basisChanges };
+  const warnings = kind.warningsOf?.(layout, basis) ?? [];
+  const toStore = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis, warnings });
   await write((tx) => recordLayoutIfChecking(tx, stored, toStore, table.rowCount));
   requireColumns(table, kind.columns);
   const toRow = rowNumbering(stored, table);

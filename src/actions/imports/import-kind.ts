@@ -14,7 +14,7 @@ import type {
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
-import type { Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import type { FileColumn, Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 
 export interface Importer {
@@ -71,14 +71,14 @@ interface KindBase<Name extends string, Request> {
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead. */
   readonly needs: 'partner' | 'partner-or-column' | 'order';
   readonly columns: TableColumns<Name>;
-  /** A file with this optional column is refused, and not stored, unless there is a key to encrypt it. */
-  readonly needsKeyFor?: Name;
+  /** Whether a file with these optional columns is refused, and not stored, unless there is a key to encrypt it. */
+  needsKey?(columns: readonly FileColumn[]): boolean;
   /** A sentence for people about each column that needs one. */
   readonly hints?: Readonly<Partial<Record<Name, Text>>>;
   /** Further hints for a partner with proposals. */
   readonly proposalHints?: Readonly<Partial<Record<Name, Text>>>;
-  /** Shown first in the preview. Only for a kind with `preRent`, which is read by the partner's basis (AMT-9). */
-  warningsOf?(layout: TableLayout<Name>, basis: PaymentBasis): Text[];
+  /** Shown first in the preview. @param basis present for the bills of one partner (AMT-9) */
+  warningsOf?(layout: TableLayout<Name>, basis: PaymentBasis | undefined): Text[];
   /** Whether a signed-in person must give a reason at the start. */
   readonly needsReason?: boolean;
   /** Like `needsReason`, but only if a row changes stored data. */

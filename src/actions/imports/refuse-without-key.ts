@@ -19,15 +19,15 @@ const NEVER_THERE: TableColumn = {
 
 /**
  * Yields the content unchanged. Without a key, it first holds the whole file back and looks at its headings.
- * @throws RefusedError before the first byte, if the file has the kind's column `needsKeyFor`
+ * @throws RefusedError before the first byte, if the kind needs a key for the file's columns
  */
 export async function* refuseWithoutKey(
   store: Store,
-  { name: kind, columns, needsKeyFor }: ImportKind,
+  { name: kind, columns, needsKey }: ImportKind,
   partnerOrgId: string,
   content: Content,
 ): AsyncGenerator<Uint8Array> {
-  if (needsKeyFor === undefined || store.secretKeys.length > 0) return yield* content;
+  if (needsKey === undefined || store.secretKeys.length > 0) return yield* content;
   await using file = await openTemporaryFile();
   let bytes = 0;
   for await (const chunk of content) {
@@ -43,7 +43,8 @@ export async function* refuseWithoutKey(
     { remembered },
   ).catch((error) => (isFinalRefusal(error) ? null : Promise.reject(error)));
   const { columns: read = [], ambiguous = [] } = table?.layout ?? {};
-  const found = [...read.filter(({ samples }) => samples.length > 0), ...ambiguous];
-  if (found.some(({ name }) => name === needsKeyFor)) throw noSecretKey();
+  // A column that several headings mean is not read yet, so it has no samples. Its headings stand in for them.
+  const doubled = ambiguous.map(({ name, headings }) => ({ name, heading: name, samples: headings }));
+  if (needsKey([...read, ...doubled])) throw noSecretKey();
   yield* file.createReadStream({ start: 0, autoClose: false });
 }

@@ -63,7 +63,7 @@ export const billsImport: PushKind<PushColumn> = {
       zh: '随该账单支付的金额。填 0 表示本期不付；不填则账单无法付款。',
     },
   },
-  warningsOf: warningsOfBasis,
+  warningsOf: (layout, basis) => (basis === undefined ? [] : warningsOfBasis(layout, basis)),
 
   async *check(store, context, table) {
     await using judged = await judgeTable(store, context, table);

@@ -19,7 +19,7 @@ import { checkStationRows } from './check-station-rows.ts';
 import { findStations } from './find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS } from './mapping-rows.ts';
-import { checkWithPayees, writeRowPayees } from './station-row-payees.ts';
+import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 
 type Ends = Map<StationRowRequest, RowEnd>;
@@ -30,7 +30,8 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   needs: 'partner-or-column',
   needsReason: true,
   columns: STATION_COLUMNS,
-  needsKeyFor: 'accountNo',
+  needsKey: hasPayees,
+  warningsOf: warningsOfPayees,
   hints: {
     ...MAPPING_HINTS,
     ...PAYEE_HINTS,

@@ -1,6 +1,7 @@
 /** The optional payee in a row of a file of stations. A row is written with its payee, or not at all (PYE-4). */
 import { fault } from '../../domain/stations/naming-faults.ts';
-import type { Table, TableRow } from '../../files/table.ts';
+import type { Text } from '../../domain/text.ts';
+import type { FileColumn, Table, TableLayout, TableRow } from '../../files/table.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import type { CheckedRow, ImportContext, RowEnd } from '../imports/import-kind.ts';
 import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
@@ -20,6 +21,20 @@ import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './s
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
 type Check = (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>;
 
+/** Many files of stations have a card number without holder or bank. They still import their stations. */
+export function hasPayees(columns: readonly FileColumn[]): boolean {
+  const has = (wanted: StationColumn) => columns.some(({ name }) => name === wanted);
+  return hasNumbers(columns) && has('holder') && has('bankName');
+}
+
+function hasNumbers(columns: readonly FileColumn[]): boolean {
+  return columns.some(({ name, samples }) => name === 'accountNo' && samples.length > 0);
+}
+
+export function warningsOfPayees({ columns }: TableLayout): Text[] {
+  return hasNumbers(columns) && !hasPayees(columns) ? [PAYEES_NOT_ENTERED] : [];
+}
+
 /**
  * Adds the payees to the verdicts of `checkStations`.
  * @throws RefusedError if the file has account numbers, and there is no key
@@ -29,8 +44,7 @@ export async function* checkWithPayees(
   table: Table<StationColumn>,
   checkStations: Check,
 ): AsyncGenerator<readonly Checked[]> {
-  if (!table.layout.columns.some(({ name, samples }) => name === 'accountNo' && samples.length > 0))
-    return yield* checkStations(table);
+  if (!hasPayees(table.layout.columns)) return yield* checkStations(table);
   requireKeys(store);
   const inFile = new PayeesInFile(store);
   // The check of stations must know of a wrong payee, because it judges each row as if the earlier ones were written.
@@ -154,3 +168,8 @@ const BEFORE_THE_BUYER = fault(
   'The payee in this row must belong to the row’s household, but “Payee from” is before that household’s first month. Empty the cell, and enter the seller’s account separately.',
   '此行的收款账户应属于此行的户主，但“收款起始账期”早于该户主的起始账期。请清空该单元格；原户主的账户请另行录入。',
 );
+
+const PAYEES_NOT_ENTERED: Text = {
+  en: 'No payees are entered from this file. Besides the account numbers, they need the columns “Holder” and “Bank”.',
+  zh: '此文件不会录入收款账户：除账号外，还需要“收款户名”和“开户行”两列。',
+};

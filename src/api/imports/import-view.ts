@@ -78,7 +78,7 @@ export const fileImport = namedSchema(
       .meta({ description: 'For the bills of one partner: the basis by which the headings were read.' }),
     warnings: z
       .array(text)
-      .meta({ description: 'Another amount would be paid than the file suggests. Show them first.' }),
+      .meta({ description: 'The import would do something else than the file suggests. Show them first.' }),
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
     ...sharedFields,

@@ -26,7 +26,7 @@ export interface StoredLayout {
   readonly sealedSamples?: string;
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
-  /** For the bills of one partner: the basis by which the headings were read, and the warnings about it (AMT-9). */
+  /** For the bills of one partner: the basis by which the headings were read (AMT-9). */
   readonly basis?: PaymentBasis;
   readonly warnings?: readonly Text[];
   /** The partner's bases at the time of the check. */
