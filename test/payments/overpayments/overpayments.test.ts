@@ -310,6 +310,14 @@ describe('overpayments', () => {
     expect(await figures(FEBRUARY)).to.deep.equal(['0.00', '300.00']);
   });
 
+  it('OVP-3 NUM-7 no offset names a month outside the mapping', async () => {
+    await world.store.change(
+      sql`UPDATE ${Mappings} SET ${Mappings.activeToMonth} = ${JANUARY}
+           WHERE ${Mappings.partnerOrgId} = ${roofs.partnerOrgId}`,
+    );
+    expect(codeOf(await request('OFFSET', '1.00'))).to.equal('MONTH_NOT_MAPPED');
+  });
+
   it('OVP-3 an offset warns of a deduction and of another name, and the approver must have seen a new warning', async () => {
     const { id, warnings } = (await request('OFFSET', '100.00')).body;
     expect(warnings).to.deep.equal([]);

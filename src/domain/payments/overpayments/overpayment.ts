@@ -42,6 +42,8 @@ export interface SettlingBill {
   /** The owner of the bill's month, and the one whom its last order has paid; without an order, the same (HIS-1). */
   readonly ownerId: string;
   readonly paidOwnerId: string;
+  /** Whether the station's mapping has the bill's month (NUM-7). */
+  readonly isMapped: boolean;
   readonly isPaidToOther: boolean;
   readonly hasOpenResult: boolean;
   /** The number of the payment order that has locked the month. */
@@ -118,6 +120,12 @@ export function obstacleToOffset(overpaid: SettlingBill, target: SettlingBill): 
       'MONTH_NOT_PAYABLE',
       `The bill for ${month} is not payable. Verify it first, or choose another month.`,
       `${month} 账期的账单当前不可付款。请先校核，或选择其他账期。`,
+    );
+  if (!target.isMapped)
+    return refusal(
+      'MONTH_NOT_MAPPED',
+      `The station does not belong to this partner in ${month}. Choose another month.`,
+      `该电站在 ${month} 账期不属于此合作方。请选择其他账期。`,
     );
   if (target.hasOpenResult) return resultWaits(month);
   if (!target.isPaidToOther) return null;

@@ -1,4 +1,5 @@
 /** Reads bills with everything that decides about a settlement. This stays true while their station's guard is locked. */
+
 import { STOPPED_RESULTS } from '../../../domain/ledger/proposal-check.ts';
 import type { SettlingBill } from '../../../domain/payments/overpayments/overpayment.ts';
 import type { Db } from '../../db.ts';
@@ -10,6 +11,7 @@ import { PushedRow } from '../../entities/push.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { householdOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { isActiveIn } from '../../stations/mapped-months.ts';
 import { formerNameOf, ownerIdOf } from '../../stations/periods.ts';
 import { lockingOrderNo } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
@@ -86,6 +88,7 @@ async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> 
                ${lastPaid(names.householdName)} ${AS.textOrNull('paidName')},
                CAST(${OWNER} AS CHAR) ${AS.text('ownerId')},
                CAST(COALESCE(${lastPaid(names.ownerId)}, ${OWNER}) AS CHAR) ${AS.text('paidOwnerId')},
+               ${isActiveIn(mapping, MONTH.month)} ${AS.numeric('isMapped')},
                ${isPaidToOther(MONTH)} ${AS.numeric('isPaidToOther')},
                ${hasOpenResult(MONTH)} ${AS.numeric('hasOpenResult')},
                ${lockingOrderNo(MONTH)} ${AS.textOrNull('lockedBy')}
@@ -99,6 +102,7 @@ async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> 
   return rows.map(({ paidName, householdName, ...row }) => ({
     ...row,
     wasPaidUnderOtherName: paidName !== null && paidName !== householdName,
+    isMapped: Number(row.isMapped) === 1,
     isPaidToOther: Number(row.isPaidToOther) === 1,
     hasOpenResult: Number(row.hasOpenResult) === 1,
   }));
