@@ -1,10 +1,10 @@
 /** The mappings and households of pushed rows, by the partner's station number and the month. */
 
-import { presentNoOf } from './number-changes.ts';
 import type { Db } from '../db.ts';
 import { stationNamesIn } from '../lists/month-names.ts';
 import { joinByStationNo, type StationNames } from '../lists/names.ts';
 import { sql } from '../statement.ts';
+import { presentNoOf } from './number-changes.ts';
 
 const TEXT = sql`VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`;
 

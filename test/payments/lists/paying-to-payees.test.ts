@@ -12,8 +12,8 @@ import { insertInto, sql } from '../../../src/store/statement.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
-import { Mappings, ProjectCompanies } from '../../support/database/tables.ts';
 import { countRowsRead } from '../../support/database/rows-read.ts';
+import { Mappings, ProjectCompanies } from '../../support/database/tables.ts';
 import { insertRow, makePropStations } from '../../support/rows/factory.ts';
 import { type GivenAccount, givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import {

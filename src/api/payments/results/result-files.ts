@@ -1,11 +1,12 @@
 /** The two routes that take a small file of payment results, and answer at once with a receipt for each row (PAY-17). */
-import { maskCardNumbers } from '../../../domain/masked.ts';
+
 import { z } from 'zod';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import type { CheckedResult } from '../../../actions/payments/results/check-results.ts';
 import { getPublishedOrder } from '../../../actions/payments/results/published-order.ts';
 import { takeResultFile } from '../../../actions/payments/results/take-result-file.ts';
 import type { ResultRequest } from '../../../actions/payments/results/write-results.ts';
+import { maskCardNumbers } from '../../../domain/masked.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Language } from '../../../domain/text.ts';
 import { billsAndAmount, count, id, instant, money, month, namedSchema, text } from '../../fields.ts';
