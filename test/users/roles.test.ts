@@ -75,7 +75,7 @@ describe('control: roles', () => {
       [/ \/(bank-accounts\/.*|imports\/.*\/payees)\/reject$/, 'clerk', 'operator'],
       [/\/(bank-accounts|payees|paying-accounts)\b/, 'clerk'],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
-      [/ \/(own-stations|project-companies)/, 'operator'],
+      [/ \/(own-stations|station-numbers|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners|program-tokens|callback)/, 'admin'],
       [/^POST \/imports/, 'clerk', 'operator'],
