@@ -313,6 +313,22 @@ describe('stations: changes of owner and company', () => {
     expect((await importFile('stations', file))[0]!.outcome).to.equal('UNCHANGED');
   });
 
+  it('HIS-7 a file from before a sale or a move does not correct them away', async () => {
+    const headings = '平台站号,户主姓名,项目公司,变更起始账期';
+    await importFile('stations', [headings, `${stationNo},李四,${B},${MARCH}`]);
+    for (const [kind, ...file] of [
+      ['stations', headings, `${stationNo},张三,,`],
+      ['stations', '平台站号,合作方编号,项目公司', `${stationNo},${key.partnerOrgId},${A}`],
+      ['mappings', '合作方站号,项目公司', `${key.partnerStationNo},${A}`],
+    ] as const)
+      expect((await importFile(kind, file))[0], file[1]).to.include({
+        outcome: 'REFUSED',
+        code: 'FORMER_VALUE',
+      });
+    expect(await shown('householdName')).to.deep.equal(['张三', '张三', '李四', '李四']);
+    expect((await importFile('stations', [headings, `${stationNo},李思,,`]))[0]!.outcome).to.equal('CHANGED');
+  });
+
   it('HIS-7 a file of mappings moves a station from a month, and corrects nothing in the same row', async () => {
     const file = (end: string) => [
       '合作方站号,项目公司,变更起始账期,失效月份',

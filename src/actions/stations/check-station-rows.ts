@@ -39,6 +39,7 @@ import {
   readRow,
   requestOf,
 } from './mapping-rows.ts';
+import { refuseOutdatedRows } from './outdated-rows.ts';
 import type { Pending } from './read-mapping-facts.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 
@@ -91,6 +92,14 @@ export async function* checkStationRows(
   };
   for await (const tableRows of table.rows()) {
     const rows = await findNamed(db, partnerOrgId, tableRows, memory);
+    await refuseOutdatedRows(
+      db,
+      rows.map((row) => ({
+        ...row,
+        householdName: row.cells.householdName,
+        companyId: row.company?.id ?? null,
+      })),
+    );
     const verdicts = new Map<Row, Checked['verdict']>();
     for (const round of inRounds(rows, ({ key }) => key)) {
       for (const row of round) refuseRepeated(row, memory);

@@ -40,6 +40,7 @@ import {
   requestOf,
 } from './mapping-rows.ts';
 import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } from './number-rows.ts';
+import { refuseOutdatedRows } from './outdated-rows.ts';
 import { NAMING_COLUMNS } from './station-columns.ts';
 
 /** The columns of the exported list, so that a download can be corrected and uploaded. */
@@ -175,8 +176,20 @@ async function checkRows(
       platformStationId: station?.id,
       platformStationNo: station?.stationNo,
     };
-    return { requested, formerNo: before?.platformStationNo ?? null, change, faults };
+    return { requested, before, change, faults };
   });
+  await refuseOutdatedRows(
+    db,
+    plans
+      .filter((plan) => plan !== null)
+      .map(({ requested, before: mapping, faults }) => ({
+        station: null,
+        householdName: null,
+        mapping,
+        companyId: requested.projectCompanyId ?? null,
+        faults,
+      })),
+  );
 
   const requests = plans.flatMap((plan) =>
     plan === null ? [] : { ...plan.requested, ...REASON_GIVEN_LATER },
@@ -188,7 +201,8 @@ async function checkRows(
   );
   return rows.map(({ row, faults }, at) => {
     const plan = plans[at]!;
-    const verdict = plan && verdictOf(plan.requested, plan.formerNo, outcomes.shift()!);
+    const verdict =
+      plan && verdictOf(plan.requested, plan.before?.platformStationNo ?? null, outcomes.shift()!);
     const moved = plan && moves.get(plan);
     if (moved && verdict?.outcome === 'CHANGED') faults.push(MOVES_AND_CORRECTS);
     if (verdict === null || faults.length > 0)
