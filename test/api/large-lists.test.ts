@@ -64,6 +64,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   reason: ['NO_PLATFORM_STATION'],
   rule: ['TASK_STUCK'],
   runId: ['1'],
+  sameNumberAs: ['1'],
   search: ['Partner 1'],
   startedBy: ['Lin'],
   stationId: ['1'],

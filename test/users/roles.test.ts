@@ -78,6 +78,7 @@ describe('control: roles', () => {
       [/ \/(own-stations|station-numbers|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners|program-tokens|callback)/, 'admin'],
+      [/^POST \/imports\/.*\/file\/removal$/, 'admin'],
       [/^POST \/imports/, 'clerk', 'operator'],
     ];
     for (const [route, roles] of rolesOfRoutes())

@@ -1,32 +1,22 @@
 /** The uploaded file of an import: its download, its removal, and what the reader gets of it. */
 import { DownloadOutlined } from '@ant-design/icons';
 import { Alert, Button, Flex } from 'antd';
-import { type Import, removeImportFile } from '../api/client.ts';
+import type { Import } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
-import { ActionButton } from '../parts/action-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
+import { RemoveFile } from './remove-file.tsx';
 
 export function FileButtons({ one }: { one: Import }) {
   const { id } = one;
   const isMasked = useIsMasked(one);
   const { imports: words } = useTexts();
-  const isAdmin = useHasRole('admin');
   return (
     <Flex gap={8} wrap>
       <Button icon={<DownloadOutlined aria-hidden />} href={`/admin/api/v1/imports/${id}/file`}>
         {isMasked ? words.maskedCopy : words.original}
       </Button>
-      {isAdmin ? (
-        <ActionButton
-          role="admin"
-          label={words.removeFile}
-          title={words.removeFileTitle}
-          about={words.removeFileAbout}
-          reason="required"
-          run={(reason) => removeImportFile({ path: { id }, body: { reason }, throwOnError: true })}
-        />
-      ) : null}
+      <RemoveFile id={id} />
     </Flex>
   );
 }
