@@ -3,9 +3,6 @@
  * its payable amount or its status. Today is in September.
  */
 import { expect } from 'chai';
-import { recheck } from '../../src/actions/ledger/recheck-stations.ts';
-import { CompanyChange, OwnerChange } from '../../src/store/entities/station-history.ts';
-import { insertInto } from '../../src/store/statement.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
 import { ask, openPayments, type Payments } from '../support/worlds/payments.ts';
@@ -25,16 +22,21 @@ describe('proposals by period', () => {
   });
   afterEach(() => assertNoFindings(world.store, ['OVERPAID']));
 
-  async function change(what: 'owner' | 'company', month: number) {
-    const { partnerOrgId } = home;
-    const row = { platformStationId: home.mapping.platformStationId!, fromMonth: monthOf(month) };
-    await world.store.transaction('test', async (tx) => {
-      await tx.change(
-        what === 'owner'
-          ? insertInto(OwnerChange, { ...row, formerName: '张三' })
-          : insertInto(CompanyChange, { ...row, partnerOrgId, formerCompanyId: '1' }),
-      );
-      await recheck(tx, [{ partnerOrgId, stationId: row.platformStationId }]);
+  async function change(what: 'OWNER' | 'COMPANY', month: number) {
+    const name = `新${home.partnerOrgId}`;
+    const value =
+      what === 'OWNER'
+        ? { householdName: name }
+        : {
+            projectCompanyId: (await ask(world, '/project-companies', { projectCompanyName: name }))
+              .projectCompanyId,
+          };
+    await ask(world, `/own-stations/${home.mapping.platformStationId}/history`, {
+      subject: what,
+      action: 'NEW',
+      fromMonth: monthOf(month),
+      ...value,
+      reason: 'Contract',
     });
     await home.settle();
   }
@@ -50,8 +52,8 @@ describe('proposals by period', () => {
       reason: 'Old rent',
     });
 
-  for (const what of ['owner', 'company'] as const)
-    it(`AMT-10 a quarter's proposal across a change of ${what} is held until the months are proposed apart`, async () => {
+  for (const what of ['OWNER', 'COMPANY'] as const)
+    it(`AMT-10 a quarter's proposal across a change of ${what.toLowerCase()} is held until the months are proposed apart`, async () => {
       await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
       await change(what, 8);
       expect(await home.states()).to.deep.equal(['SETTLED', 'SETTLED', HELD]);
@@ -66,34 +68,76 @@ describe('proposals by period', () => {
   it('AMT-10 the seller is not paid the months of the buyer in advance', async () => {
     home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'QUARTER_AHEAD' });
     await home.receive({ 7: [100, 300], 8: [100, 0], 9: [100, 0] });
-    await change('owner', 9);
+    await change('OWNER', 9);
     expect((await home.bill(7)).proposalCheck).to.include({ crossesPeriods: true, excess: '100.00' });
   });
 
   it('AMT-10 months that a proposal has paid before the sale was recorded are not paid again', async () => {
     await home.receive({ 6: [100, 0], 7: [100, 0], 8: [100, 300] });
     await home.report(await home.order(8), paid('300.00'));
-    await change('owner', 7);
+    await change('OWNER', 7);
     expect(await withheld()).to.deep.equal(['0.00', '0.00']);
     await home.receive({ 6: [100, 100], 9: [100, 100] });
     expect(await home.states()).to.deep.equal([HELD, 'SETTLED', 'PAID', 100]);
   });
 
+  for (const what of ['OWNER', 'COMPANY'] as const)
+    it(`AMT-10 a paid quarter that is proposed apart after a late change of ${what.toLowerCase()} is not paid again`, async () => {
+      await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
+      await home.report(await home.order(9), paid('300.00'));
+      await change(what, 9);
+      await home.receive({ 8: [100, 200], 9: [100, 100] });
+      expect(await home.states()).to.deep.equal(['SETTLED', HELD, 'PAID']);
+    });
+
+  it('AMT-10 a part payment to the seller pays the months of the seller first', async () => {
+    await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
+    await home.report(await home.order(9), paid('150.00'));
+    await change('OWNER', 9);
+    expect(await withheld()).to.deep.equal(['100.00', '50.00']);
+    await home.receive({ 8: [100, 50], 9: [100, 250] });
+    expect(await home.states()).to.deep.equal(['SETTLED', 50, 100]);
+  });
+
+  it('AMT-10 a month that the seller was paid stays paid, and holds no other bill', async () => {
+    await home.receive({ 7: [100, 100], 8: [100, 100], 9: [100, 100] });
+    await home.report(await home.order(8), paid('100.00'));
+    await change('OWNER', 8);
+    expect(await home.states()).to.deep.equal([100, 'PAID', 100]);
+    await home.report(await home.order(7), paid('100.00'));
+    await home.receive({ 8: [40, 40] });
+    expect(await home.states()).to.deep.equal(['PAID', 'PAID', 100]);
+  });
+
+  for (const keepsExcess of [false, true])
+    it(`AMT-10 an approval ends when its ${keepsExcess ? 'kept ' : ''}excess turns out to be the rent of the seller`, async () => {
+      await home.setOurRents({ 9: 100 });
+      await home.push({ 9: [100, 300] });
+      await home.judge([9]);
+      await change('OWNER', 9);
+      await home.approve(9, { keepsExcess });
+      expect(await home.states()).to.deep.equal([300]);
+      await home.setOurRents({ 7: 100, 8: 100 });
+      expect((await home.bill(9)).proposalCheck).to.include({ result: 'HELD', crossesPeriods: true });
+    });
+
   it('AMT-10 months that were paid in advance, or are in an order, are not paid again', async () => {
     home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'QUARTER_AHEAD' });
     await home.receive({ 7: [100, 300], 8: [100, 0], 9: [100, 0] });
     const order = await home.order(7);
-    await change('owner', 9);
+    await change('OWNER', 9);
     await home.receive({ 9: [100, 100] });
     expect((await home.states())[2]).to.equal(HELD);
     await home.report(order, paid('300.00'));
+    expect(await home.states()).to.deep.equal(['PAID', 'SETTLED', HELD]);
+    await home.receive({ 7: [100, 200] });
     expect(await home.states()).to.deep.equal(['PAID', 'SETTLED', HELD]);
   });
 
   it('AMT-10 the opening balance belongs to the seller, and an excess to the owner who got it', async () => {
     await home.receive({ 7: [100, 150], 8: [100, 130] });
     await setOpening('50.00');
-    await change('owner', 8);
+    await change('OWNER', 8);
     expect(await home.states()).to.deep.equal([150, HELD]);
     await home.approve(8);
     await home.report(await home.order(8), paid('130.00'));
@@ -106,7 +150,7 @@ describe('proposals by period', () => {
   it('AMT-10 OVP-3 an overpayment of the seller neither holds a bill of the buyer nor is offset against it', async () => {
     await home.receive({ 7: [100, 100], 8: [100, 100], 9: [100, 100] });
     await home.report(await home.order(7), paid('100.00'));
-    await change('owner', 9);
+    await change('OWNER', 9);
     await home.receive({ 7: [70, 70] });
     expect(await home.states()).to.deep.equal(['PAID', HELD, 100]);
     const { id: partnerBillId } = await home.bill(7);

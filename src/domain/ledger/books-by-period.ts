@@ -3,17 +3,19 @@
  * to another (AMT-10).
  */
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
-import { addMonths, earlierMonth } from '../month.ts';
+import { addMonths, laterMonth } from '../month.ts';
 import {
-  type CheckedBill,
-  isUpTo,
+  cutOffIn,
+  type OrderedBill,
   type PeriodBooks,
   type StationBooks,
+  type StationHistory,
   sumByMonth,
   sumOfRests,
   sumWhere,
 } from './earned-sums.ts';
-import { worthOf } from './worth.ts';
+
+const NOTHING = amount(null);
 
 export function asOnePeriod(books: StationBooks): PeriodBooks {
   return {
@@ -27,83 +29,116 @@ export function asOnePeriod(books: StationBooks): PeriodBooks {
 
 /** @returns at least one period, oldest first */
 export function periodsOf(books: StationBooks): PeriodBooks[] {
-  const whole = asOnePeriod(books);
-  const { periodStarts, ourRents, bills } = books;
-  if (periodStarts.length === 0) return [whole];
-  // Apart from kept excesses, the opening balance was earned before the first stored month.
-  const stored = [...ourRents, ...bills].map(({ month }) => month);
-  const openingMonth = addMonths(stored.reduce(earlierMonth, books.currentMonth), -1);
-  const entered = amount(books.opening).minus(sumOf(bills.map(({ kept }) => kept)));
-  const periods = [null, ...periodStarts].map((fromMonth, at): PeriodBooks => {
-    const next = periodStarts[at];
-    const includes = ({ month }: { readonly month: string }) =>
-      (fromMonth === null || month >= fromMonth) && (next === undefined || month < next);
-    const kept = sumOf(bills.filter(includes).map((bill) => bill.kept));
-    return {
-      ...whole,
-      fromMonth,
-      toMonth: next === undefined ? null : addMonths(next, -1),
-      opening: moneyText(includes({ month: openingMonth }) ? kept.plus(entered) : kept),
-      ourRents: ourRents.filter(includes),
-      bills: bills.filter(includes),
-      payments: books.payments.filter(includes),
-    };
-  });
-  for (const at of periods.keys()) spreadPayments(periods, at);
+  const { history } = books;
+  if (history === null) return [asOnePeriod(books)];
+  const periods = splitByMonth(books, history);
+  // A change can be recorded after a proposal has paid several months. Those months must not be paid again.
+  const reached = periods.map(() => '');
+  for (const order of listOrders(books, history)) {
+    const payee = moveToPayee(periods, history, order);
+    reached[payee] = laterMonth(reached[payee]!, reachOf(periods[payee]!, order.month));
+  }
+  for (const [at, month] of reached.entries()) coverLaterMonths(periods, at, month);
   return periods;
 }
 
-/**
- * A change can be recorded after a proposal has paid several months. Those months stay paid, in whichever period they
- * lie now. So what a period's proposals have taken beyond its own rent counts against the rent that they could reach:
- * the unpaid rent of earlier periods, and months that were paid in advance. An overpayment or an approved excess
- * stays in its period.
- */
-function spreadPayments(periods: PeriodBooks[], at: number): void {
-  const taking = periods[at]!.bills.filter(
-    (bill) => bill.paymentBasis === 'PROPOSAL' && (bill.isInOrder || amount(bill.paid).greaterThan(0)),
-  );
-  for (const { month } of taking) {
-    const own = periods[at]!;
-    const upTo = own.bills.filter((bill) => bill.month <= month);
-    const bill = upTo.at(-1)!;
-    const owed = upTo.reduce((sum, one) => sum.plus(knownExcessOf(one)), amount(null));
-    const ordered = sumOfRests(bill.isInOrder ? [bill] : []);
-    const short = amount(sumByMonth(own, month, amount(null)).available)
-      .plus(owed)
-      .negated();
-    const paidBeyond = lesserOf(
-      maxOfZeroAnd(short),
-      lesserOf(maxOfZeroAnd(amount(bill.paid)), worthOf(bill)),
+function splitByMonth(books: StationBooks, { periods, openingMonth }: StationHistory): PeriodBooks[] {
+  const entered = amount(books.opening).minus(sumOf(books.bills.map(({ kept }) => kept)));
+  return periods.map(({ fromMonth }, at) => {
+    const includes = ({ month }: { readonly month: string }) => indexOfMonth(periods, month) === at;
+    const next = periods[at + 1]?.fromMonth;
+    const bills = books.bills.filter(includes);
+    const kept = sumOf(bills.map((bill) => bill.kept));
+    return {
+      ...asOnePeriod(books),
+      fromMonth,
+      toMonth: next == null ? null : addMonths(next, -1),
+      opening: moneyText(includes({ month: openingMonth }) ? kept.plus(entered) : kept),
+      ourRents: books.ourRents.filter(includes),
+      bills,
+      payments: books.payments.filter(includes),
+    };
+  });
+}
+
+function indexOfMonth(periods: StationHistory['periods'], month: string): number {
+  return periods.findLastIndex(({ fromMonth }) => fromMonth === null || fromMonth <= month);
+}
+
+/** Oldest first. A proposal that was paid outside Rooftally counts as an order of the period before its month's. */
+function listOrders({ bills }: StationBooks, { periods, orders }: StationHistory): OrderedBill[] {
+  const outside = bills.flatMap(({ month, paid, paymentBasis }) => {
+    const rest = amount(paid).minus(
+      sumOf(orders.filter((one) => one.month === month).map((one) => one.paid)),
     );
-    const orderedBeyond = lesserOf(ordered, maxOfZeroAnd(short.plus(ordered)));
-    const reach = sumByMonth({ ...own, toMonth: null }, month, amount(null)).upToMonth;
-    const spread = takeFromOthers(periods, at, paidBeyond.plus(orderedBeyond), reach);
-    // A bill in an order gets nothing from other periods, so it is still held when the list is made.
-    periods[at] = withPayment(own, month, lesserOf(spread, paidBeyond).negated());
-  }
+    const parties = periods[Math.max(0, indexOfMonth(periods, month) - 1)]!;
+    return paymentBasis === 'PROPOSAL' && rest.greaterThan(0)
+      ? { ...parties, month, amount: moneyText(rest), paid: moneyText(rest), isLocked: false }
+      : [];
+  });
+  return [...orders, ...outside].toSorted((one, other) => one.month.localeCompare(other.month));
 }
 
-function knownExcessOf(bill: CheckedBill): Amount {
-  const overpaid = maxOfZeroAnd(amount(bill.paid).minus(worthOf(bill)));
-  return bill.approval === null || bill.approval.keepsExcess ? overpaid : overpaid.plus(bill.approval.excess);
+/** The period with the order's owner and company, or else with its owner. Of several, the one nearest to its month. */
+function indexOfPayee(periods: StationHistory['periods'], order: OrderedBill): number {
+  const own = indexOfMonth(periods, order.month);
+  const owners = [...periods.keys()]
+    .filter((at) => periods[at]!.ownerId === order.ownerId)
+    .sort((one, other) => Math.abs(one - own) - Math.abs(other - own));
+  return owners.find((at) => periods[at]!.projectCompanyId === order.projectCompanyId) ?? owners[0] ?? own;
 }
 
-/** @param reach the last month whose rent the proposal could pay @returns how much the other periods have covered */
-function takeFromOthers(periods: PeriodBooks[], at: number, wanted: Amount, reach: string | null): Amount {
-  let left = wanted;
-  for (const [index, other] of periods.entries()) {
-    if (index === at || left.isZero()) continue;
-    const month = index < at ? other.toMonth! : other.fromMonth!;
-    const unpaid =
-      index < at
-        ? amount(sumByMonth(other, month, amount(null)).available)
-        : sumWhere(other.ourRents, (one) => isUpTo(one, reach));
+/**
+ * An order may pay another period than that of its month. What it asks beyond the rent of its month's period then
+ * belongs to the payee's period, and the bank's money goes there first. The rest stays with its month.
+ * @returns the index of the payee's period
+ */
+function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: OrderedBill): number {
+  const { month } = order;
+  const [from, to] = [indexOfMonth(history.periods, month), indexOfPayee(history.periods, order)];
+  if (from === to) return to;
+  const own = periods[from]!;
+  // Refunds, offsets and write-offs have lowered what counts as paid for the month.
+  const paid = maxOfZeroAnd(
+    lesserOf(
+      amount(order.paid),
+      sumWhere(own.payments, (one) => one === month),
+    ),
+  );
+  const earned = maxOfZeroAnd(amount(sumByMonth(own, month, NOTHING).available).plus(paid));
+  const beyond = maxOfZeroAnd(amount(order.amount).minus(earned));
+  const moved = lesserOf(beyond, paid);
+  periods[from] = withPayment(own, month, moved.negated());
+  // An order that has not paid yet only claims the payee's rent. Its bill is still held when the list is made.
+  periods[to] = withPayment(
+    periods[to]!,
+    periods[to]!.toMonth ?? periods[to]!.fromMonth!,
+    order.isLocked ? beyond : moved,
+  );
+  return to;
+}
+
+/** The last month whose rent a bill of this month can pay. */
+export function reachOf(books: PeriodBooks, month: string): string {
+  return books.cycle === 'QUARTER_AHEAD' ? cutOffIn(books, month)! : month;
+}
+
+/** What a period has got beyond its rent covers the unpaid rent of the later months that its orders could reach. */
+function coverLaterMonths(periods: PeriodBooks[], at: number, reached: string): void {
+  const own = periods[at]!;
+  if (own.toMonth === null || reached <= own.toMonth) return;
+  const short = amount(sumByMonth({ ...own, cycle: null }, own.toMonth, NOTHING).available).negated();
+  const ordered = sumOfRests(own.bills.filter(({ isInOrder }) => isInOrder));
+  let left = maxOfZeroAnd(short.plus(ordered));
+  let covered = NOTHING;
+  for (const [index, later] of periods.entries()) {
+    if (index <= at || later.fromMonth! > reached) continue;
+    const unpaid = amount(sumByMonth({ ...later, cycle: null }, reached, NOTHING).available);
     const taken = lesserOf(left, maxOfZeroAnd(unpaid));
-    periods[index] = withPayment(other, month, taken);
-    left = left.minus(taken);
+    periods[index] = withPayment(later, later.fromMonth!, taken);
+    [left, covered] = [left.minus(taken), covered.plus(taken)];
   }
-  return wanted.minus(left);
+  periods[at] = withPayment(own, own.toMonth, lesserOf(covered, maxOfZeroAnd(short)).negated());
 }
 
 function withPayment(books: PeriodBooks, month: string, paid: Amount): PeriodBooks {

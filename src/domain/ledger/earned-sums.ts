@@ -40,6 +40,26 @@ export interface MonthAmount {
   readonly amount: string;
 }
 
+/** Who gets the rent, and who pays it. */
+export interface Parties {
+  readonly ownerId: string;
+  readonly projectCompanyId: string | null;
+}
+
+/** A bill in an order, with the parties that the order has kept. */
+export interface OrderedBill extends Parties, MonthAmount {
+  readonly paid: string;
+  readonly isLocked: boolean;
+}
+
+export interface StationHistory {
+  /** Oldest first. The first period has no first month. */
+  readonly periods: readonly (Parties & { readonly fromMonth: string | null })[];
+  /** The month whose owner has earned the opening balance. */
+  readonly openingMonth: string;
+  readonly orders: readonly OrderedBill[];
+}
+
 /** Everything that the books say about one partner at one of our stations. */
 export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly cycle: PaymentCycle | null;
@@ -52,12 +72,12 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly bills: readonly Bill[];
   /** The paid amounts, as `counted-as-paid.ts` calculates them. */
   readonly payments: readonly MonthAmount[];
-  /** The months from which the station has another owner or project company, ascending. */
-  readonly periodStarts: readonly string[];
+  /** Null if the station has never changed its owner or project company. */
+  readonly history: StationHistory | null;
 }
 
 /** The part of a station's books that belongs to one owner and one project company (AMT-10). */
-export interface PeriodBooks extends Omit<StationBooks, 'periodStarts'> {
+export interface PeriodBooks extends Omit<StationBooks, 'history'> {
   /** Null for the first period. */
   readonly fromMonth: string | null;
   /** Null for the last period. */

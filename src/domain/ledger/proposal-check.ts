@@ -8,7 +8,7 @@
  */
 import { amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { laterMonth } from '../month.ts';
-import { asOnePeriod, periodsOf, withKept } from './books-by-period.ts';
+import { asOnePeriod, periodsOf, reachOf, withKept } from './books-by-period.ts';
 import {
   type ApprovedFigures,
   type CheckedBill,
@@ -46,7 +46,7 @@ export interface Judgement {
   readonly early: string;
   /** The last month whose rent covers `early`. */
   readonly waitsFor: string;
-  /** The bill is held because it asks for rent of another owner or project company. */
+  /** The bill's excess is rent of another owner or project company. */
   readonly crossesPeriods: boolean;
   readonly figures: ApprovedFigures;
 }
@@ -67,18 +67,30 @@ export function checkStation(books: StationBooks): StationVerdict {
   // The end of an approval lets other bills pass, whose claims can end further approvals.
   for (;;) {
     const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
-    const lapsed = new Map(periodsOf(books).flatMap((period) => [...findLapsed(period, isApproved)]));
+    const lapsed = findLapsedAtStation(books, isApproved);
     const rest = [...lapsed].reduce(
       (one, [month, gone]) => withKept(one, month, amount(gone).negated()),
       books,
     );
     const judgements = judgeBills(rest, isApproved);
     const grown = books.bills.filter(
-      (bill) => isApproved(bill) && hasGrown(bill.approval!, judgements.get(bill.month)?.figures),
+      (bill) => isApproved(bill) && hasEnded(bill.approval!, judgements.get(bill.month)),
     );
     if (grown.length === 0) return { judgements, endedApprovals, lapsed, books: rest };
     for (const { month } of grown) endedApprovals.add(month);
   }
+}
+
+/** A kept excess also leaves as far as another period's rent would cover it, because it would then pay that rent. */
+function findLapsedAtStation(
+  books: StationBooks,
+  isApproved: (bill: CheckedBill) => boolean,
+): Map<string, string> {
+  const lapsed = findLapsed(asOnePeriod(books), isApproved);
+  for (const period of books.history === null ? [] : periodsOf(books))
+    for (const [month, gone] of findLapsed(period, isApproved))
+      if (amount(gone).greaterThan(amount(lapsed.get(month)))) lapsed.set(month, gone);
+  return lapsed;
 }
 
 /**
@@ -113,13 +125,29 @@ export function judgeBills(
   books: StationBooks,
   isApproved: (bill: CheckedBill) => boolean,
 ): Map<string, Judgement> {
-  const judgements = new Map(periodsOf(books).flatMap((period) => [...judgePeriod(period, isApproved)]));
-  if (books.periodStarts.length === 0) return judgements;
-  const together = judgePeriod(asOnePeriod(books), isApproved);
-  for (const [month, one] of judgements)
-    if (one.result === 'HELD' && amount(together.get(month)!.excess).lessThan(one.excess))
-      judgements.set(month, { ...one, crossesPeriods: true });
+  const periods = periodsOf(books);
+  const judgements = new Map(periods.flatMap((period) => [...judgePeriod(period, isApproved)]));
+  const isClaiming = (bill: CheckedBill) =>
+    isOpen(bill) && (bill.isInOrder || !isStopped(judgements.get(bill.month)!.result));
+  for (const own of periods)
+    for (const { month } of own.bills) {
+      const one = judgements.get(month);
+      if (one === undefined || amount(one.excess).isZero()) continue;
+      const others = periods.filter((other) => other !== own);
+      const crossesPeriods = others.some((other) => hasUnclaimedRent(other, reachOf(own, month), isClaiming));
+      judgements.set(month, { ...one, crossesPeriods });
+    }
   return judgements;
+}
+
+function hasUnclaimedRent(
+  books: PeriodBooks,
+  upToMonth: string,
+  isClaiming: (bill: CheckedBill) => boolean,
+): boolean {
+  if (books.fromMonth !== null && books.fromMonth > upToMonth) return false;
+  const claimed = sumOfRests(books.bills.filter((bill) => bill.month <= upToMonth && isClaiming(bill)));
+  return amount(sumByMonth({ ...books, cycle: null }, upToMonth, claimed).available).greaterThan(0);
 }
 
 function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => boolean): Map<string, Judgement> {
@@ -181,9 +209,8 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
   return judgements;
 }
 
-function hasGrown(approved: ApprovedFigures, now: ApprovedFigures | undefined): boolean {
+function hasEnded(approved: ApprovedFigures, now: Judgement | undefined): boolean {
   if (now === undefined) return false;
-  return (['worth', 'overByMonth', 'overByToday', 'overForGood'] as const).some((name) =>
-    amount(now[name]).greaterThan(approved[name]),
-  );
+  const names = ['worth', 'overByMonth', 'overByToday', 'overForGood'] as const;
+  return now.crossesPeriods || names.some((name) => amount(now.figures[name]).greaterThan(approved[name]));
 }

@@ -1,7 +1,7 @@
 /**
- * Reads what the check of proposals needs (AMT-4). It reads bills and payments themselves, not
- * the figures that a refresh has derived, so it is right even while a refresh is due. The caller holds the stations'
- * guards, unless it only shows the result.
+ * Reads what the check of proposals needs (AMT-4). It reads bills and payments themselves, not the figures that a
+ * refresh has derived, so it is right even while a refresh is due. The caller holds the stations' guards, unless it
+ * only shows the result.
  */
 
 import { countedAsPaid, paidBeyondOwnMonths } from '../../domain/ledger/counted-as-paid.ts';
@@ -15,9 +15,9 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { listStationMovements, type Movement, sumMovements } from '../payments/results/station-movements.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
-import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
 import { listPartnersWithProposals } from './checked-stations.ts';
 import type { PartnerTerms } from './difference-inputs.ts';
+import { readStationHistories } from './station-history.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -53,8 +53,7 @@ export async function readStationBooks(
   const ofOthers = allMovements.filter((one) => one.partnerOrgId !== partnerOrgId);
   const movements = byStation([...allMovements, ...(await listApprovedSecondPayments(db, ofOthers))]);
   const others = byStation(await listOtherBooks(db, ofOthers));
-  const owners = await listOwnerChanges(db, stationIds);
-  const companies = await listCompanyChanges(db, partnerOrgId, stationIds);
+  const histories = await readStationHistories(db, partnerOrgId, mappings);
   return new Map(
     mappings.map(({ stationId, paymentCycle, openingBalance }) => {
       const rents = ourRents.get(stationId) ?? [];
@@ -65,7 +64,6 @@ export async function readStationBooks(
         movements.get(stationId) ?? [],
       );
       const beyond = (others.get(stationId) ?? []).flatMap((other) => paidBeyondOwnMonths(other, rents));
-      const changes = [...(owners.get(stationId) ?? []), ...(companies.get(stationId) ?? [])];
       const books = {
         cycle: paymentCycle ?? terms.paymentCycle,
         currentMonth: terms.cycleMonth,
@@ -73,7 +71,7 @@ export async function readStationBooks(
         ourRents: rents,
         bills: own.bills,
         payments: [...own.payments, ...beyond],
-        periodStarts: [...new Set(changes.map(({ fromMonth }) => fromMonth))].sort(),
+        history: histories.get(stationId) ?? null,
       };
       return [stationId, books];
     }),
@@ -160,7 +158,7 @@ const isMappingOf = (partnerOrgId: string, stationIds: readonly string[]) =>
 
 function listMappings(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
   return db.many(
-    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance')}
+    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance', 'projectCompanyId', 'activeFromMonth')}
           FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform) WHERE ${isMappingOf(partnerOrgId, stationIds)}`,
   );
 }
