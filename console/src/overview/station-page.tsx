@@ -106,6 +106,7 @@ function Parts({ answer }: { answer: StationMonths }) {
         <Tabs
           // The owner's sheet hides everything else from a print, so it must leave with its tab.
           destroyOnHidden
+          className="few-tabs"
           activeKey={view === 'transfers' || view === 'payees' ? view : 'months'}
           onChange={(key) => change({ view: key === 'months' ? null : key })}
           items={[
