@@ -5,6 +5,7 @@
  */
 
 import { expect } from 'chai';
+import { approveSettlement } from '../../src/actions/payments/overpayments/settle-overpayment.ts';
 import { payeeIdOf } from '../../src/store/payees/in-force.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import { listOwnerChanges } from '../../src/store/stations/periods.ts';
@@ -338,5 +339,133 @@ describe('stations: changes of owner and company', () => {
     expect((await importFile('mappings', file('')))[0]!.outcome).to.equal('CHANGED');
     expect(await shown('projectCompanyName')).to.deep.equal([A, A, B, B]);
     expect((await importFile('mappings', file('')))[0]!.outcome).to.equal('UNCHANGED');
+  });
+
+  it('HIS-8 a new mapping takes over the changes of company, unless it names a company that has none of its months', async () => {
+    await change(move('2026-10'));
+    await putMapping({ activeToMonth: '2026-07' });
+    const companiesOf = async (partnerOrgId: string) =>
+      (await get(`/own-stations/${stationId}/history`)).mappings
+        .find((one) => one.partnerOrgId === partnerOrgId)!
+        .companies.map((one) => [one.fromMonth, one.projectCompanyId]);
+    const newPartner = async () => (await makePayableRoofs(world, { stations: 1 })).partnerOrgId;
+    const periods = [
+      [null, A],
+      ['2026-10', B],
+    ];
+    const add = async (month: string, company = {}) => {
+      const partnerOrgId = await newPartner();
+      const months = { activeFromMonth: month, activeToMonth: month };
+      await putMapping({
+        partnerOrgId,
+        partnerStationNo: 'N',
+        platformStationId: stationId,
+        ...months,
+        ...company,
+      });
+      return companiesOf(partnerOrgId);
+    };
+    expect(await add('2026-08')).to.deep.equal(periods);
+    const partnerOrgId = await newPartner();
+    const imports = importsOn(world.plane, world.engine);
+    const file = `平台站号,项目公司,生效月份,失效月份\n${stationNo},${A},2026-09,2026-10`;
+    await imports.start((await imports.check(`kind=stations&partner=${partnerOrgId}`, file)).id, {
+      reason: 'Late',
+    });
+    expect(await companiesOf(partnerOrgId)).to.deep.equal(periods);
+    expect((await get(`/own-stations/${stationId}`)).projectCompanyId).to.equal(B);
+    expect(await add('2026-11', { projectCompanyId: A })).to.deep.equal([[null, A]]);
+  });
+
+  it('HIS-8 a mapping does not bring the seller’s name back', async () => {
+    await change(sale(MARCH));
+    await putMapping({ activeToMonth: '2026-07' });
+    const { partnerOrgId } = await makePayableRoofs(world, { stations: 1 });
+    const added = {
+      partnerOrgId,
+      partnerStationNo: 'N',
+      platformStationId: stationId,
+      activeFromMonth: '2026-08',
+      projectCompanyId: A,
+    };
+    for (const mapping of [added, key]) {
+      const answer = await world.plane.ask('POST', '/station-mappings', {
+        ...mapping,
+        householdName: '张三',
+      });
+      expect(answer.body.code, answer.text).to.equal('FORMER_VALUE');
+    }
+    expect((await get(`/own-stations/${stationId}/history`)).mappings).to.have.length(1);
+    await change(sale(APRIL, '张三'));
+    await putMapping({ ...added, householdName: '张三' });
+  });
+
+  it('HIS-9 a sale stops the seller’s payees that are in the buyer’s name, and its previews say so', async () => {
+    const [approved] = await givePayees(world.store, [stationId], { holder: '李四', fromMonth: FEBRUARY });
+    await givePayees(world.store, [stationId], { holder: '李四', fromMonth: FEBRUARY, isWaiting: true });
+    const versions = async () =>
+      (await get(`/bank-accounts?platformStationId=${stationId}`)).items
+        .map(({ status, warnings }) => `${status} ${warnings.includes('LATER_OWNER')}`)
+        .sort();
+    const preview = async (body: object) =>
+      (await ask(world, `/own-stations/${stationId}/history-previews`, body)).stoppedPayees;
+    expect(await preview(sale(MARCH, '王五'))).to.deep.equal([]);
+    expect((await preview(sale(MARCH)))[0]).to.deep.equal({
+      holder: '李四',
+      lastFour: approved!.accountNo.slice(-4),
+    });
+    expect(await versions()).to.deep.equal(['APPROVED false', 'WAITING false']);
+    const [row] = await importFile('stations', [
+      '平台站号,户主姓名,变更起始账期',
+      `${stationNo},李四,${MARCH}`,
+    ]);
+    expect(row!.changes).to.have.property('stoppedPayees');
+    expect(await versions()).to.deep.equal(['HELD true', 'WAITING true']);
+  });
+
+  it('HIS-10 a month with an offset or a refund does not pass to another owner, until that is undone', async () => {
+    await pay(JANUARY);
+    await acceptPush(world.store, roofs.partnerOrgId, [
+      { mapping: roofs.mappings[0]!, bills: [bill(JANUARY, { rent: '40.00' })] },
+    ]);
+    await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
+    await settle();
+    const approve = async (path: string, body: object) => {
+      const { id } = (await world.plane.ask('POST', path, { reason: 'Test', ...body })).body as {
+        id: string;
+      };
+      await approveSettlement(
+        world.store,
+        id,
+        { reason: null, acceptedWarnings: ['DEDUCTION', 'OTHER_NAME'] },
+        { name: 'Wang', isAdminToken: false },
+      );
+      await settle();
+      return id;
+    };
+    const refusalOf = async (body: object) =>
+      (await world.plane.ask('POST', `/own-stations/${stationId}/history`, { reason: 'Test', ...body })).body
+        .code;
+    const overpaid = { partnerBillId: roofs.bills[0]!.partnerBillId, amount: '30.00' };
+    const offset = await approve('/overpayment-settlements', {
+      ...overpaid,
+      kind: 'OFFSET',
+      offsetMonth: FEBRUARY,
+    });
+    for (const month of [JANUARY, FEBRUARY])
+      expect(await refusalOf(sale(month))).to.equal('MONTH_HAS_SETTLEMENT');
+    const [row] = await importFile('stations', [
+      '平台站号,户主姓名,变更起始账期',
+      `${stationNo},李四,${FEBRUARY}`,
+    ]);
+    expect(row).to.include({ code: 'MONTH_HAS_SETTLEMENT' });
+    await change(sale(MARCH));
+    const earlier = { subject: 'OWNER', action: 'CORRECT', fromMonth: FEBRUARY };
+    expect(await refusalOf(earlier)).to.equal('MONTH_HAS_SETTLEMENT');
+    await approve(`/overpayment-settlements/${offset}/undo`, {});
+    await approve('/overpayment-settlements', { ...overpaid, kind: 'REFUNDED' });
+    await change(earlier);
+    expect(await refusalOf({ ...earlier, fromMonth: JANUARY })).to.equal('MONTH_HAS_SETTLEMENT');
+    await change({ subject: 'OWNER', action: 'TAKE_BACK', period: FEBRUARY });
   });
 });

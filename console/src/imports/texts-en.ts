@@ -181,6 +181,7 @@ export const imports: typeof zh.imports = {
   fields: {
     partnerQueryStatus: 'Verification',
     movedMonths: 'Unpaid months that move',
+    stoppedPayees: 'Former owner’s payees in a later owner’s name, stopped until a clerk has checked them',
     keptMonths: 'Months that stay, because they are in an order or paid',
     newProjectCompany: 'New project company',
     platformStationId: 'Our station',

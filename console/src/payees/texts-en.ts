@@ -20,6 +20,8 @@ export const bankAccounts: typeof zh.bankAccounts = {
       'The holder is not that month’s household or the company, or the household has no name. Check the papers.',
     DOUBTFUL_NUMBER:
       'The number fails the check for cards, or ends in many zeros. Some real cards do too, so compare it with the card.',
+    LATER_OWNER:
+      'The account gets a former owner’s rent, but its holder is a later owner. Check that this is meant, as for an heir.',
   },
   title: 'Bank accounts',
   about:

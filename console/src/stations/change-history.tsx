@@ -92,7 +92,7 @@ type Month = StationHistoryChange['months'][number];
 
 function Preview({
   edit,
-  change: { isChanged, months },
+  change: { isChanged, months, stoppedPayees },
 }: {
   edit: HistoryEdit;
   change: StationHistoryChange;
@@ -122,6 +122,9 @@ function Preview({
           ) || null
         }
       />
+      {[...new Set(stoppedPayees.map((one) => words.payeeStopped(one.holder, one.lastFour)))].map((text) => (
+        <Alert key={text} type="warning" showIcon title={text} />
+      ))}
       {months.length === 0 ? null : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
         <section aria-label={words.months} tabIndex={0} style={{ maxHeight: '30vh', overflow: 'auto' }}>

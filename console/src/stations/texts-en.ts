@@ -177,6 +177,8 @@ export const stationHistory: typeof zh.stationHistory = {
     `Unpaid months that move: ${moving}.${staying === 0 ? '' : ` Months that stay: ${staying}.`}`,
   keptAbout:
     'A month that is in an order or paid stays. It moves only after a failure, a void or a return. If you pay to payees, such a bill stays off a payment list that is not made yet.',
+  payeeStopped: (holder: string, lastFour: string) =>
+    `The account of ${holder} that ends in ${lastFour} would get a former owner’s rent. Nothing is paid to it until another clerk frees or approves it. If it is the wrong account, enter the former owner’s own.`,
   payeeAbout: 'If you pay to payees, enter the new owner’s payee next.',
   months: 'Affected months',
   rent: 'Rent',

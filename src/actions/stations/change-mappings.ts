@@ -35,6 +35,7 @@ import { moveToCompanies } from '../ledger/move-to-companies.ts';
 import { recheck, recheckStations } from '../ledger/recheck-stations.ts';
 import { registerCompanies } from './change-companies.ts';
 import { companyOf, findCompanies } from './find-companies.ts';
+import { inheritCompanies } from './inherit-companies.ts';
 import { NOTHING_PENDING, readMappingFacts } from './read-mapping-facts.ts';
 
 export type MappingOutcome =
@@ -80,6 +81,13 @@ export async function changeMappings(
   const outcomes = await judgeMappings(tx, partnerOrgId, requests);
   await write(tx, outcomes);
   await audit(tx, requests, outcomes, actor);
+  await inheritCompanies(
+    tx,
+    outcomes.flatMap((one) =>
+      'after' in one && one.before?.platformStationId !== one.after.platformStationId ? one.after : [],
+    ),
+    actor,
+  );
   await followTerms(tx, partnerOrgId, outcomes);
   return outcomes;
 }

@@ -3,6 +3,7 @@
  * a change, household and company are new from that month. Without it, they are corrections.
  */
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { maskedAccount } from '../../domain/masked.ts';
 import { type HistorySubject, periodIn } from '../../domain/stations/edit-periods.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import type { TableColumn } from '../../files/table.ts';
@@ -77,6 +78,7 @@ function checkedOf(change: RowChange, plans: readonly HistoryPlan[]): CheckedCha
     .flatMap((plan) => plan.months)
     .sort((one, other) => one.billYearMonth.localeCompare(other.billYearMonth));
   const [moved, kept] = [monthsOf({ months }, 'moved'), monthsOf({ months }, 'kept')];
+  const stopped = (owner?.stoppedPayees ?? []).map((one) => `${one.holder} ${maskedAccount(one.lastFour)}`);
   return {
     change: { ...change, householdName: owner ? householdName : null, company: move ? company : null },
     shown: {
@@ -85,6 +87,7 @@ function checkedOf(change: RowChange, plans: readonly HistoryPlan[]): CheckedCha
       ...(move && { projectCompanyName: [former(move), company!.name] }),
       ...(moved.length > 0 && { movedMonths: [null, moved.join(', ')] }),
       ...(kept.length > 0 && { keptMonths: [null, kept.join(', ')] }),
+      ...(stopped.length > 0 && { stoppedPayees: [null, stopped.join(', ')] }),
     },
   };
 }

@@ -14,6 +14,7 @@ import {
 } from '../../domain/stations/edit-periods.ts';
 import { noSuchStation, type StationRefusal } from '../../domain/stations/station.ts';
 import type { Db } from '../../store/db.ts';
+import type { StoredVersion } from '../../store/payees/versions.ts';
 import {
   type EditedPeriods,
   type HistoryMonth,
@@ -23,6 +24,7 @@ import {
   type StationHistory,
 } from '../../store/stations/history.ts';
 import { findCompanies } from './find-companies.ts';
+import { findPayeesOfLaterOwners, refuseSettledMonths } from './money-of-owners.ts';
 
 export interface HistoryRequest {
   readonly platformStationId: string;
@@ -57,6 +59,8 @@ export interface HistoryPlan {
   /** The station gets the last owner's name, and its mappings lose their own names. */
   readonly renames: boolean;
   readonly months: readonly AffectedMonth[];
+  /** Former owners' payees in the name of a later owner (HIS-9). */
+  readonly stoppedPayees: readonly StoredVersion[];
   /** The name of a period's value. */
   nameOf(value: string | null): string | null;
 }
@@ -88,19 +92,26 @@ export async function planHistory(db: Db, requests: readonly HistoryRequest[]): 
   const companies = await findCompanies(db, {
     ids: [...periods.map(({ value }) => value), ...months.map((month) => month.projectCompanyId)],
   });
+  const sales = changing.flatMap(({ request, edits }) => (request.subject === 'OWNER' ? edits : []));
+  const refusals = await refuseSettledMonths(db, sales);
+  const payees = await findPayeesOfLaterOwners(db, sales);
   return judged.map((one) => {
     if ('refusal' in one) return one;
+    const { subject, platformStationId } = one.request;
+    const refusal = subject === 'OWNER' ? refusals.get(platformStationId) : undefined;
+    if (refusal !== undefined) return { refusal };
+    const stoppedPayees = subject === 'OWNER' ? (payees.get(platformStationId) ?? []) : [];
     const nameOf = (value: string | null) =>
-      one.request.subject === 'OWNER' || value === null ? value : (companies.withId(value)?.name ?? null);
-    const plan = { ...one, nameOf };
+      subject === 'OWNER' || value === null ? value : (companies.withId(value)?.name ?? null);
+    const plan = { ...one, nameOf, stoppedPayees };
     return {
       ...plan,
-      months: (monthsOf.get(one.request.platformStationId) ?? []).flatMap((month) => affected(plan, month)),
+      months: (monthsOf.get(platformStationId) ?? []).flatMap((month) => affected(plan, month)),
     };
   });
 }
 
-type Judged = Omit<HistoryPlan, 'months' | 'nameOf'> | { readonly refusal: StationRefusal };
+type Judged = Omit<HistoryPlan, 'months' | 'nameOf' | 'stoppedPayees'> | { readonly refusal: StationRefusal };
 
 function editOwners(request: HistoryRequest, history: StationHistory): Judged {
   const { platformStationId, edit } = request;

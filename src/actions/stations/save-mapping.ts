@@ -9,6 +9,8 @@ import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
+import { listStationsNamed } from '../../store/stations/named.ts';
+import { listOwnerChanges } from '../../store/stations/periods.ts';
 import {
   changeMapping,
   listMappingsOfStations,
@@ -43,6 +45,7 @@ export function saveMapping(
     const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...named, ...overlap }], actor);
     if (outcome!.kind === 'REFUSED') throw errorOf(outcome!.refusal);
     const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
+    await refuseFormerOwner(tx, mapping!, householdName ?? null);
     const withHousehold =
       householdName === undefined
         ? mapping!
@@ -77,6 +80,18 @@ async function findCompany(tx: Transaction, requested: SentMapping, actor: strin
   return {
     projectCompanyId: await getOrCreateCompany(tx, { id, name }, companyOf(before), { actor, reason }),
   };
+}
+
+/** A mapping's name is that of the last owner, so the seller's name would stand over the buyer's months (HIS-8). */
+async function refuseFormerOwner(tx: Transaction, mapping: MappingRow, name: string | null): Promise<void> {
+  const { platformStationId: id } = mapping;
+  if (id === null || name === null || name === mapping.householdName) return;
+  const sale = (await listOwnerChanges(tx, [id])).get(id)?.findLast(({ formerName }) => formerName === name);
+  if (sale === undefined || (await listStationsNamed(tx, [], [id]))[0]!.householdName === name) return;
+  throw new RefusedError('conflict', 'FORMER_VALUE', {
+    en: `This household is the station’s owner from before ${sale.fromMonth}. Give the present one, or none. If the sale did not happen, take it back on the station’s page.`,
+    zh: `这是该电站 ${sale.fromMonth} 之前的户主。请填写现在的户主，或留空。如果过户并未发生，请在电站页面上撤销。`,
+  });
 }
 
 export function errorOf({ kind, code, fault, remedy, members = {} }: MappingRefusal): RefusedError {

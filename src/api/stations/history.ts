@@ -117,6 +117,10 @@ const outcome = namedSchema(
   'StationHistoryChange',
   z.strictObject({
     isChanged: z.boolean().meta({ description: 'False: the history says this already.' }),
+    stoppedPayees: z.array(z.strictObject({ holder: text, lastFour: text })).meta({
+      description:
+        'Payees of a former owner in the name of a later one. They get the warning LATER_OWNER, and approved ones are held.',
+    }),
     months: z.array(
       z.strictObject({
         partnerOrgId: id,
@@ -167,6 +171,10 @@ function requestOf(stationId: string, body: EditFields): HistoryRequest {
   return { platformStationId: String(BigInt(stationId)), subject, partnerOrgId, edit: edit as PeriodEdit };
 }
 
-function viewOf({ edits, months }: HistoryPlan): Answer<typeof outcome> {
-  return { isChanged: edits.length > 0, months };
+function viewOf({ edits, months, stoppedPayees }: HistoryPlan): Answer<typeof outcome> {
+  return {
+    isChanged: edits.length > 0,
+    stoppedPayees: stoppedPayees.map(({ holder, lastFour }) => ({ holder, lastFour })),
+    months,
+  };
 }

@@ -20,4 +20,5 @@ export const ACCOUNT_WARNING_WORDS: Words<AccountWarning> = {
   SHARED: { en: 'shared account', zh: '多站共用账号' },
   OTHER_HOLDER: { en: 'other holder', zh: '户名不一致' },
   DOUBTFUL_NUMBER: { en: 'doubtful number', zh: '账号可能有误' },
+  LATER_OWNER: { en: 'holder is a later owner', zh: '户名是后任户主' },
 };

@@ -16,7 +16,13 @@ export type AccountStatus = (typeof ACCOUNT_STATUSES)[number];
 export const LIVE_STATUSES: readonly AccountStatus[] = ['WAITING', 'APPROVED', 'HELD'];
 
 /** Why an approver should look twice (PYE-6). Each is stored as the bit of its position, so add only at the end. */
-export const ACCOUNT_WARNINGS = ['CHANGED', 'SHARED', 'OTHER_HOLDER', 'DOUBTFUL_NUMBER'] as const;
+export const ACCOUNT_WARNINGS = [
+  'CHANGED',
+  'SHARED',
+  'OTHER_HOLDER',
+  'DOUBTFUL_NUMBER',
+  'LATER_OWNER',
+] as const;
 export type AccountWarning = (typeof ACCOUNT_WARNINGS)[number];
 
 export function bitsOf(warnings: readonly AccountWarning[]): number {

@@ -38,13 +38,18 @@ export async function noteCompanies(
   );
 }
 
+/** Each company of the stations' mappings that have ever changed theirs. Normally there are none. */
+export async function listMovedMappings(db: Db, stationIds: readonly string[]) {
+  if (stationIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(moved, 'partnerOrgId', 'platformStationId', 'projectCompanyId')} FROM ${moved} FORCE INDEX (PRIMARY)
+         WHERE ${moved.platformStationId} IN (${stationIds})`,
+  );
+}
+
 /** Those of the rows whose mapping has ever changed its company. Normally there are none. */
 export async function filterMoved<Row extends MappedStation>(db: Db, rows: readonly Row[]): Promise<Row[]> {
-  if (rows.length === 0) return [];
-  const found = await db.many(
-    sql`SELECT ${pick(moved, 'partnerOrgId', 'platformStationId')} FROM ${moved} FORCE INDEX (PRIMARY)
-         WHERE ${moved.platformStationId} IN (${[...new Set(rows.map((row) => row.platformStationId))]})`,
-  );
+  const found = await listMovedMappings(db, [...new Set(rows.map((row) => row.platformStationId))]);
   const keys = new Set(found.map(keyOf));
   return rows.filter((row) => keys.has(keyOf(row)));
 }

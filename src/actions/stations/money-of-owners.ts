@@ -1,0 +1,88 @@
+/**
+ * Finds what was entered before a change of owner, and would send one owner's money to another after it: payees in a
+ * later owner's name (HIS-9), and refunds and offsets (HIS-10).
+ */
+
+import { warningsOf } from '../../domain/payees/bank-account.ts';
+import { type Periods, periodIn } from '../../domain/stations/edit-periods.ts';
+import type { StationRefusal } from '../../domain/stations/station.ts';
+import type { Db } from '../../store/db.ts';
+import { listLiveVersions, type StoredVersion } from '../../store/payees/versions.ts';
+import { addWarning } from '../../store/payees/warnings.ts';
+import { listRefundsAndOffsets } from '../../store/payments/overpayments/settlements.ts';
+import { listSettlingBills } from '../../store/payments/overpayments/settling-bills.ts';
+import type { EditedPeriods } from '../../store/stations/history.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import { holdPayees } from '../payees/decide-accounts.ts';
+import type { Author } from './change-companies.ts';
+
+/** @returns by platform station: the live versions whose holder is not their owner, but a later one */
+export async function findPayeesOfLaterOwners(
+  db: Db,
+  edits: readonly EditedPeriods[],
+): Promise<Map<string, StoredVersion[]>> {
+  const ownersOf = new Map(edits.map(({ platformStationId, after }) => [platformStationId, after]));
+  const live = await listLiveVersions(db, 'PAYEE', [...ownersOf.keys()]);
+  return Map.groupBy(
+    live.filter((version) => namesLaterOwner(version, ownersOf.get(version.subjectId)!)),
+    ({ subjectId }) => subjectId,
+  );
+}
+
+function namesLaterOwner({ ownerId, holder }: StoredVersion, owners: Periods): boolean {
+  const at = owners.findIndex(({ id }) => id === ownerId);
+  return at >= 0 && owners.slice(at).findIndex(({ value }) => value === holder) > 0;
+}
+
+/** A waiting version cannot be held. The new warning refuses an approval by a clerk who has looked before the change. */
+export async function stopPayees(
+  tx: Transaction,
+  versions: readonly StoredVersion[],
+  author: Author,
+): Promise<void> {
+  const idsOf = (some: readonly StoredVersion[]) => some.map(({ id }) => id);
+  const unwarned = versions.filter(({ warnings }) => !warningsOf(warnings).includes('LATER_OWNER'));
+  await addWarning(tx, idsOf(unwarned), 'LATER_OWNER');
+  await holdPayees(tx, idsOf(versions), author);
+}
+
+/**
+ * A settlement is between us and the owner who was paid too much, so its months may pass only to that owner.
+ * @returns by platform station
+ */
+export async function refuseSettledMonths(
+  db: Db,
+  edits: readonly EditedPeriods[],
+): Promise<Map<string, StationRefusal>> {
+  const editOf = new Map(edits.map((edit) => [edit.platformStationId, edit]));
+  const settlements = await listRefundsAndOffsets(db, [...editOf.keys()]);
+  const bills = await listSettlingBills(
+    db,
+    settlements.map(({ partnerBillId }) => partnerBillId),
+  );
+  const paidOwners = new Map(bills.map(({ partnerBillId, paidOwnerId }) => [partnerBillId, paidOwnerId]));
+  const refusals = new Map<string, StationRefusal>();
+  for (const { platformStationId, partnerBillId, billYearMonth, offsetMonth } of settlements) {
+    const { before, after } = editOf.get(platformStationId)!;
+    const months = offsetMonth === null ? [billYearMonth] : [billYearMonth, offsetMonth];
+    const passesToOther = (month: string) =>
+      ![periodIn(before, month).id, paidOwners.get(partnerBillId)].includes(periodIn(after, month).id);
+    if (months.some(passesToOther)) refusals.set(platformStationId, settled(billYearMonth, offsetMonth));
+  }
+  return refusals;
+}
+
+function settled(month: string, offsetMonth: string | null): StationRefusal {
+  const how =
+    offsetMonth === null
+      ? { en: 'refunded', zh: '已退回' }
+      : { en: `offset against ${offsetMonth}`, zh: `已在 ${offsetMonth} 账期抵减` };
+  return {
+    kind: 'conflict',
+    code: 'MONTH_HAS_SETTLEMENT',
+    message: {
+      en: `An overpayment for ${month} was ${how.en}. After this change, that would count for another owner. First undo the settlement under Overpayments, or let the new owner begin after the settled months.`,
+      zh: `${month} 账期的多付款${how.zh}，此变更会把它算到另一位户主名下。请先在“多付”中撤销该项处理，或让新户主从所涉账期之后开始。`,
+    },
+  };
+}
