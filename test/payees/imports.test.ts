@@ -189,9 +189,13 @@ describe('payees: imports', () => {
 
   it('PYE-4 a file of stations with only a card number imports its stations, also without a key, and warns', async () => {
     world.store.secretKeys = [];
-    const file = ['电站编号,户主姓名,项目公司,合作方,银行卡号', `N-1,王强,临邑,,${cardNo(1)}`];
+    const file = [
+      '电站编号,户主姓名,项目公司,合作方,银行卡号',
+      `C-1,王强,临邑,,${cardNo(1)}`,
+      'C-2,王芳,临邑,,6.22848E+18',
+    ];
     const { rows, warnings } = await world.importFile('operator', 'stations', file);
-    expect(rows.CREATED).to.equal(1);
+    expect(rows.CREATED).to.equal(2);
     expect(warnings).to.have.length(1);
     expect(warnings[0]).to.contain('No payees are entered');
   });

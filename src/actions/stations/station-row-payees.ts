@@ -8,6 +8,7 @@ import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts
 import {
   changesOfPayee,
   ownerIdOf,
+  PAYEE_COLUMNS,
   PayeesInFile,
   type RowPayee,
   readPayee,
@@ -44,17 +45,28 @@ export async function* checkWithPayees(
   table: Table<StationColumn>,
   checkStations: Check,
 ): AsyncGenerator<readonly Checked[]> {
-  if (!hasPayees(table.layout.columns)) return yield* checkStations(table);
+  if (!hasPayees(table.layout.columns)) return yield* checkStations(mapRows(table, dropFaultsOfPayee));
   requireKeys(store);
   const inFile = new PayeesInFile(store);
   // The check of stations must know of a wrong payee, because it judges each row as if the earlier ones were written.
-  const withFaults: Table<StationColumn> = {
+  for await (const checked of checkStations(mapRows(table, addFaultsOfPayee)))
+    yield await addPayees(store, checked, inFile);
+}
+
+function mapRows(
+  table: Table<StationColumn>,
+  change: (row: TableRow<StationColumn>) => TableRow<StationColumn>,
+): Table<StationColumn> {
+  return {
     ...table,
     async *rows() {
-      for await (const rows of table.rows()) yield rows.map(addFaultsOfPayee);
+      for await (const rows of table.rows()) yield rows.map(change);
     },
   };
-  for await (const checked of checkStations(withFaults)) yield await addPayees(store, checked, inFile);
+}
+
+function dropFaultsOfPayee(row: TableRow<StationColumn>): TableRow<StationColumn> {
+  return { ...row, faults: row.faults.filter(({ column }) => column === null || !(column in PAYEE_COLUMNS)) };
 }
 
 function addFaultsOfPayee(row: TableRow<StationColumn>): TableRow<StationColumn> {
