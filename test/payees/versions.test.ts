@@ -154,6 +154,32 @@ describe('payees: versions', () => {
     expect([owners[0].inForceId, ofNobody[0].id]).to.deep.equal([id, buyers.id]);
   });
 
+  it('PYE-2 a late sale leaves the seller a version with the seller’s name', async () => {
+    const stationId = await newStation();
+    const same = { ...details(), holder: '卖方' };
+    const { id } = (await enter(stationId, { ...same, fromMonth: '2026-08' })).body;
+    await sell(stationId, '2026-06');
+    expect(await act('wang', id, 'approve', { acceptedWarnings: ACCOUNT_WARNINGS })).to.include({
+      status: 'APPROVED',
+      householdName: '卖方',
+      isOwnerUnclear: false,
+    });
+    expect(await world.inForceId(stationId, '2026-05')).to.equal(id);
+    expect(await world.inForceId(stationId, '2026-08')).to.equal(null);
+    expect((await enter(stationId, same)).body.id).to.equal(id);
+  });
+
+  it('PYE-2 PYE-6 a version stays the buyer’s when the sale is corrected to a later month', async () => {
+    const stationId = await newStation();
+    const saleId = await sell(stationId, '2026-06');
+    const { id } = (await enter(stationId, { fromMonth: '2026-06' })).body;
+    const changes = alias(OwnerChange);
+    await world.store.change(
+      sql`UPDATE ${changes} SET ${changes.fromMonth} = '2026-07' WHERE ${changes.id} = ${saleId}`,
+    );
+    expect(await act('wang', id, 'approve')).to.deep.include({ householdName: '杨桂英', warnings: [] });
+  });
+
   it('PYE-3 PYE-4 a wrong account, an unknown station and a missing key store nothing', async () => {
     const stationId = await newStation();
     expect((await enter(stationId, { bankCode: '105100000018' })).status).to.equal(422);

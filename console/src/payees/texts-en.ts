@@ -17,7 +17,7 @@ export const bankAccounts: typeof zh.bankAccounts = {
     SHARED:
       'Another station or company has this number too. That can be normal, and is also the usual fraud.',
     OTHER_HOLDER:
-      'The holder is not that month’s household or the company, or the household has no name. Check the papers.',
+      'The holder is not the owner or the company, or the household has no name. Check the papers.',
     DOUBTFUL_NUMBER:
       'The number fails the check for cards, or ends in many zeros. Some real cards do too, so compare it with the card.',
     LATER_OWNER:
@@ -53,7 +53,7 @@ export const bankAccounts: typeof zh.bankAccounts = {
   heldBy: (name) => `Held by ${name}`,
   ownerUnclear: 'owner unclear',
   ownerUnclearAbout:
-    'The month of this version has passed to another owner since it was entered, so it does not count. Enter the account again for the right owner.',
+    'The month of this version has passed to another owner since it was entered, and its holder is not this owner, so it does not count. Enter the account again for the right owner.',
   sameNumber: 'Show who has this number',
   needsOther: 'Another clerk must decide',
   reveal: {

@@ -13,7 +13,7 @@ export const bankAccounts = {
   warningsAbout: {
     CHANGED: '该电站或项目公司原有其他账户。请通过已知的联系方式向本人确认；过户的请核对合同。',
     SHARED: '其他电站或项目公司也使用此账号。这可能正常，也是常见的冒领手法。',
-    OTHER_HOLDER: '户名不是该账期的户主或项目公司，或尚未登记户主。请核对授权或继承材料。',
+    OTHER_HOLDER: '户名不是该户主或项目公司，或尚未登记户主。请核对授权或继承材料。',
     DOUBTFUL_NUMBER: '卡号未通过校验，或以多个 0 结尾。少数真实卡号也会如此，请对照银行卡核对。',
     LATER_OWNER: '该账户收取的是原户主的租金，户名却是后任户主。请核实是否确应如此（例如继承）。',
   },
@@ -45,7 +45,8 @@ export const bankAccounts = {
   decided: (name: string, time: string) => `${name} 审批于 ${time}`,
   heldBy: (name: string) => `由 ${name} 暂停`,
   ownerUnclear: '户主不明',
-  ownerUnclearAbout: '该记录的起始账期在录入后已归属另一位户主，因此不再生效。请为正确的户主重新录入。',
+  ownerUnclearAbout:
+    '该记录的起始账期在录入后已归属另一位户主，户名也不是本户主，因此不再生效。请为正确的户主重新录入。',
   sameNumber: '查看相同账号',
   needsOther: '须由其他财务人员处理',
   reveal: {

@@ -36,11 +36,11 @@ export const bankAccount = namedSchema(
       .meta({ description: 'For a waiting change: the version that its approval would replace.' }),
     platformStationId: id.nullable(),
     platformStationNo: text.nullable(),
-    fromMonth: month.nullable().meta({ description: 'The payee belongs to the owner of this month.' }),
-    householdName: text.nullable().meta({ description: 'The household of `fromMonth`.' }),
+    fromMonth: month.nullable().meta({ description: 'The payee was entered for the owner of this month.' }),
+    householdName: text.nullable().meta({ description: 'The owner for whom the payee was entered.' }),
     isOwnerUnclear: z.boolean().meta({
       description:
-        '`fromMonth` has passed to another owner since the version was entered, so it counts for nobody.',
+        '`fromMonth` has passed to another owner since the version was entered, and the holder is not its own owner, so it counts for nobody.',
     }),
     projectCompanyId: id.nullable().meta({ description: 'Only for a paying account.' }),
     projectCompanyName: text.nullable(),

@@ -1,6 +1,5 @@
 /** Decides whose account an entry is, and whether it is a new version (PYE-1, PYE-2). */
-import { laterMonth } from '../month.ts';
-import { type Change, ownerIdIn } from '../stations/periods.ts';
+import { type Change, changeAfter, FIRST_OWNER, ownerIdIn } from '../stations/periods.ts';
 import type { AccountDetails, AccountStatus } from './bank-account.ts';
 
 export interface Version extends Omit<AccountDetails, 'accountNo'> {
@@ -18,7 +17,7 @@ export interface Entry extends Omit<AccountDetails, 'accountNo'> {
   readonly fromMonth: string | null;
 }
 
-export type OwnerChanges = readonly (Change & { readonly id: string })[];
+export type OwnerChanges = readonly (Change & { readonly id: string; readonly formerName: string | null })[];
 
 export type EntryVerdict<Stored> =
   | { readonly outcome: 'MONTH_NEEDED' }
@@ -58,13 +57,19 @@ export function judgeEntry<Stored extends Version>(
 }
 
 /**
- * False if the version's month has passed to a later owner since it was entered. Then it counts for nobody. A buyer
- * keeps the version if the sale is corrected to a later month.
+ * False if the version's month has passed to a later owner since it was entered, unless its holder has the name of its
+ * own owner. Then it counts for nobody. A buyer keeps the version if the sale is corrected to a later month.
  */
-export function isOwners(version: Pick<Version, 'ownerId' | 'fromMonth'>, changes: OwnerChanges): boolean {
+export function isOwners(
+  version: Pick<Version, 'ownerId' | 'fromMonth' | 'holder'>,
+  changes: OwnerChanges,
+): boolean {
   if (version.fromMonth === null) return true;
-  const firstMonth = changes.find(({ id }) => id === version.ownerId)?.fromMonth ?? version.fromMonth;
-  return ownerIdIn(changes, laterMonth(version.fromMonth, firstMonth)) === version.ownerId;
+  const firstMonth =
+    version.ownerId === FIRST_OWNER ? '' : changes.find(({ id }) => id === version.ownerId)?.fromMonth;
+  if (firstMonth === undefined) return false;
+  const sale = changeAfter(changes, firstMonth);
+  return sale === null || version.fromMonth < sale.fromMonth || version.holder === sale.formerName;
 }
 
 function isSame(version: Version, entry: Entry): boolean {

@@ -18,7 +18,7 @@ function newest(selected: Statement, kind: AccountKind, subjectId: Statement, ow
  * payment.
  *
  * If a sale was recorded later, and the version's own month has passed to a later owner, nobody knows whose account it
- * is. Then neither owner has a payee, and no older version returns.
+ * is, unless it has its own owner's name. Then neither owner has a payee, and no older version returns.
  */
 export function payeeIdOf(platformStationId: Statement, month: Statement): Statement {
   return newest(

@@ -11,7 +11,7 @@ import { PartnerAccount } from '../entities/income.ts';
 import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { householdOf } from '../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, valueById } from '../statement.ts';
-import { formerNameOf } from '../stations/periods.ts';
+import { firstMonthOf, formerNameOf } from '../stations/periods.ts';
 
 const v = alias(BankAccount, 'v');
 const other = alias(BankAccount, 'other');
@@ -35,9 +35,9 @@ export const LAST_HOUSEHOLD = sql`COALESCE(
     ORDER BY ${mapping.activeFromMonth} DESC, ${mapping.id} DESC LIMIT 1),
   ${itsStation.householdName})`;
 
-/** The household in the month of the version `v`. Null for a paying account. */
-export const ITS_HOUSEHOLD: Statement = sql`NULLIF(
-  COALESCE(${formerNameOf(itsStation.id, v.fromMonth)}, ${LAST_HOUSEHOLD}), '')`;
+/** The owner for whom the version `v` was entered. Null for a paying account, and if that owner's change was undone. */
+export const ITS_HOUSEHOLD: Statement = sql`IF(${firstMonthOf(v.ownerId)} IS NULL, NULL, NULLIF(
+  COALESCE(${formerNameOf(itsStation.id, firstMonthOf(v.ownerId))}, ${LAST_HOUSEHOLD}), ''))`;
 
 /** Those of the versions whose holder is not their household or company, or whose household has no name. */
 export async function listWithOtherHolder(db: Db, ids: readonly string[]): Promise<string[]> {

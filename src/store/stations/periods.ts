@@ -17,11 +17,21 @@ export function ownerIdOf(platformStationId: Statement, month: Statement): State
     ORDER BY ${owner.fromMonth} DESC LIMIT 1), 0)`;
 }
 
+/** Empty for a station's first owner, and null for an owner whose change was undone. */
+export function firstMonthOf(ownerId: Statement): Statement {
+  return sql`IF(${ownerId} = 0, '', (SELECT ${itsOwner.fromMonth} FROM ${itsOwner} WHERE ${itsOwner.id} = ${ownerId}))`;
+}
+
 /** The same as `isOwners`, for statements. */
-export function isOwnersVersion(version: Columns<'subjectId' | 'ownerId' | 'fromMonth'>): Statement {
-  const firstMonth = sql`(SELECT ${itsOwner.fromMonth} FROM ${itsOwner} WHERE ${itsOwner.id} = ${version.ownerId})`;
-  const month = sql`GREATEST(${version.fromMonth}, COALESCE(${firstMonth}, ''))`;
-  return sql`(${ownerIdOf(version.subjectId, month)} = ${version.ownerId})`;
+export function isOwnersVersion(
+  version: Columns<'subjectId' | 'ownerId' | 'fromMonth' | 'holder'>,
+): Statement {
+  const firstMonth = firstMonthOf(version.ownerId);
+  return sql`(${firstMonth} IS NOT NULL AND COALESCE(
+    (SELECT ${version.fromMonth} < ${owner.fromMonth} OR ${version.holder} <=> ${owner.formerName}
+       FROM ${owner} FORCE INDEX (uk_owner_change)
+      WHERE ${owner.platformStationId} = ${version.subjectId} AND ${owner.fromMonth} > ${firstMonth}
+      ORDER BY ${owner.fromMonth} LIMIT 1), TRUE))`;
 }
 
 /** The name of the month's owner if the station has changed hands since, and otherwise null. Empty if it had none. */
