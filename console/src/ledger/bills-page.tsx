@@ -66,7 +66,7 @@ export function BillsPage() {
   // A tick counts only while its bill is in the list.
   const tickedRows = rows.filter((bill) => tickedIds.includes(bill.id) && canBeTicked(bill));
   const ticked = tickedRows.filter(takesVerdict);
-  const stopped = stoppedBillsOf(tickedRows);
+  const stopped = stoppedBillsOf(tickedRows.filter(canBeApproved));
   const isAllDecided =
     filters.verification === 'VERIFIED' ||
     (totals !== undefined && Object.values(totals).every(({ bills }) => bills === 0));
@@ -223,7 +223,11 @@ export function BillsPage() {
 }
 
 function canBeTicked(bill: PartnerBill): boolean {
-  return takesVerdict(bill) || approvalNeededBy(bill) === 'PROPOSAL';
+  return takesVerdict(bill) || canBeApproved(bill);
+}
+
+function canBeApproved(bill: PartnerBill): boolean {
+  return approvalNeededBy(bill) === 'PROPOSAL' && !bill.proposalCheck!.crossesPeriods;
 }
 
 /** The filter values with which this list can contain payable bills. Filters that are not named here do not matter. */

@@ -134,6 +134,8 @@ export const outcomes: typeof zh.outcomes = {
     `${p.amount} is held: it exceeds our books${p.difference === undefined ? '' : ` by ${p.difference}`}; finance has to check`,
   BILL_NOT_DUE: (p) =>
     `verified; ${p.amount} is not due until ${p.month ?? 'we have our own bill for this month'}`,
+  PROPOSAL_CROSSES_PERIODS: (p) =>
+    `waits for ${p.partnerName}: ${p.amount} includes rent of another owner or project company, so the months must be proposed apart`,
   NO_PROPOSAL: (p) => `waits for ${p.partnerName}: the bill proposes no amount to pay`,
   REFUSED: (p) =>
     `waits for ${p.partnerName}: the push on ${p.at} was refused${p.reason === undefined ? '' : `: ${WORDS.refusal(p)}`}`,

@@ -55,6 +55,7 @@ export interface MonthFacts {
     readonly result: string;
     readonly excess: string;
     readonly dueMonth: string | null;
+    readonly crossesPeriods?: boolean;
   } | null;
   readonly difference: {
     readonly status: DifferenceStatus;
@@ -245,6 +246,11 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
       return outcome('NO_PROPOSAL', 'PARTNER', { partnerName });
     case 'NOT_DUE':
     case 'PRE_RENT_FAILED':
+      if (proposalCheck?.crossesPeriods)
+        return outcome('PROPOSAL_CROSSES_PERIODS', 'PARTNER', {
+          partnerName,
+          amount: moneyText(unpaidOf(bill)),
+        });
       // A bill that is held without an excess only waits for the next cut-off.
       if (
         bill.paymentStatus === 'NOT_DUE' ||

@@ -199,6 +199,13 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     },
     ['PROPOSAL_HELD', 'CLERK', { amount: '320.00', difference: '20.00' }],
   ],
+  'a proposal that asks for another period’s rent': [
+    {
+      bill: bill({ paymentStatus: 'PRE_RENT_FAILED', paymentBasis: 'PROPOSAL', preRent: '320.00' }),
+      proposalCheck: { result: 'HELD', excess: '20.00', dueMonth: null, crossesPeriods: true },
+    },
+    ['PROPOSAL_CROSSES_PERIODS', 'PARTNER', { partnerName: '晴耕阳光', amount: '320.00' }],
+  ],
   'a proposal whose rent a later bill has taken early': [
     {
       bill: bill({ paymentStatus: 'PRE_RENT_FAILED', paymentBasis: 'PROPOSAL', preRent: '300.00' }),

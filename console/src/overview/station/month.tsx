@@ -79,7 +79,7 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
             <StateTag tone={TONES[outcome.actor]}>{actors[outcome.actor]}</StateTag>
           )}
           {approval === 'DEDUCTION' ? <ApproveDeduction partnerBillId={partnerBill!.id} /> : null}
-          {approval === 'PROPOSAL' ? (
+          {approval === 'PROPOSAL' && !proposalCheck!.crossesPeriods ? (
             <ApproveProposals
               bills={[{ id: partnerBill!.id, household, month: month.month, check: proposalCheck! }]}
               label={proposals.approve}
