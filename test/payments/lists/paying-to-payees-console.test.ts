@@ -63,7 +63,8 @@ describe('console: paying to payees', function () {
       .getByRole('link', { name: /张账单缺少已批准的收款人或付款账户/ })
       .first()
       .click();
-    await page.getByRole('link', { name: '录入收款人' }).first().waitFor();
+    await page.getByRole('link', { name: '录入收款人' }).first().click();
+    await page.getByRole('button', { name: '录入收款账户' }).waitFor();
 
     const bills = (await ask('GET', `/partner-bills?${OF_MONTH}&lacksAccount=true`)).items.slice(0, 2);
     const stations = bills.map((bill) => bill.platformStationId!);

@@ -1,7 +1,7 @@
 /** Links from a bill that lacks a bank account to the page where a clerk enters, approves or frees it (PYT-2). */
 import { Link } from 'react-router';
 import { ACCOUNT_GAPS, type AccountGap } from '../../../../src/domain/payments/account-gaps.ts';
-import { newImportPath, withQuery } from '../../links.ts';
+import { newImportPath, roofPath, withQuery } from '../../links.ts';
 import { useTexts } from '../../texts/language.ts';
 
 /** For many bills at once. */
@@ -30,7 +30,7 @@ export function AccountRemedy({ reason, platformStationId = null }: Props) {
   return (
     <>
       {' '}
-      <Link to={isOfStation ? withQuery('/bank-accounts', { platformStationId }) : PAGES[gap]}>
+      <Link to={isOfStation ? withQuery(roofPath(platformStationId), { view: 'payees' }) : PAGES[gap]}>
         {paying.remedies[gap]}
       </Link>
     </>
