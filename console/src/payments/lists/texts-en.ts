@@ -8,7 +8,7 @@ export const paymentList: typeof zh.paymentList = {
   make: 'Make the payment list',
   makeTitle: 'Make the payment list for the bank?',
   makeAbout: (count, amount) =>
-    `Approved: ${counted(count, 'bill')}, ${amount}. Bills that are released or have a result from the bank are left out. The order then counts as sent to the bank. It cannot be revised or voided, unless another person states that the bank has not paid.`,
+    `Approved: ${counted(count, 'bill')}, ${amount}. Bills are left out if they are released, have a result from the bank, or if their accounts have changed since the submit, so the list’s total may be lower. The order then counts as sent to the bank. It cannot be revised or voided, unless another person states that the bank has not paid.`,
   finish: 'Finish the list',
   statuses: { UNFINISHED: 'Not finished', SENT: 'Sent to the bank', WITHDRAWN: 'Withdrawn' },
   summary: (count, amount, person, time) =>

@@ -6,7 +6,7 @@ export const paymentList = {
   make: '生成付款清单',
   makeTitle: '生成付款清单并送银行？',
   makeAbout: (count: string, amount: string) =>
-    `审核通过 ${count} 张账单，共 ${amount}。已释放或已有银行结果的账单不列入清单。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
+    `审核通过 ${count} 张账单，共 ${amount}。已释放、已有银行结果，或提交后账户有变的账单不列入清单，清单金额会相应减少。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
   finish: '继续生成',
   statuses: { UNFINISHED: '尚未生成完毕', SENT: '已送银行', WITHDRAWN: '已撤回' },
   summary: (count: string, amount: string, person: string, time: string) =>
