@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Flex } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { type FirstSteps, showFirstStepsOptions, type UserRole } from '../api/client.ts';
+import { type FirstSteps, showFirstStepsOptions, showPartnerOptions, type UserRole } from '../api/client.ts';
 import { newImportPath, orderPath, partnerPath, withQuery } from '../links.ts';
 import { LinkButton } from '../parts/link-button.tsx';
 import type { FirstStepCode } from '../texts/codes.ts';
@@ -97,12 +97,17 @@ export function FirstStepsGuide({ known }: { known: FirstSteps }) {
 }
 
 function NextStep({ code, known }: { code: FirstStepCode; known: FirstSteps }) {
-  const { firstSteps: words, people } = useTexts();
+  const { firstSteps: words, people, bankAccounts } = useTexts();
   const me = useMe();
   const { role, path } = STEPS[code];
   const { name, about } = words.steps[code];
   const isPartnerUnpaid = code === 'PARTNER' && known.partnerOrgId !== null;
   const hasStations = known.steps.some((step) => step.code === 'STATIONS' && step.done);
+  const isBeforeOrder = hasStations && known.paymentOrderId === null;
+  const { data: partner } = useQuery({
+    ...showPartnerOptions({ path: { partnerOrgId: known.partnerOrgId ?? '' } }),
+    enabled: isBeforeOrder && known.partnerOrgId !== null,
+  });
   return (
     <Flex vertical gap={10} align="start" className="next">
       <h3 className="subtitle">{words.next(name)}</h3>
@@ -113,7 +118,12 @@ function NextStep({ code, known }: { code: FirstStepCode; known: FirstSteps }) {
       <LinkButton type="primary" to={path(known)}>
         {words.go}
       </LinkButton>
-      {hasStations && known.paymentOrderId === null ? (
+      {isBeforeOrder && partner?.paysToPayees ? (
+        <span className="soft facts">
+          {words.accountsAbout} <Link to="/bank-accounts">{bankAccounts.title}</Link>
+        </span>
+      ) : null}
+      {isBeforeOrder ? (
         <span className="soft facts">
           {words.earlierAbout}{' '}
           <Link to={newImportPath('earlier-payments', { partnerOrgId: known.partnerOrgId })}>

@@ -75,7 +75,7 @@ export const station: typeof zh.station = {
   platform: (number) => `Platform station ${number}`,
   noPlatform: 'Not mapped to a platform station yet',
   company: 'Project company',
-  active: (from, to) => (to === null ? `since ${from}` : `${from} to ${to}`),
+  active: (from, to) => (to === null ? `since ${from}` : from === to ? from : `${from} to ${to}`),
   period: 'Active',
   earlier: 'Earlier months',
   later: 'Later months',
@@ -232,6 +232,8 @@ export const firstSteps: typeof zh.firstSteps = {
   earlierAbout:
     'Were some months paid before you used Rooftally? Import these payments before you submit an order, so that nothing is paid twice.',
   earlier: 'Import earlier payments (optional)',
+  accountsAbout:
+    'This partner pays to payees. Before you submit an order, enter the payees and paying accounts, and let another clerk approve them.',
   fold: 'Hide',
   unfold: 'Show',
 };

@@ -70,7 +70,8 @@ export const station = {
   platform: (number: string) => `平台电站 ${number}`,
   noPlatform: '尚未对应平台电站',
   company: '项目公司',
-  active: (from: string, to: string | null) => (to === null ? `${from}起` : `${from}至${to}`),
+  active: (from: string, to: string | null) =>
+    to === null ? `${from}起` : from === to ? from : `${from}至${to}`,
   period: '启用账期',
   earlier: '更早的账期',
   later: '更晚的账期',
@@ -160,7 +161,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重推`,
   BILLS_HELD: (count, amount) =>
     `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
-  BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款人或付款账户，共 ${amount}`,
+  BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款账户或付款账户，共 ${amount}`,
   BILLS_IN_PAYMENT: (count) => `${count} 张账单等待审核或付款结果`,
   RESULTS_UNMATCHED: (count, amount) =>
     `${count} 条付款结果与账面不符${amount === null ? '' : `，共 ${amount}`}`,
@@ -216,6 +217,7 @@ export const firstSteps = {
   partnerNotPaid: '已有合作方，但还不是由我方付款。请在合作方的条款中点“更改付款方”，选择“由我方付款”。',
   earlierAbout: '有些账期在使用 Rooftally 之前已经付过？请在提交付款单之前导入，以免重复付款。',
   earlier: '导入历史付款（可选）',
+  accountsAbout: '该合作方按收款账户付款：提交付款单之前，须录入收款账户和付款账户，并由另一位财务批准。',
   fold: '收起',
   unfold: '展开',
 };

@@ -11,7 +11,6 @@ import {
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
-import { useFormats } from '../formats.ts';
 import { newImportPath, roofPath, withQuery } from '../links.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
@@ -118,8 +117,7 @@ function EnterForCompany({ id, name }: { id: string; name: string }) {
 
 function Subject({ account }: { account: BankAccount }) {
   const { bankAccounts: words } = useTexts();
-  const formats = useFormats();
-  const { projectCompanyId, platformStationId, fromMonth } = account;
+  const { projectCompanyId, platformStationId, platformStationNo } = account;
   const path =
     platformStationId === null
       ? withQuery('/bank-accounts', { projectCompanyId })
@@ -127,11 +125,7 @@ function Subject({ account }: { account: BankAccount }) {
   return (
     <div>
       <Link to={path}>{account.projectCompanyName ?? account.householdName ?? words.ofStation.unnamed}</Link>
-      <div className="soft">
-        {fromMonth === null
-          ? words.kinds.PAYING
-          : `${account.platformStationNo} · ${words.since(formats.month(fromMonth))}`}
-      </div>
+      <div className="soft">{platformStationNo ?? words.kinds.PAYING}</div>
     </div>
   );
 }

@@ -162,10 +162,10 @@ export const stationHistory = {
   summary: (moving: number, staying: number) =>
     `${moving} 个未付账期随之变更${staying === 0 ? '' : `，${staying} 个账期保持不变`}。`,
   keptAbout:
-    '已在付款单中或已付的账期不变；如果之后付款失败、作废或退票，再按新的登记归属。按收款人付款时，若其付款单尚未生成付款清单，这些账期不会列入清单。',
+    '已在付款单中或已付的账期不变；如果之后付款失败、作废或退票，再按新的登记归属。按收款账户付款时，若其付款单尚未生成付款清单，这些账期不会列入清单。',
   payeeStopped: (holder: string, lastFour: string) =>
     `${holder}尾号 ${lastFour} 的账户会收到原户主的租金，因此在另一位财务恢复或批准之前不会向它付款。如账户不对，请录入原户主本人的账户。`,
-  payeeAbout: '如果按收款人付款，请随后为新户主登记收款人。',
+  payeeAbout: '如果按收款账户付款，请随后为新户主登记收款账户。',
   months: '涉及的账期',
   rent: '租金',
   states: { UNPAID: '未付', IN_ORDER: '在付款单中', PARTLY_PAID: '部分已付', PAID: '已付' },

@@ -153,7 +153,7 @@ const listAll = list('GET /partners', {
       amountColumn('autoVerifyUpTo', 'Verified automatically up to', '自动校核上限'),
       column('paymentBasis', 'Basis of payment', '付款依据'),
       column('paymentCycle', 'Payment cycle', '付款周期'),
-      column('paysToPayees', 'Pays to payees', '按收款人付款'),
+      column('paysToPayees', 'Pays to payees', '按收款账户付款'),
     ],
     words: { paymentBasis: PAYMENT_BASIS_WORDS, paymentCycle: PAYMENT_CYCLE_WORDS },
   },

@@ -155,7 +155,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   overlapReason: field('reason for the overlap', '重叠原因'),
   owners: field('owners', '历任户主'),
   paidToOthers: money('paid to other partners', '已付给其他合作方'),
-  paysToPayees: field('pays to payees', '按收款人付款'),
+  paysToPayees: field('pays to payees', '按收款账户付款'),
   partnerQueryStatus: field('verification', '校核', VERIFICATION_WORDS),
   partnerReason: field('explanation for the partner', '给合作方的说明'),
   partnerRent: money('partner’s rent', '合作方租金'),

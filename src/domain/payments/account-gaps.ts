@@ -29,8 +29,8 @@ export const ACCOUNT_NOTICES = [...ACCOUNT_CHANGES, 'CHANGED_IN_REVISION'] as co
 export type AccountNotice = (typeof ACCOUNT_NOTICES)[number];
 
 export const ACCOUNT_GAP_WORDS: Words<AccountGap> = {
-  NO_PAYEE: { en: 'No payee', zh: '没有收款人' },
-  PAYEE_WAITING: { en: 'The payee waits for approval', zh: '收款人待批准' },
+  NO_PAYEE: { en: 'No payee', zh: '没有收款账户' },
+  PAYEE_WAITING: { en: 'The payee waits for approval', zh: '收款账户待批准' },
   PAYEE_HELD: { en: 'The payee is held', zh: '收款账户已暂停' },
   NO_PAYING_ACCOUNT: { en: 'The project company has no paying account', zh: '项目公司没有付款账户' },
   PAYING_ACCOUNT_WAITING: { en: 'The paying account waits for approval', zh: '付款账户待批准' },
@@ -48,7 +48,7 @@ export const ACCOUNT_NOTICE_WORDS: Words<AccountNotice> = {
   },
   ACCOUNTS_NOT_KEPT: {
     en: 'Submitted before the partner’s bills needed a payee',
-    zh: '提交时合作方尚未启用按收款人付款',
+    zh: '提交时合作方尚未启用按收款账户付款',
   },
   CHANGED_IN_REVISION: {
     en: 'The accounts differ from those of the version before',

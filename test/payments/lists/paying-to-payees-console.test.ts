@@ -56,14 +56,14 @@ describe('console: paying to payees', function () {
     const colleague = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
     const { page } = clerk;
     await clerk.open(`/partners/${PARTNER}`);
-    await confirm(page, '启用按收款人付款', '出纳按清单付款');
+    await confirm(page, '启用按收款账户付款', '出纳按清单付款');
     await page.getByText('是：付款清单带收款账户和付款账户').waitFor();
     await clerk.open(`/today?month=${MONTH}`);
     await page
-      .getByRole('link', { name: /张账单缺少已批准的收款人或付款账户/ })
+      .getByRole('link', { name: /张账单缺少已批准的收款账户或付款账户/ })
       .first()
       .click();
-    await page.getByRole('link', { name: '录入收款人' }).first().click();
+    await page.getByRole('link', { name: '录入收款账户' }).first().click();
     await page.getByRole('button', { name: '录入收款账户' }).waitFor();
 
     const bills = (await ask('GET', `/partner-bills?${OF_MONTH}&lacksAccount=true`)).items.slice(0, 2);
@@ -79,7 +79,7 @@ describe('console: paying to payees', function () {
       creatorUserId: DEFAULT_USER,
     });
     await clerk.open(`/payment-sessions/${session.id}?view=others`);
-    await page.getByText(/^没有收款人：\d+ 张/).waitFor();
+    await page.getByText(/^没有收款账户：\d+ 张/).waitFor();
     await ask('POST', `/payment-sessions/${session.id}/bills`, { partnerBillIds: bills.map(({ id }) => id) });
     const { paymentOrderId } = await ask('POST', `/payment-sessions/${session.id}/submit`, {});
     await until('the audit to open', STEP_TIMEOUT_MS, async () =>

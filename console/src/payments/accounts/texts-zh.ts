@@ -3,19 +3,19 @@ import { ACCOUNT_NOTICE_WORDS, type AccountGap } from '../../../../src/domain/pa
 import { wordsIn } from '../../../../src/domain/words.ts';
 
 export const paying = {
-  term: '按收款人付款',
+  term: '按收款账户付款',
   termOn: '是：付款清单带收款账户和付款账户',
   termOff: '否：由出纳自行查找账户',
-  termChoice: '按收款人付款：账单须有已批准的收款人和付款账户',
-  switchTerm: { on: '启用按收款人付款', off: '停用按收款人付款' },
+  termChoice: '按收款账户付款：账单须有已批准的收款账户和付款账户',
+  switchTerm: { on: '启用按收款账户付款', off: '停用按收款账户付款' },
   termEffects: {
-    on: '没有已批准的收款人或付款账户的账单将不能付款。尚未生成清单的付款单须修改并重新审核，已生成的清单不变。',
+    on: '没有已批准的收款账户或付款账户的账单将不能付款。尚未生成清单的付款单须修改并重新审核，已生成的清单不变。',
     off: '新的付款单不再核对账户，其付款清单也不带账户。已提交的付款单仍按其保留的账户核对和付款。',
   },
 
   notices: wordsIn('zh', ACCOUNT_NOTICE_WORDS),
   remedies: {
-    NO_PAYEE: '录入收款人',
+    NO_PAYEE: '录入收款账户',
     PAYEE_WAITING: '去批准',
     PAYEE_HELD: '变更或恢复',
     NO_PAYING_ACCOUNT: '录入付款账户',
@@ -24,7 +24,7 @@ export const paying = {
   } as Readonly<Record<AccountGap, string>>,
   lacksAccount: '缺少已批准的账户',
 
-  payee: '收款人',
+  payee: '收款账户',
   companyAndAccount: '项目公司和付款账户',
   leftOff: (count: string) => `${count} 张账单因账户问题未列入付款清单`,
   leftOffAbout: '这些账单已退出本付款单，不会付到其他账户。账户获批后，请用新的付款单支付。',
@@ -34,7 +34,7 @@ export const paying = {
   wholeNumbers: '清单含完整账号，每次下载都会留下记录。请只交给出纳。',
   maskedNumbers: '您下载的清单只有账号后四位，不能用于付款。完整账号须由财务人员下载。',
 
-  blames: '账户有问题，暂停向该收款人付款',
+  blames: '账户有问题，暂停向该账户付款',
   hold: '账户有问题',
   holdTitle: (holder: string) => `暂停向${holder}付款？`,
   holdAbout: (account: string) =>
