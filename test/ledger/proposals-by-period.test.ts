@@ -109,6 +109,15 @@ describe('proposals by period', () => {
     expect(await home.states()).to.deep.equal(['PAID', 'PAID', 100]);
   });
 
+  it('AMT-10 a sale ends an approval that covered the months of the seller for which our bills are missing', async () => {
+    await home.setOurRents({ 9: 100 });
+    await home.push({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
+    await home.judge([7, 8, 9]);
+    await home.approve(9);
+    await change('OWNER', 9);
+    expect((await home.bill(9)).proposalCheck).to.include({ result: 'HELD', crossesPeriods: true });
+  });
+
   for (const keepsExcess of [false, true])
     it(`AMT-10 an approval ends when its ${keepsExcess ? 'kept ' : ''}excess turns out to be the rent of the seller`, async () => {
       await home.setOurRents({ 9: 100 });

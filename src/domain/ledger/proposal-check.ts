@@ -146,7 +146,12 @@ function hasUnclaimedRent(
   isClaiming: (bill: CheckedBill) => boolean,
 ): boolean {
   if (books.fromMonth !== null && books.fromMonth > upToMonth) return false;
-  const claimed = sumOfRests(books.bills.filter((bill) => bill.month <= upToMonth && isClaiming(bill)));
+  const bills = books.bills.filter((bill) => bill.month <= upToMonth);
+  // Until our own bill has come, the partner's shows that the period is owed the month.
+  const lackingOurs = bills.filter(
+    (bill) => !bill.isRejected && !books.ourRents.some(({ month }) => month === bill.month),
+  );
+  const claimed = sumOfRests(bills.filter(isClaiming)).minus(sumOf(lackingOurs.map(({ rent }) => rent)));
   return amount(sumByMonth({ ...books, cycle: null }, upToMonth, claimed).available).greaterThan(0);
 }
 
