@@ -119,6 +119,10 @@ describe('console: operations', function () {
         const dialog = page.getByRole('dialog');
         await dialog.getByRole('combobox', { name: words.partner }).click();
         await page.keyboard.type(`Roofs ${words.locale}`);
+        await page
+          .locator('.ant-select-item-option')
+          .filter({ hasText: `Roofs ${words.locale}` })
+          .waitFor();
         await page.keyboard.press('Enter');
         await dialog.getByRole('button', { name: buttonName(words.pause), exact: true }).click();
         await dialog.getByText(words.missing).waitFor();

@@ -174,6 +174,7 @@ describe('console: payments', () => {
       await page.getByRole('button', { name: words.next }).waitFor();
       await page.getByRole('combobox', { name: words.partner, exact: true }).click();
       await page.keyboard.type('晴耕');
+      await page.locator('.ant-select-item-option-active').filter({ hasText: '晴耕' }).waitFor();
       await page.keyboard.press('Enter');
       await page.getByRole('button', { name: words.stations }).click();
       await page
