@@ -6,8 +6,8 @@
  */
 
 import { expect } from 'chai';
-import { Mappings, ProjectCompanies } from '../../support/database/tables.ts';
-import { changeRow, insertRows } from '../../support/rows/factory.ts';
+import { ProjectCompanies } from '../../support/database/tables.ts';
+import { insertRows } from '../../support/rows/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -48,12 +48,12 @@ describe('payment: the scope of a selection', () => {
   const listBillIds = async (path: string): Promise<string[]> =>
     (await get(path)).items.map((item: { partnerBillId: string }) => item.partnerBillId);
   const moveStation = ({ partnerOrgId, mappings }: PayableRoofs, index: number, companyId: string) =>
-    changeRow(
-      world.store,
-      Mappings,
-      { partner_org_id: partnerOrgId, partner_station_no: mappings[index]!.partnerStationNo },
-      { project_company_id: companyId },
-    );
+    ask(world, '/station-mappings', {
+      partnerOrgId,
+      partnerStationNo: mappings[index]!.partnerStationNo,
+      projectCompanyId: companyId,
+      reason: 'Wrong company',
+    });
 
   describe('project companies', () => {
     let roofs: PayableRoofs;
