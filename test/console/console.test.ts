@@ -162,7 +162,7 @@ describe('console', () => {
         await openFromMenu(words.pushes);
         await page.getByRole('combobox', { name: words.partner, exact: true }).click();
         await page.keyboard.type('屋上');
-        await optionWith(page, '屋上').waitFor();
+        await page.getByTitle(PARTNER).last().waitFor();
         await page.keyboard.press('Enter');
         await settle(page);
         const pushes = page.getByRole('row').filter({ hasText: PARTNER });
