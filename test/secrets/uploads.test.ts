@@ -1,4 +1,4 @@
-/** What each role gets of an uploaded file, what is stored of it, and how it is removed or moved to a new key. */
+/** Uploaded files: their downloads by role, their storage, their removal, and the move to a new key. */
 import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { openTarget, sealTarget } from '../../src/actions/events/callback-target.ts';

@@ -70,7 +70,7 @@ export interface RowPayee extends AccountDetails {
   readonly fromMonth: string | null;
 }
 
-/** What the check hands on. It is stored with the row, so the number is encrypted (SEC-1). */
+/** A checked payee. It is stored with the row, so the number is encrypted (SEC-1). */
 export type PayeeRequest = Omit<RowPayee, 'accountNo'> & { readonly sealedNumber: string };
 
 /** @returns the payee is null if the row has no account number, or one of its cells is wrong */

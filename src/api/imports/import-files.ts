@@ -94,7 +94,7 @@ async function sendOriginal(
   const first = await pieces.next();
   await audit();
   const name = maskCardNumbers(fileName ?? '').replace(/[\p{Cc}/\\]/gu, '_');
-  // Whatever the file contains, a browser must only save it.
+  // A browser must save the file and never show it, because it may contain scripts.
   response
     .attachment(name || `import-${id}.${layout?.format ?? 'bin'}`)
     .set({ 'Content-Type': 'application/octet-stream', 'Content-Length': String(fileBytes) });

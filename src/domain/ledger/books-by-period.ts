@@ -5,7 +5,6 @@
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { addMonths, laterMonth } from '../month.ts';
 import {
-  cutOffIn,
   type OrderedBill,
   type PeriodBooks,
   type StationBooks,
@@ -14,6 +13,7 @@ import {
   sumOfRests,
   sumWhere,
 } from './earned-sums.ts';
+import { lastBillMonthOf } from './payment-terms.ts';
 
 const NOTHING = amount(null);
 
@@ -36,7 +36,7 @@ export function periodsOf(books: StationBooks): PeriodBooks[] {
   const reached = periods.map(() => '');
   for (const order of listOrders(books, history)) {
     const payee = moveToPayee(periods, history, order);
-    reached[payee] = laterMonth(reached[payee]!, reachOf(periods[payee]!, order.month));
+    reached[payee] = laterMonth(reached[payee]!, lastBillMonthOf(books.cycle, order.month));
   }
   for (const [at, month] of reached.entries()) coverLaterMonths(periods, at, month);
   return periods;
@@ -118,12 +118,7 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
   return to;
 }
 
-/** The last month whose rent a bill of this month can pay. */
-export function reachOf(books: PeriodBooks, month: string): string {
-  return books.cycle === 'QUARTER_AHEAD' ? cutOffIn(books, month)! : month;
-}
-
-/** What a period has got beyond its rent covers the unpaid rent of the later months that its orders could reach. */
+/** A period's payments beyond its rent cover the unpaid rent of the later months that its orders could reach. */
 function coverLaterMonths(periods: PeriodBooks[], at: number, reached: string): void {
   const own = periods[at]!;
   if (own.toMonth === null || reached <= own.toMonth) return;

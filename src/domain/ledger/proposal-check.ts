@@ -6,9 +6,10 @@
  * takes the bills with an unpaid rest, oldest first, and compares each rest with two sums: what the period had earned
  * by the bill's month, and what it has earned by today.
  */
+
 import { amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { laterMonth } from '../month.ts';
-import { asOnePeriod, periodsOf, reachOf, withKept } from './books-by-period.ts';
+import { asOnePeriod, periodsOf, withKept } from './books-by-period.ts';
 import {
   type ApprovedFigures,
   type CheckedBill,
@@ -23,6 +24,7 @@ import {
   sumOfRests,
   sumWhere,
 } from './earned-sums.ts';
+import { lastBillMonthOf } from './payment-terms.ts';
 import { remainderOf, worthOf } from './worth.ts';
 
 export const PROPOSAL_RESULTS = ['PASSED', 'HELD', 'NOT_DUE', 'APPROVED'] as const;
@@ -134,7 +136,9 @@ export function judgeBills(
       const one = judgements.get(month);
       if (one === undefined || amount(one.excess).isZero()) continue;
       const others = periods.filter((other) => other !== own);
-      const crossesPeriods = others.some((other) => hasUnclaimedRent(other, reachOf(own, month), isClaiming));
+      const crossesPeriods = others.some((other) =>
+        hasUnclaimedRent(other, lastBillMonthOf(books.cycle, month), isClaiming),
+      );
       judgements.set(month, { ...one, crossesPeriods });
     }
   return judgements;
