@@ -216,16 +216,11 @@ describe('control: filters', () => {
         (db: Db) => listOrderBillsById(db, '1', ['1']),
         (db: Db) => listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
       ])
-        await expectCases(
-          test.store,
-          rows,
-          async (db) => (await list(db)).flatMap((one) => [one.paid, one.lockStatus]),
-          [
-            [{ payment: reversed, lock: [RELEASED, { id: 2, lock_key: 'L2' }] }, ['2.00', 'RESERVED']],
-            [inOtherOrder, ['0.00', null]],
-            [inOtherVersion, []],
-          ],
-        );
+        await expectCases(test.store, rows, async (db) => (await list(db)).map((one) => one.paid), [
+          [{ payment: reversed }, ['2.00']],
+          [inOtherOrder, ['0.00']],
+          [inOtherVersion, []],
+        ]);
     });
   });
 

@@ -402,6 +402,31 @@ describe('inspection: each rule', () => {
         expect(await foundAfter(plant(reason)), reason).to.deep.equal([]);
     });
 
+    it('INV-1 RES-1 REPORTS_DIFFER: a report in none of the four places is found', async () => {
+      const { partnerOrgId } = bill;
+      const report = {
+        id: '5',
+        partnerOrgId,
+        receivedFrom: 'bank',
+        outcome: 'PAID',
+        mismatch: 'UNKNOWN_BILL',
+      } as const;
+      const found = async (columns: object) =>
+        (
+          await foundAfter((tx) => tx.change(insertInto(UnmatchedResult, { ...report, ...columns })))
+        ).includes('REPORTS_DIFFER 5');
+      const lost = [
+        { status: 'LOST' },
+        { mismatch: null },
+        { status: 'REPEAT', repeatOfId: '4' },
+        { status: 'DISMISSED' },
+      ];
+      for (const columns of [...lost, { status: 'BOOKED', source: 'EARLIER', amount: '1.00' }])
+        expect(await found(columns), JSON.stringify(columns)).to.equal(true);
+      for (const columns of [{}, { status: 'DISMISSED', decisionReason: 'a test' }])
+        expect(await found(columns), JSON.stringify(columns)).to.equal(false);
+    });
+
     it('INV-1 RES-3 RES-4 UNMATCHED_RESULT_IGNORED: a booked result without a booking is found, and an open one whose month was locked later', async () => {
       const plant =
         (columns: object, isLocked = false) =>

@@ -379,17 +379,15 @@ describe('payment: lists', () => {
         },
       ));
 
-    it('PAY-10 a row is checked against the payments and the last lock of its own order bill', () =>
+    it('PAY-10 a row is checked against the payments of its own order bill', () =>
       expectCases(
         world.store,
-        { orderBill: {}, payment: {}, lock: {} },
-        async (db) =>
-          (await listOrderBillsById(db, '1', ['1'])).map((bill) => `${bill.paid} ${bill.lockStatus}`),
+        { orderBill: {}, payment: {} },
+        async (db) => (await listOrderBillsById(db, '1', ['1'])).map((bill) => bill.paid),
         [
-          [{}, ['3.00 RESERVED']],
-          [{ payment: { order_bill_id: 2 }, lock: { order_bill_id: 2 } }, ['0.00 null']],
-          [{ payment: [{}, { event_id: 'E2', amount: -3 }] }, ['0.00 RESERVED']],
-          [{ lock: [{}, { id: 2, lock_key: 'L2', lock_status: 'RELEASED' }] }, ['3.00 RELEASED']],
+          [{}, ['3.00']],
+          [{ payment: { order_bill_id: 2 } }, ['0.00']],
+          [{ payment: [{}, { event_id: 'E2', amount: -3 }] }, ['0.00']],
         ],
       ));
 

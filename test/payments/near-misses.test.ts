@@ -28,7 +28,7 @@ import { listExcludedOrderBills, listLockedOrderBills } from '../../src/store/pa
 import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
 import { findOrder, findVersion } from '../../src/store/payments/orders/payment-orders.ts';
 import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/orders/reservations.ts';
-import { hasAnyPayment, sumPaidByOrderBill } from '../../src/store/payments/results/payment-facts.ts';
+import { hasAnyPayment } from '../../src/store/payments/results/payment-facts.ts';
 import {
   findBillToApprove,
   isHeldOrPaid,
@@ -660,12 +660,9 @@ describe('payment: rows that miss one condition', () => {
       );
     });
 
-    it('DEC-13 PAY-7 only payments of the order itself count for its bills and prevent voiding it', async () => {
+    it('DEC-13 PAY-7 only payments of the order itself prevent voiding it', async () => {
       const misses = [payment({ payment_order_id: OTHER })];
       await expectFound((tx) => hasAnyPayment(tx, submit.orderId), { misses });
-      await expectFound(async (tx) => (await sumPaidByOrderBill(tx, submit.orderId, [orderBillId])).size, {
-        misses: [...misses, payment({ order_bill_id: OTHER })],
-      });
     });
 
     it('DEC-14 DEC-26 DEC-27 LCK-3 LCK-27 a bill is excluded only if the audit of its order names it, at any position', async () => {

@@ -45,7 +45,9 @@ export interface ImportContext extends ImportSubject {
 /** The expected outcome of a row. Only a row that is written has a `request`, which must be plain JSON. */
 export type RowVerdict<Request> = (
   | { readonly outcome: 'CREATED' | 'CHANGED'; readonly request: Request; readonly changes?: ShownChanges }
-  | { readonly outcome: 'UNCHANGED' }
+  | { readonly outcome: 'UNCHANGED'; readonly note?: RowRefusal }
+  /** The row changes nothing, but `write` stores it as a repeat. */
+  | { readonly outcome: 'UNCHANGED'; readonly note?: RowRefusal; readonly request: Request }
   | { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal }
   /** The row changes nothing, but `write` keeps it for a person. */
   | { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal; readonly request: Request }
@@ -62,7 +64,7 @@ export interface CheckedRow<Name extends string, Request> {
 }
 
 export type RowEnd =
-  | { readonly outcome: Exclude<RowOutcome, 'REFUSED'> }
+  | { readonly outcome: Exclude<RowOutcome, 'REFUSED'>; readonly note?: RowRefusal }
   | { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal; readonly isKept?: true };
 
 interface KindBase<Name extends string, Request> {
@@ -111,6 +113,8 @@ export interface StepwiseKind<Name extends string = string, Request = unknown>
    * @returns an end for each request, in their order
    */
   write(tx: Transaction, context: ImportContext, requests: readonly Request[]): Promise<readonly RowEnd[]>;
+  /** For rows that must not be lost: the request with which `write` only keeps a row that has failed alone. */
+  toKeep?(request: Request): Request;
 }
 
 /** A kind whose whole file becomes one push. */

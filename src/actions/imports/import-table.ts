@@ -147,7 +147,7 @@ export function rowNumbering(
   const mask = maskOf({ kind: stored.kind, layout: table.layout });
   return ({ row, verdict }) => {
     const { rowNo, written } = number(row);
-    const refusal = 'refusal' in verdict ? verdict.refusal : null;
+    const refusal = ('refusal' in verdict ? verdict.refusal : 'note' in verdict && verdict.note) || null;
     const filled = Object.entries({ ...row.cells, ...verdict.found }).filter(([, value]) => value !== null);
     const texts = {
       cells: Object.fromEntries(filled),
@@ -157,7 +157,7 @@ export function rowNumbering(
       message: refusal?.message.en ?? null,
       messageZh: refusal?.message.zh ?? null,
     };
-    const masked = mask.maskRow(texts, trustOf(row, refusal !== null));
+    const masked = mask.maskRow(texts, trustOf(row, verdict.outcome === 'REFUSED'));
     return {
       rowNo,
       sheet: row.sheet,

@@ -64,6 +64,8 @@ async function writeInHalves(
     const refusal = isFinalRefusal(error) ? { code: error.code, message: error.detail } : null;
     // An outage is not caused by a row, so the whole step is retried later.
     if (refusal === null && toFailure(error).affects === 'platform') throw error;
+    if (requests.length === 1 && kind.toKeep !== undefined)
+      return kind.write(tx, context, requests.map(kind.toKeep));
     if (requests.length === 1) return [{ outcome: 'REFUSED', refusal: refusal ?? NOT_SAVED }];
     const middle = Math.ceil(requests.length / 2);
     const first = await writeInHalves(tx, kind, context, requests.slice(0, middle));

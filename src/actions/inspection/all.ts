@@ -22,6 +22,7 @@ import { projectionTablesDiffer } from './checks/projection-tables-differ.ts';
 import { proposalCheckOutdated } from './checks/proposal-check-outdated.ts';
 import { publishedLockReleased } from './checks/published-lock-released.ts';
 import { pushTotals } from './checks/push-totals.ts';
+import { reportsDiffer } from './checks/reports-differ.ts';
 import { runningWithoutSlot } from './checks/running-without-slot.ts';
 import { slotWithoutOwner } from './checks/slot-without-owner.ts';
 import { snapshotBehind } from './checks/snapshot-behind.ts';
@@ -41,6 +42,7 @@ export const rules: readonly InvariantRule[] = [
   publishedLockReleased,
   listedBillReleased,
   unmatchedResultIgnored,
+  reportsDiffer,
   monthPaidTwice,
   earlierPaymentIgnored,
   mappingsOverlap,

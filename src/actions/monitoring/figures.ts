@@ -20,7 +20,7 @@ import {
   readLockedOrFailed,
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
-import { sumOpenResults } from '../../store/payments/results/unmatched-results.ts';
+import { sumOpenResults } from '../../store/payments/results/reports.ts';
 import {
   countFailedTasks,
   countRunningTasks,

@@ -34,7 +34,7 @@ import { listNamedPartners, readOpenMatters } from '../../store/overview/today.t
 import { countAccounts } from '../../store/payees/account-lists.ts';
 import { ALL_OVERPAYMENTS, sumOverpayments } from '../../store/payments/overpayments/overpayments.ts';
 import { sumPendingSettlements } from '../../store/payments/overpayments/settlements.ts';
-import { sumOpenResults } from '../../store/payments/results/unmatched-results.ts';
+import { sumOpenResults } from '../../store/payments/results/reports.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
   billsAndAmount,

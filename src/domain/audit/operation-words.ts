@@ -67,6 +67,8 @@ const WORDS = {
   PAYMENT_RESULTS: { en: 'Record payment results', zh: '登记付款结果' },
   PAYMENT_RESULTS_BOOK: { en: 'Book unmatched results', zh: '不符的付款结果入账' },
   PAYMENT_RESULTS_DISMISS: { en: 'Dismiss unmatched results', zh: '忽略不符的付款结果' },
+  PAYMENT_RESULTS_REOPEN: { en: 'Reopen reports of the bank', zh: '重新打开付款结果' },
+  PAYMENT_RESULTS_TAKE_BACK: { en: 'Take back booked reports', zh: '撤销付款结果的入账' },
   PAYMENT_SESSION_CANCEL: { en: 'Cancel a payment session', zh: '取消选单会话' },
   PAYMENT_SESSION_OPEN: { en: 'Open a payment session', zh: '新建选单会话' },
   PAYMENT_SESSION_SELECT: { en: 'Select bills for payment', zh: '选择付款账单' },

@@ -1,12 +1,16 @@
 import { defineEntity } from '@mikro-orm/core';
 import type {
   Mismatch,
+  ReportSource,
+  ReportStatus,
   ResultOutcome,
-  UnmatchedStatus,
 } from '../../domain/payments/results/unmatched-result.ts';
-import { createdAt, digest, id, instant, money, month, text } from './columns.ts';
+import { createdAt, digest, flag, id, instant, money, month, text } from './columns.ts';
 
-/** A payment result that did not fit the books. While it is open, its station's month is not paid (RES-1, RES-3). */
+/**
+ * A report of the bank, with its place (RES-1). While it is open, its station's month is not paid (RES-3). The table has
+ * its name from the reports that did not fit.
+ */
 export const UnmatchedResult = defineEntity({
   name: 'UnmatchedResult',
   tableName: 'unmatched_result',
@@ -18,11 +22,13 @@ export const UnmatchedResult = defineEntity({
     { name: 'idx_unmatched_event', properties: ['eventId'] },
     { name: 'idx_unmatched_reversed', properties: ['reversedEventId'] },
     { name: 'idx_unmatched_named', properties: ['namedAs'] },
+    { name: 'idx_unmatched_waited', properties: ['hasWaited', 'id'] },
   ],
   properties: {
     id: id().primary(),
     partnerOrgId: id(),
-    paymentOrderId: id(),
+    /** Null for an earlier payment. */
+    paymentOrderId: id().nullable(),
     /** These three are null if the bill is unknown. A reversal gets them when its payment arrives. */
     orderBillId: id().nullable(),
     platformStationId: id().nullable(),
@@ -41,14 +47,26 @@ export const UnmatchedResult = defineEntity({
     eventId: text(64).nullable(),
     contentDigest: digest().nullable(),
     reversedEventId: text(64).nullable(),
-    mismatch: text(32).$type<Mismatch>(),
+    mismatch: text(32).$type<Mismatch>().nullable(),
     receivedFrom: text(80),
     createTime: createdAt(),
-    status: text(16).$type<UnmatchedStatus>().default('OPEN'),
+    status: text(16).$type<ReportStatus>().default('OPEN'),
     decidedBy: text(80).nullable(),
     decidedTime: instant().nullable(),
     decisionReason: text(500).nullable(),
     /** The event of the payment, reversal or failure that booked the result. */
     bookedEventId: text(64).nullable(),
+    /** These are explained in `Report`. */
+    source: text(8).$type<ReportSource>().nullable(),
+    serialNo: text(64).nullable(),
+    fileDigest: digest().nullable(),
+    fileRow: text(80).nullable(),
+    holder: text(120).nullable(),
+    doubt: text(32).$type<Mismatch>().nullable(),
+    /** The import of an earlier payment. */
+    importId: id().nullable(),
+    repeatOfId: id().nullable(),
+    /** 1: it has a mismatch and an order. An earlier release stores only such reports. */
+    hasWaited: flag(1),
   },
 });

@@ -14,11 +14,12 @@ import { jsonOrNull } from '../text-in-sql.ts';
 const r = alias(FileImportRow);
 const selected = picked(FileImportRow);
 
-/** The `isDone` of a refused row that the import must still keep for a person. So the index finds these rows. */
+/** The `isDone` of a refused or unchanged row that the import must still store. So the index finds these rows. */
 const TO_BE_KEPT = 2;
 /** All values of `isDone`. */
 export const ROW_PROGRESSES = [0, 1, TO_BE_KEPT] as const;
-const IS_KEPT = sql`(${r.outcome} = 'REFUSED' AND ${r.requested} IS NOT NULL)`;
+const KEPT_OUTCOMES: readonly RowOutcome[] = ['REFUSED', 'UNCHANGED'];
+const IS_KEPT = sql`(${r.outcome} IN (${KEPT_OUTCOMES}) AND ${r.requested} IS NOT NULL)`;
 
 const REFUSAL_TEXT_LENGTH_MAX = 1000;
 const NAME_LENGTH_MAX = 64;
@@ -57,7 +58,7 @@ export async function insertImportRows(
     amount: row.amount,
     requested: row.requested === null ? null : JSON.stringify(row.requested),
     outcome: row.outcome,
-    isDone: row.outcome === 'REFUSED' && row.requested !== null ? TO_BE_KEPT : 0,
+    isDone: KEPT_OUTCOMES.includes(row.outcome) && row.requested !== null ? TO_BE_KEPT : 0,
     code: refusal?.code ?? null,
     message: cut(refusal?.message.en, REFUSAL_TEXT_LENGTH_MAX),
     messageZh: cut(refusal?.message.zh, REFUSAL_TEXT_LENGTH_MAX),
@@ -112,10 +113,10 @@ export interface PendingRow {
 
 /** Reads each outcome from its own part of the index, so that finished rows are not read again at each step. */
 export function listPendingRows(db: Db, importId: string, limit: number): Promise<PendingRow[]> {
-  const ofEach = [...WRITING_OUTCOMES, 'REFUSED'].map(
+  const ofEach = [...WRITING_OUTCOMES, ...KEPT_OUTCOMES].map(
     (outcome) => sql`(SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
       WHERE ${r.importId} = ${importId} AND ${r.outcome} = ${outcome}
-        AND ${r.isDone} = ${outcome === 'REFUSED' ? TO_BE_KEPT : 0}
+        AND ${r.isDone} = ${KEPT_OUTCOMES.includes(outcome) ? TO_BE_KEPT : 0}
       ORDER BY ${r.rowNo} LIMIT ${limit})`,
   );
   return db.many(sql`${joined(ofEach, ' UNION ALL ')} ORDER BY ${selected.rowNo} LIMIT ${limit}`);
@@ -125,15 +126,16 @@ export interface EndedRow {
   readonly rowNo: number;
   readonly outcome: RowOutcome;
   readonly refusal?: RowRefusal;
+  readonly note?: RowRefusal;
   readonly isKept?: true;
 }
 
 /** Each row ends once, in the transaction that writes it. */
 export async function endImportRows(db: Db, importId: string, ends: readonly EndedRow[]): Promise<void> {
   for (const group of Map.groupBy(ends, (end) =>
-    JSON.stringify([end.outcome, end.refusal, end.isKept]),
+    JSON.stringify([end.outcome, end.refusal, end.note, end.isKept]),
   ).values()) {
-    const { outcome, refusal, isKept = false } = group[0]!;
+    const { outcome, note, refusal = note, isKept = false } = group[0]!;
     const forgetRequest = outcome === 'REFUSED' && !isKept ? sql`${r.requested} = NULL,` : sql``;
     await db.changeExactly(
       group.length,

@@ -60,6 +60,7 @@ import { Migration20270102BankAccounts } from './20270102-bank-accounts.ts';
 import { Migration20270103AccountsInOrders } from './20270103-accounts-in-orders.ts';
 import { Migration20270104StationNumbers } from './20270104-station-numbers.ts';
 import { Migration20270105SecretUploads } from './20270105-secret-uploads.ts';
+import { Migration20270106Reports } from './20270106-reports.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -122,4 +123,5 @@ export const migrations = [
   Migration20270103AccountsInOrders,
   Migration20270104StationNumbers,
   Migration20270105SecretUploads,
+  Migration20270106Reports,
 ];

@@ -191,7 +191,7 @@ describe('payment: results from a file', () => {
     const { receipts } = await upload('imports', [`${HEADINGS},orderBillId`, ...rows].join('\n'));
     expect(receipts.map(({ message }: { message: string }) => message)).to.deep.equal([
       null,
-      `The row belongs to payment order ${foreignNo}, but this is payment order ${(await showOrder()).orderNo}. Upload it there, even if that order is void.`,
+      `The row belongs to payment order ${foreignNo}, but this is payment order ${(await showOrder()).orderNo}. Upload it there, even if that order is void. ${IS_KEPT.en}`,
       'The amount is missing.',
     ]);
     const { items } = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body;

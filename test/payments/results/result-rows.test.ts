@@ -1,24 +1,25 @@
 /** Decisions about one row of a file of payment results, without a database. */
 import { expect } from 'chai';
-import { type BillState, judgeResult, mayBeOld } from '../../../src/domain/payments/results/judge-result.ts';
-import { RepeatedBills } from '../../../src/domain/payments/results/repeated-bills.ts';
-import {
-  type ResultFile,
-  type ResultRow,
-  readClaim,
-} from '../../../src/domain/payments/results/result-claim.ts';
+import { withDoubtsOfSiblings } from '../../../src/actions/payments/results/check-results.ts';
+import type { OrderPayment } from '../../../src/actions/payments/results/read-payments.ts';
+import { type Check, readRow } from '../../../src/actions/payments/results/read-result-rows.ts';
+import { endOfRow } from '../../../src/actions/payments/results/row-ends.ts';
+import { placeReports } from '../../../src/domain/payments/results/place-reports.ts';
+import type { ResultFile, ResultRow } from '../../../src/domain/payments/results/result-claim.ts';
+import { mayBeOld } from '../../../src/domain/payments/results/row-doubts.ts';
+import { reportsOfUnreported } from '../../../src/domain/payments/results/unreported-results.ts';
+import type { FoundOrderBill } from '../../../src/store/payments/results/named-order-bills.ts';
 
 type Cells = Partial<ResultRow['cells']>;
 
-const BILL: BillState = {
-  amount: '100.00',
+const BILL = {
   paid: '0.00',
-  paidTime: null,
+  paidTime: '2026-02-01T02:00:00.000Z',
   hasResult: false,
   isHeld: true,
   isExcluded: false,
-  earlierResult: null,
 };
+type BillState = typeof BILL;
 const FILE: ResultFile = {
   hasResultColumn: true,
   hasAmountColumn: true,
@@ -41,22 +42,68 @@ function rowOf(cells: Cells, unread: string[] = []): ResultRow {
     paidAmount: null,
     paidTime: null,
     failureReason: null,
+    serialNo: null,
+    holder: null,
     payeeAccountNo: null,
     payingAccountNo: null,
   };
   return { cells: { ...empty, amount: '100.00', paymentResult: 'paid', ...cells }, unread, faults: [] };
 }
 
-/** The code of the first refusal, `known`, or the result that would be recorded. */
+/** For each row of a file about one bill of 100.00: the code of its refusal, `known`, or the result that is booked. */
+function judgeRows(rows: ResultRow[], state: Partial<BillState> = {}, file: Partial<ResultFile> = {}) {
+  const { paid, paidTime: time, hasResult, isHeld, isExcluded } = { ...BILL, ...state };
+  const failure = { eventId: 'E', time, reason: null, isReturn: false, tookPaymentBack: false };
+  const history = {
+    payments: paid === '0.00' ? [] : [{ eventId: 'E', amount: paid, time, takenBack: null }],
+    failures: hasResult && paid === '0.00' ? [failure] : [],
+  };
+  const closedBecause = isHeld && !isExcluded ? null : 'BILL_NOT_HELD';
+  const reports = reportsOfUnreported(history, []);
+  const payment = {
+    amount: '100.00',
+    history,
+    reports,
+    closedBecause,
+    isExcluded,
+  } as unknown as OrderPayment;
+  const order = { paymentOrderId: '1', orderNo: 'RIPO-1', versionId: '1', auditRefusal: null };
+  const check = {
+    order,
+    file: { ...FILE, ...file },
+    fileDigest: 'F',
+    claimedBy: null,
+    now: '2026-03-01T00:00:00Z',
+  } as Check;
+  const names = { holder: null, householdName: null };
+  const bill = {
+    ...order,
+    ...names,
+    paymentOrderVersionId: '1',
+    orderBillId: '1',
+    amount: '100.00',
+    paid,
+  } as unknown as FoundOrderBill;
+  const readings = withDoubtsOfSiblings(
+    rows.map((row, at) => readRow(check, row, `${at}`, { bill, refusals: [] }, null)),
+  );
+  const arrivals = readings.flatMap(({ report }) => report ?? []);
+  const { ofArrivals } = placeReports(payment, arrivals);
+  return readings.map(({ report, refusal }) => {
+    if (report === null) return refusal!.code;
+    const end = endOfRow({ report, place: ofArrivals[arrivals.indexOf(report)]!, doubt: refusal }, payment);
+    if (end.outcome === 'REFUSED') return end.refusal.code;
+    return end.outcome === 'UNCHANGED' ? 'known' : report.outcome === 'PAID' ? 'PAID' : 'FAILED';
+  });
+}
+
 function judge(
   cells: Cells,
   bill: Partial<BillState> = {},
   file: Partial<ResultFile> = {},
   unread: string[] = [],
-): string {
-  const claim = readClaim(rowOf(cells, unread), { ...FILE, ...file });
-  const { isKnown, refusals } = judgeResult(claim, { ...BILL, ...bill });
-  return [...claim.refusals, ...refusals][0]?.code ?? (isKnown ? 'known' : claim.outcome);
+) {
+  return judgeRows([rowOf(cells, unread)], bill, file)[0];
 }
 
 describe('payments: a row in a file of payment results', () => {
@@ -134,10 +181,11 @@ describe('payments: a row in a file of payment results', () => {
     const bill = { hasResult: true, paid: '40.00', paidTime: '2026-02-01T02:00:00.000Z' };
     for (const amount of ['39.99', '60.00', '100.00', '100.01'])
       expect(judge({ amount }, bill), amount).to.equal('DIFFERS_FROM_RECORDED');
-    for (const amount of ['40.00', null]) expect(judge({ amount }, bill), String(amount)).to.equal('known');
+    expect(judge({ amount: '40.00' }, bill)).to.equal('known');
+    expect(judge({ amount: null }, bill)).to.equal('AMOUNT_MISSING');
     // The downloaded list of the order has the amount of the bill, and beside it the paid one.
     expect(judge({ amount: '100.00', paidAmount: '40.00' }, bill)).to.equal('known');
-    expect(judge({ amount: '60.00', paidAmount: '40.00' }, bill)).to.equal('DIFFERS_FROM_RECORDED');
+    expect(judge({ amount: '60.00', paidAmount: '40.00' }, bill)).to.equal('AMOUNT_UNCLEAR');
     // A day in Shanghai begins at 16:00 UTC.
     expect(judge({ amount: '40.00', paidTime: '2026-01-31T16:00:00.000Z' }, bill)).to.equal('known');
     expect(judge({ amount: '40.00', paidTime: '2026-02-01T16:00:00.000Z' }, bill)).to.equal(
@@ -161,7 +209,7 @@ describe('payments: a row in a file of payment results', () => {
       expect([judge({}, bill), judge({ paymentResult: 'failed' }, bill)]).to.deep.equal([payment, failure]);
     });
 
-  it('PAY-15 rows for one bill are all refused, unless they repeat a failure or a payment in full', () => {
+  it('PAY-15 rows for one bill are judged together, in either order', () => {
     const rows = {
       paid: {},
       half: { amount: '50.00' },
@@ -169,35 +217,31 @@ describe('payments: a row in a file of payment results', () => {
       pending: { paymentResult: 'pending' },
       unknown: { paymentResult: '冲正' },
     };
-    const codesOf = (...names: (keyof typeof rows)[]) => {
-      const [repeated, bill] = [new RepeatedBills(), { orderBillId: '1', amount: '100.00' }];
-      const claims = names.map((name) => readClaim(rowOf(rows[name]), FILE));
-      for (const claim of claims) repeated.add(claim, bill);
-      return claims.map((claim) => repeated.judge(claim, bill)[0]?.code ?? null);
-    };
-    expect(codesOf('half')).to.deep.equal([null]);
-    expect(codesOf('paid', 'paid')).to.deep.equal([null, 'ROW_REPEATED']);
-    expect(codesOf('failed', 'failed')).to.deep.equal([null, 'ROW_REPEATED']);
-    expect(codesOf('pending', 'paid')).to.deep.equal([null, null]);
-    const contradictions = [
-      ['failed', 'paid'],
-      ['half', 'half'],
-      ['paid', 'half'],
-      ['failed', 'pending'],
-      ['paid', 'unknown'],
+    const codesOf = (...names: (keyof typeof rows)[]) => judgeRows(names.map((name) => rowOf(rows[name])));
+    expect(codesOf('half')).to.deep.equal(['PAID']);
+    expect(codesOf('paid', 'paid')).to.deep.equal(['PAID', 'ROW_REPEATED']);
+    expect(codesOf('failed', 'failed')).to.deep.equal(['FAILED', 'known']);
+    expect(codesOf('half', 'half')).to.deep.equal(['PAID', 'PAID']);
+    const pairs = [
+      ['pending', 'paid', 'RESULT_PENDING', 'PAID'],
+      ['paid', 'half', 'PAID', 'ROW_REPEATED'],
+      ['failed', 'paid', 'ROWS_CONTRADICT', 'ROWS_CONTRADICT'],
+      ['failed', 'pending', 'ROWS_CONTRADICT', 'RESULT_PENDING'],
+      ['paid', 'unknown', 'ROWS_CONTRADICT', 'RESULT_UNKNOWN'],
     ] as const;
-    for (const pair of contradictions)
-      expect(codesOf(...pair), pair.join()).to.deep.equal(['ROWS_CONTRADICT', 'ROWS_CONTRADICT']);
+    for (const [one, other, ...codes] of pairs) {
+      expect(codesOf(one, other), `${one}, ${other}`).to.deep.equal(codes);
+      expect(codesOf(other, one), `${other}, ${one}`).to.deep.equal(codes.toReversed());
+    }
   });
 
   it('PAY-16 a row may be old unless it names this order or is later than its publication and the earlier result', () => {
     // 10:00 in Shanghai.
     const order = { paymentOrderId: '2', orderNo: 'RIPO-12', publishedTime: '2026-02-02T02:00:00.000Z' };
     const earlier = { paymentOrderId: '1', orderNo: 'RIPO-11', time: '2026-02-01T00:00:00.000Z' };
-    const isOld = (row: ResultRow, result = earlier) =>
-      mayBeOld(row, { ...BILL, earlierResult: result }, order);
+    const isOld = (row: ResultRow, result = earlier) => mayBeOld(row, result, order);
     const at = (paidTime: string) => rowOf({ paidTime });
-    expect(mayBeOld(rowOf({}), BILL, order)).to.equal(false);
+    expect(mayBeOld(rowOf({}), null, order)).to.equal(false);
     // The second is the date of the publication without a time of day.
     for (const row of [
       rowOf({}),

@@ -134,10 +134,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     const late = paid();
     const { status, body } = await post([late]);
     expect([status, body.code, body.keptEventIds]).to.deep.equal([409, 'ORDER_NOT_OPEN', [late.eventId]]);
-    expect([await send(late), await send(paid())]).to.deep.equal([
-      '409 ORDER_NOT_OPEN',
-      '409 ORDER_NOT_OPEN',
-    ]);
+    expect(await send(late)).to.equal('409 ORDER_NOT_OPEN');
     expect(await upload([line(0, '110.00,成功,2026-02-01,')])).to.deep.equal(['BILL_NOT_LOCKED']);
     expect(await waiting()).to.deep.equal(['PAID 110.00 ORDER_VOID']);
 
@@ -249,19 +246,20 @@ describe('payments: results that do not fit, returns and reversals', () => {
   it('RES-1 RES-4 a second payment and a failure after a payment are booked as money, each once', async () => {
     const first = paid();
     await send(first);
-    await send(paid());
-    expect(await waiting(), 'the same payment with another event id').to.deep.equal([]);
     expect(await send({ ...first, paidTime: DAY_2 })).to.equal('409 EVENT_CONFLICT');
+    expect(await waiting(), 'the same event id with another time').to.deep.equal([]);
+    await send(paid());
     expect(await waiting()).to.deep.equal(['PAID 110.00 SECOND_PAYMENT']);
     const { id } = (await listKept())[0]!;
     const body = { ids: [id], decision: 'BOOK', reason: 'paid twice' };
     const both = await Promise.all([1, 2].map(() => ask(world, '/unmatched-results/decisions', body)));
     expect(both.map(({ decided }) => decided)).to.have.members([0, 1]);
     expect(await booked()).to.equal('220.00');
-    await send(failed());
+    const failure = failed();
+    await send(failure);
     expect(await waiting()).to.deep.equal(['FAILED 110.00 FAILED_AFTER_PAYMENT']);
     await decideAll('BOOK');
-    await send(failed());
+    await send(failure);
     expect([await booked(), await waiting()]).to.deep.equal(['110.00', []]);
   });
 
@@ -271,16 +269,17 @@ describe('payments: results that do not fit, returns and reversals', () => {
       expect(await send(early)).to.equal('409 NO_SUCH_PAYMENT');
     expect(await waiting()).to.deep.equal(['RETURNED null NO_SUCH_PAYMENT', 'REVERSED null NO_SUCH_PAYMENT']);
     expect(await send(paid(), second)).to.equal(200);
-    expect((await listKept())[0]).to.include({ orderBillId: second.orderBillId, amount: '110.00' });
-    expect([await booked(), await decideAll('BOOK'), await booked()]).to.deep.equal(['220.00', [2], '0.00']);
+    expect((await listKept('BOOKED'))[0]).to.include({ orderBillId: second.orderBillId, amount: '110.00' });
+    expect([await booked(), await waiting()]).to.deep.equal(['0.00', []]);
   });
 
   it('RES-4 a payment is booked before its return, in whatever order they came; a part may come back', async () => {
     await voidOrder();
-    await send(returned({ amount: '10.00' }));
+    const part = returned({ amount: '10.00' });
+    await send(part);
     await send(paid());
     expect([await decideAll('BOOK'), await booked()]).to.deep.equal([[2], '100.00']);
-    await send(returned({ amount: '10.00' }));
+    await send(part);
     expect([await booked(), await waiting()]).to.deep.equal(['100.00', []]);
   });
 
@@ -289,7 +288,11 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect((await post([returned()])).body.results[0]).to.include({ outcome: 'RETURNED', amount: '-110.00' });
     expect(await send(paid()), 'the bill is still locked').to.equal('409 BILL_NOT_LOCKED');
     expect(await send(returned())).to.equal('409 ALREADY_REVERSED');
-    expect([await booked(), await waiting()]).to.deep.equal(['0.00', []]);
+    expect([await booked(), await waiting()], 'other event ids').to.deep.equal([
+      '0.00',
+      ['PAID 110.00 PAID_AFTER_FAILURE', 'RETURNED 110.00 NO_SUCH_PAYMENT'],
+    ]);
+    await decideAll('DISMISS');
     const { code, actor, parameters } = await outcome();
     expect([code, actor, parameters.reason]).to.deep.equal(['PAYMENT_RETURNED', 'CLERK', '户名不符']);
   });
@@ -309,8 +312,8 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await upload([line(0, '110.00,退票,2026-02-02,')])).to.deep.equal(['FAILED']);
     await send(paid());
     expect(await waiting()).to.deep.equal([
-      'PAID 110.00 PAID_AFTER_FAILURE',
       'RETURNED 110.00 NO_SUCH_PAYMENT',
+      'PAID 110.00 PAID_AFTER_FAILURE',
     ]);
     expect([await decideAll('BOOK'), await booked()]).to.deep.equal([[2], '0.00']);
     await send(paid('110.00', '2026-02-03T08:00:00.000Z'));
@@ -335,8 +338,9 @@ describe('payments: results that do not fit, returns and reversals', () => {
       line(0, '110.00,退票,2026-02-02,'),
       line(1, '110.00,退票,2026-02-04,'),
     ]);
-    expect(await waiting()).to.include.members([
-      'RETURNED 110.00 REFUSED_WITH_OTHERS',
+    expect(await booked()).to.equal('0.00');
+    expect(await waiting()).to.deep.equal([
+      'FAILED null FAILED_AFTER_PAYMENT',
       'RETURNED 110.00 NO_SUCH_PAYMENT',
     ]);
   });
@@ -357,19 +361,20 @@ describe('payments: results that do not fit, returns and reversals', () => {
       line(0, '110.00,成功,2026-02-01 11:00,'),
       line(1, '200.00,成功,2099-01-01,'),
     ];
-    const codes = ['PAID', 'ROW_REPEATED', 'ROW_REPEATED*', 'TIME_IN_FUTURE'];
+    const codes = ['PAID', 'ROW_REPEATED*', 'ROW_REPEATED*', 'TIME_IN_FUTURE'];
     expect([await upload(lines, 'import-checks'), await waiting()]).to.deep.equal([codes, []]);
     expect(await upload(lines)).to.deep.equal(codes);
-    expect(await upload([line(1, '110.00,成功,,'), line(1, ',退票,,')])).to.deep.equal([
+    expect(await upload([line(1, '110.00,成功,,'), line(1, ',失败,,')])).to.deep.equal([
       'ROWS_CONTRADICT*',
       'ROWS_CONTRADICT*',
     ]);
     expect(await waiting()).to.deep.equal([
       'PAID 110.00 SECOND_PAYMENT',
-      'PAID 110.00 REFUSED_WITH_OTHERS',
-      'RETURNED 110.00 NO_SUCH_PAYMENT',
+      'PAID 110.00 SECOND_PAYMENT',
+      'PAID 110.00 CONTRADICTED',
+      'FAILED 110.00 CONTRADICTED',
     ]);
-    expect([await decideAll('BOOK'), await booked()]).to.deep.equal([[3], '220.00']);
+    expect([await decideAll('BOOK'), await booked()]).to.deep.equal([[4], '330.00']);
   });
 
   it('RES-1 an import keeps the payment of a bill that a revision has removed, once it is started', async () => {
@@ -381,9 +386,9 @@ describe('payments: results that do not fit, returns and reversals', () => {
     const imports = importsOn(world.plane, world.engine);
     const file = [HEADINGS, line(0, '110.00,成功,2026-02-01,'), 'NO-SUCH,2026-01,1.00,成功,,'].join('\n');
     const checked = await imports.check(`kind=results&order=${submit.orderId}`, file);
-    expect([checked.keptRows, checked.rows.REFUSED, await waiting()]).to.deep.equal([1, 2, []]);
-    expect(await imports.start(checked.id)).to.include({ state: 'DONE', keptRows: 1, pendingRows: 0 });
-    expect(await waiting()).to.deep.equal(['PAID 110.00 OTHER_VERSION']);
+    expect([checked.keptRows, checked.rows.REFUSED, await waiting()]).to.deep.equal([2, 2, []]);
+    expect(await imports.start(checked.id)).to.include({ state: 'DONE', keptRows: 2, pendingRows: 0 });
+    expect(await waiting()).to.have.members(['PAID 110.00 OTHER_VERSION', 'PAID 1.00 UNKNOWN_BILL']);
   });
 
   it('RES-1 a person’s result for an earlier version is kept, also while the revision waits for its audit', async () => {

@@ -54,8 +54,8 @@ function listIgnoredResults(reader: Reader, range: KeyRange): Promise<FoundRow[]
                WHEN 'OPEN' THEN ${result.outcome} <> 'REVERSED' AND (
                  SELECT COUNT(*) FROM ${lock} FORCE INDEX (idx_bill_lock_station)
                   WHERE ${lock.platformStationId} = ${result.platformStationId}
-                    AND ${lock.billYearMonth} = ${result.billYearMonth} AND ${lock.createTime} > ${result.createTime}) > 0
-               WHEN 'BOOKED' THEN (SELECT COUNT(*) FROM ${payment} WHERE ${payment.eventId} = ${result.bookedEventId})
+                    AND ${lock.billYearMonth} = ${result.billYearMonth} AND ${lock.createTime} > COALESCE(${result.decidedTime}, ${result.createTime})) > 0
+               WHEN 'BOOKED' THEN ${result.paymentOrderId} IS NOT NULL AND (SELECT COUNT(*) FROM ${payment} WHERE ${payment.eventId} = ${result.bookedEventId})
                  + (SELECT COUNT(*) FROM ${failure} WHERE ${failure.eventId} = ${result.bookedEventId}) = 0 END
          ORDER BY ${result.id} ${FINDINGS_LIMIT}`,
   );

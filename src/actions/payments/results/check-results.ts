@@ -2,34 +2,41 @@
  * Says what would become of each row in a file of payment results, and writes nothing (PAY-10, PAY-14 to PAY-16).
  *
  * Before the rows are judged, the file is searched for what depends on other rows: results in a column that was not
- * read, and bills with several rows. Only one number for each bill stays in memory.
+ * read, and bills with several rows. Only the rows of such bills stay in memory.
  */
 
 import type { ImportStatements } from '../../../domain/imports/import.ts';
-import { orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
-import { RepeatedBills } from '../../../domain/payments/results/repeated-bills.ts';
+import { amount } from '../../../domain/money.ts';
+import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
+import { type Place, placeReports } from '../../../domain/payments/results/place-reports.ts';
+import type { Report } from '../../../domain/payments/results/report.ts';
+import type { ResultColumn, ResultFile } from '../../../domain/payments/results/result-claim.ts';
 import {
-  type ResultColumn,
-  type ResultFile,
-  readClaim,
-} from '../../../domain/payments/results/result-claim.ts';
-import { fileOfOtherOrder } from '../../../domain/payments/results/result-refusals.ts';
+  fileOfOtherOrder,
+  joinRefusals,
+  ROWS_CONTRADICT,
+} from '../../../domain/payments/results/result-refusals.ts';
 import { looksLikeResult } from '../../../domain/payments/results/result-words.ts';
 import type { Table } from '../../../files/table.ts';
 import { readClock } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { isoInstant } from '../../../store/instant.ts';
+import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { findOrderOfFile } from '../../../store/payments/results/result-files.ts';
-import type { CheckedRow } from '../../imports/import-kind.ts';
+import type { CheckedRow, RowVerdict } from '../../imports/import-kind.ts';
 import { refuse } from '../refusals.ts';
-import { findBillsById, findNamedBills } from './find-named-bills.ts';
-import { type Check, judgeRows } from './judge-result-rows.ts';
+import { findBillsOfRows } from './find-named-bills.ts';
 import type { PublishedOrder } from './published-order.ts';
+import { type OrderPayment, readPayments } from './read-payments.ts';
+import { type Check, type Reading, readRows } from './read-result-rows.ts';
 import { resolveRows } from './resolve-references.ts';
 import { describeHeadings, resultRowOf } from './result-columns.ts';
+import { endOfRow } from './row-ends.ts';
+import { placeUnknown } from './take-reports.ts';
 import type { ResultRequest } from './write-results.ts';
 
 export type CheckedResult = CheckedRow<ResultColumn, ResultRequest>;
+type Verdict = RowVerdict<ResultRequest>;
 
 /** @throws RefusedError `FILE_OF_OTHER_ORDER` */
 export async function* checkResults(
@@ -38,30 +45,36 @@ export async function* checkResults(
   { fileDigest, statements }: { readonly fileDigest: string; readonly statements: ImportStatements },
   table: Table<ResultColumn>,
 ): AsyncIterable<CheckedResult[]> {
-  await refuseFileOfOtherOrder(db, order, fileDigest);
-  const file = await describeFile(table, statements);
+  const owner = await findOrderOfFile(db, fileDigest);
+  const claimedBy = owner === null || owner.paymentOrderId === order.paymentOrderId ? null : owner.orderNo;
+  const { repeated, namesAnyBill, needsOrder } = await surveyRows(db, order, table);
+  if (claimedBy !== null && needsOrder) {
+    const { code, message } = fileOfOtherOrder(claimedBy);
+    throw refuse(code, message);
+  }
   const check: Check = {
     order,
-    file,
-    repeated: await findRepeatedBills(db, order, file, table),
+    file: await describeFile(table, statements),
+    layout: table.layout,
+    fileDigest,
+    claimedBy,
+    namesAnyBill,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
     now: isoInstant((await readClock(db)).now),
   };
+  const ofRepeated = await judgeRepeated(db, check, table, repeated);
   for await (const group of table.rows()) {
-    const rows = await resolveRows(
+    const readings = await readRows(db, check, group);
+    const single = await judgeReadings(
       db,
-      group.map((row) => resultRowOf(row, table.layout)),
+      order,
+      readings.filter(({ fileRow }) => !ofRepeated.has(fileRow)),
     );
-    const verdicts = await judgeRows(db, check, rows);
-    yield group.map((row, at) => ({ row, verdict: verdicts[at]! }));
+    yield readings.map(({ fileRow }, at) => ({
+      row: group[at]!,
+      verdict: single.get(fileRow) ?? ofRepeated.get(fileRow)!,
+    }));
   }
-}
-
-async function refuseFileOfOtherOrder(db: Db, order: PublishedOrder, fileDigest: string): Promise<void> {
-  const owner = await findOrderOfFile(db, fileDigest);
-  if (owner === null || owner.paymentOrderId === order.paymentOrderId) return;
-  const { code, message } = fileOfOtherOrder(owner.orderNo);
-  throw refuse(code, message);
 }
 
 /** Without a result column, every row is looked at: one failure among thousands of payments is enough. */
@@ -84,26 +97,159 @@ async function describeFile(table: Table<ResultColumn>, statements: ImportStatem
   return { ...file, hasSeveralSheets: sheets.size > 1 };
 }
 
-async function findRepeatedBills(
-  db: Db,
-  order: PublishedOrder,
-  file: ResultFile,
-  table: Table<ResultColumn>,
-): Promise<RepeatedBills> {
-  const repeated = new RepeatedBills();
+/** `needsOrder`: no row names its bill by a reference, its id or the order's number. */
+async function surveyRows(db: Db, order: PublishedOrder, table: Table<ResultColumn>) {
+  const seen = new Set<string>();
+  const repeated = new Set<string>();
+  let needsOrder = true;
   for await (const group of table.rows()) {
     const rows = await resolveRows(
       db,
       group.map((row) => resultRowOf(row, table.layout)),
     );
-    const { withId = [], others = [] } = Object.groupBy(rows, (row) =>
-      orderBillIdOf(row) === null ? 'others' : 'withId',
+    const ids = rows.map((row) => row.referredBillId ?? orderBillIdOf(row));
+    const others = await findBillsOfRows(
+      db,
+      order,
+      rows.filter((_, at) => ids[at] === null),
     );
-    const named = [...(await findBillsById(db, order, withId)), ...(await findNamedBills(db, order, others))];
-    for (const [at, row] of [...withId, ...others].entries()) {
-      const { bill } = named[at]!;
-      if (bill !== null) repeated.add(readClaim(row, file), bill);
+    needsOrder &&= rows.every((row, at) => ids[at] === null && !namesOrder(row, order));
+    for (const id of [...ids, ...others.map(({ bill }) => bill?.orderBillId ?? null)])
+      if (id !== null) (seen.has(id) ? repeated : seen).add(id);
+  }
+  let namesAnyBill = false;
+  for (const ids = [...seen]; !namesAnyBill && ids.length > 0; )
+    namesAnyBill = (await listOrdersOfBills(db, ids.splice(0, BILLS_AT_ONCE))).some(
+      ({ paymentOrderId }) => paymentOrderId === order.paymentOrderId,
+    );
+  return { repeated, namesAnyBill, needsOrder };
+}
+
+const BILLS_AT_ONCE = 1000;
+
+/** The rows of one bill are judged together, wherever they stand in the file (RES-9). */
+async function judgeRepeated(
+  db: Db,
+  check: Check,
+  table: Table<ResultColumn>,
+  repeated: ReadonlySet<string>,
+) {
+  const verdicts = new Map<string, Verdict>();
+  if (repeated.size === 0) return verdicts;
+  const readings: Reading[] = [];
+  for await (const group of table.rows())
+    readings.push(...(await readRows(db, check, group)).filter((one) => repeated.has(one.orderBillId ?? '')));
+  for (const ofBills = [...Map.groupBy(readings, (one) => one.orderBillId).values()]; ofBills.length > 0; ) {
+    const some = ofBills.splice(0, BILLS_AT_ONCE).flatMap(withDoubtsOfSiblings);
+    for (const [fileRow, verdict] of await judgeReadings(db, check.order, some))
+      verdicts.set(fileRow, verdict);
+  }
+  return verdicts;
+}
+
+/** A faulty row may say anything. A row without an answer may be a second attempt, so only a payment in full stands. */
+export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
+  if (rows.length === 1) return [...rows];
+  const hasFaulty = rows.some(
+    ({ report, isPending }) => !isPending && (report === null || report.outcome === 'UNCLEAR'),
+  );
+  const hasPending = rows.some(({ isPending }) => isPending);
+  return rows.map((row) => {
+    const { report, bill } = row;
+    const isFaulty = !row.isPending && (report === null || report.outcome === 'UNCLEAR');
+    if (isFaulty && bill !== null) return { ...row, refusal: joinRefusals([row.refusal!, ROWS_CONTRADICT]) };
+    if (report === null || report.doubt !== null) return row;
+    const isWhole = report.outcome === 'PAID' && amount(report.amount).equals(bill!.amount);
+    return hasFaulty || (hasPending && !isWhole)
+      ? { ...row, report: { ...report, doubt: 'CONTRADICTED' }, refusal: ROWS_CONTRADICT }
+      : row;
+  });
+}
+
+/** @returns by row */
+async function judgeReadings(db: Db, order: PublishedOrder, readings: readonly Reading[]) {
+  const verdicts = new Map<string, Verdict>();
+  const arrivals: (Reading & { readonly report: Report })[] = [];
+  for (const one of readings)
+    if (one.report === null)
+      verdicts.set(one.fileRow, { outcome: 'REFUSED', refusal: one.refusal!, found: foundOf(one) });
+    else arrivals.push({ ...one, report: one.report });
+  const payments = await readPayments(
+    db,
+    arrivals.flatMap(({ orderBillId }) => orderBillId ?? []),
+  );
+  const unknown = await placeUnknown(db, order.paymentOrderId, arrivals);
+  for (const [orderBillId, own] of Map.groupBy(arrivals, (one) => one.orderBillId)) {
+    const payment = payments.get(orderBillId ?? '');
+    const reports = own.map(({ report }) => report);
+    const { places, ofArrivals } =
+      payment === undefined
+        ? { places: [], ofArrivals: own.map((one) => unknown.placeOf.get(one)!) }
+        : placeReports(payment, reports);
+    const isPaid = places.some(({ outcome, status }) => outcome === 'PAID' && status === 'BOOKED');
+    // The rows of a file that was recorded before need no second run, unless a statement has changed their places.
+    const isKnown =
+      ofArrivals.every(({ id }) => id !== null) && places.every(({ toBook }) => toBook === null);
+    for (const [at, reading] of own.entries()) {
+      const further = payment !== undefined && at === 0 ? reports.slice(1) : [];
+      verdicts.set(
+        reading.fileRow,
+        verdictOf(reading, ofArrivals[at]!, payment, { further, isFirst: at === 0, isPaid, isKnown }),
+      );
     }
   }
-  return repeated;
+  return verdicts;
+}
+
+interface RowOfBill {
+  readonly further: readonly Report[];
+  readonly isFirst: boolean;
+  readonly isPaid: boolean;
+  readonly isKnown: boolean;
+}
+
+function verdictOf(
+  reading: Reading & { readonly report: Report },
+  place: Place,
+  payment: OrderPayment | undefined,
+  { further, isFirst, isPaid, isKnown }: RowOfBill,
+): Verdict {
+  const { orderBillId, report, refusal, needsOrder, needsConfirmation } = reading;
+  const end = endOfRow({ report, place, doubt: refusal }, payment);
+  const found = foundOf(reading);
+  const request: ResultRequest = {
+    orderBillId,
+    report,
+    refusal,
+    needsOrder,
+    needsConfirmation,
+    further,
+    expected: end,
+    isFurther: !isFirst && orderBillId !== null,
+    takesBack: isPaid && report.outcome === 'RETURNED',
+  };
+  const toStore = isKnown ? {} : { request };
+  if (end.outcome === 'REFUSED') return { outcome: end.outcome, refusal: end.refusal, found, ...toStore };
+  if (end.outcome === 'UNCHANGED') return { ...end, outcome: end.outcome, found, ...toStore };
+  const created = {
+    outcome: 'CREATED',
+    request,
+    found: { ...found, paymentResult: report.outcome },
+  } as const;
+  if (report.outcome !== 'PAID') return created;
+  // The rest of a bill that is paid in part becomes payable again, so the preview shows both amounts.
+  const isWhole = amount(report.amount).equals(payment!.amount);
+  return {
+    ...created,
+    amount: report.amount,
+    ...(isWhole ? {} : { changes: { amount: [payment!.amount, report.amount] } }),
+  };
+}
+
+/** A row that names another person shows that name, and not ours. */
+function foundOf({ bill, report }: Reading): Record<string, string | null> {
+  if (bill === null) return {};
+  const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = bill;
+  const householdName = report?.doubt === 'OTHER_PERSON' ? report.holder : bill.householdName;
+  return { orderBillId, partnerStationNo, platformStationNo, householdName, billYearMonth };
 }

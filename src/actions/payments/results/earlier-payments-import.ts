@@ -3,12 +3,14 @@
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { maskLongNumbers } from '../../../domain/masked.ts';
 import {
+  EARLIER_MISMATCHES,
   faultsOfValues,
   monthInSeveralRows,
   type NewEarlierPayment,
   withoutOurStation,
 } from '../../../domain/payments/results/earlier-payment.ts';
-import { paidButFailed } from '../../../domain/payments/results/result-refusals.ts';
+import { fileRowOf } from '../../../domain/payments/results/report.ts';
+import { asKept, paidButFailed } from '../../../domain/payments/results/result-refusals.ts';
 import { deniesPayment, findResultMeaning } from '../../../domain/payments/results/result-words.ts';
 import { isActive } from '../../../domain/stations/mapping-period.ts';
 import { monthNotMapped } from '../../../domain/stations/naming-faults.ts';
@@ -93,8 +95,8 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
     }
   },
 
-  write: (tx, { importId, importer }, payments) =>
-    recordEarlierPayments(tx, payments, { importId, actor: importer.name }),
+  write: (tx, { importId, importer, fileDigest }, payments) =>
+    recordEarlierPayments(tx, payments, { importId, fileDigest, actor: importer.name }),
 };
 
 function findMappingsOf(db: Db, partnerOrgId: string | null, rows: readonly TableRow<Name>[]) {
@@ -169,7 +171,7 @@ function readRow(
     faults.push(monthNotMapped(partnerStationNo, billYearMonth, [mapping]));
   if (platformStationId === null) return incomplete;
   const rowCount = rowCounts.get(monthKey(platformStationId, billYearMonth)) ?? 1;
-  if (rowCount > 1) faults.push(monthInSeveralRows(billYearMonth, rowCount));
+  if (amount === null && rowCount > 1) faults.push(monthInSeveralRows(billYearMonth, rowCount));
   if (amount === null) return incomplete;
   const payment = {
     partnerOrgId,
@@ -179,6 +181,8 @@ function readRow(
     amount,
     paidTime,
     remark: remark && maskLongNumbers(remark),
+    fileRow: fileRowOf(row),
+    ...(rowCount > 1 ? { rowsOfMonth: rowCount } : {}),
   };
   return { row, mapping, payment, faults };
 }
@@ -192,6 +196,11 @@ async function checkRows(db: Db, rows: readonly ReadRow[]): Promise<CheckedRow<N
     const judged = payment === null ? null : verdictOf.get(payment)!;
     const allFaults = judged?.outcome === 'REFUSED' ? [...faults, judged.refusal] : faults;
     const shown = { amount: row.cells.amount, found: namesOf(mapping) };
+    if (judged?.outcome === 'REFUSED' && faults.length === 0 && judged.refusal.code in EARLIER_MISMATCHES)
+      return {
+        row,
+        verdict: { outcome: 'REFUSED', refusal: asKept(judged.refusal), request: payment!, ...shown },
+      };
     if (payment === null || allFaults.length > 0)
       return { row, verdict: { outcome: 'REFUSED', refusal: refusalOf(allFaults), ...shown } };
     return judged?.outcome === 'UNCHANGED'

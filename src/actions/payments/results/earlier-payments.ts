@@ -7,11 +7,16 @@
  */
 
 import {
+  EARLIER_MISMATCHES,
   type EarlierPaymentVerdict,
   judgeEarlierPayment,
   type NewEarlierPayment,
   refuseIfLocked,
 } from '../../../domain/payments/results/earlier-payment.ts';
+import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
+import { newReport } from '../../../domain/payments/results/report.ts';
+import { asKept } from '../../../domain/payments/results/result-refusals.ts';
+import { isSameArrival, isSameMovement } from '../../../domain/payments/results/same-report.ts';
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
@@ -19,6 +24,7 @@ import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import {
   findEarlierPayment,
+  findValidEarlierPayment,
   insertEarlierPayments,
   listBillsOfMonths,
   listMonthStates,
@@ -26,9 +32,18 @@ import {
   type StoredEarlierPayment,
 } from '../../../store/payments/results/earlier-payments.ts';
 import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.ts';
+import {
+  insertReports,
+  listEarlierReports,
+  moveReport,
+  type NewReport,
+  type ReportSubject,
+  type StoredReport,
+} from '../../../store/payments/results/reports.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceBills } from '../../events/announce.ts';
+import type { RowEnd } from '../../imports/import-kind.ts';
 import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
@@ -44,20 +59,127 @@ export async function judgeEarlierPayments(
 }
 
 /**
- * @param payments at most one for each platform station and month
- * @returns a verdict for each payment, in the same order
+ * Stores a report of each payment that is recorded or does not fit (RES-1).
+ * @returns an end for each payment, in the same order
  */
 export async function recordEarlierPayments(
   tx: Transaction,
   payments: readonly NewEarlierPayment[],
-  origin: { readonly importId: string; readonly actor: string },
-): Promise<EarlierPaymentVerdict[]> {
+  origin: { readonly importId: string; readonly actor: string; readonly fileDigest?: string },
+): Promise<RowEnd[]> {
   await lockStations(tx, payments);
   const verdicts = await judgeEarlierPayments(tx, payments);
+  const storedOf = Map.groupBy(await listEarlierReports(tx, payments), monthKey);
+  const fresh: NewReport[] = [];
+  const ends: RowEnd[] = [];
+  for (const [at, payment] of payments.entries()) {
+    const verdict = verdicts[at]!;
+    const mismatch =
+      verdict.outcome === 'REFUSED' ? (EARLIER_MISMATCHES[verdict.refusal.code] ?? null) : null;
+    const report = { ...reportOfEarlier(payment, origin.fileDigest ?? null), importId: origin.importId };
+    const stored = storedOf.get(monthKey(payment)) ?? [];
+    const same = stored.find(
+      (one) =>
+        one.partnerOrgId === payment.partnerOrgId &&
+        (one.status === 'OPEN' ||
+          (one.status === 'DISMISSED' && mismatch !== null && one.bookedEventId === null)) &&
+        isSameMovement(one, report),
+    );
+    const booked = { status: 'BOOKED', bookedEventId: earlierEventId(origin.importId) } as const;
+    if (verdict.outcome === 'CREATED' && same !== undefined)
+      await moveReport(tx, same, booked, { ...origin, reason: null });
+    else if (verdict.outcome === 'CREATED') fresh.push({ ...report, ...booked });
+    else if (mismatch !== null && same === undefined) fresh.push({ ...report, mismatch });
+    else if (mismatch !== null && same !== undefined && !stored.some((one) => isSameArrival(one, report)))
+      fresh.push({ ...report, status: 'REPEAT', repeatOfId: same.id });
+    const isKept = verdict.outcome === 'REFUSED' && mismatch !== null && same?.status !== 'DISMISSED';
+    ends.push(isKept ? { outcome: 'REFUSED', refusal: asKept(verdict.refusal), isKept } : verdict);
+  }
+  await insertReports(tx, fresh, origin.actor);
   const accepted = payments.filter((_, at) => verdicts[at]!.outcome === 'CREATED');
   await insertEarlierPayments(tx, accepted, origin);
   await announceAndRefresh(tx, 'bills.paid', accepted);
-  return verdicts;
+  await recheckStations(
+    tx,
+    payments.filter((_, at) => 'isKept' in ends[at]!),
+  );
+  return ends;
+}
+
+function monthKey(month: Pick<ReportSubject, 'platformStationId' | 'billYearMonth'>): string {
+  return `${month.platformStationId}/${month.billYearMonth}`;
+}
+
+/** An earlier payment has no event. This marks that its report was booked. */
+function earlierEventId(importId: string): string {
+  return `earlier-${importId}`;
+}
+
+function reportOfEarlier(payment: NewEarlierPayment, fileDigest: string | null): NewReport {
+  const {
+    partnerOrgId,
+    platformStationId,
+    billYearMonth,
+    amount,
+    paidTime: time,
+    remark,
+    fileRow = null,
+  } = payment;
+  return {
+    ...newReport({
+      outcome: 'PAID',
+      source: 'EARLIER',
+      amount,
+      time,
+      bankReason: cutBankReason(remark),
+      fileDigest,
+      fileRow,
+    }),
+    ...{ partnerOrgId, platformStationId, billYearMonth, paymentOrderId: null, orderBillId: null },
+    ...{ status: 'OPEN', mismatch: null, repeatOfId: null, bookedEventId: null },
+  };
+}
+
+function monthOf({ partnerOrgId, platformStationId, billYearMonth }: StoredReport): PartnerMonth {
+  return { partnerOrgId, platformStationId: platformStationId!, billYearMonth: billYearMonth! };
+}
+
+interface Command {
+  readonly actor: string;
+  readonly reason: string;
+}
+
+/** Books it also above the bill's amount. The caller has locked the guard. @throws RefusedError */
+export async function bookEarlierReport(
+  tx: Transaction,
+  report: StoredReport,
+  command: Command,
+): Promise<void> {
+  const month = monthOf(report);
+  const [state] = await listMonthStates(tx, [month]);
+  const refusal = refuseIfLocked(month.billYearMonth, state!);
+  if (refusal !== null) throw new RefusedError('conflict', 'MONTH_IN_PAYMENT', refusal.message);
+  if ((await findValidEarlierPayment(tx, month)) !== null)
+    throw new RefusedError('conflict', 'ALREADY_PAID', {
+      en: 'This month has an earlier payment. Reverse it, import one row with the total that was paid, and dismiss this report.',
+      zh: '该账期已有历史付款。请先冲销，再导入一行已付总额，然后忽略该结果。',
+    });
+  const importId = report.importId!;
+  await moveReport(tx, report, { status: 'BOOKED', bookedEventId: earlierEventId(importId) }, command);
+  const payment = { ...month, amount: report.amount!, paidTime: report.time, remark: report.bankReason };
+  await insertEarlierPayments(tx, [payment], { importId, actor: command.actor });
+  await announceAndRefresh(tx, 'bills.paid', [month]);
+}
+
+/** The caller has locked the guard. @throws RefusedError */
+export async function takeBackEarlierReport(
+  tx: Transaction,
+  report: StoredReport,
+  command: Command,
+): Promise<void> {
+  const payment = await findValidEarlierPayment(tx, monthOf(report));
+  if (payment === null) await moveReport(tx, report, { status: 'DISMISSED' }, command);
+  else await reverse(tx, payment, command);
 }
 
 /** @throws RefusedError `NO_SUCH_EARLIER_PAYMENT`, `ALREADY_REVERSED`, `PAYMENT_LOCKED` */
@@ -70,23 +192,30 @@ export function reverseEarlierPayment(
     const beforeLock = await findEarlierPayment(tx, id);
     if (beforeLock === null) throw noSuchEarlierPayment(id);
     await lockStations(tx, [beforeLock]);
-    const payment = await getEarlierPayment(tx, id);
-    await requireReversible(tx, payment);
-    await markReversed(tx, id, command);
-    await markDoubtful(tx, [payment]);
-    await reduceWriteOffs(tx, [payment]);
-    const { partnerOrgId, partnerStationNo, billYearMonth, amount } = payment;
-    await recordOperation(tx, {
-      ...command,
-      action: 'EARLIER_PAYMENT_REVERSE',
-      target: `${partnerOrgId}:${partnerStationNo}`,
-      before: null,
-      after: { earlierPaymentId: id, billYearMonth, amount },
-    });
-    await followPayments(tx, [payment]);
-    await announceAndRefresh(tx, 'bills.reversed', [payment]);
+    await reverse(tx, await getEarlierPayment(tx, id), command);
     return getEarlierPayment(tx, id);
   });
+}
+
+async function reverse(tx: Transaction, payment: StoredEarlierPayment, command: Command): Promise<void> {
+  const { id } = payment;
+  await requireReversible(tx, payment);
+  await markReversed(tx, id, command);
+  for (const report of await listEarlierReports(tx, [payment]))
+    if (report.status === 'BOOKED') await moveReport(tx, report, { status: 'DISMISSED' }, command);
+  await markDoubtful(tx, [payment]);
+  await reduceWriteOffs(tx, [payment]);
+  const { partnerOrgId, partnerStationNo, billYearMonth, amount } = payment;
+  await recordOperation(tx, {
+    actor: command.actor,
+    reason: command.reason,
+    action: 'EARLIER_PAYMENT_REVERSE',
+    target: `${partnerOrgId}:${partnerStationNo}`,
+    before: null,
+    after: { earlierPaymentId: id, billYearMonth, amount },
+  });
+  await followPayments(tx, [payment]);
+  await announceAndRefresh(tx, 'bills.reversed', [payment]);
 }
 
 async function requireReversible(tx: Transaction, payment: StoredEarlierPayment): Promise<void> {

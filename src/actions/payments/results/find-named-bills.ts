@@ -3,7 +3,6 @@
 import { type NamedBill, nameBill, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import type { Db } from '../../../store/db.ts';
-import { listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import {
   type FoundOrderBill,
   listBillsOfFormerNumbers,
@@ -14,10 +13,43 @@ import {
 } from '../../../store/payments/results/named-order-bills.ts';
 import type { PublishedOrder } from './published-order.ts';
 
-/** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */
-export async function findNamedBills(
+type NamingVersion = Pick<PublishedOrder, 'paymentOrderId' | 'orderNo' | 'partnerOrgId' | 'versionId'>;
+
+/** An id finds its bill in any order. Station and month are searched in the order's versions, newest first. */
+export async function findBillsOfRows(
   db: Db,
   order: PublishedOrder,
+  rows: readonly ResultRow[],
+): Promise<NamedBill<FoundOrderBill>[]> {
+  const inPublished = await findInVersion(db, order, rows);
+  const named = new Map(rows.map((row, at) => [row, inPublished[at]!]));
+  const search = async (version: NamingVersion, some: readonly ResultRow[]) => {
+    const left = some.filter((row) => named.get(row)!.bill === null);
+    for (const [at, found] of (await findInVersion(db, version, left)).entries())
+      if (found.bill !== null) named.set(left[at]!, found);
+  };
+  const byId = Map.groupBy(
+    rows.filter((row) => named.get(row)!.bill === null),
+    orderBillIdOf,
+  );
+  const owners = await listOrdersOfBills(
+    db,
+    [...byId.keys()].filter((id) => id !== null),
+  );
+  for (const [versionId, bills] of Map.groupBy(owners, (bill) => bill.paymentOrderVersionId))
+    await search(
+      { ...bills[0]!, versionId },
+      bills.flatMap(({ orderBillId }) => byId.get(orderBillId)!),
+    );
+  for (const versionId of order.earlierVersionIds)
+    await search({ ...order, versionId }, byId.get(null) ?? []);
+  return rows.map((row) => named.get(row)!);
+}
+
+/** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */
+async function findInVersion(
+  db: Db,
+  order: NamingVersion,
   writtenRows: readonly ResultRow[],
 ): Promise<NamedBill<FoundOrderBill>[]> {
   const rows = await withPresentNumbers(db, order, writtenRows);
@@ -41,11 +73,6 @@ export async function findNamedBills(
     ourNos.length === 0 ? [] : await listOrderBillsByOurStation(db, versionId, ourNos),
     (bill) => `${bill.platformStationNo}/${bill.billYearMonth}`,
   );
-  const foreignIds = ids.filter((id) => !byId.has(id));
-  const owners = Map.groupBy(
-    foreignIds.length === 0 ? [] : await listOrdersOfBills(db, foreignIds),
-    (owner) => owner.orderBillId,
-  );
 
   return rows.map((row) => {
     const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = row.cells;
@@ -54,7 +81,7 @@ export async function findNamedBills(
       partnerStationNo === null
         ? byOurNo.get(`${platformStationNo}/${billYearMonth}`)
         : byTheirNo.get(`${partnerStationNo}/${billYearMonth}`);
-    return nameBill(row, order, (orderBillId === null ? ofStation : byId.get(id)) ?? [], owners.get(id)?.[0]);
+    return nameBill(row, order, (orderBillId === null ? ofStation : byId.get(id)) ?? []);
   });
 }
 
@@ -64,7 +91,7 @@ export async function findNamedBills(
  */
 async function withPresentNumbers(
   db: Db,
-  { versionId, partnerOrgId }: PublishedOrder,
+  { versionId, partnerOrgId }: NamingVersion,
   rows: readonly ResultRow[],
 ): Promise<ResultRow[]> {
   const stationNos = rows.flatMap(({ cells }) => cells.partnerStationNo ?? []);
@@ -82,37 +109,4 @@ async function withPresentNumbers(
       ? row
       : { ...row, cells: { ...row.cells, partnerStationNo: bill.partnerStationNo } };
   });
-}
-
-/** Finds the same bills as `findNamedBills` for rows with an order bill's id, but reads one row for each, without names. */
-export async function findBillsById(db: Db, order: PublishedOrder, rows: readonly ResultRow[]) {
-  const bills = await listBillsOfOrder(
-    db,
-    order.paymentOrderId,
-    rows.flatMap((row) => orderBillIdOf(row) ?? []),
-  );
-  const byId = Map.groupBy(
-    bills
-      .filter((bill) => bill.paymentOrderVersionId === order.versionId)
-      .map((bill) => ({ ...bill, partnerStationNo: null, platformStationNo: null })),
-    (bill): string | null => bill.orderBillId,
-  );
-  return rows.map((row) => nameBill(row, order, byId.get(orderBillIdOf(row)) ?? [], undefined));
-}
-
-/** The bank may have paid an earlier version of the order. @returns the bills of such rows, by row */
-export async function findBillsOfEarlierVersions(
-  db: Db,
-  order: PublishedOrder,
-  rows: readonly ResultRow[],
-): Promise<Map<ResultRow, FoundOrderBill>> {
-  const found = new Map<ResultRow, FoundOrderBill>();
-  for (const versionId of order.earlierVersionIds) {
-    const left = rows.filter((row) => !found.has(row));
-    for (const [at, { bill, refusals }] of (
-      await findNamedBills(db, { ...order, versionId }, left)
-    ).entries())
-      if (bill !== null && refusals.length === 0) found.set(left[at]!, bill);
-  }
-  return found;
 }

@@ -26,14 +26,14 @@ type Resolved<Result> = Result extends unknown
 /**
  * For results from the API. The reference is removed, so a result counts once however it names its bill.
  * @returns the results whose bill is clear, and the first refusal of the others: `NO_SUCH_REFERENCE` or
- *   `REFERENCE_OF_OTHER_BILL`. `unknown` has the results whose reference no list has.
+ *   `REFERENCE_OF_OTHER_BILL`. `unknown` has the results whose reference no list has, with it as their bill.
  */
 export async function resolveResults<Result extends Naming>(
   db: Db,
   results: readonly Result[],
 ): Promise<{
   readonly results: Resolved<Result>[];
-  readonly unknown: Result[];
+  readonly unknown: Resolved<Result>[];
   readonly refusal: RefusedError | null;
 }> {
   const keyOf = (reference: string) => reference.toUpperCase();
@@ -52,7 +52,11 @@ export async function resolveResults<Result extends Naming>(
   });
   return {
     results: ends.filter((end) => !(end instanceof RefusedError)) as Resolved<Result>[],
-    unknown: results.filter(({ reference }) => reference !== undefined && !lines.has(keyOf(reference))),
+    unknown: results.flatMap(({ reference, ...result }) =>
+      reference === undefined || lines.has(keyOf(reference))
+        ? []
+        : { ...result, orderBillId: reference, isUnknown: true },
+    ) as unknown as Resolved<Result>[],
     refusal: ends.find((end): end is RefusedError => end instanceof RefusedError) ?? null,
   };
 }
@@ -66,7 +70,8 @@ export async function resolveRows(db: Db, rows: readonly ResultRow[]): Promise<R
   return rows.map((row, at) => {
     const known = found[at]!.flatMap((reference) => lines.get(reference) ?? []);
     const unknown = known.length === 0 ? (row.cells.reference ?? found[at]![0]) : undefined;
-    if (unknown === undefined) return resolveRow(row, known);
+    if (unknown === undefined)
+      return resolveRow(known.length === 0 ? row : { ...row, referredBillId: known[0]!.orderBillId }, known);
     return resolveRow({ ...row, unknownReference: unknown, monthOfUnknown: row.cells.billYearMonth }, known);
   });
 }

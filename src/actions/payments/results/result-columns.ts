@@ -69,6 +69,16 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
       'Amount paid',
     ],
   },
+  serialNo: {
+    kind: 'code',
+    heading: { en: 'Bank’s serial number', zh: '银行流水号' },
+    otherHeadings: ['流水号', '交易流水号', 'Serial number', 'Transaction id'],
+  },
+  holder: {
+    kind: 'text',
+    heading: { en: 'Payee', zh: '收款户名' },
+    otherHeadings: ['户名', '姓名', '收款人', '收款人姓名', '收款方户名', '收款账号名称', '对方户名'],
+  },
   // These decide nothing, so a number that the bank has masked or a spreadsheet has rounded is no fault (PYT-6).
   payeeAccountNo: { kind: 'text', heading: { en: 'Payee’s account', zh: '收款账号' }, isSecret: true },
   payingAccountNo: { kind: 'text', heading: { en: 'Paying account', zh: '付款账号' }, isSecret: true },
@@ -98,17 +108,26 @@ export function describeHeadings({
   };
 }
 
+/** A reference or a word about the result may stand in these columns, too. */
+export function isFreeText(column: Layout['columns'][number] | undefined): boolean {
+  return (
+    column !== undefined && (column.name === null || column.name === 'serialNo' || column.name === 'holder')
+  );
+}
+
 export function resultRowOf(
   { cells, written, faults }: TableRow<ResultColumn>,
   { columns }: Layout,
 ): ResultRow {
   const unread = written.flatMap((cell, at) =>
-    cell !== null && columns[at]?.name === null ? meaningOfFlag(columns[at].heading, cell) : [],
+    cell !== null && isFreeText(columns[at]) ? meaningOfFlag(columns[at]!.heading, cell) : [],
   );
   return {
     cells,
     unread,
-    faults: faults.filter(({ column }) => column === null || !RESULT_COLUMNS[column].isSecret),
+    faults: faults.filter(
+      ({ column }) => column === null || !(RESULT_COLUMNS[column].isSecret || column === 'serialNo'),
+    ),
   };
 }
 

@@ -43,6 +43,14 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
       en: 'May be left out. If given, it must agree with the amount.',
       zh: '可不填。如填写，必须与金额一致。',
     },
+    serialNo: {
+      en: 'May be left out. It tells a second payment from a repeated row.',
+      zh: '可不填。用于区分再次付款和重复的行。',
+    },
+    holder: {
+      en: 'May be left out. A row that names another person than the order waits for a clerk.',
+      zh: '可不填。姓名与付款单不符的行，等待财务人员处理。',
+    },
     payeeAccountNo: NOT_COMPARED,
     payingAccountNo: NOT_COMPARED,
   },
@@ -64,4 +72,10 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
       requests,
     );
   },
+
+  toKeep: (request) => ({
+    ...request,
+    report: { ...request.report, doubt: 'NOT_SAVED' },
+    further: request.further.map((one) => ({ ...one, doubt: 'NOT_SAVED' })),
+  }),
 };

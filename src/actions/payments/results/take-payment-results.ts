@@ -1,8 +1,8 @@
 /**
- * Records payment results of an order's bills: paid, failed, returned or reversed (PAY-6). A request is recorded whole
- * or not at all. If it is refused, its results are kept for a person, because the bank may have moved the money (RES-1).
+ * Takes the payment results of a request: paid, failed, returned or reversed (PAY-6). A request is booked whole or not at
+ * all. If it is refused, its reports wait for a person, because the bank may have moved the money (RES-1).
  *
- * Each result has an event id. A result that was recorded before gets its first answer again, and changes nothing.
+ * Each result has an event id. A result that was booked before gets its first answer again, and changes nothing.
  */
 
 import { amount } from '../../../domain/money.ts';
@@ -11,79 +11,102 @@ import {
   reportOf,
   withMaskedReason,
 } from '../../../domain/payments/results/payment-result.ts';
-import { isSameResult } from '../../../domain/payments/results/result-history.ts';
+import { headOf } from '../../../domain/payments/results/place-reports.ts';
+import { newReport, type Report } from '../../../domain/payments/results/report.ts';
+import { isSameAmount } from '../../../domain/payments/results/result-history.ts';
 import { IS_KEPT } from '../../../domain/payments/results/result-refusals.ts';
 import { isFinalRefusal, RefusedError } from '../../../errors/errors.ts';
-import { recordOperation } from '../../../store/audit/operation-audit.ts';
-import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
-import { listOrderBillsById, listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
+import type { Db } from '../../../store/db.ts';
+import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
+import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
-import { decideIfOpen, listKeptOfEvents } from '../../../store/payments/results/unmatched-results.ts';
+import { listPaymentsAndReversals } from '../../../store/payments/results/payment-facts.ts';
+import { attachBill, listReportsBy, moveReport } from '../../../store/payments/results/reports.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { saveReturnReasons } from '../../events/announce.ts';
 import { lockVersionAndOrder } from '../orders/lock-order.ts';
 import type { Requester } from '../orders/second-person.ts';
+import { admitResults, findBillsOfResults } from './admit-results.ts';
+import type { PaymentAnswer } from './bill-books.ts';
 import { holdBlamedPayees } from './blame-accounts.ts';
-import { type OrderContext, type PaymentAnswer, writeBookings } from './book-results.ts';
-import { digestOf, findAnswers, type IncomingEvent, storeAnswers } from './events.ts';
-import { keepResults } from './keep-results.ts';
-import { lockBillsOfResults, planResults, type ResultWithBill } from './plan-results.ts';
+import { digestOf, findAnswers, type IncomingEvent } from './events.ts';
+import { lockPayments, type OrderPayments, readPayments } from './read-payments.ts';
+import { type Arrival, takeReports } from './take-reports.ts';
 
 export interface PaymentResults {
   readonly paymentOrderId: string;
   readonly paymentOrderVersionId: string;
-  /** No two results have the same event id or the same order bill. */
+  /** No two results have the same event id. */
   readonly results: readonly PaymentResult[];
 }
 
-/** @returns an answer for each result, in their order. @throws RefusedError; then nothing was booked */
+export interface Sender extends Requester {
+  readonly isProgramToken?: true;
+}
+
+/** @returns an answer for each result, in their order. @throws RefusedError; then none of them was booked */
 export async function takePaymentResults(
   store: Store,
   request: PaymentResults,
-  requester: Requester,
+  sender: Sender,
 ): Promise<PaymentAnswer[]> {
   try {
-    return await store.transaction('record payment results', async (tx) => {
-      const locked = await lockVersionAndOrder(tx, request.paymentOrderId, request.paymentOrderVersionId);
-      return answerResults(tx, { ...locked, requester }, request.results);
-    });
+    return await store.transaction('record payment results', (tx) => answerResults(tx, request, sender));
   } catch (error) {
     if (!isFinalRefusal(error)) throw error;
     const refused = error.code === 'AUDIT_NOT_APPROVED' ? await ofOtherVersions(store, request) : request;
-    throw await keepRefusedRequest(store, refused, requester, error);
+    throw await keepRefusedRequest(store, refused, sender, error);
   }
 }
 
 async function answerResults(
   tx: Transaction,
-  context: OrderContext,
-  results: readonly PaymentResult[],
+  request: PaymentResults,
+  requester: Sender,
 ): Promise<PaymentAnswer[]> {
-  const events = results.map((result) => eventOf(context.order.id, context.version.id, result));
+  const { version, order } = await lockVersionAndOrder(
+    tx,
+    request.paymentOrderId,
+    request.paymentOrderVersionId,
+  );
   // Throws `EVENT_CONFLICT` if an event id was used before with another content.
-  const answers = await findAnswers(tx, events);
-  const newResults = results.filter((result) => !answers.has(result.eventId));
-  if (newResults.length > 0) {
-    const withBills = await lockBillsOfResults(tx, context, newResults);
-    const newAnswers = await recordNewResults(
-      tx,
-      context,
-      withBills,
-      firstReason(results.map(withMaskedReason)),
+  const answers = await findAnswers(
+    tx,
+    request.results.map((result) => eventOf(request, result)),
+  );
+  const results = request.results.filter((result) => !answers.has(result.eventId));
+  if (results.length > 0) {
+    const ids = await findBillsOfResults(tx, order, results);
+    const locked = await lockPayments(tx, ids);
+    admitResults(
+      { version, order, requester },
+      results,
+      ids.map((id) => locked.get(id)!),
     );
-    for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
+    const arrivals = results.map((result, at) => ({
+      orderBillId: ids[at]!,
+      report: asReport(request, result, requester),
+    }));
+    const payments = await attachEarlyReversals(tx, arrivals, locked);
+    const masked = results.map(withMaskedReason);
+    const intake = { order, payments, requester, reason: firstReason(masked), isPromised: true };
+    for (const [at, { booking }] of (await takeReports(tx, intake, arrivals)).entries())
+      answers.set(results[at]!.eventId, booking!.answer);
+    await saveReturnReasons(tx, results);
+    await holdBlamedPayees(tx, results, requester.name);
+    await closeMisnamed(tx, order.id, arrivals, requester.name);
   }
-  return results.map((result) => answers.get(result.eventId)!);
+  return request.results.map((result) => answers.get(result.eventId)!);
 }
 
 /** A version is not paid before its audit, but the bank may have paid an earlier one. */
-async function ofOtherVersions(store: Store, request: PaymentResults): Promise<PaymentResults> {
+async function ofOtherVersions(db: Db, request: PaymentResults): Promise<PaymentResults> {
   const named = request.results.filter((result) => 'orderBillId' in result);
-  const own = await listOrderBillsById(
-    store,
-    request.paymentOrderVersionId,
+  const bills = await listOrdersOfBills(
+    db,
     named.map(({ orderBillId }) => orderBillId),
   );
+  const own = bills.filter((bill) => bill.paymentOrderVersionId === request.paymentOrderVersionId);
   const ownIds = new Set(own.map(({ orderBillId }) => orderBillId));
   return { ...request, results: named.filter(({ orderBillId }) => !ownIds.has(orderBillId)) };
 }
@@ -96,141 +119,133 @@ function firstReason(results: readonly PaymentResult[]): string | null {
   return reasons.find((reason) => reason !== undefined) ?? null;
 }
 
-/** A payment with a reference that no list has (RES-8). */
-export interface UnknownPayment {
-  readonly eventId: string;
-  readonly reference?: string | undefined;
-  readonly amount: string;
-  readonly paidTime: string;
-}
-
 /** @returns the refusal for the sender. It names the results that wait for a person. */
 export async function keepRefusedRequest(
   store: Store,
   request: PaymentResults,
-  requester: Requester,
+  requester: Sender,
   refusal: RefusedError,
-  unknown: readonly UnknownPayment[] = [],
 ): Promise<RefusedError> {
-  const { paymentOrderId, paymentOrderVersionId, results } = request;
-  const recorded = await listEvents(
-    store,
-    results.map(({ eventId }) => eventId),
-  );
-  const ofKnown = results
-    .map((result) => ({
-      ...reportOf(result),
-      partnerReason: result.outcome === 'RETURNED' ? result.partnerReason : undefined,
-      orderBillId: 'orderBillId' in result ? result.orderBillId : null,
-      eventId: result.eventId,
-      contentDigest: digestOf(eventOf(paymentOrderId, paymentOrderVersionId, result)),
-    }))
-    .filter((one) => recorded.get(one.eventId)?.contentDigest !== one.contentDigest);
-  const ofUnknown = unknown.map(({ eventId, reference, amount, paidTime }) => ({
-    outcome: 'PAID' as const,
-    amount,
-    time: paidTime,
-    bankReason: null,
-    reversedEventId: null,
-    orderBillId: null,
-    namedAs: reference!.toWellFormed(),
-    eventId,
-    contentDigest: null,
-  }));
-  const refused = [...ofUnknown, ...ofKnown].filter(
-    (one) => one.amount === null || amount(one.amount).greaterThan(0),
-  );
-  // A late result may be sent to the order that has its month now. It is kept with the order of the bill that it names.
-  const billIds = refused.flatMap(({ orderBillId }) => orderBillId ?? []);
-  const owners = billIds.length === 0 ? [] : await listOrdersOfBills(store, billIds);
-  const orderOf = new Map<string | null, string>(owners.map((one) => [one.orderBillId, one.paymentOrderId]));
-  const keptEventIds: string[] = [];
-  for (const [orderId, ofOrder] of Map.groupBy(
-    refused,
-    (one) => orderOf.get(one.orderBillId) ?? paymentOrderId,
-  )) {
-    const waits = await store.transaction('keep unmatched results', async (tx) => {
-      const order = await lockOrder(tx, orderId);
-      return order === null ? [] : keepResults(tx, order, requester.name, ofOrder);
-    });
-    keptEventIds.push(...ofOrder.filter((_, at) => waits[at]).map(({ eventId }) => eventId));
-  }
+  const keptEventIds = await store.transaction('keep refused results', async (tx) => {
+    const order = await findOrder(tx, request.paymentOrderId);
+    if (order === null) return [];
+    const arrivals = await arrivalsOfRefused(tx, request, requester);
+    const locked = await lockPayments(
+      tx,
+      arrivals.flatMap(({ orderBillId }) => orderBillId ?? []),
+      [order.id],
+    );
+    const payments = await attachEarlyReversals(tx, arrivals, locked);
+    const taken = await takeReports(tx, { order, payments, requester, reason: null }, arrivals);
+    return arrivals.flatMap(({ report }, at) =>
+      headOf(taken[at]!.place).status === 'OPEN' ? report.eventId! : [],
+    );
+  });
   if (keptEventIds.length === 0) return refusal;
   const { kind, code, detail, members } = refusal;
   const withNote = { en: `${detail.en} ${IS_KEPT.en}`, zh: `${detail.zh}${IS_KEPT.zh}` };
   return new RefusedError(kind, code, withNote, { ...members, keptEventIds });
 }
 
-/**
- * Records results whose event ids are not known yet. The caller has locked the version, the order and the bills.
- * @param reason for the audit
- * @returns the answers by event id
- * @throws RefusedError
- */
-export async function recordNewResults(
-  tx: Transaction,
-  context: OrderContext,
-  withBills: readonly ResultWithBill[],
-  reason: string | null,
-): Promise<ReadonlyMap<string, PaymentAnswer>> {
-  const { version, order, requester } = context;
-  const results = withBills.map(({ result }) => result);
-  const bookings = planResults(
-    context,
-    withBills.map((one) => ({ ...one, result: withMaskedReason(one.result) })),
+/** A late result may be sent to the order that has its month now. It stays with the order of the bill that it names. */
+async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender): Promise<Arrival[]> {
+  const { paymentOrderId, results } = request;
+  const booked = await listEvents(
+    db,
+    results.map(({ eventId }) => eventId),
   );
-  await writeBookings(tx, context, bookings);
-  await saveReturnReasons(tx, results);
-  await holdBlamedPayees(tx, results, requester.name);
-  await closeKeptResults(tx, context, withBills);
-  const answers = new Map(bookings.map(({ eventId, answer }) => [eventId, answer]));
-  await storeAnswers(
-    tx,
-    results.map((result) => eventOf(order.id, version.id, result)),
-    answers,
+  const named = results.flatMap((result) =>
+    'orderBillId' in result && !result.isUnknown ? result.orderBillId : [],
   );
-  await recordOperation(tx, {
-    actor: requester.name,
-    action: 'PAYMENT_RESULTS',
-    target: order.id,
-    before: null,
-    after: { paymentOrderVersionId: version.id, results: [...answers.values()] },
-    reason,
+  const known = new Set((await listOrdersOfBills(db, named)).map(({ orderBillId }) => orderBillId));
+  const reversedIds = results.flatMap((result) =>
+    result.outcome === 'REVERSED' ? result.reversedEventId : [],
+  );
+  const reversible = [
+    ...(await listPaymentsAndReversals(db, paymentOrderId, reversedIds)).filter(
+      (one) => one.reversedEventId === null,
+    ),
+    ...(await listReportsBy(db, 'eventId', reversedIds)).filter(
+      (one) => one.outcome === 'PAID' && one.paymentOrderId === paymentOrderId,
+    ),
+  ];
+  return results.flatMap((result): Arrival | [] => {
+    const report: Report = { ...asReport(request, result, sender), doubt: 'REFUSED_WITH_OTHERS' };
+    if (booked.get(result.eventId)?.contentDigest === report.contentDigest) return [];
+    if (report.amount !== null && !amount(report.amount).greaterThan(0)) return [];
+    if (result.outcome === 'REVERSED') {
+      const payment = reversible.find(({ eventId }) => eventId === result.reversedEventId);
+      return {
+        orderBillId: payment?.orderBillId ?? null,
+        report: { ...report, amount: payment?.amount ?? null },
+      };
+    }
+    if (!result.isUnknown && known.has(result.orderBillId))
+      return { orderBillId: result.orderBillId, report };
+    // A failure of a bill that we do not know has moved no money.
+    if (result.outcome === 'FAILED') return [];
+    return {
+      orderBillId: null,
+      report: { ...report, namedAs: result.orderBillId.toWellFormed(), doubt: 'UNKNOWN_BILL' },
+    };
   });
-  return answers;
 }
 
-function eventOf(paymentOrderId: string, versionId: string, result: PaymentResult): IncomingEvent {
+function asReport(request: PaymentResults, result: PaymentResult, sender: Sender): Report {
+  return newReport({
+    ...reportOf(result),
+    source: sender.isAdminToken || sender.isProgramToken ? 'API' : 'HAND',
+    eventId: result.eventId,
+    contentDigest: digestOf(eventOf(request, result)),
+    partnerReason: (result.outcome === 'RETURNED' ? result.partnerReason : null) ?? null,
+  });
+}
+
+function eventOf(
+  { paymentOrderId, paymentOrderVersionId }: PaymentResults,
+  result: PaymentResult,
+): IncomingEvent {
   // The fields are sorted, so that their order does not matter when an event is repeated.
-  const content = [versionId, ...Object.entries(result).sort()];
+  const content = [paymentOrderVersionId, ...Object.entries(result).sort()];
   return { eventId: result.eventId, kind: 'PAYMENT_RESULT', paymentOrderId, content };
 }
 
-/**
- * A kept result that is sent again and now fits needs no person any more (RES-2). Its event id finds it even if it now
- * names the bill of a later version, or has named an unknown one (RES-8).
- */
-async function closeKeptResults(
+/** A reversal that came before its payment learns its bill from the payment. @returns the payments with these reversals */
+async function attachEarlyReversals(
   tx: Transaction,
-  { order, requester }: OrderContext,
-  booked: readonly ResultWithBill[],
-): Promise<void> {
-  const eventIds = booked.map(({ result }) => result.eventId);
-  const byEvent = Map.groupBy(
-    await listKeptOfEvents(tx, order.id, 'eventId', eventIds),
-    (one) => one.eventId,
+  arrivals: readonly Arrival[],
+  payments: OrderPayments,
+): Promise<OrderPayments> {
+  const paid = arrivals.filter(
+    ({ orderBillId, report }) => orderBillId !== null && report.outcome === 'PAID',
   );
-  const closed = booked.flatMap(({ result, bill, history }) => {
-    const { eventId } = result;
-    const ofSameMonth = (byEvent.get(eventId) ?? []).filter(
-      (one) =>
-        one.namedAs !== null ||
-        (one.platformStationId === bill.platformStationId && one.billYearMonth === bill.billYearMonth),
+  const byEvent = new Map(paid.map((one) => [one.report.eventId!, one]));
+  const changed: string[] = [];
+  for (const reversal of await listReportsBy(tx, 'reversedEventId', [...byEvent.keys()])) {
+    const { orderBillId, report } = byEvent.get(reversal.reversedEventId!)!;
+    const { bill, order } = payments.get(orderBillId!)!;
+    if (reversal.orderBillId !== null || reversal.paymentOrderId !== order.id) continue;
+    await attachBill(tx, reversal.id, bill, report.amount);
+    changed.push(bill.orderBillId);
+  }
+  return new Map([...payments, ...(await readPayments(tx, changed))]);
+}
+
+/** A waiting event may come again with the bill of a later version, or with a bill instead of an unknown name (RES-8). */
+async function closeMisnamed(tx: Transaction, orderId: string, arrivals: readonly Arrival[], actor: string) {
+  const eventIds = arrivals.map(({ report }) => report.eventId!);
+  const stored = (await listReportsBy(tx, 'eventId', eventIds)).filter(
+    (one) => one.paymentOrderId === orderId,
+  );
+  for (const waiting of stored.filter(({ status }) => status === 'OPEN')) {
+    const booked = stored.find(
+      (one) => one.eventId === waiting.eventId && one.bookedEventId === waiting.eventId,
     );
-    const same = [...ofSameMonth, ...history.kept].find(
-      (one) => one.status === 'OPEN' && isSameResult(one, reportOf(result)),
-    );
-    return same === undefined ? [] : { id: same.id, bookedEventId: eventId };
-  });
-  await decideIfOpen(tx, closed, { actor: requester.name, reason: null });
+    if (booked?.outcome !== waiting.outcome || !isSameAmount(booked.amount, waiting.amount)) continue;
+    const isOfMonth =
+      booked.platformStationId === waiting.platformStationId &&
+      booked.billYearMonth === waiting.billYearMonth;
+    if (isOfMonth || waiting.namedAs !== null)
+      await moveReport(tx, waiting, { status: 'REPEAT', repeatOfId: booked.id }, { actor, reason: null });
+  }
 }

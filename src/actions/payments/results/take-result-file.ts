@@ -1,5 +1,5 @@
 /**
- * Checks or records a small file of payment results at once, without an import (PAY-17). Nothing is kept but the results
+ * Checks or records a small file of payment results at once, without an import (PAY-17). Nothing is kept but the reports
  * and the file's digest. After an interruption, the same file is sent again.
  */
 import { createHash } from 'node:crypto';
@@ -12,7 +12,7 @@ import type { Store } from '../../../store/transaction.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { type CheckedResult, checkResults } from './check-results.ts';
 import type { PublishedOrder } from './published-order.ts';
-import { describeHeadings, RESULT_COLUMNS } from './result-columns.ts';
+import { describeHeadings, isFreeText, RESULT_COLUMNS } from './result-columns.ts';
 import { type ResultSource, writeResults } from './write-results.ts';
 
 /** The answer has a receipt for each row, and the sender waits for it. */
@@ -50,7 +50,7 @@ export async function takeResultFile(
  * reader has met nothing unusual, such as hidden rows. An order's downloaded list only says what is to be paid.
  */
 function isPlainList({ layout, titles }: FileTable<ResultColumn>): boolean {
-  const isAllRead = layout.columns.every(({ name }) => name !== null) && layout.notes.length === 0;
+  const isAllRead = !layout.columns.some(isFreeText) && layout.notes.length === 0;
   return isAllRead && !titles.some(isTitleOfUnpaid) && !describeHeadings(layout).isOwnDownload;
 }
 
@@ -68,9 +68,10 @@ async function recordGroup(
     const end = 'request' in verdict ? endOf.get(verdict.request)! : null;
     const found = verdict.found ?? {};
     if (end?.outcome === 'REFUSED') {
-      const kept = end.isKept && 'request' in verdict ? { request: verdict.request } : {};
+      const kept =
+        end.isKept && 'request' in verdict ? { request: { ...verdict.request, expected: end } } : {};
       return { row, verdict: { outcome: end.outcome, refusal: end.refusal, found, ...kept } };
     }
-    return { row, verdict: end?.outcome === 'UNCHANGED' ? { outcome: 'UNCHANGED', found } : verdict };
+    return { row, verdict: end?.outcome === 'UNCHANGED' ? { ...end, outcome: 'UNCHANGED', found } : verdict };
   });
 }

@@ -155,8 +155,13 @@ export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-re
       if (result.outcome === 'REVERSED' || result.outcome === 'RETURNED') checkReason(request, result.reason);
     const { results, unknown, refusal } = await resolveResults(store, body.results);
     const sent = { paymentOrderId: path.id, ...body, results };
-    const unknownPayments = unknown.filter((result) => result.outcome === 'PAID');
-    if (refusal !== null) throw await keepRefusedRequest(store, sent, operator, refusal, unknownPayments);
+    if (refusal !== null)
+      throw await keepRefusedRequest(
+        store,
+        { ...sent, results: [...unknown, ...results] },
+        operator,
+        refusal,
+      );
     return { ...sent, results: await takePaymentResults(store, sent, operator) };
   },
 });

@@ -35,6 +35,7 @@ const receipt = namedSchema(
     partnerStationNo: text.nullable(),
     householdName: text.nullable(),
     billYearMonth: month.nullable(),
+    note: text.nullable().meta({ description: 'Which report the row repeats.' }),
     code: text.nullable().meta({ description: 'The code of the refusal.', examples: ['RESULT_MAY_BE_OLD'] }),
     message: text.nullable().meta({ description: 'Why the row was refused.' }),
   }),
@@ -105,7 +106,7 @@ function resultFileRoute(address: Address, described: Pick<Route, 'id' | 'summar
   });
 }
 
-function statusOf({ outcome, takesBack }: ResultRequest): Receipt['status'] {
+function statusOf({ report: { outcome }, takesBack }: ResultRequest): Receipt['status'] {
   if (outcome === 'PAID') return outcome;
   return takesBack ? 'RETURNED' : 'FAILED';
 }
@@ -123,14 +124,15 @@ function receiptOf({ row, verdict }: CheckedResult, language: Language): Receipt
     rowNo: row.rowNo,
     sheet: row.sheet,
     status: request === null ? (refusal === null ? 'ALREADY_RECORDED' : 'REFUSED') : statusOf(request),
-    isKept: refusal !== null && 'request' in verdict,
+    isKept: refusal !== null && 'request' in verdict && 'isKept' in verdict.request.expected,
     amount: verdict.amount ?? null,
-    paidTime: request?.outcome === 'PAID' ? request.time : null,
-    failureReason: request?.bankReason ?? null,
+    paidTime: request?.report.outcome === 'PAID' ? request.report.time : null,
+    failureReason: request?.report.bankReason ?? null,
     orderBillId,
     partnerStationNo,
     householdName,
     billYearMonth,
+    note: (verdict.outcome === 'UNCHANGED' ? verdict.note?.message[language] : null) ?? null,
     code: refusal?.code ?? null,
     message: refusal && maskCardNumbers(refusal.message[language]),
   };

@@ -1,21 +1,26 @@
-/** Lists, books and dismisses payment results that did not fit the books (RES-1 to RES-5). */
+/** Lists and decides the bank's reports (RES-1 to RES-5, RES-10). */
 import { z } from 'zod';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
-import { decideUnmatchedResults } from '../../../actions/payments/results/decide-unmatched-results.ts';
+import { decideReports } from '../../../actions/payments/results/decide-reports.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import {
   MISMATCHES,
+  REPORT_DECISIONS,
+  REPORT_SOURCES,
+  REPORT_STATUSES,
   RESULT_OUTCOMES,
   UNMATCHED_STATUSES,
 } from '../../../domain/payments/results/unmatched-result.ts';
 import {
   MISMATCH_WORDS,
+  REPORT_SOURCE_WORDS,
+  REPORT_STATUS_WORDS,
   RESULT_OUTCOME_WORDS,
   UNMATCHED_STATUS_WORDS,
 } from '../../../domain/payments/results/unmatched-result-words.ts';
 import { listDoubtfulBills } from '../../../store/payments/orders/doubtful-bills.ts';
 import { findOrder, listVersions } from '../../../store/payments/orders/payment-orders.ts';
-import { listUnmatchedResults } from '../../../store/payments/results/unmatched-result-lists.ts';
+import { listReports } from '../../../store/payments/results/unmatched-result-lists.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
@@ -62,54 +67,123 @@ const unmatchedResult = namedSchema(
     .meta({ description: 'A payment result that did not fit the books, and was kept for a person.' }),
 );
 
+const COLUMNS = [
+  ...STATION,
+  'billYearMonth',
+  'orderNo',
+  column('outcome', 'Reported result', '银行结果'),
+  'amount',
+  column('resultTime', 'Reported time', '银行处理时间'),
+  column('bankReason', 'The bank’s reason', '银行说明'),
+  column('mismatch', 'Why it does not fit', '不符原因'),
+  amountColumn('billAmount', 'Amount of the bill', '账单金额'),
+  'paidAmount',
+  'createTime',
+  'status',
+  column('decidedBy', 'Decided by', '处理人'),
+  column('decidedTime', 'Decided at', '处理时间'),
+  column('decisionReason', 'Decided because', '处理原因'),
+  column('namedAs', 'Unknown bill or reference', '找不到的账单或参考号'),
+] as const;
+
+const FILTERS = {
+  partnerOrgId: filter.partnerOrgId,
+  paymentOrderId: filter.id('Only results that were reported for this payment order.'),
+  inMonthsOfOrder: filter.id('Only results of other orders for a station and month that this order pays.'),
+  billYearMonth: filter.billYearMonth,
+  stationSelection: filter.stationSelection,
+};
+
 const listResults = list('GET /unmatched-results', {
   id: 'listUnmatchedResults',
   summary: 'List payment results that did not fit the books',
   filters: {
     status: filter.oneOf(UNMATCHED_STATUSES, 'Only results in this status.'),
-    partnerOrgId: filter.partnerOrgId,
-    paymentOrderId: filter.id('Only results that were reported for this payment order.'),
-    inMonthsOfOrder: filter.id('Only results of other orders for a station and month that this order pays.'),
-    billYearMonth: filter.billYearMonth,
-    stationSelection: filter.stationSelection,
+    ...FILTERS,
   },
   item: unmatchedResult,
   pageName: 'UnmatchedResults',
   file: {
     name: { en: 'unmatched-results', zh: '不符的付款结果' },
-    columns: [
-      ...STATION,
-      'billYearMonth',
-      'orderNo',
-      column('outcome', 'Reported result', '银行结果'),
-      'amount',
-      column('resultTime', 'Reported time', '银行处理时间'),
-      column('bankReason', 'The bank’s reason', '银行说明'),
-      column('mismatch', 'Why it does not fit', '不符原因'),
-      amountColumn('billAmount', 'Amount of the bill', '账单金额'),
-      'paidAmount',
-      'createTime',
-      'status',
-      column('decidedBy', 'Decided by', '处理人'),
-      column('decidedTime', 'Decided at', '处理时间'),
-      column('decisionReason', 'Decided because', '处理原因'),
-      column('namedAs', 'Unknown bill or reference', '找不到的账单或参考号'),
-    ],
+    columns: COLUMNS,
     words: { outcome: RESULT_OUTCOME_WORDS, mismatch: MISMATCH_WORDS, status: UNMATCHED_STATUS_WORDS },
   },
-  read: ({ store }, given, { cursor, limit }) =>
-    listUnmatchedResults(store, given, { beforeId: readIdCursor(cursor), limit }),
+  async read({ store }, { status, ...given }, { cursor, limit }) {
+    // A result that has waited, and was then booked by its repeat, counts as booked here.
+    const statuses =
+      status === null ? null : status === 'BOOKED' ? (['BOOKED', 'REPEAT'] as const) : [status];
+    const page = { beforeId: readIdCursor(cursor), limit };
+    const { items, nextCursor } = await listReports(store, { ...given, statuses, onlyUnmatched: true }, page);
+    return {
+      nextCursor,
+      items: items.map(({ source, serialNo, fileRow, holder, repeatOfId, originalEventId, ...one }) => ({
+        ...one,
+        paymentOrderId: one.paymentOrderId!,
+        orderNo: one.orderNo!,
+        mismatch: one.mismatch!,
+        status: one.status === 'REPEAT' ? ('BOOKED' as const) : one.status,
+        bookedEventId: one.bookedEventId ?? originalEventId,
+      })),
+    };
+  },
+});
+
+const listAllReports = list('GET /payment-reports', {
+  id: 'listPaymentReports',
+  summary: 'List all reports of payments, failures and returns, each with its place',
+  filters: { status: filter.oneOf(REPORT_STATUSES, 'Only reports in this place.'), ...FILTERS },
+  item: namedSchema(
+    'PaymentReport',
+    z.strictObject({
+      ...unmatchedResult.shape,
+      paymentOrderId: id.nullable().meta({ description: 'Null for an earlier payment.' }),
+      orderNo: text.nullable(),
+      mismatch: z.enum(MISMATCHES).nullable().meta({ description: 'Why it waits or has waited.' }),
+      status: z.enum(REPORT_STATUSES).meta({ description: 'While it is OPEN, its month is not paid.' }),
+      source: z
+        .enum(REPORT_SOURCES)
+        .nullable()
+        .meta({ description: 'Null: an earlier release has recorded it.' }),
+      serialNo: text.nullable(),
+      fileRow: text.nullable(),
+      holder: text.nullable().meta({ description: 'The person whom the row names.' }),
+      repeatOfId: id.nullable(),
+    }),
+  ),
+  pageName: 'PaymentReports',
+  file: {
+    name: { en: 'payment-reports', zh: '银行结果' },
+    columns: [
+      column('id', 'Report', '结果编号'),
+      ...COLUMNS,
+      column('source', 'Source', '来源'),
+      column('serialNo', 'Bank’s serial number', '银行流水号'),
+      column('holder', 'Name in the row', '该行的姓名'),
+      column('repeatOfId', 'Repeats report', '重复的结果编号'),
+    ],
+    words: {
+      outcome: RESULT_OUTCOME_WORDS,
+      mismatch: MISMATCH_WORDS,
+      status: REPORT_STATUS_WORDS,
+      source: REPORT_SOURCE_WORDS,
+    },
+  },
+  async read({ store }, { status, ...given }, { cursor, limit }) {
+    const wanted = { ...given, statuses: status === null ? null : [status], onlyUnmatched: false };
+    const { items, nextCursor } = await listReports(store, wanted, { beforeId: readIdCursor(cursor), limit });
+    return { items: items.map(({ originalEventId, ...one }) => one), nextCursor };
+  },
 });
 
 const decideResults = command('POST /unmatched-results/decisions', {
   id: 'decideUnmatchedResults',
-  summary: 'Book or dismiss unmatched results',
+  summary: 'Book, dismiss, take back or reopen reports',
   role: 'clerk',
   body: z.strictObject({
     ids: z.array(fields.id).min(1).max(DECIDED_MAX),
-    decision: z.enum(['BOOK', 'DISMISS']).meta({
+    decision: z.enum(REPORT_DECISIONS).meta({
       description:
-        'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are.',
+        'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are. TAKE_BACK: undoes the booking of a report. REOPEN: a repeat or a dismissed report waits again.',
     }),
     reason: reasonForAudit,
   }),
@@ -127,7 +201,7 @@ const decideResults = command('POST /unmatched-results/decisions', {
   ),
   async run({ store }, body, { operator, language }) {
     const ids = [...new Set(body.ids)];
-    const undecided = await decideUnmatchedResults(store, { ...body, ids, requester: operator });
+    const undecided = await decideReports(store, { ...body, ids, requester: operator });
     return {
       decided: ids.length - undecided.length,
       refused: undecided.map((one) => ({ ...one, message: one.message[language] })),
@@ -176,4 +250,4 @@ const listDoubtful = list('GET /payment-orders/{id}/doubtful-bills', {
   },
 });
 
-export const UNMATCHED_RESULT_ROUTES = [listResults, decideResults, listDoubtful] as const;
+export const UNMATCHED_RESULT_ROUTES = [listResults, listAllReports, decideResults, listDoubtful] as const;

@@ -10,6 +10,7 @@ import { lastBillMonthOf, type PaymentCycle } from '../../ledger/payment-terms.t
 import { amount } from '../../money.ts';
 import { FIRST_BILL_MONTH, shanghaiMonth, shanghaiTime } from '../../month.ts';
 import { fault } from '../../stations/naming-faults.ts';
+import type { Mismatch } from './unmatched-result.ts';
 
 export const EARLIER_PAYMENT_STATUSES = ['VALID', 'REVERSED'] as const;
 export type EarlierPaymentStatus = (typeof EARLIER_PAYMENT_STATUSES)[number];
@@ -25,6 +26,10 @@ export interface NewEarlierPayment {
   /** ISO 8601 in UTC; null if it is not known. */
   readonly paidTime: string | null;
   readonly remark: string | null;
+  /** Where it stands in its file. */
+  readonly fileRow?: string;
+  /** Set if its file has several rows for the month. */
+  readonly rowsOfMonth?: number;
 }
 
 type GivenValues = Readonly<Record<'billYearMonth' | 'amount' | 'paidTime' | 'remark', string | null>>;
@@ -82,12 +87,22 @@ export type EarlierPaymentVerdict =
 export function judgeEarlierPayment(payment: NewEarlierPayment, state: MonthState): EarlierPaymentVerdict {
   if (state.partnerStationNo !== payment.partnerStationNo)
     return { outcome: 'REFUSED', refusal: MAPPING_CHANGED };
+  if (payment.rowsOfMonth !== undefined)
+    return { outcome: 'REFUSED', refusal: monthInSeveralRows(payment.billYearMonth, payment.rowsOfMonth) };
   // This comes before the lock, so that a file can be sent again while an order pays the remainder.
   if (state.earlierAmount !== null && amount(state.earlierAmount).equals(amount(payment.amount)))
     return { outcome: 'UNCHANGED' };
   const refusal = refuseIfPaid(payment, state) ?? refuseIfLocked(payment.billYearMonth, state);
   return refusal === null ? { outcome: 'CREATED' } : { outcome: 'REFUSED', refusal };
 }
+
+/** Why a payment with a refusal of one of these codes waits for a person (RES-1). */
+export const EARLIER_MISMATCHES: Readonly<Record<string, Mismatch | undefined>> = {
+  ALREADY_PAID: 'SECOND_PAYMENT',
+  MONTH_PAID_TO_OTHER_PARTNER: 'SECOND_PAYMENT',
+  PAYMENT_LOCKED: 'MONTH_IN_PAYMENT',
+  DUPLICATE_IN_FILE: 'CONTRADICTED',
+};
 
 function refuseIfPaid(payment: NewEarlierPayment, state: MonthState): RowRefusal | null {
   const month = payment.billYearMonth;

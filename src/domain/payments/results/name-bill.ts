@@ -29,19 +29,14 @@ export function orderBillIdOf({ cells }: ResultRow): string | null {
 
 /**
  * @param candidates the bill with the row's id; for a row without one, the bills of its station and month
- * @param owner the order to which the row's id belongs, if that is no bill of the published version
  */
 export function nameBill<Bill extends BillNames>(
   row: ResultRow,
   order: OrderNames,
   candidates: readonly Bill[],
-  owner: OrderNames | undefined,
 ): NamedBill<Bill> {
   const refuse = (...refusals: RowRefusal[]) => ({ bill: null, refusals });
   const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = row.cells;
-  const isOwn = owner?.paymentOrderId === order.paymentOrderId;
-  if (owner !== undefined)
-    return refuse(isOwn ? why.OTHER_VERSION : why.otherOrder(owner.orderNo, order.orderNo));
   const otherOrderNo = findOtherOrder(row, order);
   if (otherOrderNo !== null) return refuse(why.otherOrder(otherOrderNo, order.orderNo));
   if (orderBillId === null && (billYearMonth === null || (partnerStationNo ?? platformStationNo) === null))

@@ -8,32 +8,31 @@ import type { ReportedResult } from './result-history.ts';
 export const PAYMENT_OUTCOMES = ['PAID', 'FAILED'] as const;
 export type PaymentOutcome = (typeof PAYMENT_OUTCOMES)[number];
 
+interface OfBill {
+  readonly eventId: string;
+  readonly orderBillId: string;
+  /** Only in a refused request: `orderBillId` is a reference that no list has (RES-8). */
+  readonly isUnknown?: true;
+}
+
 export type PaymentResult =
-  | {
-      readonly eventId: string;
+  | (OfBill & {
       readonly outcome: 'PAID';
-      readonly orderBillId: string;
       readonly amount: string;
       /** Null if a file has no time. The present time is booked. */
       readonly paidTime: string | null;
-    }
-  | {
-      readonly eventId: string;
+    })
+  | (OfBill & {
       readonly outcome: 'FAILED';
-      readonly orderBillId: string;
       /** The reason that the bank gave. */
       readonly reason?: string | undefined;
       /** The present time if it is missing. */
       readonly failedTime?: string | undefined;
-      /** A file says 退票 (returned) for a bill whose payment was never reported. */
-      readonly isReturn?: boolean;
       /** Holds the payee that the order has kept (PYT-7). */
       readonly blamesAccount?: boolean | undefined;
-    }
-  | {
-      readonly eventId: string;
+    })
+  | (OfBill & {
       readonly outcome: 'RETURNED';
-      readonly orderBillId: string;
       /** If it is missing, the whole payment came back. */
       readonly amount?: string | undefined;
       readonly reason?: string | undefined;
@@ -41,7 +40,7 @@ export type PaymentResult =
       readonly partnerReason?: string | undefined;
       readonly returnedTime: string;
       readonly blamesAccount?: boolean | undefined;
-    }
+    })
   | {
       readonly eventId: string;
       readonly outcome: 'REVERSED';
@@ -66,12 +65,7 @@ export function reportOf(result: PaymentResult): ReportedResult {
   const report = { outcome: result.outcome, amount: null, bankReason: null, reversedEventId: null };
   if (result.outcome === 'PAID') return { ...report, amount: result.amount, time: result.paidTime };
   const explained = { ...report, bankReason: cutBankReason(result.reason) };
-  if (result.outcome === 'FAILED')
-    return {
-      ...explained,
-      outcome: result.isReturn ? 'RETURNED' : 'FAILED',
-      time: result.failedTime ?? null,
-    };
+  if (result.outcome === 'FAILED') return { ...explained, time: result.failedTime ?? null };
   if (result.outcome === 'RETURNED')
     return { ...explained, amount: result.amount ?? null, time: result.returnedTime };
   return { ...explained, reversedEventId: result.reversedEventId, time: result.paidTime };

@@ -23,6 +23,8 @@ export type ResultColumn =
   | 'paymentResult'
   | 'paidTime'
   | 'failureReason'
+  | 'serialNo'
+  | 'holder'
   | 'payeeAccountNo'
   | 'payingAccountNo';
 
@@ -31,6 +33,8 @@ export interface ResultRow {
   readonly cells: Readonly<Record<ResultColumn, string | null>>;
   /** The cells of the columns that were not read. */
   readonly unread: readonly string[];
+  /** The order bill of the row's reference. */
+  readonly referredBillId?: string;
   /** A reference that no payment list has. If it stands in its own column, it is also one of the faults. */
   readonly unknownReference?: string;
   /** The month beside an unknown reference. `cells` may have lost it, so that the row names no other bill. */

@@ -17,17 +17,6 @@ export function joinRefusals(refusals: readonly RowRefusal[]): RowRefusal {
   return refusal(code, messages.map(({ en }) => en).join(' '), messages.map(({ zh }) => zh).join(''));
 }
 
-/** These codes say that a row is clear, but does not fit the order, the books or another row. */
-const MISFITS: ReadonlySet<string> = new Set([
-  ...['ORDER_NOT_OPEN', 'OTHER_VERSION', 'BILL_NOT_LOCKED', 'MORE_THAN_THE_BILL'],
-  ...['DIFFERS_FROM_RECORDED', 'ROWS_CONTRADICT', 'ROW_REPEATED', 'EVENT_CONFLICT'],
-]);
-
-/** Whether a row with these refusals is kept for a person (RES-1). A row with any other fault must be corrected. */
-export function isMisfit(refusals: readonly RowRefusal[]): boolean {
-  return refusals.length > 0 && refusals.every(({ code }) => MISFITS.has(code));
-}
-
 export const IS_KEPT: Text = {
   en: 'This is kept under “Unmatched results”, where a clerk books or dismisses it.',
   zh: '该结果保留在“不符的付款结果”中，由财务人员入账或忽略。',
@@ -179,14 +168,14 @@ export const BILL_NOT_HELD = refusal(
 
 export const ROWS_CONTRADICT = refusal(
   'ROWS_CONTRADICT',
-  'This bill is in the file twice or more, and its rows do not give one result. None of them is recorded. Keep one row with the final result and the whole amount paid.',
-  '这张账单在文件中出现多次，各行无法得出同一个结果，均未录入。请只保留一行，填写最终结果和实际付款总额。',
+  'This bill is in the file twice or more, and its rows do not give one result. None of them is booked. Ask the bank for the final result and the whole amount paid.',
+  '这张账单在文件中出现多次，各行无法得出同一个结果，均未入账。请向银行核实最终结果和实际付款总额。',
 );
 
 export const ROW_REPEATED = refusal(
   'ROW_REPEATED',
-  'This bill is in the file twice. Only its first row counts. Check that the bank has not paid it twice.',
-  '这张账单在文件中重复，只采用第一行。请核实银行没有重复付款。',
+  'This bill is in the file twice. Only one row is booked. Check that the bank has not paid it twice.',
+  '这张账单在文件中重复，只有一行入账。请核实银行没有重复付款。',
 );
 
 export const failedButRecordedPaid = (paid: string) =>
@@ -236,9 +225,43 @@ export const fileOfOtherOrder = (orderNo: string) =>
     `该文件已录入付款单 ${orderNo}。请上传银行针对当前付款单的结果文件。`,
   );
 
-export const eventTaken = (eventId: string) =>
+export const PAID_AGAIN = refusal(
+  'DIFFERS_FROM_RECORDED',
+  'This payment is recorded already, with another serial number. Check whether the bank has paid it twice.',
+  '这笔付款已录入，但流水号不同。请核实银行是否重复付款。',
+);
+
+export const otherPerson = (inRow: string, ours: string) =>
   refusal(
-    'EVENT_CONFLICT',
-    `The event id ${eventId} was used for another result. Record this result on the order’s page.`,
-    `事件 ${eventId} 已用于其他结果。请在付款单页面录入该结果。`,
+    'OTHER_PERSON',
+    `The row names ${inRow}, but the payment order pays ${ours}. Ask the bank who has got the money.`,
+    `该行的姓名为“${inRow}”，而付款单支付给“${ours}”。请向银行核实实际收款人。`,
   );
+
+export const ORDER_VOID = refusal(
+  'ORDER_NOT_OPEN',
+  'The payment order of this row is void.',
+  '该行所属的付款单已作废。',
+);
+
+export const waitsBecause = ({ en, zh }: Text) => refusal('DIFFERS_FROM_RECORDED', `${en}.`, `${zh}。`);
+
+/** @param id null if the other report is not stored yet */
+export const repeats = (id: string | null, fate: 'BOOKED' | 'DISMISSED' | 'TAKEN_BACK') => {
+  const other =
+    id === null ? { en: 'another report', zh: '另一条结果' } : { en: `report ${id}`, zh: `结果 ${id} ` };
+  const { en, zh } = REPEAT_ADVICE[fate];
+  return refusal('REPEAT', `The row repeats ${other.en}. ${en}`, `该行与${other.zh}重复。${zh}`);
+};
+
+const REPEAT_ADVICE = {
+  BOOKED: {
+    en: 'If the bank did this twice, reopen the repeat among the bank’s reports, and book it.',
+    zh: '如银行确实处理了两次，请在银行结果中重新打开这条重复结果并入账。',
+  },
+  DISMISSED: { en: 'A person has dismissed that one.', zh: '该结果已被人工忽略。' },
+  TAKEN_BACK: {
+    en: 'But the books say that this payment came back. If it did not, take back the return among the bank’s reports.',
+    zh: '但账面记录这笔付款已退回。如并未退回，请在银行结果中撤销退票的入账。',
+  },
+} as const;

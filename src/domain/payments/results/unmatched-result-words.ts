@@ -1,18 +1,37 @@
 /** Words for payment results that did not fit the books. */
 import type { Words } from '../../words.ts';
-import type { Mismatch, ResultOutcome, UnmatchedStatus } from './unmatched-result.ts';
+import type {
+  Mismatch,
+  ReportSource,
+  ReportStatus,
+  ResultOutcome,
+  UnmatchedStatus,
+} from './unmatched-result.ts';
 
 export const RESULT_OUTCOME_WORDS: Words<ResultOutcome> = {
   PAID: { en: 'Paid', zh: '成功' },
   FAILED: { en: 'Failed', zh: '失败' },
   RETURNED: { en: 'Returned', zh: '退票' },
   REVERSED: { en: 'Reversed', zh: '冲销' },
+  UNCLEAR: { en: 'Unreadable', zh: '无法识别' },
 };
 
 export const UNMATCHED_STATUS_WORDS: Words<UnmatchedStatus> = {
   OPEN: { en: 'Open', zh: '待处理' },
   BOOKED: { en: 'Booked', zh: '已入账' },
   DISMISSED: { en: 'Dismissed', zh: '已忽略' },
+};
+
+export const REPORT_STATUS_WORDS: Words<ReportStatus> = {
+  ...UNMATCHED_STATUS_WORDS,
+  REPEAT: { en: 'Repeat', zh: '重复' },
+};
+
+export const REPORT_SOURCE_WORDS: Words<ReportSource> = {
+  FILE: { en: 'Result file', zh: '结果文件' },
+  API: { en: 'API', zh: '接口' },
+  HAND: { en: 'Entered by hand', zh: '手工录入' },
+  EARLIER: { en: 'Earlier payment', zh: '历史付款' },
 };
 
 export const MISMATCH_WORDS: Words<Mismatch> = {
@@ -26,4 +45,13 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   NO_SUCH_PAYMENT: { en: 'No such payment was recorded', zh: '当时没有对应的付款记录' },
   REFUSED_WITH_OTHERS: { en: 'Refused together with other results', zh: '与其他结果一同被拒绝' },
   UNKNOWN_BILL: { en: 'The bill or reference is unknown', zh: '找不到对应的账单或参考号' },
+  CONTRADICTED: { en: 'The reports of this payment disagree', zh: '同一笔付款的结果互相矛盾' },
+  OTHER_PERSON: { en: 'The row names another person', zh: '该行的姓名与付款单不符' },
+  OTHER_ORDER: { en: 'Uploaded in another payment order', zh: '在其他付款单中上传' },
+  UNREADABLE: { en: 'The row could not be read', zh: '该行无法识别' },
+  MAY_BE_OLD: { en: 'May be the result of an earlier order', zh: '可能是此前付款单的结果' },
+  MONTH_IN_PAYMENT: { en: 'A payment order holds the month', zh: '该账期已在付款单中' },
+  NOT_SAVED: { en: 'Booking it failed', zh: '入账时出错' },
+  TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已撤销' },
+  REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
 };

@@ -1,11 +1,22 @@
-/** An unmatched result is a payment result that did not fit the books. It waits for a person (RES-1). */
+/** The codes of reports. An unmatched result is a report of an order that waits for a person, or has waited (RES-1). */
 
-/** RETURNED: the bank has sent a payment back. REVERSED: a payment is taken back, named by its event. */
-export const RESULT_OUTCOMES = ['PAID', 'FAILED', 'RETURNED', 'REVERSED'] as const;
+/** RETURNED: the bank has sent a payment back. REVERSED: a payment is taken back, named by its event. UNCLEAR: the row could not be read. */
+export const RESULT_OUTCOMES = ['PAID', 'FAILED', 'RETURNED', 'REVERSED', 'UNCLEAR'] as const;
 export type ResultOutcome = (typeof RESULT_OUTCOMES)[number];
 
 export const UNMATCHED_STATUSES = ['OPEN', 'BOOKED', 'DISMISSED'] as const;
 export type UnmatchedStatus = (typeof UNMATCHED_STATUSES)[number];
+
+/** The four places of a report. */
+export const REPORT_STATUSES = ['OPEN', 'BOOKED', 'REPEAT', 'DISMISSED'] as const;
+export type ReportStatus = (typeof REPORT_STATUSES)[number];
+
+/** HAND: entered by a person who is signed in. EARLIER: a row in a file of earlier payments (PAY-13). */
+export const REPORT_SOURCES = ['FILE', 'API', 'HAND', 'EARLIER'] as const;
+export type ReportSource = (typeof REPORT_SOURCES)[number];
+
+export const REPORT_DECISIONS = ['BOOK', 'DISMISS', 'TAKE_BACK', 'REOPEN'] as const;
+export type ReportDecision = (typeof REPORT_DECISIONS)[number];
 
 /** Why a result did not fit. `unmatched-result-words.ts` explains each. */
 export const MISMATCHES = [
@@ -19,5 +30,14 @@ export const MISMATCHES = [
   'NO_SUCH_PAYMENT',
   'REFUSED_WITH_OTHERS',
   'UNKNOWN_BILL',
+  'CONTRADICTED',
+  'OTHER_PERSON',
+  'OTHER_ORDER',
+  'UNREADABLE',
+  'MAY_BE_OLD',
+  'MONTH_IN_PAYMENT',
+  'NOT_SAVED',
+  'TAKEN_BACK',
+  'REOPENED',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];

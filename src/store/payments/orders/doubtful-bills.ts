@@ -49,7 +49,7 @@ export async function markDoubtful(
 const DISMISSED = sql`FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
   WHERE ${unmatched.platformStationId} = ${bill.platformStationId} AND ${unmatched.billYearMonth} = ${bill.billYearMonth}
     AND ${unmatched.status} = 'DISMISSED' AND ${unmatched.outcome} = 'PAID'
-    AND ${unmatched.orderBillId} < ${bill.id}`;
+    AND ${unmatched.bookedEventId} IS NULL AND COALESCE(${unmatched.orderBillId}, 0) < ${bill.id}`;
 const REVERSED = sql`FROM ${formerBill} FORCE INDEX (idx_order_bill_station)
   STRAIGHT_JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
      ON ${reversal.partnerBillId} = ${formerBill.partnerBillId} AND ${reversal.orderBillId} = ${formerBill.id}

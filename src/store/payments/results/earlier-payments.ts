@@ -73,7 +73,7 @@ export function listBillsOfMonths(db: Db, months: readonly PartnerMonth[]) {
 /** The caller must hold the guards of the platform stations. */
 export async function insertEarlierPayments(
   db: Db,
-  payments: readonly NewEarlierPayment[],
+  payments: readonly Omit<NewEarlierPayment, 'partnerStationNo'>[],
   { importId, actor }: { readonly importId: string; readonly actor: string },
 ): Promise<void> {
   if (payments.length === 0) return;
@@ -133,6 +133,18 @@ async function listWhere(db: Db, condition: Statement) {
 
 export async function findEarlierPayment(db: Db, id: string): Promise<StoredEarlierPayment | null> {
   return (await listWhere(db, sql`${earlier.id} = ${id}`))[0] ?? null;
+}
+
+/** Of any partner. */
+export async function findValidEarlierPayment(
+  db: Db,
+  month: PartnerMonth,
+): Promise<StoredEarlierPayment | null> {
+  const condition = isValidFor(earlier, {
+    station: sql`${month.platformStationId}`,
+    month: sql`${month.billYearMonth}`,
+  });
+  return (await listWhere(db, condition))[0] ?? null;
 }
 
 /** Includes reversed payments. */

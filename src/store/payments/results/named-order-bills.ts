@@ -1,13 +1,14 @@
 /**
  * Finds the bills of a payment order's version that a file of payment results names, by their ids or by station
- * numbers of either side. Each is returned with its paid amount and the status of its bill lock.
+ * numbers of either side. Each is returned with its paid amount and its names.
  */
 
 import type { Db } from '../../db.ts';
+import { BankAccount } from '../../entities/bank-account.ts';
 import { PartnerAccount } from '../../entities/income.ts';
 import { NumberChangeTable } from '../../entities/number-change.ts';
 import { PropStation, StationMappingTable } from '../../entities/partner.ts';
-import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
 import { householdOf } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
@@ -18,31 +19,28 @@ import { paidFor } from './payment-facts.ts';
 const account = outerAlias(PartnerAccount, 'a');
 const given = alias(NumberChangeTable, 'given');
 const line = outerAlias(PaymentListLine, 'line');
-const lock = outerAlias(BillLock, 'l');
-const lastLock = alias(BillLock, 'last_lock');
 const mapping = outerAlias(StationMappingTable, 'm');
 const order = alias(PaymentOrderTable, 'its_order');
+const payee = outerAlias(BankAccount, 'payee');
 const station = outerAlias(PropStation, 's');
 const namedStation = alias(PropStation, 'named');
 
-/** `lockStatus` is null if the bill has no lock in this version, for example because it has moved to a later one. */
+/** `holder` is that of the payee that the order has kept. */
 export type FoundOrderBill = RowOf<typeof COLUMNS>;
 
 const orderBill = alias(OrderBill, 'o');
 
-/** The lock is the last one that the version created or took over for the bill. */
-const ITS_LOCK = sql`LEFT JOIN ${lock} ON ${lock.id} = (
-  SELECT MAX(${lastLock.id}) FROM ${lastLock} FORCE INDEX (idx_bill_lock_order_bill)
-   WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
+const ITS_ORDER = sql`LEFT JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}`;
 
 const COLUMNS = sql`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId', 'amount')},
-  ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(lock, 'lockStatus', 'releaseReason')},
-  ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
+  ${pick(orderBill, 'paymentOrderId', 'paymentOrderVersionId')}, ${pick(order, 'orderNo')}, ${pick(payee, 'holder')},
+  ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
   ${keptOr(keptNames.householdName, householdOf(mapping, account, station.householdName))}
   ${AS.textOrNull('householdName')}`;
 const JOINS = sql`${joinKeptNames(orderBill.id)} LEFT JOIN ${account}
     ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-  LEFT JOIN ${station} ON ${station.id} = ${orderBill.platformStationId} ${ITS_LOCK}`;
+  LEFT JOIN ${station} ON ${station.id} = ${orderBill.platformStationId}
+  LEFT JOIN ${payee} ON ${payee.id} = ${keptNames.payeeId} ${ITS_ORDER}`;
 
 const ITS_MAPPING = sql`LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
     AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;
@@ -111,15 +109,16 @@ export function listOrderBillsByOurStation(
   );
 }
 
-/** The orders to which these order bills belong. */
-export function listOrdersOfBills(
-  db: Db,
-  ids: readonly string[],
-): Promise<{ orderBillId: string; paymentOrderId: string; orderNo: string }[]> {
+const WITH_ORDER = sql`${orderBill.id.as('orderBillId')}, ${pick(order, 'orderNo')},
+  ${pick(orderBill, 'paymentOrderId', 'paymentOrderVersionId', 'partnerOrgId', 'partnerBillId')},
+  ${pick(orderBill, 'platformStationId', 'billYearMonth', 'amount')}`;
+export type BillWithOrder = RowOf<typeof WITH_ORDER>;
+
+/** These order bills, of any orders. */
+export async function listOrdersOfBills(db: Db, ids: readonly string[]): Promise<BillWithOrder[]> {
+  if (ids.length === 0) return [];
   return db.many(
-    sql`SELECT ${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'paymentOrderId')}, ${pick(order, 'orderNo')}
-          FROM ${orderBill} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}
-         WHERE ${orderBill.id} IN (${ids})`,
+    sql`SELECT ${WITH_ORDER} FROM ${orderBill} FORCE INDEX (PRIMARY) ${ITS_ORDER} WHERE ${orderBill.id} IN (${ids})`,
   );
 }
 

@@ -4,25 +4,14 @@
  */
 
 import type { Db } from '../../db.ts';
-import { OrderBill } from '../../entities/payment.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
-import {
-  AS,
-  alias,
-  type Columns,
-  insertInto,
-  type Picked,
-  pick,
-  type Statement,
-  sql,
-} from '../../statement.ts';
+import { alias, type Columns, insertInto, type Picked, pick, type Statement, sql } from '../../statement.ts';
 import { jsonOrNull, toDatetime } from '../../text-in-sql.ts';
 
 const payment = alias(PaymentFact, 'f');
 const named = alias(PaymentFact, 'named');
 const paymentFact = alias(PaymentFact);
 const paymentFailure = alias(PaymentFailure);
-const orderBill = alias(OrderBill, 'o');
 
 export type StoredPayment = Picked<
   typeof paymentFact,
@@ -45,24 +34,6 @@ export async function listPaymentsAndReversals(
             AND ${named.eventId} IN (${payment.eventId}, ${payment.reversedEventId})
          WHERE ${named.eventId} IN (${eventIds}) AND ${named.paymentOrderId} = ${orderId}`,
   );
-}
-
-/** Finds the payments through their bills. By the order's index, each step would read all its payments so far. */
-export async function sumPaidByOrderBill(
-  db: Db,
-  orderId: string,
-  orderBillIds: readonly string[],
-): Promise<Map<string, string>> {
-  if (orderBillIds.length === 0) return new Map();
-  const rows = await db.many(
-    sql`SELECT ${orderBill.id.as('orderBillId')}, SUM(${payment.amount}) ${AS.text('paid')}
-       FROM ${orderBill} FORCE INDEX (PRIMARY)
-       STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
-         ON ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}
-      WHERE ${payment.paymentOrderId} = ${orderId} AND ${orderBill.id} IN (${orderBillIds})
-      GROUP BY ${orderBill.id}`,
-  );
-  return new Map(rows.map((row) => [row.orderBillId, row.paid]));
 }
 
 export async function hasAnyPayment(db: Db, orderId: string): Promise<boolean> {
@@ -150,5 +121,14 @@ export async function insertFailures(
         }),
       ),
     ),
+  );
+}
+
+/** The report and the audit keep what the failure said. */
+export async function deleteFailure(db: Db, eventId: string): Promise<void> {
+  await db.changeExactly(
+    1,
+    'taking back a failed payment',
+    sql`DELETE FROM ${paymentFailure} WHERE ${paymentFailure.eventId} = ${eventId}`,
   );
 }

@@ -1,10 +1,9 @@
-/** Reads all payments, failures and unmatched results of some order bills (RES-2). */
+/** Reads the booked payments and failures of some order bills (RES-2). */
 import type { BookedPayment, ResultHistory } from '../../../domain/payments/results/result-history.ts';
 import type { Db } from '../../db.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
 import { isoInstant } from '../../instant.ts';
 import { alias, pick, sql } from '../../statement.ts';
-import { listKeptOfBills } from './unmatched-results.ts';
 
 const failure = alias(PaymentFailure, 'x');
 const payment = alias(PaymentFact, 'f');
@@ -23,15 +22,13 @@ export async function readHistories(
          WHERE ${payment.partnerBillId} IN (${partnerBillIds}) ORDER BY ${payment.id}`,
   );
   const failures = await db.many(
-    sql`SELECT ${pick(failure, 'orderBillId', 'eventId', 'failedTime', 'returned')}
+    sql`SELECT ${pick(failure, 'orderBillId', 'eventId', 'failedTime', 'reason', 'returned')}
           FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
          WHERE ${failure.partnerBillId} IN (${partnerBillIds}) ORDER BY ${failure.createTime}`,
   );
-  const kept = Map.groupBy(await listKeptOfBills(db, orderBillIds), (one) => one.orderBillId);
 
-  const returnIds = new Set(failures.map((one) => one.eventId));
   const takenBack = new Map<string | null, BookedPayment['takenBack']>(
-    facts.map((one) => [one.reversedEventId, returnIds.has(one.eventId) ? 'RETURNED' : 'REVERSED']),
+    facts.map((one) => [one.reversedEventId, { eventId: one.eventId, time: isoInstant(one.paidTime) }]),
   );
   const factIds = new Set(facts.map((one) => one.eventId));
   const paymentsOf = Map.groupBy(
@@ -46,12 +43,13 @@ export async function readHistories(
       time: isoInstant(paidTime),
       takenBack: takenBack.get(eventId) ?? null,
     })),
-    failures: (failuresOf.get(id) ?? []).map(({ eventId, failedTime, returned }) => ({
+    failures: (failuresOf.get(id) ?? []).map(({ eventId, failedTime, reason, returned }) => ({
+      eventId,
+      reason,
       time: isoInstant(failedTime),
       isReturn: returned === 1,
       tookPaymentBack: factIds.has(eventId),
     })),
-    kept: kept.get(id) ?? [],
   });
   return new Map(orderBillIds.map((id) => [id, historyOf(id)]));
 }

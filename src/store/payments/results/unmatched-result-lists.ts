@@ -1,6 +1,6 @@
-/** Lists of unmatched results for people (RES-3). */
+/** Lists of reports for people (RES-3). */
 
-import type { UnmatchedStatus } from '../../../domain/payments/results/unmatched-result.ts';
+import type { ReportStatus } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Db } from '../../db.ts';
 import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
@@ -15,14 +15,18 @@ import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statemen
 import { paidFor } from './payment-facts.ts';
 
 const itsBill = outerAlias(OrderBill, 'its_bill');
+const itsOrder = outerAlias(PaymentOrderTable, 'its_order');
 const order = alias(PaymentOrderTable, 'o');
+const original = outerAlias(UnmatchedResult, 'original');
 const version = alias(PaymentOrderVersionTable, 'v');
 const held = alias(OrderBill, 'held');
 const unmatched = alias(UnmatchedResult, 'u');
 
 /** Null: any. */
-export interface UnmatchedFilter {
-  readonly status: UnmatchedStatus | null;
+export interface ReportFilter {
+  readonly statuses: readonly ReportStatus[] | null;
+  /** Only the reports of orders that wait or have waited. */
+  readonly onlyUnmatched: boolean;
   readonly partnerOrgId: string | null;
   readonly paymentOrderId: string | null;
   readonly inMonthsOfOrder: string | null;
@@ -31,18 +35,26 @@ export interface UnmatchedFilter {
 }
 
 /** Newest first. */
-export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page: IdPageRequest) {
-  const { status, partnerOrgId, paymentOrderId, inMonthsOfOrder, billYearMonth, stationSelection } = filter;
+export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequest) {
+  const {
+    statuses,
+    onlyUnmatched,
+    partnerOrgId,
+    paymentOrderId,
+    inMonthsOfOrder,
+    billYearMonth,
+    stationSelection,
+  } = filter;
   const filters = [
-    status === null ? null : sql`${unmatched.status} = ${status}`,
+    statuses === null ? null : sql`${unmatched.status} IN (${statuses})`,
+    onlyUnmatched ? sql`${unmatched.hasWaited} = 1` : null,
     partnerOrgId === null ? null : sql`${unmatched.partnerOrgId} = ${partnerOrgId}`,
     paymentOrderId === null ? null : sql`${unmatched.paymentOrderId} = ${paymentOrderId}`,
     inMonthsOfOrder === null ? null : isForMonthOf(inMonthsOfOrder),
     billYearMonth === null ? null : sql`${unmatched.billYearMonth} = ${billYearMonth}`,
     stationSelection === null ? null : isOfStations(unmatched, stationSelection),
   ];
-  const otherIndex = paymentOrderId === null ? sql`PRIMARY` : sql`idx_unmatched_order`;
-  const from = sql`${unmatched} FORCE INDEX (${status === null ? otherIndex : sql`idx_unmatched_status`})`;
+  const from = sql`${unmatched} FORCE INDEX (${indexFor(filter)})`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: unmatched.id }, filters, page);
   const rows = await loadRows(
     db,
@@ -51,9 +63,11 @@ export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page
                ${pick(unmatched, 'orderBillId', 'outcome', 'amount', 'resultTime', 'bankReason', 'mismatch')},
                ${pick(unmatched, 'eventId', 'reversedEventId', 'receivedFrom', 'createTime', 'status')},
                ${pick(unmatched, 'decidedBy', 'decidedTime', 'decisionReason', 'bookedEventId', 'namedAs')},
-               ${pick(order, 'orderNo')}, ${namesInOrderOf(unmatched.orderBillId, unmatched.billYearMonth)}, ${itsBill.amount.as('billAmount')},
+               ${pick(unmatched, 'source', 'serialNo', 'fileRow', 'holder', 'repeatOfId')}, ${original.bookedEventId.as('originalEventId')},
+               ${pick(itsOrder, 'orderNo')}, ${namesInOrderOf(unmatched.orderBillId, unmatched.billYearMonth)}, ${itsBill.amount.as('billAmount')},
                ${paidFor(itsBill)} ${AS.text('paidAmount')}
-          FROM ${unmatched} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${order} ON ${order.id} = ${unmatched.paymentOrderId}
+          FROM ${unmatched} FORCE INDEX (PRIMARY) LEFT JOIN ${itsOrder} ON ${itsOrder.id} = ${unmatched.paymentOrderId}
+          LEFT JOIN ${original} ON ${original.id} = ${unmatched.repeatOfId}
           LEFT JOIN ${itsBill} ON ${itsBill.id} = ${unmatched.orderBillId}
                ${joinByPlatformStation(unmatched.partnerOrgId, unmatched.platformStationId)}
          WHERE ${unmatched.id} IN (${ids})`,
@@ -67,9 +81,18 @@ export async function listUnmatchedResults(db: Db, filter: UnmatchedFilter, page
   return { items, nextCursor };
 }
 
+/** Nearly all reports were booked without waiting, so the other conditions are the narrower ones. */
+function indexFor({ statuses, onlyUnmatched, paymentOrderId }: ReportFilter): Statement {
+  if (statuses?.every((status) => status === 'OPEN' || status === 'DISMISSED'))
+    return sql`idx_unmatched_status`;
+  if (onlyUnmatched) return sql`idx_unmatched_waited`;
+  if (paymentOrderId !== null) return sql`idx_unmatched_order`;
+  return statuses === null ? sql`PRIMARY` : sql`idx_unmatched_status`;
+}
+
 /** The result was reported for another order, and this order's published version has the same station and month. */
 function isForMonthOf(orderId: string): Statement {
-  return sql`${unmatched.paymentOrderId} <> ${orderId} AND (SELECT COUNT(*) FROM ${order}
+  return sql`NOT (${unmatched.paymentOrderId} <=> ${orderId}) AND (SELECT COUNT(*) FROM ${order}
       STRAIGHT_JOIN ${version} FORCE INDEX (uk_order_version)
          ON ${version.paymentOrderId} = ${order.id} AND ${version.targetDataVersion} = ${order.currentPublishVersion}
       STRAIGHT_JOIN ${held} FORCE INDEX (uk_order_bill) ON ${held.paymentOrderVersionId} = ${version.id}
@@ -88,7 +111,7 @@ export function isOfStations(
 /** The open results of these months of a platform station, of any partner. */
 export function listOpenResultsOfStation(db: Db, platformStationId: string, months: readonly string[]) {
   return db.many(
-    sql`SELECT ${pick(unmatched, 'id', 'billYearMonth', 'paymentOrderId')}, ${pick(order, 'orderNo')}
+    sql`SELECT ${pick(unmatched, 'id', 'billYearMonth')}, ${order.id.as('paymentOrderId')}, ${pick(order, 'orderNo')}
           FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
           STRAIGHT_JOIN ${order} ON ${order.id} = ${unmatched.paymentOrderId}
          WHERE ${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.billYearMonth} IN (${months})

@@ -1,83 +1,69 @@
 /**
- * Decides whether new payment results fit their order and bills, and what each books (DEC-13, DEC-26, RES-6). It writes
- * nothing.
- *
- * Protected by: version and order, guards of the platform stations, rows of the order bills.
+ * The checks that a request with payment results must pass to be booked whole, and the refusal that each gives its sender
+ * (DEC-13, DEC-26, RES-6). They write nothing.
  */
-import { amount as money } from '../../../domain/money.ts';
+import { amount as money, moneyText, sumOf } from '../../../domain/money.ts';
+import { meaningOfPayment, type PaymentResult } from '../../../domain/payments/results/payment-result.ts';
 import {
-  meaningOfPayment,
-  type PaymentResult,
-  reportOf,
-} from '../../../domain/payments/results/payment-result.ts';
-import { findReturnedPayment, isBooked } from '../../../domain/payments/results/result-history.ts';
+  isSameAmount,
+  isSameTime,
+  standingPayments,
+} from '../../../domain/payments/results/result-history.ts';
 import { RefusedError } from '../../../errors/errors.ts';
-import type { BillOfOrder } from '../../../store/payments/orders/order-bills.ts';
-import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import { type BillOfOrder, listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
+import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import {
   listPaymentsAndReversals,
   type StoredPayment,
 } from '../../../store/payments/results/payment-facts.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { billNotLocked, requirePublishedVersion } from '../orders/lock-order.ts';
-import { requireApproved } from '../orders/second-person.ts';
+import { type Requester, requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
-import {
-  type Booking,
-  bookFailure,
-  bookPayment,
-  bookReturn,
-  bookReversal,
-  type OrderContext,
-} from './book-results.ts';
-import { lockResultBills, type ResultBill } from './lock-result-bills.ts';
+import type { OrderPayment } from './read-payments.ts';
 
-/** A new result, with its bill as it is under the locks. */
-export interface ResultWithBill extends ResultBill {
-  readonly result: PaymentResult;
-}
-
-/** Finds the order bill of each result, and locks it. A reversal names a payment, which names the bill. @throws RefusedError */
-export async function lockBillsOfResults(
+/** The order bill of each result. A reversal names a payment, which names the bill. @throws RefusedError */
+export async function findBillsOfResults(
   tx: Transaction,
-  context: OrderContext,
+  order: OrderRow,
   results: readonly PaymentResult[],
-): Promise<ResultWithBill[]> {
-  const { order } = context;
+): Promise<string[]> {
   const reversible = await getPaymentsToReverse(tx, order, results);
   const ids = results.map((result) => orderBillOf(result, reversible));
   requireDistinctBills(ids);
-  const bills = await lockResultBills(tx, context, ids);
-  const missing = ids.find((id) => !bills.has(id));
+  const own = new Set((await listBillsOfOrder(tx, order.id, ids)).map(({ orderBillId }) => orderBillId));
+  const missing = ids.find((id) => !own.has(id));
   if (missing !== undefined)
     throw refuse('OTHER_ORDER_BILL', {
       en: `Payment order ${order.orderNo} has no order bill ${missing}.`,
       zh: `付款单 ${order.orderNo} 没有明细 ${missing}。`,
     });
-  return results.map((result, at) => ({ ...bills.get(ids[at]!)!, result }));
+  return ids;
 }
 
-/** @returns a booking for each result. @throws RefusedError */
-export function planResults(
-  { version, order, requester }: OrderContext,
-  results: readonly ResultWithBill[],
-): Booking[] {
-  requireDistinctBills(results.map(({ bill }) => bill.orderBillId));
+/** @param payments one for each result. @throws RefusedError */
+export function admitResults(
+  {
+    version,
+    order,
+    requester,
+  }: { readonly version: VersionRow; readonly order: OrderRow; readonly requester: Requester },
+  results: readonly PaymentResult[],
+  payments: readonly OrderPayment[],
+): void {
   // A payment or failure needs a bill lock of the published version. A reversal or return does not, because it may come
   // after the release.
-  const paidOrFailed = results.filter(
-    ({ result }) => result.outcome === 'PAID' || result.outcome === 'FAILED',
-  );
+  const paidOrFailed = payments.filter((_, at) => ['PAID', 'FAILED'].includes(results[at]!.outcome));
   if (paidOrFailed.length > 0) {
     requirePublishedVersion(version, order);
     // A person may record results only after the order has passed its audit. A program need not wait for the audit.
     requireApproved(order, requester);
   }
-  const notHeld = paidOrFailed.find(({ isHeld }) => !isHeld);
+  const notHeld = paidOrFailed.find((one) => !one.isLocked || one.version.id !== version.id);
   if (notHeld !== undefined) throw billNotLocked(version, notHeld.bill.orderBillId);
   const excluded = paidOrFailed.find(({ isExcluded }) => isExcluded);
   if (excluded !== undefined) throw refuseExcluded(order, excluded.bill);
-  return results.map((result) => planBooking(result, requester.name));
+  for (const [at, result] of results.entries()) requireFitting(result, payments[at]!);
 }
 
 /** Returns the payments that are to be reversed, by event id. @throws RefusedError */
@@ -131,37 +117,22 @@ function refuseExcluded(order: OrderRow, { orderBillId }: BillOfOrder): RefusedE
   });
 }
 
-/** A failure releases the bill. So does a payment, even if it covers only a part of the amount. */
-function planBooking({ result, bill, history, paid }: ResultWithBill, actor: string): Booking {
-  const entry = { eventId: result.eventId, bill };
-  switch (result.outcome) {
-    case 'FAILED': {
-      if (!money(paid).isZero()) throw refuseFailure(bill, paid);
-      const { reason = null, failedTime: time = null, isReturn = false } = result;
-      return bookFailure(entry, { reason, time, isReturn }, 'PAYMENT_FAIL');
-    }
-    case 'REVERSED': {
-      const payment = history.payments.find(({ eventId }) => eventId === result.reversedEventId)!;
-      return bookReversal(entry, payment, { time: result.paidTime, actor, reason: result.reason ?? null });
-    }
-    case 'RETURNED': {
-      const payment = findReturnedPayment(reportOf(result), history);
-      if (payment === null) throw refuseReturn(bill, isBooked(reportOf(result), history));
-      return bookReturn(entry, payment, { time: result.returnedTime, actor, reason: result.reason ?? null });
-    }
-    case 'PAID': {
-      const meaning = meaningOfPayment(result.amount, { amount: bill.amount, paid });
-      if (meaning.kind === 'refused') throw refuseAmount(meaning.code, result.amount, bill, paid);
-      if (!money(paid).isZero()) throw refuseSecondPayment(bill, paid);
-      if (history.failures.some(({ isReturn }) => isReturn)) throw refusePaymentAfterReturn(bill);
-      const release = meaning.kind === 'in-full' ? 'PAYMENT_SUCCESS' : 'PARTIAL_PAYMENT';
-      return bookPayment(
-        entry,
-        { amount: result.amount, time: result.paidTime, paid: meaning.paid },
-        release,
-      );
-    }
+function requireFitting(result: PaymentResult, { bill, history }: OrderPayment): void {
+  const standing = standingPayments(history);
+  const paid = moneyText(sumOf(standing.map((one) => one.amount)));
+  if (result.outcome === 'FAILED' && standing.length > 0) throw refuseFailure(bill, paid);
+  if (result.outcome === 'RETURNED') {
+    const isRepeat = history.failures.some(
+      ({ isReturn, time }) => (isReturn || standing.length === 0) && isSameTime(time, result.returnedTime),
+    );
+    if (isRepeat || !standing.some((one) => isSameAmount(one.amount, result.amount ?? null)))
+      throw refuseReturn(bill, isRepeat);
   }
+  if (result.outcome !== 'PAID') return;
+  const meaning = meaningOfPayment(result.amount, { amount: bill.amount, paid });
+  if (meaning.kind === 'refused') throw refuseAmount(meaning.code, result.amount, bill, paid);
+  if (!money(paid).isZero()) throw refuseSecondPayment(bill, paid);
+  if (history.failures.some(({ isReturn }) => isReturn)) throw refusePaymentAfterReturn(bill);
 }
 
 function refuseReturn({ orderBillId }: BillOfOrder, isRepeat: boolean): RefusedError {

@@ -1,0 +1,74 @@
+/** Inspection rule. Each report has one of four places, and the booked ones add up to the books (RES-1). */
+import { OrderBill } from '../../../store/entities/payment.ts';
+import { EarlierPayment, PaymentFact } from '../../../store/entities/payment-result.ts';
+import { UnmatchedResult } from '../../../store/entities/unmatched-result.ts';
+import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
+import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { UNMATCHED_RESULTS } from '../../../store/inspection/scan-keys.ts';
+import { isValidFor } from '../../../store/payments/results/paid-amounts.ts';
+import { paidFor } from '../../../store/payments/results/payment-facts.ts';
+import { alias, outerAlias, pick, sql } from '../../../store/statement.ts';
+import type { InvariantRule } from '../rule.ts';
+
+export const reportsDiffer: InvariantRule = {
+  code: 'REPORTS_DIFFER',
+  targetType: 'UNMATCHED_RESULT',
+  shortName: { en: 'Reports that do not add up', zh: '付款结果与账面不符' },
+  title: {
+    en: 'Each report of the bank is booked, repeats another, waits, or was dismissed with a reason',
+    zh: '每条付款结果要么已入账，要么与另一条重复，要么待处理，要么已说明原因后忽略',
+  },
+  looksFor: {
+    en: 'Reports in none of these places, and bills whose booked reports do not add up to their payments',
+    zh: '不属于上述任何一种的结果，以及已入账结果的合计与付款记录不符的账单',
+  },
+  why: {
+    en: 'The books do not say what the bank has reported, so a month may be paid twice or not at all',
+    zh: '账面与银行的结果不一致，该账期可能重复付款或漏付',
+  },
+  whatToDo: {
+    en: 'Hold back payments of this station and month, compare them with the bank’s statement, and report it as a software error',
+    zh: '暂停该电站该账期的付款，核对银行流水，并作为程序错误上报',
+  },
+  inConsole: {
+    problem: { en: 'The bank’s reports do not add up to the books', zh: '银行的付款结果与账面不符' },
+    advice: {
+      en: 'Hold back payments of this station and month, check the bank’s statement, and report a fault.',
+      zh: '暂缓该电站该账期的付款，核对银行流水，并报告系统故障。',
+    },
+  },
+  find: (reader) => findInRanges(reader, UNMATCHED_RESULTS, listDifferingReports),
+};
+
+const bill = outerAlias(OrderBill, 'b');
+const booking = outerAlias(PaymentFact, 'booking');
+const earlier = alias(EarlierPayment, 'e');
+const other = alias(UnmatchedResult, 'other');
+const report = alias(UnmatchedResult, 'u');
+
+/** A failure, and a return before its payment, have no booking with an amount. */
+const BOOKED_SUM = sql`(SELECT COALESCE(SUM(IF(${other.outcome} = 'PAID', ${other.amount}, -COALESCE(${other.amount}, -${booking.amount}))
+         * (${booking.id} IS NOT NULL)), 0)
+    FROM ${other} FORCE INDEX (idx_unmatched_order_bill) LEFT JOIN ${booking} ON ${booking.eventId} = ${other.bookedEventId}
+   WHERE ${other.orderBillId} = ${report.orderBillId} AND ${other.status} = 'BOOKED')`;
+
+const EARLIER_AMOUNT = sql`(SELECT ${earlier.amount} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+   WHERE ${isValidFor(earlier, { station: report.platformStationId, month: report.billYearMonth })})`;
+
+/** A bill that has only results of an earlier release lacks reports, so it is not added up. */
+function listDifferingReports(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  return reader.many<FoundRow>(
+    sql`SELECT ${report.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(report, 'status', 'outcome', 'amount')},
+               ${pick(report, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
+          FROM ${report} FORCE INDEX (PRIMARY) LEFT JOIN ${bill} ON ${bill.id} = ${report.orderBillId}
+         WHERE ${inRange([report.id], range)} AND (CASE ${report.status}
+               WHEN 'OPEN' THEN ${report.mismatch} IS NULL
+               WHEN 'BOOKED' THEN ${report.source} <=> 'EARLIER' AND NOT (${EARLIER_AMOUNT} <=> ${report.amount})
+               WHEN 'REPEAT' THEN (SELECT COUNT(*) FROM ${other} WHERE ${other.id} = ${report.repeatOfId}) = 0
+               WHEN 'DISMISSED' THEN ${report.decisionReason} IS NULL
+               ELSE TRUE END
+            OR ${report.source} IS NOT NULL AND ${bill.id} IS NOT NULL AND ${BOOKED_SUM} <> ${paidFor(bill)})
+         ORDER BY ${report.id} ${FINDINGS_LIMIT}`,
+  );
+}

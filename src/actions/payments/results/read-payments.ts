@@ -1,0 +1,108 @@
+/**
+ * Reads everything by which the reports of some order bills are judged, whichever orders they belong to (RES-1).
+ *
+ * Protected by: versions, orders and guards, if they are read with `lockPayments`.
+ */
+import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
+import type { Payment } from '../../../domain/payments/results/place-reports.ts';
+import { reportsOfUnreported } from '../../../domain/payments/results/unreported-results.ts';
+import type { Db } from '../../../store/db.ts';
+import { PaymentOrderVersion } from '../../../store/entities/payment.ts';
+import {
+  type BillOfOrder,
+  listExcludedOrderBills,
+  listLockedOrderBills,
+} from '../../../store/payments/orders/order-bills.ts';
+import {
+  findOrder,
+  listVersions,
+  lockOrder,
+  type OrderRow,
+  type VersionRow,
+} from '../../../store/payments/orders/payment-orders.ts';
+import { type BillWithOrder, listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
+import { listReportsBy } from '../../../store/payments/results/reports.ts';
+import { readHistories } from '../../../store/payments/results/result-history.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import { lockGuardsOfBills } from '../orders/lock-order.ts';
+
+export interface OrderPayment extends Payment {
+  readonly bill: BillOfOrder;
+  readonly order: OrderRow;
+  readonly version: VersionRow;
+  /** The version has a bill lock on it. */
+  readonly isLocked: boolean;
+  readonly isExcluded: boolean;
+}
+
+/** By order bill. An unknown id has no entry. */
+export type OrderPayments = ReadonlyMap<string, OrderPayment>;
+
+export async function readPayments(db: Db, orderBillIds: readonly string[]): Promise<OrderPayments> {
+  return readPaymentsOf(db, await listOrdersOfBills(db, orderBillIds));
+}
+
+/**
+ * Locks all versions, then all orders, then the guards, each in ascending order (ENG-17).
+ * @param orderIds further orders to lock
+ * @param stations further stations whose guards are locked
+ */
+export async function lockPayments(
+  tx: Transaction,
+  orderBillIds: readonly string[],
+  orderIds: readonly string[] = [],
+  stations: readonly { readonly platformStationId: string }[] = [],
+): Promise<OrderPayments> {
+  const bills = await listOrdersOfBills(tx, orderBillIds);
+  for (const id of ascending(bills.map((bill) => bill.paymentOrderVersionId)))
+    await tx.lock(PaymentOrderVersion, id);
+  for (const id of ascending([...orderIds, ...bills.map((bill) => bill.paymentOrderId)]))
+    await lockOrder(tx, id);
+  await lockGuardsOfBills(tx, [...bills, ...stations]);
+  return readPaymentsOf(tx, bills);
+}
+
+function ascending(ids: readonly string[]): string[] {
+  return [...new Set(ids)].sort((left, right) => Number(BigInt(left) - BigInt(right)));
+}
+
+async function readPaymentsOf(db: Db, bills: readonly BillWithOrder[]): Promise<OrderPayments> {
+  const histories = await readHistories(db, bills);
+  const allIds = bills.map((bill) => bill.orderBillId);
+  const reportsOf = Map.groupBy(await listReportsBy(db, 'orderBillId', allIds), (one) => one.orderBillId);
+  const payments = new Map<string, OrderPayment>();
+  for (const [versionId, ofVersion] of Map.groupBy(bills, (bill) => bill.paymentOrderVersionId)) {
+    const order = (await findOrder(db, ofVersion[0]!.paymentOrderId))!;
+    const version = (await listVersions(db, order.id)).find(({ id }) => id === versionId)!;
+    const ids = ofVersion.map((bill) => bill.orderBillId);
+    const locked = await listLockedOrderBills(db, version, ids);
+    const excluded = new Set(await listExcludedOrderBills(db, order.id, ids));
+    for (const bill of ofVersion) {
+      const id = bill.orderBillId;
+      const history = histories.get(id)!;
+      const stored = reportsOf.get(id) ?? [];
+      const standing = { order, version, isLocked: locked.has(id), isExcluded: excluded.has(id) };
+      const reports = [...reportsOfUnreported(history, stored), ...stored];
+      payments.set(id, {
+        ...standing,
+        bill,
+        amount: bill.amount,
+        history,
+        reports,
+        closedBecause: whyClosed(standing),
+      });
+    }
+  }
+  return payments;
+}
+
+function whyClosed({
+  order,
+  version,
+  isLocked,
+  isExcluded,
+}: Pick<OrderPayment, 'order' | 'version' | 'isLocked' | 'isExcluded'>): Payment['closedBecause'] {
+  if (order.orderStatus === 'VOID') return 'ORDER_VOID';
+  if (version.versionBuildStatus !== 'PUBLISHED' || !isCurrentVersion(order, version)) return 'OTHER_VERSION';
+  return isLocked && !isExcluded ? null : 'BILL_NOT_HELD';
+}

@@ -1,0 +1,191 @@
+/** Finds the bill of each row in a file of payment results, and makes a report of the row if it is one (PAY-14 to PAY-16). */
+
+import type { RowRefusal } from '../../../domain/imports/import.ts';
+import { maskLongNumbers } from '../../../domain/masked.ts';
+import { amount } from '../../../domain/money.ts';
+import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
+import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
+import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
+import { fileRowOf, newReport, type Report } from '../../../domain/payments/results/report.ts';
+import {
+  type ResultClaim,
+  type ResultColumn,
+  type ResultFile,
+  type ResultRow,
+  readClaim,
+  reportOfRow,
+} from '../../../domain/payments/results/result-claim.ts';
+import * as why from '../../../domain/payments/results/result-refusals.ts';
+import {
+  type EarlierResult,
+  findFutureTime,
+  findMissingAmount,
+  findWrongAmount,
+  isSameName,
+  mayBeOld,
+  withPaidPart,
+} from '../../../domain/payments/results/row-doubts.ts';
+import type { Mismatch } from '../../../domain/payments/results/unmatched-result.ts';
+import type { TableLayout, TableRow } from '../../../files/table.ts';
+import type { Db } from '../../../store/db.ts';
+import type { FoundOrderBill } from '../../../store/payments/results/named-order-bills.ts';
+import { listResultsOfBills } from '../../../store/payments/results/result-files.ts';
+import { findBillsOfRows } from './find-named-bills.ts';
+import type { PublishedOrder } from './published-order.ts';
+import { resolveRows } from './resolve-references.ts';
+import { resultRowOf } from './result-columns.ts';
+
+/** The data that the checks of all rows share. */
+export interface Check {
+  readonly order: PublishedOrder;
+  readonly file: ResultFile;
+  readonly layout: TableLayout<ResultColumn>;
+  readonly fileDigest: string;
+  /** The other order that has recorded rows of this file, if there is one. */
+  readonly claimedBy: string | null;
+  /** False if no row names a bill. Such a file is most likely the wrong one. */
+  readonly namesAnyBill: boolean;
+  readonly isConfirmed: boolean;
+  readonly now: string;
+}
+
+export interface Reading {
+  readonly fileRow: string;
+  readonly orderBillId: string | null;
+  readonly bill: FoundOrderBill | null;
+  readonly isPending: boolean;
+  /** Null if the row is no report. Then it has a refusal. */
+  readonly report: Report | null;
+  /** Why the row is no report, or why its report is in doubt. */
+  readonly refusal: RowRefusal | null;
+  /** The row has only station and month, so its file belongs to one order. */
+  readonly needsOrder: boolean;
+  /** The row may be an old result, and is believed only because a person has confirmed it. */
+  readonly needsConfirmation: boolean;
+}
+
+export async function readRows(
+  db: Db,
+  check: Check,
+  group: readonly TableRow<ResultColumn>[],
+): Promise<Reading[]> {
+  const rows = await resolveRows(
+    db,
+    group.map((row) => resultRowOf(row, check.layout)),
+  );
+  const named = await findBillsOfRows(db, check.order, rows);
+  // A row that names its order bill cannot be the result of an earlier one (PAY-16).
+  const withoutId = named.flatMap(({ bill }, at) =>
+    rows[at]!.cells.orderBillId === null ? (bill?.partnerBillId ?? []) : [],
+  );
+  const results = Map.groupBy(await listResultsOfBills(db, withoutId), (one) => one.partnerBillId);
+  return rows.map((row, at) => {
+    const { bill } = named[at]!;
+    const all = results.get(bill?.partnerBillId ?? '') ?? [];
+    const hasResult = all.some((one) => one.orderBillId === bill?.orderBillId);
+    return readRow(check, row, fileRowOf(group[at]!), named[at]!, hasResult ? null : (all.at(-1) ?? null));
+  });
+}
+
+export function readRow(
+  check: Check,
+  row: ResultRow,
+  fileRow: string,
+  { bill, refusals: naming }: NamedBill<FoundOrderBill>,
+  earlier: EarlierResult | null,
+): Reading {
+  const { order, file } = check;
+  const { cells } = row;
+  const written = readClaim(row, file);
+  const claim = bill === null ? written : withPaidPart(written, bill);
+  const needsOrder = cells.orderBillId === null && bill !== null && !namesOrder(row, order);
+  const isOfVersion = bill?.paymentOrderVersionId === order.versionId;
+  const faults = [
+    ...naming,
+    ...claim.refusals,
+    ...findFutureTime(claim, check.now),
+    ...(bill === null ? [] : findWrongAmount(claim, bill.amount)),
+    ...findMissingAmount(row, claim, file),
+  ];
+  // In a sound row this is no fault, but a report that does not fit.
+  if (
+    faults.length > 0 &&
+    bill !== null &&
+    claim.outcome === 'PAID' &&
+    amount(claim.amount).greaterThan(bill.amount)
+  )
+    faults.push(why.amountNotPayable('MORE_THAN_THE_BILL', claim.amount!, bill.amount));
+  const barriers = [
+    ...(isOfVersion && order.auditRefusal !== null ? [order.auditRefusal] : []),
+    ...(needsOrder && check.claimedBy !== null ? [why.fileOfOtherOrder(check.claimedBy)] : []),
+  ];
+  const isOld = isOfVersion && claim.outcome !== 'NONE' && mayBeOld(row, earlier, order);
+  const doubts = bill === null ? [] : findDoubts(check, row, bill, isOld ? earlier : null);
+  const refusals = [...faults, ...barriers, ...doubts.map(([, refusal]) => refusal)];
+  const reading = {
+    fileRow,
+    orderBillId: bill?.orderBillId ?? row.referredBillId ?? null,
+    bill,
+    isPending: claim.outcome === 'NONE',
+    refusal: refusals.length === 0 ? null : why.joinRefusals(refusals),
+    needsOrder,
+    needsConfirmation: isOld,
+  };
+  if (reading.isPending || barriers.length > 0 || faults.includes(why.ALL_PAID_NOT_STATED))
+    return { ...reading, report: null };
+
+  const origin = { source: 'FILE', fileDigest: check.fileDigest, fileRow, ...namesOf(row) } as const;
+  const clear = reportOfRow(row, claim);
+  if (faults.length === 0)
+    return { ...reading, report: newReport({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? null }) };
+  const unreadable = { outcome: 'UNCLEAR', bankReason: cutBankReason(cells.paymentResult) } as const;
+  if (row.referredBillId !== undefined)
+    return { ...reading, report: newReport({ ...unreadable, ...origin, doubt: 'UNREADABLE' }) };
+  const unknown = bill === null ? readUnknown(check, row, claim, naming) : null;
+  return { ...reading, report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }) };
+}
+
+function namesOf({ cells, faults }: ResultRow): Pick<Report, 'serialNo' | 'holder'> {
+  // If the cells have shifted, an account number may stand in any column (SEC-2).
+  if (faults.some(({ column }) => column === null)) return { serialNo: null, holder: null };
+  const holder = cells.holder ?? cells.householdName;
+  return {
+    serialNo: cells.serialNo?.slice(-64).toWellFormed() ?? null,
+    holder: holder && maskLongNumbers(holder).slice(0, 120).toWellFormed(),
+  };
+}
+
+function findDoubts(
+  { order, isConfirmed }: Check,
+  { cells, referredBillId }: ResultRow,
+  bill: FoundOrderBill,
+  earlier: EarlierResult | null,
+): (readonly [Mismatch, RowRefusal])[] {
+  const doubts: (readonly [Mismatch, RowRefusal])[] = [];
+  const ours = [bill.holder, bill.householdName].filter((name) => name !== null);
+  const fits = (name: string, names: readonly string[]) =>
+    names.length === 0 || names.some((one) => isSameName(name, one));
+  const other = [
+    cells.holder !== null && !fits(cells.holder, ours.slice(0, 1)) ? cells.holder : null,
+    cells.householdName !== null && !fits(cells.householdName, ours) ? cells.householdName : null,
+  ].find((name) => name !== null);
+  if (other !== undefined) doubts.push(['OTHER_PERSON', why.otherPerson(maskLongNumbers(other), ours[0]!)]);
+  // A mistyped number may name a bill of any order. A mistyped reference names none.
+  if (bill.paymentOrderId !== order.paymentOrderId && referredBillId === undefined)
+    doubts.push(['OTHER_ORDER', why.otherOrder(bill.orderNo, order.orderNo)]);
+  if (earlier !== null && !isConfirmed)
+    doubts.push(['MAY_BE_OLD', why.resultMayBeOld(earlier.orderNo, order.publishedTime)]);
+  return doubts;
+}
+
+/** Any row with a reference of our form is a report. Without one, only a clear payment in a file of this order is (RES-8). */
+function readUnknown(check: Check, row: ResultRow, claim: ResultClaim, naming: readonly RowRefusal[]) {
+  const isSound =
+    findFutureTime(claim, check.now).length + findMissingAmount(row, claim, check.file).length === 0;
+  const namedAs = isSound ? unknownNameOf(row, claim, naming) : null;
+  const clear = namedAs === null ? null : reportOfRow(row, claim);
+  const [reference] = findReferences(row.unknownReference ?? '');
+  if (reference !== undefined)
+    return { ...(clear ?? { outcome: 'UNCLEAR' as const }), namedAs: namedAs ?? reference };
+  return check.namesAnyBill && clear?.outcome === 'PAID' ? { ...clear, namedAs } : null;
+}

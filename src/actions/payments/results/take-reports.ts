@@ -1,0 +1,240 @@
+/**
+ * The one way into the books for the reports of orders: rows of files, calls of the API and entries by hand. Each report
+ * is stored with its place, in the transaction that books what fits (RES-1).
+ *
+ * Protected by: versions, orders and guards, which the caller has locked with `lockPayments`.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { headOf, type Place, placeReports } from '../../../domain/payments/results/place-reports.ts';
+import type { Report } from '../../../domain/payments/results/report.ts';
+import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import type { Db } from '../../../store/db.ts';
+import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import { listEvents } from '../../../store/payments/results/payment-events.ts';
+import { deleteFailure } from '../../../store/payments/results/payment-facts.ts';
+import {
+  insertReport,
+  insertReports,
+  listReportsBy,
+  moveReport,
+  type NewReport,
+  type ReportSubject,
+  type StoredReport,
+} from '../../../store/payments/results/reports.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import { announceUnmatchedResults } from '../../events/announce.ts';
+import { recheckStations } from '../../ledger/recheck-stations.ts';
+import type { Requester } from '../orders/second-person.ts';
+import { BillBooks, type Booking } from './bill-books.ts';
+import { writeBookings } from './book-results.ts';
+import type { OrderPayment, OrderPayments } from './read-payments.ts';
+
+export interface Arrival {
+  /** Null if the payment is unknown. Then the report has `namedAs` or `reversedEventId`. */
+  readonly orderBillId: string | null;
+  readonly report: Report;
+}
+
+export interface Intake {
+  /** Reports of unknown payments stay with this order. */
+  readonly order: OrderRow;
+  readonly payments: OrderPayments;
+  readonly requester: Requester;
+  /** For the audit. */
+  readonly reason: string | null;
+  /** See `placeReports`. */
+  readonly isPromised?: boolean;
+}
+
+export interface Taken {
+  readonly place: Place;
+  /** What this arrival has booked; null if it waits, repeats another report, or was known. */
+  readonly booking: Booking | null;
+}
+
+interface Group {
+  readonly order: OrderRow;
+  readonly payment: OrderPayment | null;
+  readonly places: readonly Place[];
+}
+
+/** @returns for each arrival, in their order, what has become of it */
+export async function takeReports(
+  tx: Transaction,
+  intake: Intake,
+  arrivals: readonly Arrival[],
+): Promise<Taken[]> {
+  const unknown = await placeUnknown(tx, intake.order.id, arrivals);
+  const groups: Group[] = unknown.groups.map((places) => ({ order: intake.order, payment: null, places }));
+  const placed = unknown.placeOf;
+  for (const [orderBillId, own] of Map.groupBy(arrivals, (one) => one.orderBillId)) {
+    if (orderBillId === null) continue;
+    const payment = intake.payments.get(orderBillId)!;
+    const { places, ofArrivals } = placeReports(
+      payment,
+      own.map(({ report }) => report),
+      intake.isPromised,
+    );
+    groups.push({ order: payment.order, payment, places });
+    for (const [at, arrival] of own.entries()) placed.set(arrival, ofArrivals[at]!);
+  }
+
+  const bookings = await planBookings(tx, groups, intake.requester.name);
+  // The places come first. Otherwise the refresh would count a payment both as booked and as waiting (AMT-4).
+  await storePlaces(tx, groups, intake.requester.name, (place) => bookings.get(place)?.[0]);
+  await writeBookings(tx, [...bookings.values()].flat(), intake.requester);
+  await auditBookings(tx, [...bookings.values()].flat(), intake);
+  await announceWaiting(tx, groups);
+  return arrivals.map((arrival) => {
+    const place = placed.get(arrival)!;
+    return { place, booking: isBookedBy(place, arrival.report) ? bookings.get(headOf(place))![0]! : null };
+  });
+}
+
+/** Whether this arrival has its movement booked now. It may be the repeat that has removed a doubt. */
+export function isBookedBy(place: Place, report: Report): boolean {
+  const { toBook } = headOf(place);
+  return toBook === report || toBook === place;
+}
+
+const NO_PAYMENT = {
+  amount: '0.00',
+  closedBecause: 'BILL_NOT_HELD',
+  history: { payments: [], failures: [] },
+} as const;
+
+function unknownKeyOf({ namedAs, reversedEventId }: Report): string {
+  return namedAs === null ? `event ${reversedEventId}` : `name ${namedAs}`;
+}
+
+/** Places those of the arrivals whose payment is unknown. They wait, unless they repeat a report with the same name. */
+export async function placeUnknown(db: Db, orderId: string, arrivals: readonly Arrival[]) {
+  const unknown = arrivals.filter(({ orderBillId }) => orderBillId === null);
+  const valuesOf = (name: 'namedAs' | 'reversedEventId') =>
+    unknown.flatMap(({ report }) => report[name] ?? []);
+  const stored = [
+    ...(await listReportsBy(db, 'namedAs', valuesOf('namedAs'))),
+    ...(await listReportsBy(db, 'reversedEventId', valuesOf('reversedEventId'))),
+  ];
+  const storedOf = Map.groupBy(
+    stored.filter(({ paymentOrderId }) => paymentOrderId === orderId),
+    unknownKeyOf,
+  );
+  const placeOf = new Map<Arrival, Place>();
+  const groups = [...Map.groupBy(unknown, ({ report }) => unknownKeyOf(report))].map(([key, own]) => {
+    const payment = { ...NO_PAYMENT, reports: storedOf.get(key) ?? [] };
+    const { places, ofArrivals } = placeReports(
+      payment,
+      own.map(({ report }) => report),
+    );
+    for (const [at, arrival] of own.entries()) placeOf.set(arrival, ofArrivals[at]!);
+    return places;
+  });
+  return { groups, placeOf };
+}
+
+/** The first booking of a place has its event. Programs choose their own event ids, so ours may be taken. */
+async function planBookings(tx: Transaction, groups: readonly Group[], actor: string) {
+  const wished = new Map<Place, string>();
+  for (const { payment, places } of groups)
+    for (const place of places) {
+      if (place.toBook === null) continue;
+      const { bill, history } = payment!;
+      const isBack = place.outcome === 'RETURNED' && places.some(({ outcome }) => outcome === 'PAID');
+      const suffix = isBack ? `-return-${history.failures.length + 1}` : '';
+      wished.set(place, place.toBook.eventId ?? `file-${bill.orderBillId}${suffix}`);
+    }
+  const taken = new Set((await listEvents(tx, [...wished.values()])).keys());
+  const bookings = new Map<Place, Booking[]>();
+  for (const { payment, places } of groups) {
+    const toBook = places.filter((place) => wished.has(place));
+    if (toBook.length === 0) continue;
+    const books = new BillBooks(payment!, actor);
+    for (const place of toBook.toSorted(
+      (a, b) => Number(b.outcome === 'PAID') - Number(a.outcome === 'PAID'),
+    )) {
+      const eventId = taken.has(wished.get(place)!) ? `report-${randomUUID()}` : wished.get(place)!;
+      taken.add(eventId);
+      const { time, contentDigest, bankReason } = place.toBook!;
+      const amount = place.outcome === 'FAILED' ? null : place.amount;
+      const known = { time: time ?? place.time, bankReason: bankReason ?? place.bankReason };
+      bookings.set(place, books.book({ ...place, ...known, amount, contentDigest }, eventId));
+    }
+  }
+  return bookings;
+}
+
+export function subjectOf(order: OrderRow, payment: OrderPayment | null): ReportSubject {
+  const { orderBillId = null, platformStationId = null, billYearMonth = null } = payment?.bill ?? {};
+  return {
+    partnerOrgId: order.partnerOrgId,
+    paymentOrderId: order.id,
+    orderBillId,
+    platformStationId,
+    billYearMonth,
+  };
+}
+
+async function storePlaces(
+  tx: Transaction,
+  groups: readonly Group[],
+  actor: string,
+  bookingOf: (place: Place) => Booking | undefined,
+): Promise<void> {
+  const fresh: NewReport[] = [];
+  for (const { order, payment, places } of groups) {
+    const ids = new Map(places.map((place) => [place, place.id]));
+    for (const place of places.toSorted(
+      (a, b) => Number(a.original !== null) - Number(b.original !== null),
+    )) {
+      const booking = bookingOf(place);
+      const { before } = place;
+      // An early return has waited for its payment. Its booking as a failure ends.
+      const isUnbooked = before?.status === 'BOOKED' && (booking !== undefined || place.status === 'OPEN');
+      if (isUnbooked) await deleteFailure(tx, before.bookedEventId!);
+      const row: NewReport = {
+        ...place,
+        ...subjectOf(order, payment),
+        amount: booking?.moved ?? place.amount,
+        repeatOfId: place.original === null ? place.repeatOfId : ids.get(place.original)!,
+        bookedEventId: booking?.eventId ?? (isUnbooked ? null : place.bookedEventId),
+      };
+      if (place.id !== null) {
+        if (PLACE_FIELDS.some((name) => row[name] !== before![name]))
+          await moveReport(tx, before as StoredReport, row, { actor, reason: null });
+      } else if (places.some(({ original }) => original === place))
+        ids.set(place, await insertReport(tx, row, actor));
+      else fresh.push(row);
+    }
+  }
+  await insertReports(tx, fresh, actor);
+}
+
+const PLACE_FIELDS = ['status', 'doubt', 'amount', 'repeatOfId', 'bookedEventId', 'partnerReason'] as const;
+
+async function auditBookings(tx: Transaction, bookings: readonly Booking[], { requester, reason }: Intake) {
+  for (const [paymentOrderVersionId, own] of Map.groupBy(bookings, ({ of }) => of.version.id))
+    await recordOperation(tx, {
+      actor: requester.name,
+      action: 'PAYMENT_RESULTS',
+      target: own[0]!.of.order.id,
+      before: null,
+      after: { paymentOrderVersionId, results: own.map(({ answer }) => answer) },
+      reason,
+    });
+}
+
+async function announceWaiting(tx: Transaction, groups: readonly Group[]): Promise<void> {
+  const waiting = groups.flatMap(({ order, payment, places }) =>
+    places
+      .filter(({ status, before }) => status === 'OPEN' && before?.status !== 'OPEN')
+      .map(({ outcome }) => ({ order, payment, outcome })),
+  );
+  for (const own of Map.groupBy(waiting, ({ order }) => order.id).values())
+    await announceUnmatchedResults(tx, own[0]!.order, own.length);
+  await recheckStations(
+    tx,
+    waiting.flatMap(({ outcome, payment }) => (outcome === 'PAID' ? (payment?.bill ?? []) : [])),
+  );
+}

@@ -1,0 +1,94 @@
+/**
+ * Turns the reports of one payment into its state, as a table of cases (RES-9). The result does not depend on the order
+ * of the reports. Where only their order could decide, nothing is accepted, and a person decides.
+ */
+import { amount, sumOf } from '../../money.ts';
+import type { Report } from './report.ts';
+import { isEarlier, isSameAmount } from './result-history.ts';
+import { areProvenTwo } from './same-report.ts';
+
+interface Movements<Movement> {
+  readonly payments: readonly Movement[];
+  readonly returns: readonly Movement[];
+  readonly failures: readonly Movement[];
+  /** The amount that was ordered. */
+  readonly ordered: string;
+}
+
+interface Case {
+  readonly state: string;
+  when(movements: Movements<Report>): boolean;
+  /** The reports that answer the payment. */
+  accepts<Movement extends Report>(movements: Movements<Movement>): readonly Movement[];
+}
+
+const nothing = (): never[] => [];
+
+/** The first case that fits applies. */
+const CASES = [
+  {
+    state: 'DISPUTED',
+    when: ({ payments, failures }) => payments.length > 0 && failures.length > 0,
+    accepts: nothing,
+  },
+  {
+    state: 'FAILED',
+    when: ({ failures }) => failures.length > 0,
+    accepts: ({ failures }) => failures.slice(0, 1),
+  },
+  {
+    // Many banks' files have only the return, and never the payment before it.
+    state: 'CAME_BACK',
+    when: ({ payments, returns, ordered }) =>
+      payments.length === 0 &&
+      returns.length === 1 &&
+      returns.every((one) => one.source === 'FILE' && isSameAmount(one.amount, ordered)),
+    accepts: ({ returns }) => returns,
+  },
+  { state: 'UNANSWERED', when: ({ payments }) => payments.length === 0, accepts: nothing },
+  {
+    state: 'PAID',
+    when: ({ payments, ordered }) =>
+      sumOf(payments.map((one) => one.amount)).lessThanOrEqualTo(ordered) &&
+      payments.every((one, at) => payments.slice(at + 1).every((other) => areProvenTwo(one, other))),
+    accepts: ({ payments }) => payments,
+  },
+  {
+    state: 'PAID_TOO_MUCH',
+    when: () => true,
+    accepts: ({ payments, ordered }) =>
+      payments.filter((one) => amount(one.amount).equals(ordered)).slice(0, 1),
+  },
+] as const satisfies readonly Case[];
+
+export interface PaymentState<Movement> {
+  readonly state: (typeof CASES)[number]['state'];
+  readonly accepted: readonly Movement[];
+}
+
+/** @param reports one for each movement: no repeats, and none that is dismissed or in doubt */
+export function stateOfPayment<Movement extends Report>(
+  reports: readonly Movement[],
+  ordered: string,
+): PaymentState<Movement> {
+  const {
+    PAID = [],
+    RETURNED = [],
+    FAILED = [],
+  } = Object.groupBy(reports.toSorted(byTime), (one) => one.outcome);
+  const movements = { payments: PAID, returns: RETURNED, failures: FAILED, ordered };
+  const { state, accepts } = CASES.find(({ when }: Case) => when(movements))!;
+  return { state, accepted: (accepts as Case['accepts'])(movements) };
+}
+
+/** Whether a return that was reported before a payment can be that payment coming back. */
+export function mayTakeBack(returned: Report, payment: Report): boolean {
+  return isSameAmount(returned.amount, payment.amount) && !isEarlier(returned.time, payment.time);
+}
+
+/** Reports of the same time stand by their other values, so that the order of rows never chooses one. */
+export function byTime(one: Report, other: Report): number {
+  const keyOf = (report: Report) =>
+    [report.time ?? 'none', report.serialNo, report.eventId, report.amount].join(' ');
+  return keyOf(one).localeCompare(keyOf(other), 'en');
+}

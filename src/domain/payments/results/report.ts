@@ -1,0 +1,62 @@
+/** A report says that money has moved, or that a payment has failed. It is stored as it came (RES-1). */
+import type { ReportedResult } from './result-history.ts';
+import type { Mismatch, ReportSource, ReportStatus } from './unmatched-result.ts';
+
+export interface Report extends ReportedResult {
+  /** Null: a result that an earlier release has recorded. */
+  readonly source: ReportSource | null;
+  /** The sender's event and the hash of its content. */
+  readonly eventId: string | null;
+  readonly contentDigest: string | null;
+  readonly serialNo: string | null;
+  readonly fileDigest: string | null;
+  /** The row's number, after the name of its sheet if the file has several. */
+  readonly fileRow: string | null;
+  /** The person whom the row names. */
+  readonly holder: string | null;
+  /** How it names a payment that we do not know. */
+  readonly namedAs: string | null;
+  readonly partnerReason: string | null;
+  /** Why only a person may book it, whatever the other reports of its payment say. */
+  readonly doubt: Mismatch | null;
+}
+
+/** A report with its place. */
+export interface PlacedReport extends Report {
+  /** Null until it is stored. */
+  readonly id: string | null;
+  readonly status: ReportStatus;
+  /** Why it waits or has waited. */
+  readonly mismatch: Mismatch | null;
+  readonly repeatOfId: string | null;
+  readonly bookedEventId: string | null;
+}
+
+export function newReport(values: Pick<Report, 'outcome' | 'source'> & Partial<Report>): Report {
+  return {
+    amount: null,
+    time: null,
+    bankReason: null,
+    reversedEventId: null,
+    eventId: null,
+    contentDigest: null,
+    serialNo: null,
+    fileDigest: null,
+    fileRow: null,
+    holder: null,
+    namedAs: null,
+    partnerReason: null,
+    doubt: null,
+    ...values,
+  };
+}
+
+export function fileRowOf({
+  sheet,
+  rowNo,
+}: {
+  readonly sheet: string | null;
+  readonly rowNo: number;
+}): string {
+  return sheet === null ? String(rowNo) : `${sheet.slice(0, 64).toWellFormed()}!${rowNo}`;
+}

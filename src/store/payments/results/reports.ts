@@ -1,0 +1,173 @@
+/**
+ * Stores the bank's reports, and moves them between their places (RES-1). Every write needs the guard of the report's
+ * platform station, or the row of its order if it has no station.
+ */
+import type { PlacedReport } from '../../../domain/payments/results/report.ts';
+import type { Db } from '../../db.ts';
+import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { instantOrNull, isoInstant } from '../../instant.ts';
+import { AS, alias, assign, insertInto, pick, type Statement, sql } from '../../statement.ts';
+import { toDatetime } from '../../text-in-sql.ts';
+
+const report = alias(UnmatchedResult, 'u');
+
+/** What a report is about. Only the partner is always known. */
+export interface ReportSubject {
+  readonly partnerOrgId: string;
+  readonly paymentOrderId: string | null;
+  readonly orderBillId: string | null;
+  readonly platformStationId: string | null;
+  readonly billYearMonth: string | null;
+  /** Only for an earlier payment. */
+  readonly importId?: string | null;
+}
+
+export interface StoredReport extends PlacedReport, ReportSubject {
+  readonly id: string;
+  readonly createTime: string;
+}
+
+async function read(db: Db, index: Statement, condition: Statement): Promise<StoredReport[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(report, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
+               ${pick(report, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
+               ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
+               ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
+          FROM ${report} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${report.id}`,
+  );
+  return rows.map(({ resultTime, createTime, doubt, ...row }) => ({
+    ...row,
+    // An earlier release has told its sender that a person decides.
+    doubt: doubt ?? (row.source === null && row.status === 'OPEN' ? 'REFUSED_WITH_OTHERS' : null),
+    time: instantOrNull(resultTime),
+    createTime: isoInstant(createTime),
+  }));
+}
+
+const INDEXES = {
+  id: sql`PRIMARY`,
+  orderBillId: sql`idx_unmatched_order_bill`,
+  eventId: sql`idx_unmatched_event`,
+  reversedEventId: sql`idx_unmatched_reversed`,
+  namedAs: sql`idx_unmatched_named`,
+} as const;
+
+export async function listReportsBy(
+  db: Db,
+  column: keyof typeof INDEXES,
+  values: readonly string[],
+): Promise<StoredReport[]> {
+  return values.length === 0 ? [] : read(db, INDEXES[column], sql`${report[column]} IN (${values})`);
+}
+
+/** The reports of earlier payments for these months, and perhaps for further months of the same stations. */
+export async function listEarlierReports(
+  db: Db,
+  months: readonly { readonly platformStationId: string; readonly billYearMonth: string }[],
+): Promise<StoredReport[]> {
+  if (months.length === 0) return [];
+  return read(
+    db,
+    sql`idx_unmatched_month`,
+    sql`${report.platformStationId} IN (${[...new Set(months.map((one) => one.platformStationId))]})
+        AND ${report.billYearMonth} IN (${[...new Set(months.map((one) => one.billYearMonth))]})
+        AND ${report.source} = 'EARLIER'`,
+  );
+}
+
+export type NewReport = Omit<PlacedReport, 'id'> & ReportSubject;
+
+function rowOf(one: NewReport, receivedFrom: string) {
+  return {
+    partnerOrgId: one.partnerOrgId,
+    paymentOrderId: one.paymentOrderId,
+    orderBillId: one.orderBillId,
+    platformStationId: one.platformStationId,
+    billYearMonth: one.billYearMonth,
+    namedAs: one.namedAs,
+    outcome: one.outcome,
+    resultTime: one.time === null ? null : toDatetime(one.time),
+    bankReason: one.bankReason,
+    eventId: one.eventId,
+    contentDigest: one.contentDigest,
+    reversedEventId: one.reversedEventId,
+    source: one.source,
+    serialNo: one.serialNo,
+    fileDigest: one.fileDigest,
+    fileRow: one.fileRow,
+    holder: one.holder,
+    importId: one.importId ?? null,
+    receivedFrom,
+    ...placeOf(one),
+  };
+}
+
+function placeOf(one: NewReport) {
+  const { status, mismatch, doubt, amount, partnerReason, repeatOfId, bookedEventId } = one;
+  const hasWaited = mismatch !== null && one.paymentOrderId !== null ? 1 : 0;
+  return { status, mismatch, doubt, amount, partnerReason, repeatOfId, bookedEventId, hasWaited };
+}
+
+export async function insertReports(
+  db: Db,
+  reports: readonly NewReport[],
+  receivedFrom: string,
+): Promise<void> {
+  if (reports.length === 0) return;
+  const rows = reports.map((one) => rowOf(one, receivedFrom));
+  await db.changeExactly(rows.length, 'storing reports', insertInto(UnmatchedResult, rows));
+}
+
+/** For a report that another one repeats. @returns its id */
+export function insertReport(db: Db, one: NewReport, receivedFrom: string): Promise<string> {
+  return db.insert(insertInto(UnmatchedResult, rowOf(one, receivedFrom)));
+}
+
+export interface Decider {
+  readonly actor: string;
+  /** Null if another report has decided, and no person. */
+  readonly reason: string | null;
+}
+
+/** The report must still be in the place where it was read. */
+export async function moveReport(
+  db: Db,
+  stored: StoredReport,
+  change: Partial<NewReport>,
+  { actor, reason }: Decider,
+): Promise<void> {
+  const moved = { ...stored, ...change };
+  const decision = assign(report, { decidedBy: actor, decidedTime: sql`NOW(3)`, decisionReason: reason });
+  await db.changeExactly(
+    1,
+    'moving a report',
+    sql`UPDATE ${report} SET ${assign(report, placeOf(moved))}
+               ${moved.status === stored.status ? sql`` : sql`, ${decision}`}
+         WHERE ${report.id} = ${stored.id} AND ${report.status} = ${stored.status}`,
+  );
+}
+
+/** For a reversal that came before its payment. */
+export async function attachBill(
+  db: Db,
+  id: string,
+  bill: Pick<ReportSubject, 'orderBillId' | 'platformStationId' | 'billYearMonth'>,
+  amount: string | null,
+): Promise<void> {
+  const { orderBillId, platformStationId, billYearMonth } = bill;
+  await db.changeExactly(
+    1,
+    'naming the bill of a report',
+    sql`UPDATE ${report} SET ${assign(report, { orderBillId, platformStationId, billYearMonth, amount })}
+         WHERE ${report.id} = ${id} AND ${report.orderBillId} IS NULL`,
+  );
+}
+
+/** All open reports, of any month. `amount` adds up payments and returns alike. */
+export async function sumOpenResults(db: Db): Promise<{ results: number; amount: string }> {
+  const { results, amount } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('results')}, COALESCE(SUM(${report.amount}), 0.00) ${AS.text('amount')}
+          FROM ${report} FORCE INDEX (idx_unmatched_status) WHERE ${report.status} = 'OPEN'`,
+  );
+  return { results: Number(results), amount };
+}

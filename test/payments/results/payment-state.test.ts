@@ -1,0 +1,58 @@
+/** The state of a payment, and the places of its reports, without a database. */
+import { expect } from 'chai';
+import { stateOfPayment } from '../../../src/domain/payments/results/payment-state.ts';
+import { placeReports } from '../../../src/domain/payments/results/place-reports.ts';
+import { newReport, type Report } from '../../../src/domain/payments/results/report.ts';
+
+/** `PAID 50 S1` is a row of one file, with its amount and serial number. */
+function rowsOf(text: string): Report[] {
+  return text.split(', ').map((row, at) => {
+    const [outcome, amount = null, serialNo = null] = row.split(' ') as [Report['outcome'], string?, string?];
+    return newReport({ outcome, amount, serialNo, source: 'FILE', fileDigest: 'F', fileRow: `${at}` });
+  });
+}
+
+function permutations<Item>(items: readonly Item[]): Item[][] {
+  if (items.length === 0) return [[]];
+  return items.flatMap((item, at) => permutations(items.toSpliced(at, 1)).map((rest) => [item, ...rest]));
+}
+
+const UNANSWERED = {
+  amount: '100',
+  closedBecause: null,
+  history: { payments: [], failures: [] },
+  reports: [],
+};
+const placesOf = (reports: Report[]) =>
+  placeReports(UNANSWERED, reports)
+    .places.map(({ outcome, status }) => `${outcome} ${status}`)
+    .sort()
+    .join(', ');
+
+describe('payments: the state of a payment', () => {
+  const cases = [
+    ['PAID 100', 'PAID', 'PAID BOOKED'],
+    ['PAID 50, PAID 50', 'PAID', 'PAID BOOKED, PAID BOOKED'],
+    ['PAID 100 S1, PAID 100 S2', 'PAID_TOO_MUCH', 'PAID BOOKED, PAID OPEN'],
+    ['PAID 60, PAID 60', 'PAID_TOO_MUCH', 'PAID OPEN, PAID OPEN'],
+    ['PAID 100, FAILED', 'DISPUTED', 'FAILED OPEN, PAID OPEN'],
+    ['FAILED, FAILED', 'FAILED', 'FAILED BOOKED, FAILED REPEAT'],
+    ['RETURNED 100', 'CAME_BACK', 'RETURNED BOOKED'],
+    ['RETURNED 10', 'UNANSWERED', 'RETURNED OPEN'],
+    ['PAID 100, RETURNED', 'PAID', 'PAID BOOKED, RETURNED BOOKED'],
+    ['PAID 100, RETURNED 10', 'PAID', 'PAID BOOKED, RETURNED OPEN'],
+    ['PAID 100 S1, PAID 100 S2, RETURNED 100', 'PAID_TOO_MUCH', 'PAID BOOKED, PAID OPEN, RETURNED BOOKED'],
+    ['PAID 100, FAILED, RETURNED 100', 'DISPUTED', 'FAILED OPEN, PAID OPEN, RETURNED OPEN'],
+  ] as const;
+  for (const [rows, state, places] of cases)
+    it(`RES-9 ${rows} is ${state}, in every order of the rows`, () => {
+      for (const reports of permutations(rowsOf(rows)))
+        expect([stateOfPayment(reports, '100').state, placesOf(reports)]).to.deep.equal([state, places]);
+    });
+
+  it('RES-2 another kind of source confirms one payment, and no more', () => {
+    const call = newReport({ outcome: 'PAID', amount: '100', source: 'API', eventId: 'E1' });
+    for (const reports of permutations([call, ...rowsOf('PAID 100 S1, PAID 100 S2')]))
+      expect(placesOf(reports)).to.equal('PAID BOOKED, PAID OPEN, PAID REPEAT');
+  });
+});
