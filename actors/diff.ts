@@ -71,7 +71,7 @@ import {
   setAside,
   splitRequest,
 } from './diff/set-aside.ts';
-import { verifyByRule } from './diff/verify-by-rule.ts';
+import { recheckVerifiedStations, verifyByRule } from './diff/verify-by-rule.ts';
 import { type Comparison, type WrittenDifferences, writeDifferences } from './diff/write-differences.ts';
 import { requireTerms } from './partner-terms.ts';
 
@@ -120,7 +120,8 @@ class DiffActor implements StageHandler {
 
     // 2. Write one difference for each station and month: the partner's amounts minus ours (`compareSides` in
     //    `src/domain/ledger/difference.ts`). If the partner's terms say so, bills that equal ours are verified first.
-    const comparisons = await writeDifferences(tx, terms, await verifyByRule(tx, terms, sides), written);
+    const verified = await verifyByRule(tx, terms, sides);
+    const comparisons = await writeDifferences(tx, terms, verified, written);
 
     // Rare: bills that a later push has replaced were not compared, and end as SUPERSEDED.
     await markSupersededBills(tx, request, sides);
@@ -130,6 +131,7 @@ class DiffActor implements StageHandler {
     let next: readonly string[] = [];
     if (terms.paymentFlow === 'DISABLED') await this.#finishWithoutPayment(tx, request, sides, comparisons);
     else next = await this.#submitRefreshes(tx, task, request, month, sides, comparisons);
+    if (!isPartnerRequest(request)) await recheckVerifiedStations(tx, sides, verified);
     return {
       kind: 'succeeded',
       finalResult: 'FULL_SUCCESS',

@@ -3,7 +3,9 @@
  * a change on either side. So it does not matter which bill arrives last, and the refresh that follows makes the bill
  * payable.
  */
+import { findOutdatedChecks, requestChecks } from '../../src/actions/ledger/recheck-pre-rent.ts';
 import { isWithinRule } from '../../src/domain/ledger/verification.ts';
+import { amount } from '../../src/domain/money.ts';
 import type { PartnerTerms } from '../../src/store/ledger/difference-inputs.ts';
 import { verifyUntouchedBills } from '../../src/store/ledger/rule-verifications.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
@@ -33,4 +35,26 @@ export async function verifyByRule(
         : month,
     ),
   }));
+}
+
+/**
+ * A corrected pre-rent counts from its verification, and may then free the station's other bills (VER-19). This is for a
+ * change of our own bills; the refresh after a push repeats these checks by itself.
+ * @param after the result of `verifyByRule` for `before`
+ */
+export async function recheckVerifiedStations(
+  tx: Transaction,
+  before: readonly StationSides[],
+  after: readonly StationSides[],
+): Promise<void> {
+  const stations = after
+    .filter(({ months }, side) =>
+      months.some(
+        ({ bill }, at) =>
+          bill?.partnerQueryStatus !== before[side]!.months[at]!.bill?.partnerQueryStatus &&
+          amount(bill!.preRent).greaterThan(0),
+      ),
+    )
+    .map(({ platformStationId }) => ({ platformStationId, deduction: null }));
+  await requestChecks(tx, await findOutdatedChecks(tx, stations));
 }

@@ -306,6 +306,38 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
         expect(await statesOf(roofs)).to.deep.equal([PAYABLE, PAYABLE, WAITING]);
         expect(await selectable(roofs)).to.equal(2);
       });
+
+      it('VER-19 a corrected advance frees no deduction until it is verified, and none once it is rejected', async () => {
+        const roofs = await makeStation({});
+        const correct = (pre_rent: string) =>
+          push(roofs, [bill(JANUARY, { rent: '110.00', deduction_amount: '0.00', pre_rent })], isCombined);
+        const february = async () => (await statesOf(roofs))[1];
+        const judgeJanuary = async (partnerQueryStatus: string) => {
+          const [{ id: partnerBillId, acceptNo }] = await billsOf(roofs);
+          const verifications = [{ partnerBillId, acceptNo, partnerQueryStatus, reason: 'looked at' }];
+          await ask(world, '/verifications', { verifications });
+          await world.settle(roofs.partnerOrgId);
+        };
+        await correct('4.00');
+        await push(roofs, [bill(FEBRUARY, { pre_rent: '0.00' })], isCombined);
+        await verifyAll(roofs);
+        for (const _ of [1, 2]) {
+          await correct('10.00');
+          expect(await february()).to.equal(HELD);
+        }
+        await assertNoFindings(world.store);
+        await judgeJanuary('VERIFIED');
+        expect(await february()).to.equal(PAYABLE);
+        await correct('10.00');
+        expect(await february()).to.equal(PAYABLE);
+        await judgeJanuary('UNQUALIFIED');
+        expect(await february()).to.equal(HELD);
+        await assertNoFindings(world.store);
+        await correct('10.00');
+        expect(await february()).to.equal(HELD);
+        await judgeJanuary('VERIFIED');
+        expect(await february()).to.equal(PAYABLE);
+      });
     });
 
   describe('automatic verification', () => {
@@ -320,6 +352,17 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
       expect(await statesOf(roofs)).to.deep.equal([WAITING]);
       await writeOurs(roofs, JANUARY);
       expect(await statesOf(roofs)).to.deep.equal([PAYABLE]);
+    });
+
+    it('VER-13 VER-19 a corrected advance counts when the rule verifies it after our bill has arrived', async () => {
+      const roofs = await makeStation(RULE);
+      await push(roofs, [bill(JANUARY, { pre_rent: '0.00' }), bill(FEBRUARY, { pre_rent: '0.00' })]);
+      await verifyAll(roofs);
+      await push(roofs, [bill(JANUARY)]);
+      expect(await statesOf(roofs)).to.deep.equal([WAITING, HELD]);
+      await writeOurs(roofs, JANUARY);
+      await world.settle(roofs.partnerOrgId);
+      expect(await statesOf(roofs)).to.deep.equal([PAYABLE, PAYABLE]);
     });
 
     it('VER-14 a bill that was rejected before is left to a person', async () => {
@@ -400,6 +443,13 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
       expect(await statesOf(roofs)).to.deep.equal([PAYABLE, WAITING]);
     });
 
+    it('VER-19 a rejected bill whose pre-rent covers its own deduction holds no other month', async () => {
+      const options = { stations: 1, months: [JANUARY, FEBRUARY], bill: { pre_rent: '10.00' } };
+      const roofs = await makePayableRoofs(world, options);
+      await verify(world, [roofs.bills[0]!], 'UNQUALIFIED');
+      expect((await statesOf(roofs))[1]).to.equal(PAYABLE);
+    });
+
     it('VER-16 a clerk approves a held bill with a reason, for the excess that was shown', async () => {
       const roofs = await makeHeld();
       const { partnerBillId } = roofs.bills[0]!;
@@ -446,6 +496,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
       expect(await statesOf(roofs)).to.deep.equal([HELD, WAITING]);
       expect((await billsOf(roofs))[0].preRentApproval).to.equal(null);
       await push(roofs, [bill(FEBRUARY)]);
+      await verifyAll(roofs);
       expect((await approve(roofs, { excess: '0.00', reason: 'why not' })).body.code).to.equal(
         'NOTHING_TO_APPROVE',
       );

@@ -1,4 +1,4 @@
-/** A push changes a station's totals, and with them the pre-rent checks of the station's other unpaid bills (VER-15). */
+/** A push or a verdict changes a station's totals, and with them the pre-rent checks of its other unpaid bills (VER-15). */
 import {
   checkPreRent,
   hasDeduction,

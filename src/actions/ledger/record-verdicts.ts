@@ -3,10 +3,12 @@
  * bills' accounts (DEC-8).
  */
 
+import { listBillsChangedByVerdict } from '../../store/ledger/counted-pre-rent.ts';
 import type { DifferenceOfBill } from '../../store/ledger/difference-of-bill.ts';
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { announceRejections } from '../events/announce.ts';
+import { findOutdatedChecks, type PushedStation } from './recheck-pre-rent.ts';
 import { refreshAccounts } from './refresh-accounts.ts';
 
 type Verdict = VerdictToWrite & DifferenceOfBill & { readonly partnerOrgId: string };
@@ -21,10 +23,27 @@ export async function recordVerdicts(
   origin: 'VERIFICATION' | 'AUDIT',
   verdicts: readonly Verdict[],
 ): Promise<string[]> {
+  const stations = await listStationsWithNewTotals(tx, verdicts);
   await writeVerdicts(tx, verdicts, origin === 'AUDIT' ? 'AUDIT' : 'CLERK');
   await announceRejections(tx, verdicts);
+  const judged = new Set(verdicts.map(({ diffId }) => diffId));
+  const others = (await findOutdatedChecks(tx, stations)).filter(({ diffId }) => !judged.has(diffId));
   const taskCodes: string[] = [];
-  for (const [partnerOrgId, ofPartner] of Map.groupBy(verdicts, (verdict) => verdict.partnerOrgId))
+  for (const [partnerOrgId, ofPartner] of Map.groupBy([...verdicts, ...others], (bill) => bill.partnerOrgId))
     taskCodes.push(...(await refreshAccounts(tx, origin, partnerOrgId, ofPartner)));
   return taskCodes;
+}
+
+/** A verdict can change how much of a bill's pre-rent counts, and so hold or free the station's other bills (VER-19). */
+async function listStationsWithNewTotals(
+  tx: Transaction,
+  verdicts: readonly Verdict[],
+): Promise<PushedStation[]> {
+  const stationIds = new Set<string>();
+  for (const [verdict, equal] of Map.groupBy(verdicts, (one) => one.partnerQueryStatus)) {
+    const stationOf = new Map(equal.map(({ partnerBillId, stationId }) => [partnerBillId, stationId]));
+    for (const id of await listBillsChangedByVerdict(tx, [...stationOf.keys()], verdict))
+      stationIds.add(stationOf.get(id)!);
+  }
+  return [...stationIds].map((platformStationId) => ({ platformStationId, deduction: null }));
 }

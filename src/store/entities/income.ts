@@ -112,7 +112,7 @@ export const PartnerBill = defineEntity({
     reason: text(255).nullable(),
     settlementBatchNo: text(64).nullable(),
     isSupplement: flag(),
-    /** The amounts and details before the last push; see `PreviousValues`. Null after the first push. */
+    /** The values before the last push; see `PreviousValues` and `countedPreRentOf`. Null after the first push. */
     previousValues: json().nullable(),
     ...paymentFigures(),
     /** The partner's basis for the bill's month (AMT-2). */

@@ -34,6 +34,7 @@ import {
   sql,
   tableName,
 } from '../statement.ts';
+import { countedPreRentOf, withPreRentLimit } from './counted-pre-rent.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -69,7 +70,7 @@ const ASSIGNMENTS = WRITTEN.map(([name, source]) => sql`${partnerBill[name]} = $
  * would compare every column of every bill.
  */
 export async function upsertPartnerBills(db: Db, ranges: readonly RowRange[]): Promise<void> {
-  await db.withDeferred(KNOWN_TOTALS, async (known) => known.clear());
+  await forgetStationTotals(db);
   const pushIds = [...new Set(ranges.map((range) => range.pushId))];
   const terms = await readTermsOfPushes(db, pushIds);
   const updated = await updateExistingBills(db, ranges, pushIds, terms);
@@ -98,7 +99,7 @@ const UPDATE = sql`UPDATE ${push}
   STRAIGHT_JOIN ${ACCOUNT_OF_ROW}
   STRAIGHT_JOIN ${BILL_OF_ROW}`;
 // The previous values come first, because MySQL may assign from left to right.
-const NEW_VALUES = sql`${partnerBill.previousValues} = ${PREVIOUS_VALUES},
+const NEW_VALUES = sql`${partnerBill.previousValues} = ${withPreRentLimit(PREVIOUS_VALUES, partnerBill, pushedRow.preRent)},
       ${joined(ASSIGNMENTS, ', ')},
       ${partnerBill.updateTime} = NOW(3),
       ${partnerBill.acceptNo} = ${push.acceptNo}`;
@@ -156,7 +157,7 @@ export async function setPaymentBasis(
   billIds: readonly string[],
   basis: PaymentBasis,
 ): Promise<void> {
-  await db.withDeferred(KNOWN_TOTALS, async (known) => known.clear());
+  await forgetStationTotals(db);
   await db.changeExactly(
     billIds.length,
     'changing the basis of bills',
@@ -188,12 +189,16 @@ export async function readBackBills(db: Db, ranges: readonly RowRange[]): Promis
 
 /**
  * A transaction that runs several stages needs a station's totals in each of them, and keeps them in memory (ENG-20).
- * Only `upsertPartnerBills` and `setPaymentBasis` change them. They are stored nowhere, so there is nothing to write.
+ * A push, a new basis and a verdict change them. They are stored nowhere, so there is nothing to write.
  */
 const KNOWN_TOTALS: DeferredKind<StationTotals> = { changes: [], write: async () => {} };
 
+export function forgetStationTotals(db: Db): Promise<void> {
+  return db.withDeferred(KNOWN_TOTALS, async (known) => known.clear());
+}
+
 /**
- * Sums up deduction and pre-rent of each platform station over its bills of all partners and months (STA-13). Bills
+ * Sums up deduction and counted pre-rent of each platform station, over all partners and months (STA-13, VER-19). Bills
  * with the basis PROPOSAL do not count: a proposal is no advance, and their own check covers their deductions. The
  * caller holds the stations' guards. A station without bills has no entry.
  */
@@ -215,7 +220,7 @@ async function listStationTotals(db: Db, platformStationIds: readonly string[]) 
   return db.many<StationTotals & { platformStationId: string }>(
     sql`SELECT ${pick(mapping, 'platformStationId')},
         SUM(COALESCE(${partnerBill.deductionAmount}, 0)) ${AS.text('deduction')},
-        SUM(COALESCE(${partnerBill.preRent}, 0)) ${AS.text('preRent')}
+        SUM(${countedPreRentOf(partnerBill)}) ${AS.text('preRent')}
       FROM ${mapping} FORCE INDEX (idx_mapping_platform)
       STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
          ON ${account.partnerOrgId} = ${mapping.partnerOrgId}

@@ -5,6 +5,8 @@ import { SettlementEntry } from '../entities/overpayment.ts';
 import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
 import { ASKED, askedMonths, type PartnerMonth, paidToOthers } from '../payments/results/paid-amounts.ts';
 import { alias, pick, sql } from '../statement.ts';
+import { liftPreRentLimit } from './counted-pre-rent.ts';
+import { forgetStationTotals } from './partner-bills.ts';
 
 const bill = alias(PartnerBill, 'b');
 const earlier = alias(EarlierPayment, 'e');
@@ -30,14 +32,15 @@ export async function verifyUntouchedBills(db: Db, bills: readonly PartnerMonth[
               WHERE ${settled.platformStationId} = ${ASKED.station} AND ${settled.billYearMonth} = ${ASKED.month}) = 0
         AND ${paidToOthers(ASKED)} = 0`);
   const ids = untouched.map(({ id }) => id);
-  if (ids.length > 0)
-    await db.changeExactly(
-      ids.length,
-      'verifying bills by the rule',
-      sql`UPDATE ${bill} FORCE INDEX (PRIMARY)
+  if (ids.length === 0) return new Set();
+  await forgetStationTotals(db);
+  await db.changeExactly(
+    ids.length,
+    'verifying bills by the rule',
+    sql`UPDATE ${bill} FORCE INDEX (PRIMARY)
         SET ${bill.partnerQueryStatus} = 'VERIFIED', ${bill.verifiedByRule} = 1, ${bill.reverifyFlag} = 0,
-            ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)
+            ${bill.lostVerification} = NULL, ${liftPreRentLimit(bill)}, ${bill.updateTime} = NOW(3)
         WHERE ${bill.id} IN (${ids}) AND ${bill.partnerQueryStatus} = 'NOT_VERIFIED'`,
-    );
+  );
   return new Set(ids);
 }

@@ -12,6 +12,7 @@ import { inRange, type KeyRange } from '../inspection/key-ranges.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../inspection/work-under-way.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
 import { alias, pick, sql } from '../statement.ts';
+import { countedPreRentOf } from './counted-pre-rent.ts';
 
 const bill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
@@ -35,7 +36,7 @@ const stationPlace = alias(PushedRowPlace, 'station_w');
 
 /** The deductions of the difference's station minus its pre-rent. Null while one of its bills is being processed. */
 const STATION_EXCESS = sql`(SELECT IF(MAX(${stationPlace.place} IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})),
-           NULL, SUM(COALESCE(${stationBill.deductionAmount}, 0) - COALESCE(${stationBill.preRent}, 0)))
+           NULL, SUM(COALESCE(${stationBill.deductionAmount}, 0) - ${countedPreRentOf(stationBill)}))
     FROM ${stationMapping} FORCE INDEX (idx_mapping_platform)
     STRAIGHT_JOIN ${stationAccount} FORCE INDEX (uk_partner_account)
        ON ${stationAccount.partnerOrgId} = ${stationMapping.partnerOrgId}

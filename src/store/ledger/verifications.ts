@@ -14,7 +14,9 @@ import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { AS, alias, assign, outerAlias, pick, type RowOf, sql, valueById } from '../statement.ts';
+import { liftPreRentLimit } from './counted-pre-rent.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
+import { forgetStationTotals } from './partner-bills.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
 import { billedAmountOf } from './worth.ts';
 
@@ -135,6 +137,7 @@ export async function writeVerdicts(
   verdicts: readonly VerdictToWrite[],
   by: Rejecter,
 ): Promise<void> {
+  await forgetStationTotals(db);
   for (const [verdict, equal] of Map.groupBy(verdicts, (one) => one.partnerQueryStatus)) {
     const rows = equal.map(({ partnerBillId, reason }) => ({ id: partnerBillId, reason }));
     const reason = valueById(bill.id, rows, (row) => row.reason);
@@ -149,7 +152,7 @@ export async function writeVerdicts(
             rejectedTime: now,
             rejectedReason: reason,
           })
-        : assign(bill, { unqualifiedFlag: 0, unqualifiedReason: null });
+        : sql`${assign(bill, { unqualifiedFlag: 0, unqualifiedReason: null })}, ${liftPreRentLimit(bill)}`;
     await db.changeExactly(
       equal.length,
       'writing verdicts on bills',

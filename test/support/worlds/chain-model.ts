@@ -68,6 +68,16 @@ export interface StationTask {
 export interface ModelBill {
   readonly row: ModelRow;
   verdict: 'NOT_VERIFIED' | 'VERIFIED' | 'UNQUALIFIED';
+  /** Whether the last verdict, also on an earlier push of the bill, was a rejection. */
+  wasRejected: boolean;
+  /** The part of its pre-rent that counts (VER-19). */
+  countedPreRent: number;
+}
+
+export function giveVerdict(bill: ModelBill, verdict: 'VERIFIED' | 'UNQUALIFIED'): void {
+  bill.verdict = verdict;
+  bill.wasRejected = verdict === 'UNQUALIFIED';
+  bill.countedPreRent = bill.wasRejected ? Math.min(bill.countedPreRent, bill.row.deduction) : PRE_RENT;
 }
 
 export class ChainModel {
@@ -133,7 +143,9 @@ export class ChainModel {
     for (const row of stale) row.place = 'STALE';
     for (const row of written) {
       row.place = null;
-      this.bills.set(keyOf(row), { row, verdict: 'NOT_VERIFIED' });
+      const { wasRejected = false, countedPreRent: before = PRE_RENT } = this.bills.get(keyOf(row)) ?? {};
+      const countedPreRent = wasRejected ? Math.min(before, row.deduction) : before;
+      this.bills.set(keyOf(row), { row, verdict: 'NOT_VERIFIED', wasRejected, countedPreRent });
     }
   }
 
@@ -175,7 +187,7 @@ export class ChainModel {
       .filter(
         ({ row }) => platformStationOf(row.partner, row.station) === platformStationOf(partner, station),
       )
-      .reduce((sum, { row }) => sum + row.deduction - PRE_RENT, 0);
+      .reduce((sum, { row, countedPreRent }) => sum + row.deduction - countedPreRent, 0);
     return deduction > 0 && excess > 0;
   }
 

@@ -38,6 +38,7 @@ import {
 import {
   type Amounts,
   type ChainModel,
+  giveVerdict,
   MONTHS,
   type ModelBill,
   type PartnerPlan,
@@ -327,7 +328,7 @@ export class ChainWorld {
         throw error;
       },
     );
-    if (refused === null) bill.verdict = verdict;
+    if (refused === null) giveVerdict(bill, verdict);
     else if (this.model.partners[partner]!.enabled)
       expect(refused).to.be.oneOf(['NO_DIFFERENCE', 'DIFFERENCE_BEHIND']);
     else expect(refused).to.be.oneOf(['NO_DIFFERENCE', 'PAYMENT_NOT_ENABLED']);
