@@ -118,6 +118,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
     expect(events.map(({ type, data }) => [type, data])).to.deep.equal([
       ['bills.rejected', { bills: 1, billIds: [ids[0]] }],
       ['bills.paid', { bills: 3, billIds: ids.slice(1, 4) }],
+      ['bills.payment_failed', { bills: 1, billIds: [ids[4]] }],
       ['bills.returned', { bills: 1, billIds: [ids[2]] }],
       ['bills.reversed', { bills: 1, billIds: [ids[3]] }],
     ]);

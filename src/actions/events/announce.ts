@@ -2,7 +2,7 @@
  * Writes events in the transaction of their cause, one for a whole batch of bills (EVT-1). They take no lock, so causes
  * do not wait for each other. `jobs/publish-events.ts` then puts them in order.
  */
-import { COMPANY_FEED } from '../../domain/events/event.ts';
+import { COMPANY_FEED, type EventType } from '../../domain/events/event.ts';
 import { isRestEvent, type PaymentResult } from '../../domain/payments/results/payment-result.ts';
 import type { Completion } from '../../domain/pushes/completion.ts';
 import type { Db } from '../../store/db.ts';
@@ -54,7 +54,6 @@ interface Booking {
   readonly failure: NewFailure | null;
 }
 
-/** A payment that has only failed changes nothing for the partner, so it has no event. */
 export async function announceBookings(
   tx: Db,
   partnerOrgId: string,
@@ -63,11 +62,13 @@ export async function announceBookings(
   const paid = bookings.flatMap(({ payment }) =>
     payment?.reversedEventId === null && !isRestEvent(payment.eventId) ? payment : [],
   );
+  const failed = bookings.flatMap(({ failure }) => (failure?.returned === 0 ? failure : []));
   const returned = bookings.flatMap(({ failure }) => (failure?.returned === 1 ? failure : []));
   const reversed = bookings.flatMap(({ payment, failure }) =>
     payment?.reversedEventId != null && failure === null ? payment : [],
   );
   await announceBills(tx, partnerOrgId, 'bills.paid', paid);
+  await announceBills(tx, partnerOrgId, 'bills.payment_failed', failed);
   await announceBills(tx, partnerOrgId, 'bills.returned', returned);
   await announceBills(tx, partnerOrgId, 'bills.reversed', reversed);
 }
@@ -79,6 +80,16 @@ export function announceOffset(
   isUndoing: boolean,
 ): Promise<void> {
   return announceBills(tx, target.partnerOrgId, isUndoing ? 'bills.reversed' : 'bills.paid', [target]);
+}
+
+export function announceRefund(
+  tx: Db,
+  overpaid: { readonly partnerOrgId: string; readonly partnerBillId: string },
+  isUndoing: boolean,
+): Promise<void> {
+  return announceBills(tx, overpaid.partnerOrgId, isUndoing ? 'bills.refund_undone' : 'bills.refunded', [
+    overpaid,
+  ]);
 }
 
 export function saveReturnReasons(tx: Db, results: readonly PaymentResult[]): Promise<void> {
@@ -93,7 +104,7 @@ export function saveReturnReasons(tx: Db, results: readonly PaymentResult[]): Pr
 export async function announceBills(
   tx: Db,
   partnerOrgId: string,
-  type: `bills.${'rejected' | 'paid' | 'returned' | 'reversed'}`,
+  type: Extract<EventType, `bills.${string}`>,
   bills: readonly { readonly partnerBillId: string }[],
 ): Promise<void> {
   const billIds = [...new Set(bills.map(({ partnerBillId }) => partnerBillId))];

@@ -43,6 +43,9 @@ export const partnerEventSchema = z.discriminatedUnion('type', [
   eventOf('bills.paid', 'Payments or offsets were recorded for the bills, in full or in part.', bills),
   eventOf('bills.returned', 'The bank has returned payments of the bills.', bills),
   eventOf('bills.reversed', 'Payments of the bills were recorded by mistake, and were taken back.', bills),
+  eventOf('bills.payment_failed', 'Payments of the bills have failed at the bank.', bills),
+  eventOf('bills.refunded', 'Households have paid back overpayments of the bills.', bills),
+  eventOf('bills.refund_undone', 'Refunds of the bills were recorded by mistake, and were undone.', bills),
 ]);
 
 export const companyEventSchema = z.discriminatedUnion('type', [

@@ -36,7 +36,7 @@ import {
 import { findBillOfMonth, findSettlingBill } from '../../../store/payments/overpayments/settling-bills.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
-import { announceOffset } from '../../events/announce.ts';
+import { announceOffset, announceRefund } from '../../events/announce.ts';
 import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
@@ -136,6 +136,7 @@ export function approveSettlement(
     if (undoneId !== null) await markUndoneIfApproved(tx, undoneId);
     if (undoneId !== null && target !== null) await reduceWriteOffs(tx, [target]);
     if (target !== null) await announceOffset(tx, target, undoneId !== null);
+    if (settlement.kind === 'REFUNDED') await announceRefund(tx, overpaid, undoneId !== null);
     const bills = target === null ? [overpaid] : [overpaid, target];
     await followPayments(tx, bills);
     await refreshAccounts(tx, 'PAYMENT', partnerOrgId, await listDifferencesOfBills(tx, partnerOrgId, bills));
