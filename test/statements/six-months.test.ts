@@ -186,6 +186,7 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
       );
       if (kind === 'OFFSET' && target === undefined) return;
       settlements++;
+      await judge([bill], 'VERIFIED');
       const { id } = await ask(world, '/overpayment-settlements', {
         partnerBillId: (await storedOf(bill)).partnerBillId,
         kind,

@@ -17,6 +17,7 @@ import {
   ask,
   FEBRUARY,
   JANUARY,
+  listPushedBills,
   locksOf,
   makePayableRoofs,
   type OpenSubmit,
@@ -24,6 +25,7 @@ import {
   openSession,
   type PayableRoofs,
   type Payments,
+  type PushedBill,
   payAll,
   payPublished,
   submitAll,
@@ -429,6 +431,11 @@ describe('stations: changes of owner and company', () => {
       { mapping: roofs.mappings[0]!, bills: [bill(JANUARY, { rent: '40.00' })] },
     ]);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
+    const [{ partnerBillId, acceptNo }] = (await listPushedBills(world.store, roofs.partnerOrgId)) as [
+      PushedBill,
+    ];
+    const verification = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Test' };
+    await ask(world, '/verifications', { verifications: [verification] });
     await settle();
     const approve = async (path: string, body: object) => {
       const { id } = (await world.plane.ask('POST', path, { reason: 'Test', ...body })).body as {

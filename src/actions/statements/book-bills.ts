@@ -5,12 +5,14 @@
  * Protected by: the guards of the platform stations, which the caller holds, and the shared lock of the period.
  */
 import { monthTimeMs } from '../../domain/clocks.ts';
+import { amount } from '../../domain/money.ts';
 import { laterMonth, shanghaiMonth } from '../../domain/month.ts';
 import { bookBill } from '../../domain/statements/booking.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { listBillFacts, listEntriesOfBills, saveEntries } from '../../store/statements/entries.ts';
 import { holdPeriod, insertPeriodIfMissing, type Period } from '../../store/statements/period.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { reduceWriteOffsOfBills } from '../payments/overpayments/reduce-write-offs.ts';
 
 const BILLS_AT_ONCE = 2_000;
 
@@ -28,6 +30,11 @@ export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[], comp
 async function bookBills(tx: Transaction, diffIds: readonly string[], companies?: Companies): Promise<void> {
   const bills = await listBillFacts(tx, diffIds);
   if (bills.length === 0) return;
+  // The booking counts a write-off only up to the excess. The rest is taken back for good, or it would return (OVP-5).
+  await reduceWriteOffsOfBills(
+    tx,
+    bills.flatMap(({ partnerBillId, writtenOff }) => (amount(writtenOff).isZero() ? [] : partnerBillId)),
+  );
   const entries = await listEntriesOfBills(tx, diffIds);
   const entriesOf = Map.groupBy(entries, ({ diffId }) => diffId);
   // After midnight, and before the month is closed, a process with a slow clock must not book behind a bill's last entry.

@@ -47,7 +47,7 @@ export const SettlementEntry = defineEntity({
   indexes: [{ name: 'idx_settlement_entry_month', properties: ['platformStationId', 'billYearMonth'] }],
   properties: {
     id: id().primary(),
-    /** Null: a reversal has reduced a write-off (OVP-5). */
+    /** Null: a reversal or a correction has reduced a write-off (OVP-5). */
     settlementId: id().nullable(),
     kind: text(16).$type<SettlementKind>(),
     partnerOrgId: id(),

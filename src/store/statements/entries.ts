@@ -49,7 +49,7 @@ const sumOfSettlements = (kind: 'REFUNDED' | 'OFFSET') => sql`COALESCE((SELECT S
  WHERE ${settled.platformStationId} = ${MONTH.station} AND ${settled.billYearMonth} = ${MONTH.month}
    AND ${settled.partnerOrgId} = ${MONTH.partner} AND ${settled.kind} = ${kind}), 0.00)`;
 
-const SELECT_FACTS = sql`SELECT ${difference.id.as('diffId')},
+const SELECT_FACTS = sql`SELECT ${difference.id.as('diffId')}, ${bill.id.as('partnerBillId')},
     ${pick(difference, 'partnerOrgId', 'projectCompanyId', 'paymentStatus')},
     ${pick(bill, 'paymentBasis', 'rent', 'preRent', 'deductionAmount', 'freezeAmount', 'partnerQueryStatus')},
     ${sumOfPayments(sql`NOT ${isTakenBack(payment)}`)} ${AS.text('paid')},

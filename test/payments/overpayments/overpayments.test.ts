@@ -58,8 +58,7 @@ describe('overpayments', () => {
     await push({ [JANUARY]: '132.20', [FEBRUARY]: '300.00' });
   });
 
-  /** Pushes these rents and verifies the bills. */
-  async function push(
+  async function pushUnverified(
     rents: Record<string, string>,
     columns: Columns<typeof PushedRows> = {},
   ): Promise<void> {
@@ -67,13 +66,24 @@ describe('overpayments', () => {
     const bills = Object.entries(rents).map(([month, rent]) => bill(month, { ...PLAIN, rent, ...columns }));
     await acceptPush(world.store, partnerOrgId, [{ mapping: mappings[0]!, bills }]);
     await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
+  }
+  /** Pushes these rents and verifies the bills. */
+  async function push(
+    rents: Record<string, string>,
+    columns: Columns<typeof PushedRows> = {},
+  ): Promise<void> {
+    await pushUnverified(rents, columns);
+    await judge(Object.keys(rents), 'VERIFIED');
+  }
+  async function judge(months: readonly string[], partnerQueryStatus: string): Promise<void> {
+    const { partnerOrgId } = roofs;
     const stored = await listPushedBills(world.store, partnerOrgId);
     const verifications = stored
-      .filter(({ billYearMonth }) => billYearMonth in rents)
+      .filter(({ billYearMonth }) => months.includes(billYearMonth))
       .map(({ partnerBillId, acceptNo }) => ({
         partnerBillId,
         acceptNo,
-        partnerQueryStatus: 'VERIFIED',
+        partnerQueryStatus,
         reason: 'Confirmed',
       }));
     await ask(world, '/verifications', { verifications });
@@ -167,6 +177,66 @@ describe('overpayments', () => {
     } finally {
       await api.close();
     }
+  });
+
+  it('EVT-1 EVT-9 a refund and its undoing are announced once, at the approval; a write-off is not', async () => {
+    const news = async () => {
+      await publishNewEvents(world.store);
+      const { items } = await get(`/events?partnerOrgId=${roofs.partnerOrgId}`);
+      return items.filter(({ type }) => type !== 'push.completed').map(({ type, data }) => [type, data]);
+    };
+    const data = { bills: 1, billIds: [january()] };
+    await settle('WRITTEN_OFF', '100.00');
+    const { id } = (await request('REFUNDED', '300.00')).body;
+    expect(await news()).to.deep.equal([['bills.paid', data]]);
+    for (const _ of [1, 2]) await approve(id);
+    await approve((await undo(id)).body.id);
+    expect(await news()).to.deep.equal([
+      ['bills.paid', data],
+      ['bills.refunded', data],
+      ['bills.refund_undone', data],
+    ]);
+  });
+
+  it('OVP-9 the overpayment of a correction is settled only while the correction is verified', async () => {
+    const [waiting, approved] = [
+      (await request('REFUNDED', '1.00')).body.id,
+      await settle('REFUNDED', '2.00'),
+    ];
+    const expectRefusals = async () => {
+      for (const kind of ['REFUNDED', 'OFFSET', 'WRITTEN_OFF'])
+        expect(codeOf(await request(kind, '10.00'))).to.equal('BILL_NOT_VERIFIED');
+      expect(await approve(waiting)).to.equal('BILL_NOT_VERIFIED');
+    };
+    await pushUnverified({ [JANUARY]: '32.20' });
+    await expectRefusals();
+    await judge([JANUARY], 'UNQUALIFIED');
+    await expectRefusals();
+    expect(await approve((await undo(approved)).body.id)).to.equal(200);
+    expect(await overpaid()).to.deep.equal(['5100.00']);
+    await judge([JANUARY], 'VERIFIED');
+    expect(await approve(waiting)).to.equal(200);
+  });
+
+  it('OVP-9 a partner that now pays its households itself has no verifications, and needs none', async () => {
+    await pushUnverified({ [JANUARY]: '32.20' });
+    await world.plane.ask('PUT', `/partners/${roofs.partnerOrgId}`, { paymentFlow: 'DISABLED' });
+    await world.stages.turn('account-full', roofs.partnerOrgId);
+    await settle('REFUNDED', '5100.00');
+  });
+
+  it('OVP-5 STM-2 a write-off that a correction upwards has taken back hides no later overpayment', async () => {
+    await settle('WRITTEN_OFF', '5000.00');
+    await push({ [JANUARY]: '1132.20' });
+    expect(await overpaid()).to.deep.equal([]);
+    await push({ [JANUARY]: '832.20' });
+    expect(await overpaid()).to.deep.equal(['300.00']);
+    await push({ [JANUARY]: '6000.00' });
+    await payAll(world, roofs, '867.80');
+    await push({ [JANUARY]: '5500.00' });
+    expect(await overpaid()).to.deep.equal(['500.00']);
+    expect((await findings()).map(({ detail }) => detail.overpaid)).to.deep.equal(['500.00']);
+    await assertNoFindings(world.store, ['OVERPAID']);
   });
 
   it('ROF-4 after an offset and a refund, a month names what the bank has transferred', async () => {

@@ -88,6 +88,17 @@ export function refuseSettlement(
       `Only ${open} is left to settle for ${month}, not ${asked}.`,
       `${month} 账期只剩 ${open} 可处理，不能处理 ${asked}。`,
     );
+  // The bills of a partner that pays its households itself cannot be verified.
+  const needsVerification = overpaid.paymentStatus !== 'NOT_APPLICABLE';
+  if (
+    overpaid.partnerQueryStatus === 'UNQUALIFIED' ||
+    (needsVerification && overpaid.partnerQueryStatus !== 'VERIFIED')
+  )
+    return refusal(
+      'BILL_NOT_VERIFIED',
+      `The bill for ${month} is rejected or not verified, so its overpayment cannot be settled. Verify the bill first, or have the partner correct it.`,
+      `${month} 账期的账单不合格或尚未校核，其多付款不能处理。请先校核该账单，或请合作方更正。`,
+    );
   if (target === null) return null;
   const obstacle = obstacleToOffset(overpaid, target);
   const payable = moneyText(offsettableOf(target, step));
@@ -171,7 +182,7 @@ export function entriesOf(
   const { kind, isUndoing } = settlement;
   const signed = amount(settlement.amount).times(isUndoing ? -1 : 1);
   if (kind === 'WRITTEN_OFF') {
-    // A reversal may have reduced the write-off since.
+    // A reversal or a correction may have reduced the write-off since.
     const rest = amount(overpaid.writtenOff).negated();
     return writeOffEntries(overpaid, signed.lessThan(rest) ? rest : signed);
   }
@@ -184,8 +195,8 @@ export function entriesOf(
   return [entry(overpaid, signed.negated()), ...(target === null ? [] : [entry(target, signed)])];
 }
 
-/** Money that has come back is no loss. If its write-off stayed, it would hide the month's next overpayment. */
-export function entriesAfterReversal(bill: SettlingBill): NewSettlementEntry[] {
+/** Money that has come back, or is owed after all, is no loss. Its write-off would hide the month's next overpayment. */
+export function entriesReducingWriteOff(bill: SettlingBill): NewSettlementEntry[] {
   return writeOffEntries(bill, maxOfZeroAnd(amount(bill.writtenOff).minus(excessOf(bill))).negated());
 }
 
