@@ -2,9 +2,11 @@
  * No report of the bank is dropped, and a clerk's mistake can be undone. Each test begins with a payment list of two
  * bills of 110.00, and ends with an inspection. In the files, 成功 is "paid", 失败 "failed" and 退票 "returned".
  */
+
 import { expect } from 'chai';
 import { reportsDiffer } from '../../../src/actions/inspection/checks/reports-differ.ts';
 import { unmatchedResultIgnored } from '../../../src/actions/inspection/checks/unmatched-result-ignored.ts';
+import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { UnmatchedResult } from '../../../src/store/entities/unmatched-result.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
@@ -22,13 +24,14 @@ import {
 } from '../../support/worlds/payments.ts';
 
 const HEADINGS = '附言,金额,交易状态,交易日期,流水号,姓名';
+const names = alias(OrderBillNames);
 const stored = alias(UnmatchedResult);
 
 describe('payments: every report of the bank has a place', () => {
   let world: Payments;
   let roofs: PayableRoofs;
   let order: OpenSubmit;
-  let bills: { orderBillId: string; reference: string; partnerStationNo: string; householdName: string }[];
+  let bills: { orderBillId: string; reference: string; partnerStationNo: string }[];
   let clerk: Record<string, string>;
   let count = 0;
   before(async () => {
@@ -170,8 +173,10 @@ describe('payments: every report of the bank has a place', () => {
   });
 
   it('RES-11 a row that names another person waits with that name, also beside a booked payment', async () => {
-    const masked = `${bills[0]!.householdName[0]}*`;
-    expect(await upload(`110,成功,2026-02-01,,${masked}`)).to.deep.equal(['CREATED']);
+    await world.store.change(
+      sql`UPDATE ${names} SET ${names.householdName} = '孙小禾' WHERE ${names.orderBillId} = ${bills[0]!.orderBillId}`,
+    );
+    expect(await upload('110,成功,2026-02-01,,孙*禾')).to.deep.equal(['CREATED']);
     expect(await upload('110,成功,2026-02-01,,钱某某')).to.deep.equal(['OTHER_PERSON']);
     expect((await listReports())[1]).to.include({
       status: 'OPEN',
