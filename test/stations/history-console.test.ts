@@ -7,6 +7,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { givePayees } from '../support/rows/payees.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { askControlOrThrow, push, until, untilDone } from '../support/system/rooftally.ts';
 
@@ -95,8 +96,10 @@ describe('stations: changes of owner and company in the console', function () {
       await get(`/partner-bills?platformStationId=${roofs.stations[station]!.platformStationId}`)
     ).items.toReversed();
 
-  it('HIS-2 HIS-5 a house is sold from November, the unpaid October stays the seller’s, and the sale can be taken back', async () => {
+  it('HIS-2 HIS-5 HIS-9 a house is sold from November, the unpaid October stays the seller’s, and the sale can be taken back', async () => {
     const { page } = visit;
+    const payee = { holder: '王五', fromMonth: '2026-12' };
+    await givePayees(world.system.store, [roofs.stations[0]!.platformStationId!], payee);
     await openDialog(0);
     await choose(/自某账期起变更/);
     await enterMonth('2026-11');
@@ -106,6 +109,9 @@ describe('stations: changes of owner and company in the console', function () {
       .getByRole('row', { name: /11月.*张三 → 李四/ })
       .waitFor();
     await dialog().getByText('1 个未付账期随之变更。').waitFor();
+    await dialog()
+      .getByText(/王五尾号.*不属于任何户主.*重新录入/)
+      .waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await confirm('房屋买卖合同');

@@ -425,6 +425,27 @@ describe('stations: changes of owner and company', () => {
     expect(await versions()).to.deep.equal(['HELD true', 'WAITING true']);
   });
 
+  for (const holder of ['李四', '王五'])
+    it(`HIS-9 PYE-2 a sale names the payee of ${holder} that it leaves without an owner, and does not hold it`, async () => {
+      const [payee] = await givePayees(world.store, [stationId], { holder, fromMonth: MARCH });
+      const named = [{ holder, lastFour: payee!.accountNo.slice(-4) }];
+      const path = `/own-stations/${stationId}/history`;
+      const version = async () => (await get(`/bank-accounts?platformStationId=${stationId}`)).items[0];
+      expect(await ask(world, `${path}-previews`, sale(MARCH))).to.deep.include({
+        stoppedPayees: [],
+        unclearPayees: named,
+      });
+      await ask(world, path, { ...sale(MARCH), reason: 'Sold' });
+      expect(await version()).to.include({ status: 'APPROVED', isOwnerUnclear: true });
+
+      const later = { subject: 'OWNER', action: 'CORRECT', fromMonth: '2026-04', reason: 'Wrong month' };
+      expect(await ask(world, path, later)).to.deep.include({ unclearPayees: [] });
+      expect(await version()).to.include({
+        status: holder === '李四' ? 'HELD' : 'APPROVED',
+        isOwnerUnclear: false,
+      });
+    });
+
   it('HIS-10 a month with an offset or a refund does not pass to another owner, until that is undone', async () => {
     await pay(JANUARY);
     await acceptPush(world.store, roofs.partnerOrgId, [

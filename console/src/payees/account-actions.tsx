@@ -39,6 +39,7 @@ export function AccountActions({ account }: { account: BankAccount }) {
     ) : (
       <ActionButton
         {...words.free}
+        {...(isOwnerUnclear ? { about: words.ownerUnclearAbout } : {})}
         role="clerk"
         reason="required"
         button={{ size: 'small' }}

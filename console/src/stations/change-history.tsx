@@ -92,7 +92,7 @@ type Month = StationHistoryChange['months'][number];
 
 function Preview({
   edit,
-  change: { isChanged, months, stoppedPayees },
+  change: { isChanged, months, stoppedPayees, unclearPayees },
 }: {
   edit: HistoryEdit;
   change: StationHistoryChange;
@@ -103,6 +103,10 @@ function Preview({
   if (!isChanged) return <Alert type="info" showIcon title={isSale ? words.sameOwner : words.unchanged} />;
   const moving = months.filter(({ state }) => state === 'UNPAID').length;
   const hasPartners = new Set(months.map((month) => month.partnerOrgId)).size > 1;
+  const payeeAlerts = new Set([
+    ...stoppedPayees.map((one) => words.payeeStopped(one.holder, one.lastFour)),
+    ...unclearPayees.map((one) => words.payeeUnclear(one.holder, one.lastFour)),
+  ]);
   const outcomeOf = ({ state, before, after }: Month) => {
     const [old, next] = [before ?? words.noName, after ?? words.noName];
     if (state === 'UNPAID') return `${old} → ${next}`;
@@ -122,7 +126,7 @@ function Preview({
           ) || null
         }
       />
-      {[...new Set(stoppedPayees.map((one) => words.payeeStopped(one.holder, one.lastFour)))].map((text) => (
+      {[...payeeAlerts].map((text) => (
         <Alert key={text} type="warning" showIcon title={text} />
       ))}
       {months.length === 0 ? null : (

@@ -172,13 +172,15 @@ export const stationHistory: typeof zh.stationHistory = {
   unchanged: 'This is recorded already.',
   sameOwner:
     'This is the owner of that month already. If that is because the partner pushes the new name, enter the former owner.',
-  noMonths: 'No existing bill changes. Later bills follow their month.',
+  noMonths: 'No existing bill moves. Later bills follow their month.',
   summary: (moving, staying) =>
     `Unpaid months that move: ${moving}.${staying === 0 ? '' : ` Months that stay: ${staying}.`}`,
   keptAbout:
     'A month that is in an order or paid stays. It moves only after a failure, a void or a return. If you pay to payees, such a bill stays off a payment list that is not made yet.',
   payeeStopped: (holder: string, lastFour: string) =>
     `The account of ${holder} that ends in ${lastFour} would get a former owner’s rent. Nothing is paid to it until another clerk frees or approves it. If it is the wrong account, enter the former owner’s own.`,
+  payeeUnclear: (holder, lastFour) =>
+    `After this change, the account of ${holder} that ends in ${lastFour} counts for no owner, and nothing is paid to it. Enter it again for the right owner on the station’s page, and have another clerk approve it. A former owner with unpaid rent needs a payee too.`,
   payeeAbout: 'If you pay to payees, enter the new owner’s payee next.',
   months: 'Affected months',
   rent: 'Rent',

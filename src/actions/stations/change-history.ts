@@ -23,7 +23,7 @@ import { moveToCompanies } from '../ledger/move-to-companies.ts';
 import { recheck } from '../ledger/recheck-stations.ts';
 import { type Author, noSuchCompany, registerCompanies } from './change-companies.ts';
 import { findCompanies } from './find-companies.ts';
-import { stopPayees } from './money-of-owners.ts';
+import { payeesToHold, stopPayees } from './money-of-owners.ts';
 import {
   type HistoryPlan,
   type HistoryRequest,
@@ -88,11 +88,7 @@ export async function writeHistory(
     plans.filter(({ request }) => request.subject === 'COMPANY'),
   );
   await updateStations(tx, changedStations(plans));
-  await stopPayees(
-    tx,
-    plans.flatMap(({ stoppedPayees }) => stoppedPayees),
-    author,
-  );
+  await stopPayees(tx, plans.flatMap(payeesToHold), author);
   await audit(tx, plans, author);
   const mappings = new Set(plans.flatMap(({ history }) => history.mappings));
   await recheck(

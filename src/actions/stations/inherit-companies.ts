@@ -39,6 +39,7 @@ export async function inheritCompanies(
       renames: false,
       months: [],
       stoppedPayees: [],
+      unclearPayees: [],
       nameOf: (id) => companies.withId(id!)?.name ?? null,
     };
   });

@@ -4,7 +4,8 @@
  */
 
 import { warningsOf } from '../../domain/payees/bank-account.ts';
-import { type Periods, periodIn } from '../../domain/stations/edit-periods.ts';
+import { isOwners } from '../../domain/payees/judge-entry.ts';
+import { changesOf, type Periods, periodIn } from '../../domain/stations/edit-periods.ts';
 import type { StationRefusal } from '../../domain/stations/station.ts';
 import type { Db } from '../../store/db.ts';
 import { listLiveVersions, type StoredVersion } from '../../store/payees/versions.ts';
@@ -16,17 +17,43 @@ import type { Transaction } from '../../store/transaction.ts';
 import { holdPayees } from '../payees/decide-accounts.ts';
 import type { Author } from './change-companies.ts';
 
-/** @returns by platform station: the live versions whose holder is not their owner, but a later one */
-export async function findPayeesOfLaterOwners(
+export interface AffectedPayees {
+  /** Former owners' payees in the name of a later owner. */
+  readonly stoppedPayees: readonly StoredVersion[];
+  /** Payees that count for nobody after the change (PYE-2). Stopped ones may be among them. */
+  readonly unclearPayees: readonly StoredVersion[];
+}
+
+export const NO_PAYEES: AffectedPayees = { stoppedPayees: [], unclearPayees: [] };
+
+/** @returns by platform station */
+export async function findAffectedPayees(
   db: Db,
   edits: readonly EditedPeriods[],
-): Promise<Map<string, StoredVersion[]>> {
-  const ownersOf = new Map(edits.map(({ platformStationId, after }) => [platformStationId, after]));
-  const live = await listLiveVersions(db, 'PAYEE', [...ownersOf.keys()]);
-  return Map.groupBy(
-    live.filter((version) => namesLaterOwner(version, ownersOf.get(version.subjectId)!)),
-    ({ subjectId }) => subjectId,
+): Promise<Map<string, AffectedPayees>> {
+  const stationIds = edits.map(({ platformStationId }) => platformStationId);
+  const liveOf = Map.groupBy(await listLiveVersions(db, 'PAYEE', stationIds), ({ subjectId }) => subjectId);
+  return new Map(
+    edits.map(({ platformStationId, before, after }) => {
+      const live = liveOf.get(platformStationId) ?? [];
+      const stoppedPayees = live.filter((one) => namesLaterOwner(one, after));
+      const unclearPayees = live.filter(
+        (one) => !hasOwner(one, after) && (hasOwner(one, before) || stoppedPayees.includes(one)),
+      );
+      return [platformStationId, { stoppedPayees, unclearPayees }];
+    }),
   );
+}
+
+function hasOwner(version: StoredVersion, owners: Periods): boolean {
+  // A change that is not stored yet has no id, and no versions.
+  const changes = changesOf(owners).map((one) => ({ ...one, id: one.id ?? '', formerName: one.former }));
+  return isOwners(version, changes);
+}
+
+/** A payee that counts for nobody is not held, because freeing it would not make it payable. */
+export function payeesToHold({ stoppedPayees, unclearPayees }: AffectedPayees): StoredVersion[] {
+  return stoppedPayees.filter((one) => !unclearPayees.includes(one));
 }
 
 function namesLaterOwner({ ownerId, holder }: StoredVersion, owners: Periods): boolean {

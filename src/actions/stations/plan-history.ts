@@ -14,7 +14,6 @@ import {
 } from '../../domain/stations/edit-periods.ts';
 import { noSuchStation, type StationRefusal } from '../../domain/stations/station.ts';
 import type { Db } from '../../store/db.ts';
-import type { StoredVersion } from '../../store/payees/versions.ts';
 import {
   type EditedPeriods,
   type HistoryMonth,
@@ -24,7 +23,12 @@ import {
   type StationHistory,
 } from '../../store/stations/history.ts';
 import { findCompanies } from './find-companies.ts';
-import { findPayeesOfLaterOwners, refuseSettledMonths } from './money-of-owners.ts';
+import {
+  type AffectedPayees,
+  findAffectedPayees,
+  NO_PAYEES,
+  refuseSettledMonths,
+} from './money-of-owners.ts';
 
 export interface HistoryRequest {
   readonly platformStationId: string;
@@ -51,7 +55,7 @@ interface Edit extends EditedPeriods {
   readonly mapping: MappingHistory | null;
 }
 
-export interface HistoryPlan {
+export interface HistoryPlan extends AffectedPayees {
   readonly request: HistoryRequest;
   readonly history: StationHistory;
   /** Empty if nothing changes. */
@@ -59,8 +63,6 @@ export interface HistoryPlan {
   /** The station gets the last owner's name, and its mappings lose their own names. */
   readonly renames: boolean;
   readonly months: readonly AffectedMonth[];
-  /** Former owners' payees in the name of a later owner (HIS-9). */
-  readonly stoppedPayees: readonly StoredVersion[];
   /** The name of a period's value. */
   nameOf(value: string | null): string | null;
 }
@@ -94,16 +96,16 @@ export async function planHistory(db: Db, requests: readonly HistoryRequest[]): 
   });
   const sales = changing.flatMap(({ request, edits }) => (request.subject === 'OWNER' ? edits : []));
   const refusals = await refuseSettledMonths(db, sales);
-  const payees = await findPayeesOfLaterOwners(db, sales);
+  const payees = await findAffectedPayees(db, sales);
   return judged.map((one) => {
     if ('refusal' in one) return one;
     const { subject, platformStationId } = one.request;
     const refusal = subject === 'OWNER' ? refusals.get(platformStationId) : undefined;
     if (refusal !== undefined) return { refusal };
-    const stoppedPayees = subject === 'OWNER' ? (payees.get(platformStationId) ?? []) : [];
+    const itsPayees = subject === 'OWNER' ? (payees.get(platformStationId) ?? NO_PAYEES) : NO_PAYEES;
     const nameOf = (value: string | null) =>
       subject === 'OWNER' || value === null ? value : (companies.withId(value)?.name ?? null);
-    const plan = { ...one, nameOf, stoppedPayees };
+    const plan = { ...one, nameOf, ...itsPayees };
     return {
       ...plan,
       months: (monthsOf.get(platformStationId) ?? []).flatMap((month) => affected(plan, month)),
@@ -111,7 +113,9 @@ export async function planHistory(db: Db, requests: readonly HistoryRequest[]): 
   });
 }
 
-type Judged = Omit<HistoryPlan, 'months' | 'nameOf' | 'stoppedPayees'> | { readonly refusal: StationRefusal };
+type Judged =
+  | Omit<HistoryPlan, 'months' | 'nameOf' | keyof AffectedPayees>
+  | { readonly refusal: StationRefusal };
 
 function editOwners(request: HistoryRequest, history: StationHistory): Judged {
   const { platformStationId, edit } = request;

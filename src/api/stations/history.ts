@@ -1,6 +1,7 @@
 /** The owners and project companies of one of our stations over time, and their changes (HIS-1, HIS-2). */
 import { z } from 'zod';
 import { previewHistory, saveHistory } from '../../actions/stations/change-history.ts';
+import { payeesToHold } from '../../actions/stations/money-of-owners.ts';
 import type { HistoryPlan, HistoryRequest } from '../../actions/stations/plan-history.ts';
 import {
   HISTORY_ACTIONS,
@@ -113,13 +114,18 @@ function checkFields(body: EditFields, context: z.RefinementCtx): void {
   }
 }
 
+const payees = z.array(z.strictObject({ holder: text, lastFour: text }));
+
 const outcome = namedSchema(
   'StationHistoryChange',
   z.strictObject({
     isChanged: z.boolean().meta({ description: 'False: the history says this already.' }),
-    stoppedPayees: z.array(z.strictObject({ holder: text, lastFour: text })).meta({
+    stoppedPayees: payees.meta({
       description:
         'Payees of a former owner in the name of a later one. They get the warning LATER_OWNER, and approved ones are held.',
+    }),
+    unclearPayees: payees.meta({
+      description: 'Payees that count for no owner after the change. They must be entered again.',
     }),
     months: z.array(
       z.strictObject({
@@ -171,10 +177,12 @@ function requestOf(stationId: string, body: EditFields): HistoryRequest {
   return { platformStationId: String(BigInt(stationId)), subject, partnerOrgId, edit: edit as PeriodEdit };
 }
 
-function viewOf({ edits, months, stoppedPayees }: HistoryPlan): Answer<typeof outcome> {
+function viewOf(plan: HistoryPlan): Answer<typeof outcome> {
+  const { edits, months, unclearPayees } = plan;
   return {
     isChanged: edits.length > 0,
-    stoppedPayees: stoppedPayees.map(({ holder, lastFour }) => ({ holder, lastFour })),
+    stoppedPayees: payeesToHold(plan).map(({ holder, lastFour }) => ({ holder, lastFour })),
+    unclearPayees: unclearPayees.map(({ holder, lastFour }) => ({ holder, lastFour })),
     months,
   };
 }
