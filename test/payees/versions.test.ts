@@ -154,6 +154,15 @@ describe('payees: versions', () => {
     expect([owners[0].inForceId, ofNobody[0].id]).to.deep.equal([id, buyers.id]);
   });
 
+  it('PYE-6 the buyer’s account that is entered for the seller after the sale has the warning LATER_OWNER', async () => {
+    const stationId = await newStation();
+    await sell(stationId, '2026-06');
+    const { id, warnings } = (await enter(stationId, { fromMonth: '2026-05', holder: '杨桂英' })).body;
+    expect(warnings).to.deep.equal(['OTHER_HOLDER', 'LATER_OWNER']);
+    await act('wang', id, 'approve', { acceptedWarnings: ['OTHER_HOLDER'] });
+    expect(await statusesOf(stationId)).to.deep.equal(['WAITING']);
+  });
+
   it('PYE-2 a late sale leaves the seller a version with the seller’s name', async () => {
     const stationId = await newStation();
     const same = { ...details(), holder: '卖方' };

@@ -11,7 +11,7 @@ import {
   type AccountWarning,
   bitsOf,
 } from '../../domain/payees/bank-account.ts';
-import { type EntryVerdict, judgeEntry } from '../../domain/payees/judge-entry.ts';
+import { type EntryVerdict, judgeEntry, namesLaterOwner } from '../../domain/payees/judge-entry.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
@@ -31,6 +31,7 @@ import {
   renewFingerprints,
 } from '../../store/payees/warnings.ts';
 import type { SecretKey } from '../../store/secret-box.ts';
+import { listHistories } from '../../store/stations/history.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { type Author, recordVersions } from './account-audit.ts';
@@ -221,7 +222,23 @@ export async function renewWarnings(
   if (versions.length === 0) return [];
   const ids = versions.map(({ id }) => id);
   const fingerprints = [...new Set(versions.map(({ fingerprint }) => fingerprint))];
-  await addWarning(tx, await listWithOtherHolder(tx, ids), 'OTHER_HOLDER');
+  const otherIds = await listWithOtherHolder(tx, ids);
+  await addWarning(tx, otherIds, 'OTHER_HOLDER');
+  const others = versions.filter(({ id, kind }) => kind === 'PAYEE' && otherIds.includes(id));
+  await addWarning(tx, await listOfLaterOwners(tx, others), 'LATER_OWNER');
   await addWarning(tx, await listNewlyShared(tx, fingerprints), 'SHARED');
   return listVersions(tx, ids);
+}
+
+/** @returns the ids of those payees whose holder is a later owner */
+async function listOfLaterOwners(db: Db, payees: readonly StoredVersion[]): Promise<string[]> {
+  const sold = await listOwnerChanges(
+    db,
+    payees.map(({ subjectId }) => subjectId),
+  );
+  if (sold.size === 0) return [];
+  const histories = await listHistories(db, [...sold.keys()]);
+  return payees
+    .filter((payee) => namesLaterOwner(payee, histories.get(payee.subjectId)?.owners ?? []))
+    .map(({ id }) => id);
 }

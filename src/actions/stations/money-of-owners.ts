@@ -4,7 +4,7 @@
  */
 
 import { warningsOf } from '../../domain/payees/bank-account.ts';
-import { isOwners } from '../../domain/payees/judge-entry.ts';
+import { isOwners, namesLaterOwner } from '../../domain/payees/judge-entry.ts';
 import { changesOf, type Periods, periodIn } from '../../domain/stations/edit-periods.ts';
 import type { StationRefusal } from '../../domain/stations/station.ts';
 import type { Db } from '../../store/db.ts';
@@ -54,11 +54,6 @@ function hasOwner(version: StoredVersion, owners: Periods): boolean {
 /** A payee that counts for nobody is not held, because freeing it would not make it payable. */
 export function payeesToHold({ stoppedPayees, unclearPayees }: AffectedPayees): StoredVersion[] {
   return stoppedPayees.filter((one) => !unclearPayees.includes(one));
-}
-
-function namesLaterOwner({ ownerId, holder }: StoredVersion, owners: Periods): boolean {
-  const at = owners.findIndex(({ id }) => id === ownerId);
-  return at >= 0 && owners.slice(at).findIndex(({ value }) => value === holder) > 0;
 }
 
 /** A waiting version cannot be held. The new warning refuses an approval by a clerk who has looked before the change. */

@@ -1,4 +1,5 @@
 /** Decides whose account an entry is, and whether it is a new version (PYE-1, PYE-2). */
+import type { Periods } from '../stations/edit-periods.ts';
 import { type Change, changeAfter, FIRST_OWNER, ownerIdIn } from '../stations/periods.ts';
 import type { AccountDetails, AccountStatus } from './bank-account.ts';
 
@@ -70,6 +71,12 @@ export function isOwners(
   if (firstMonth === undefined) return false;
   const sale = changeAfter(changes, firstMonth);
   return sale === null || version.fromMonth < sale.fromMonth || version.holder === sale.formerName;
+}
+
+/** Whether the holder is not the version's own owner, but a later one. */
+export function namesLaterOwner({ ownerId, holder }: Version, owners: Periods): boolean {
+  const at = owners.findIndex(({ id }) => id === ownerId);
+  return at >= 0 && owners.slice(at).findIndex(({ value }) => value === holder) > 0;
 }
 
 function isSame(version: Version, entry: Entry): boolean {
