@@ -272,4 +272,41 @@ describe('console: a quarterly partner with proposals', () => {
     await sees('按租金（2025年10月账期起）');
     expect(browserErrors).to.deep.equal([]);
   });
+
+  /** Records a sale from September, and opens the station's page. */
+  async function sell({ platformStationId }: MadeMapping): Promise<void> {
+    await askControlOrThrow(system.url, 'POST', `/own-stations/${platformStationId}/history`, {
+      subject: 'OWNER',
+      action: 'NEW',
+      fromMonth: '2025-09',
+      householdName: '买方',
+      reason: '买卖合同',
+    });
+    await page.goto(`/console/bills?platformStationId=${platformStationId}`);
+    await rowOf('买方', '2025-09').getByRole('link').first().click();
+  }
+
+  it('AMT-10 after a sale, the pages say that the partner must propose the seller’s rent apart', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const station = await makeMapping(system.store, PARTNER_ID, { household_name: '农户丁' });
+    const { partnerStationNo, partnerStationId, platformStationId } = station;
+    const bills = [
+      { billYearMonth: '2025-08', rent: '100.00', preRent: '0.00' },
+      { billYearMonth: '2025-09', rent: '100.00', preRent: '200.00' },
+    ];
+    for (const { billYearMonth, rent } of bills) await writeOurBills(billYearMonth, rent, [station]);
+    const { body } = await push(system.url, key, [{ partnerStationNo, partnerStationId, bills }]);
+    await untilDone(system.url, key, body.pushId, STEP_TIMEOUT_MS);
+    await page.goto(`/console/bills?platformStationId=${platformStationId}`);
+    await rowOf('农户丁', '2025-09').waitFor();
+    await verifyListed(2);
+    await until('both bills to be verified', STEP_TIMEOUT_MS, async () => {
+      const path = `/partner-bills?platformStationId=${platformStationId}` as const;
+      const { items } = await askControlOrThrow(system.url, 'GET', path);
+      return items.every(({ paymentStatus }) => paymentStatus !== 'NOT_VERIFIED') || null;
+    });
+    await sell(station);
+    await sees('须由合作方在2025年8月或更早账期的账单中拟付');
+    expect(browserErrors).to.deep.equal([]);
+  });
 });

@@ -103,6 +103,8 @@ export const station: typeof zh.station = {
   notes: 'Notes',
   nothingProposed:
     'the partner proposes to pay nothing with this month’s bill; any unpaid rent stays on the household’s account for a later proposal',
+  nothingProposedUntil: (lastMonth) =>
+    `the partner proposes to pay nothing with this month’s bill; the owner or project company changed later, so the partner must propose any unpaid rent in a bill of ${lastMonth} or earlier`,
   proposed: (amount) => `; the partner proposes to pay ${amount}`,
   sentence: (household, month, outcome) => `${household}, ${month}: ${outcome}.`,
 };

@@ -98,6 +98,8 @@ export const station = {
   failedPayment: (reason: string | null) => (reason === null ? '付款失败' : `付款失败：${reason}`),
   notes: '备注',
   nothingProposed: '合作方本账期的拟付租金为 0，尚未支付的租金留在农户账上，待以后的账单拟付',
+  nothingProposedUntil: (lastMonth: string) =>
+    `合作方本账期的拟付租金为 0。此后已过户或划转，如有尚未支付的租金，须由合作方在${lastMonth}或更早账期的账单中拟付`,
   proposed: (amount: string) => `；拟付租金 ${amount}`,
   sentence: (household: string, month: string, outcome: string) => `${household}，${month}：${outcome}。`,
 };

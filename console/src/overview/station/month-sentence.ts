@@ -1,5 +1,6 @@
 /** The sentence of a month. It calls only that money paid which the bank has sent (ROF-4). */
-import type { StationMonth } from '../../api/client.ts';
+import { useQuery } from '@tanstack/react-query';
+import { listHouseholdAccountsOptions, type StationMonth } from '../../api/client.ts';
 import { type Formats, useFormats } from '../../formats.ts';
 import { useOpenOverpayment } from '../../payments/overpayments/overpayments.tsx';
 import type { OutcomeParameters } from '../../texts/codes.ts';
@@ -17,9 +18,17 @@ export function useMonthSentence(
   const proposal = partnerBill?.paymentBasis === 'PROPOSAL' ? partnerBill.preRent : null;
   const namesPayment = code === 'PAID' || code === 'PARTIALLY_PAID';
   const wasSent = Number(transferred) > 0;
+  const proposesNothing = proposal !== null && code === 'NOTHING_DUE';
+  const accounts = useQuery({
+    ...listHouseholdAccountsOptions({ query: { stationId } }),
+    enabled: proposesNothing,
+  });
+  // A bill after a change of owner or company cannot pay this month (AMT-10). The accounts come newest first.
+  const lastMonth = accounts.data?.items.find(({ fromMonth }) => (fromMonth ?? '') <= month.month)?.toMonth;
 
   const beginningOf = (values: OutcomeParameters) => {
-    if (proposal !== null && code === 'NOTHING_DUE') return words.nothingProposed;
+    if (proposesNothing)
+      return lastMonth == null ? words.nothingProposed : words.nothingProposedUntil(formats.month(lastMonth));
     if (!namesPayment) return outcomes[code](values);
     if (!wasSent)
       return code === 'PAID' ? words.settled : outcomes.READY_FOR_PAYMENT({ amount: values.remaining ?? '' });
