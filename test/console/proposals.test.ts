@@ -307,6 +307,8 @@ describe('console: a quarterly partner with proposals', () => {
     });
     await sell(station);
     await sees('须由合作方在2025年8月或更早账期的账单中拟付');
+    await page.goto(`/console/bills?platformStationId=${platformStationId}`);
+    await sees('暂缓，待分开拟付', rowOf('买方', '2025-09'));
     expect(browserErrors).to.deep.equal([]);
   });
 });

@@ -6,7 +6,7 @@ import { AccountRemedy } from '../payments/accounts/account-remedy.tsx';
 import { useTexts } from '../texts/language.ts';
 import { ApproveDeduction } from './approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy, type StoppedBill } from './approve-proposals.tsx';
-import { ProposalResult } from './proposal-sum.tsx';
+import { ProposalResult, usePaymentStatus } from './proposal-sum.tsx';
 import { householdOf } from './verdict-button.tsx';
 
 /** Those of the bills that the check of proposals holds, or that are not due. */
@@ -22,7 +22,8 @@ export function stoppedBillsOf(bills: readonly PartnerBill[]): StoppedBill[] {
 }
 
 export function PaymentState({ bill }: { bill: PartnerBill }) {
-  const { paymentStatuses, deductions, proposals, paying } = useTexts();
+  const { deductions, proposals, paying } = useTexts();
+  const status = usePaymentStatus(bill);
   if (approvalNeededBy(bill) === 'DEDUCTION')
     return (
       <>
@@ -33,7 +34,7 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
   const [stopped] = stoppedBillsOf([bill]);
   return (
     <>
-      <div>{paymentStatuses[bill.paymentStatus]}</div>
+      <div>{status}</div>
       {bill.accountGap === null ? null : (
         <div className="marks">
           <StateTag tone="warn">{paying.notices[bill.accountGap]}</StateTag>

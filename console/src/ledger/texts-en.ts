@@ -145,6 +145,7 @@ export const proposals: typeof zh.proposals = {
   excess: 'Excess',
   sinceChange: (month) =>
     `Only the months from ${month} count. Earlier ones had another owner or project company.`,
+  heldUntilApart: 'Held until proposed apart',
   crossesPeriods: (amount) =>
     `${amount} of it concerns another owner or project company. The partner must propose the months apart`,
   early: 'Not due yet',

@@ -137,6 +137,7 @@ export const proposals = {
   rest: '本账单待付',
   excess: '超出我方账面',
   sinceChange: (month: string) => `只计算${month}起的账期。此前是另一位户主或另一个项目公司。`,
+  heldUntilApart: '暂缓，待分开拟付',
   crossesPeriods: (amount: string) =>
     `其中 ${amount} 涉及其他户主或项目公司的租金，请合作方按账期分开填写拟付租金`,
   early: '尚未到期',

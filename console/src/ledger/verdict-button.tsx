@@ -1,4 +1,5 @@
 /** Verifies or rejects one bill or the ticked bills, in a dialog that shows both sides (VER-2). */
+
 import { useQueryClient } from '@tanstack/react-query';
 import { App, type ButtonProps, Flex, Radio, Table } from 'antd';
 import { useState } from 'react';
@@ -11,6 +12,7 @@ import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
 import { BillFacts, Proposal, PushChanges, VerdictMarks } from './bill-facts.tsx';
 import { DifferingAmounts } from './both-sides.tsx';
+import { usePaymentStatus } from './proposal-sum.tsx';
 
 const DIALOG_WIDTH = 860;
 
@@ -106,11 +108,11 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
 }
 
 function OneBill({ bill }: { bill: PartnerBill }) {
-  const { paymentStatuses } = useTexts();
+  const status = usePaymentStatus(bill);
   return (
     <>
       <div>
-        {[bill.partnerName, bill.partnerStationNo, paymentStatuses[bill.paymentStatus]].join(' · ')}
+        {[bill.partnerName, bill.partnerStationNo, status].join(' · ')}
         <VerdictMarks bill={bill} />
       </div>
       <BillFacts bill={bill} />
