@@ -283,7 +283,7 @@ describe('console: a quarterly partner with proposals', () => {
       reason: '买卖合同',
     });
     await page.goto(`/console/bills?platformStationId=${platformStationId}`);
-    await rowOf('买方', '2025-09').getByRole('link').first().click();
+    await page.getByRole('row').filter({ hasText: '2025-09' }).getByRole('link').first().click();
   }
 
   it('AMT-10 after a sale, the pages say that the partner must propose the seller’s rent apart', async function () {
@@ -309,6 +309,13 @@ describe('console: a quarterly partner with proposals', () => {
     await sees('须由合作方在2025年8月或更早账期的账单中拟付');
     await page.goto(`/console/bills?platformStationId=${platformStationId}`);
     await sees('暂缓，待分开拟付', rowOf('买方', '2025-09'));
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('AMT-10 the account explains why a late sale splits an order between the owners', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    await sell(stations[0]!);
+    await sees('以免同一账期重复支付');
     expect(browserErrors).to.deep.equal([]);
   });
 });

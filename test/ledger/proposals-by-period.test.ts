@@ -90,6 +90,19 @@ describe('proposals by period', () => {
       expect(await home.states()).to.deep.equal(['SETTLED', HELD, 'PAID']);
     });
 
+  for (const [proposal, saleMonth, isSplit] of [
+    [300, 8, true],
+    [100, 8, true],
+    [300, 9, false],
+  ] as const)
+    it(`AMT-10 the accounts say whether they split ${proposal} paid for August after a sale from month ${saleMonth}`, async () => {
+      await home.receive({ 6: [100, 0], 7: [100, 0], 8: [100, proposal] });
+      await home.report(await home.order(8), paid(`${proposal}.00`));
+      await change('OWNER', saleMonth);
+      const { body } = await world.plane.ask('GET', `/household-accounts?partnerOrgId=${home.partnerOrgId}`);
+      expect(body.items.map((one) => one.isPaidSplit)).to.deep.equal([isSplit, isSplit]);
+    });
+
   it('AMT-10 a part payment to the seller pays the months of the seller first', async () => {
     await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
     await home.report(await home.order(9), paid('150.00'));

@@ -32,6 +32,7 @@ export function StationAccount({ stationId }: { stationId: string }) {
             {query.data!.items.map((one) => (
               <Figures key={one.fromMonth} account={one} />
             ))}
+            {account.isPaidSplit ? <div>{words.paidSplit}</div> : null}
           </Flex>
         )}
       </Card>

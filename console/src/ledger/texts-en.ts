@@ -22,6 +22,8 @@ export const householdAccounts: typeof zh.householdAccounts = {
   },
   withheldAbout:
     'Withheld rent is all unpaid rent up to the cut-off, also if it is frozen, not verified or in an order.',
+  paidSplit:
+    'A payment spans a change of owner or project company, so “Paid” counts it by the months that it covers and no month is paid twice; “Bank transfers” shows what each owner got.',
   paidAhead: 'It is negative because payments and deductions exceed our rent up to the cut-off.',
 };
 

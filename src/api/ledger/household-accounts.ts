@@ -41,6 +41,10 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
       ourRent: money.meta({ description: 'The rent of our own bills up to the cut-off month.' }),
       deductions: money,
       paid: money.meta({ description: 'For all months, with open unmatched payments.' }),
+      isPaidSplit: z.boolean().meta({
+        description:
+          'The station’s accounts count money by the months that it covers, so `paid` may differ from what each owner got.',
+      }),
       withheld: money.meta({
         description:
           'openingBalance + ourRent − deductions − paid. Negative: more was paid than is earned by the cut-off.',

@@ -42,6 +42,21 @@ export function periodsOf(books: StationBooks): PeriodBooks[] {
   return periods;
 }
 
+/** Whether money counts as paid in another period than that of its month, or of the owner who got it. */
+export function splitsPayments(
+  { history, payments }: StationBooks,
+  periods: readonly PeriodBooks[],
+): boolean {
+  if (history === null) return false;
+  const ownerIn = (month: string) => history.periods[indexOfMonth(history.periods, month)]!.ownerId;
+  return (
+    periods.some((period) => period.payments.some((one) => !payments.includes(one))) ||
+    history.orders.some(
+      ({ month, paid, ownerId }) => amount(paid).greaterThan(0) && ownerId !== ownerIn(month),
+    )
+  );
+}
+
 function splitByMonth(books: StationBooks, { periods, openingMonth }: StationHistory): PeriodBooks[] {
   const entered = amount(books.opening).minus(sumOf(books.bills.map(({ kept }) => kept)));
   return periods.map(({ fromMonth }, at) => {

@@ -1,5 +1,5 @@
 /** The list of households' accounts, one for each period of a mapping. Its figures are those of the check of proposals (AMT-7). */
-import { periodsOf } from '../../domain/ledger/books-by-period.ts';
+import { periodsOf, splitsPayments } from '../../domain/ledger/books-by-period.ts';
 import { type PeriodBooks, sumByToday } from '../../domain/ledger/earned-sums.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { changeAfter } from '../../domain/stations/periods.ts';
@@ -46,10 +46,12 @@ export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, pag
   for (const { id, ...household } of households) {
     // The mapping may have been changed since it was read.
     const books = booksOfPartners.get(household.partnerOrgId)?.get(household.platformStationId);
-    const periods = books === undefined ? [] : periodsOf(books).toReversed();
+    if (books === undefined) continue;
+    const periods = periodsOf(books).toReversed();
+    const isPaidSplit = splitsPayments(books, periods);
     for (const period of periods) {
       const former = await findFormerNames(db, household, period.toMonth);
-      items.push({ ...household, ...former, stationId: id, ...accountOf(period) });
+      items.push({ ...household, ...former, stationId: id, ...accountOf(period), isPaidSplit });
     }
   }
   return { items, nextCursor };
