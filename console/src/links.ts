@@ -26,6 +26,10 @@ export function withQuery(path: string, values: Readonly<Record<string, string |
 export const unmatchedResultsPath = (paymentOrderId?: string | null) =>
   withQuery('/unmatched-results', { status: 'OPEN', paymentOrderId });
 
+/** The bank's reports in every status. */
+export const reportsPath = (filters: Readonly<Record<string, string | null>>) =>
+  withQuery('/unmatched-results', { status: 'ALL', ...filters });
+
 /** The partner or the payment order that a file is for, as far as it is known. */
 export interface ImportTarget {
   readonly partnerOrgId?: string | null | undefined;

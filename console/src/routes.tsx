@@ -92,7 +92,7 @@ export const router = createBrowserRouter(
         {
           path: 'unmatched-results',
           lazy: async () => ({
-            Component: (await import('./payments/results/unmatched-results-page.tsx')).UnmatchedResultsPage,
+            Component: (await import('./payments/results/reports-page.tsx')).ReportsPage,
           }),
         },
         {

@@ -291,7 +291,7 @@ describe('console', () => {
         ['payment-sessions'],
         ['double-payment-approvals'],
         ['earlier-payments'],
-        ['unmatched-results'],
+        ['unmatched-results', 'payment-reports'],
       ];
       for (const [path, list = path] of FULL_RUN ? lists : lists.slice(0, 3)) {
         const filtered = new RegExp(`/api/v1/${list}\\?.*stationSelection=${stationSelection}`);

@@ -20,8 +20,9 @@ import {
 } from '../../../src/domain/payments/payment-words.ts';
 import {
   MISMATCH_WORDS,
+  REPORT_SOURCE_WORDS,
+  REPORT_STATUS_WORDS,
   RESULT_OUTCOME_WORDS,
-  UNMATCHED_STATUS_WORDS,
 } from '../../../src/domain/payments/results/unmatched-result-words.ts';
 import {
   ACTOR_WORDS,
@@ -67,7 +68,8 @@ export function codeWords(language: Language) {
     orderStatuses: wordsIn(language, ORDER_STATUS_WORDS),
     earlierPaymentStatuses: wordsIn(language, EARLIER_PAYMENT_STATUS_WORDS),
     resultOutcomes: wordsIn(language, RESULT_OUTCOME_WORDS),
-    unmatchedStatuses: wordsIn(language, UNMATCHED_STATUS_WORDS),
+    reportStatuses: wordsIn(language, REPORT_STATUS_WORDS),
+    reportSources: wordsIn(language, REPORT_SOURCE_WORDS),
     mismatches: wordsIn(language, MISMATCH_WORDS),
     versionStatuses: wordsIn(language, VERSION_STATUS_WORDS),
     lockStatuses: wordsIn(language, LOCK_STATUS_WORDS),

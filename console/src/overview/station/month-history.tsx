@@ -11,6 +11,7 @@ import { billPath, orderPath, pushPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { LockReleasesButton } from '../../payments/locks/lock-releases-button.tsx';
 import { EarlierPaymentLine } from '../../payments/results/earlier-payment.tsx';
+import { ReportsOfMonth } from '../../payments/results/reports-of-month.tsx';
 import { TakeBackPayment } from '../../payments/results/take-back-payment.tsx';
 import { useTexts } from '../../texts/language.ts';
 
@@ -39,6 +40,7 @@ export function MonthHistory({ month, station }: MonthHistoryProps) {
   const { verifying, proposals } = useTexts();
   const { station: words, differences, verifications } = useTexts();
   const { partnerBill, platformBill, difference, verification, lock, payments, failedPayments } = month;
+  const hasPayments = payments.length + failedPayments.length + month.earlierPayments.length > 0;
   return (
     <Flex vertical gap={14}>
       {month.pushes.length === 0 ? null : (
@@ -98,9 +100,7 @@ export function MonthHistory({ month, station }: MonthHistoryProps) {
         </Section>
       )}
       <Section title={words.payments}>
-        {payments.length + failedPayments.length + month.earlierPayments.length === 0
-          ? words.noPayments
-          : null}
+        {hasPayments ? null : words.noPayments}
         {/* The return of a booked payment is among the payments, with its amount. */}
         {failedPayments
           .filter((failure) => !payments.some(({ eventId }) => eventId === failure.eventId))
@@ -113,6 +113,7 @@ export function MonthHistory({ month, station }: MonthHistoryProps) {
         {month.earlierPayments.map((payment) => (
           <EarlierPaymentLine key={payment.id} payment={payment} />
         ))}
+        {hasPayments ? <ReportsOfMonth station={station} month={month.month} /> : null}
       </Section>
     </Flex>
   );

@@ -21,9 +21,11 @@ import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { ImportButton } from '../../imports/import-button.tsx';
 import { DespiteDifference, ProposalApproved } from '../../ledger/bill-facts.tsx';
+import { reportsPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { StationsField } from '../../parts/filter-fields.tsx';
+import { LinkButton } from '../../parts/link-button.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { Page } from '../../parts/page.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
@@ -158,7 +160,7 @@ interface BillsProps {
 function Bills({ order, version, acceptsResults }: BillsProps) {
   const { orders: words, payments, bills, reason, needsErrorText } = useTexts();
   const [ticked, setTicked] = useState<readonly PaymentOrderBill[]>([]);
-  const { paymentList, ownStations, paying } = useTexts();
+  const { paymentList, ownStations, paying, reports } = useTexts();
   const formats = useFormats();
   const [{ otherName }, changeOtherName] = useFilters(['otherName']);
   const mayPay = useHasRole('clerk');
@@ -257,8 +259,11 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
               <PaymentResults {...resultProps} />
             ) : null}
             {/* Returns and late results also come when the order is void, revised or holds no bill any more. */}
-            {(order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1) && mayPay ? (
-              <ImportButton kind="results" paymentOrderId={order.id} />
+            {order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1 ? (
+              <>
+                {mayPay ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
+                <LinkButton to={reportsPath({ paymentOrderId: order.id })}>{reports.title}</LinkButton>
+              </>
             ) : null}
             <ExportButtons list={`payment-orders/${order.id}/bills`} filters={filters} />
           </>

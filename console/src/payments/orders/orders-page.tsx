@@ -44,7 +44,7 @@ export function OrdersPage() {
   const {
     approvals,
     earlierPayments,
-    unmatched,
+    reports,
     paymentList,
     orders: words,
     overpayments,
@@ -73,7 +73,7 @@ export function OrdersPage() {
               {payments.start.pay}
             </LinkButton>
           </WithRole>
-          <LinkButton to="/unmatched-results?status=OPEN">{unmatched.title}</LinkButton>
+          <LinkButton to="/unmatched-results">{reports.title}</LinkButton>
           <LinkButton to="/overpayments">{overpayments.title}</LinkButton>
           <LinkButton to="/earlier-payments">{earlierPayments.title}</LinkButton>
           <LinkButton to="/double-payment-approvals">{approvals.title}</LinkButton>

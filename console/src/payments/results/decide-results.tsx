@@ -3,9 +3,9 @@ import { Alert, Flex } from 'antd';
 import { centsText } from '../../../../src/domain/decimal-text.ts';
 import {
   decideUnmatchedResults,
-  type ListUnmatchedResultsData,
-  listUnmatchedResults,
-  type UnmatchedResult,
+  type ListPaymentReportsData,
+  listPaymentReports,
+  type PaymentReport,
   type UnmatchedResultDecisions,
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
@@ -19,12 +19,12 @@ export type Decided = UnmatchedResultDecisions;
 
 /** All open results of a list. Results that arrive after `newestId` have not been seen, and are left alone. */
 interface AllOpen {
-  readonly filters: NonNullable<ListUnmatchedResultsData['query']>;
+  readonly filters: NonNullable<ListPaymentReportsData['query']>;
   readonly newestId: string;
 }
 
 interface DecideProps {
-  readonly ticked: readonly UnmatchedResult[];
+  readonly ticked: readonly PaymentReport[];
   /** Null if the whole list is shown, so that it can be ticked. */
   readonly all: AllOpen | null;
   readonly onDecided: (decided: Decided) => void;
@@ -69,15 +69,22 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
 const centsOf = (amount: string | null) => BigInt(amount?.replace('.', '') ?? 0);
 
 /** A booked payment corrects no earlier one, so each bill with more than one is shown with the total that will result. */
-function AddedPayments({ results, takesAll }: { results: readonly UnmatchedResult[]; takesAll: boolean }) {
+export function AddedPayments({
+  results,
+  takesAll,
+}: {
+  results: readonly PaymentReport[];
+  takesAll: boolean;
+}) {
   const { unmatched: words } = useTexts();
   const formats = useFormats();
   if (takesAll) return <Alert type="warning" showIcon title={words.adds} description={words.tickForTotals} />;
   const lines = [...new Set(results.flatMap(({ orderBillId }) => orderBillId ?? []))].flatMap((id) => {
-    const own = results.filter(({ orderBillId }) => orderBillId === id);
-    const { householdName, partnerStationNo, billYearMonth, billAmount, paidAmount } = own[0]!;
+    const own = results.filter(({ orderBillId, outcome }) => orderBillId === id && outcome !== 'UNCLEAR');
     const payments = own.filter(({ outcome }) => outcome === 'PAID').length;
-    if (payments === 0 || (payments === 1 && centsOf(paidAmount) === 0n)) return [];
+    if (payments === 0) return [];
+    const { householdName, partnerStationNo, billYearMonth, billAmount, paidAmount } = own[0]!;
+    if (payments === 1 && centsOf(paidAmount) === 0n) return [];
     const total = own.reduce(
       (sum, { outcome, amount }) => (outcome === 'PAID' ? sum + centsOf(amount) : sum - centsOf(amount)),
       centsOf(paidAmount),
@@ -92,14 +99,14 @@ function AddedPayments({ results, takesAll }: { results: readonly UnmatchedResul
   return lines.length === 0 ? null : <Alert type="warning" showIcon title={words.adds} description={lines} />;
 }
 
-type Chosen = Pick<UnmatchedResult, 'id' | 'outcome'>;
+type Chosen = Pick<PaymentReport, 'id' | 'outcome'>;
 
 async function readAllOpen({ filters, newestId }: AllOpen): Promise<Chosen[]> {
   const results: Chosen[] = [];
   let cursor: string | undefined;
   do {
     const query = { ...filters, status: 'OPEN' as const, limit: RESULTS_PER_REQUEST, cursor };
-    const { data } = await listUnmatchedResults({ query, throwOnError: true });
+    const { data } = await listPaymentReports({ query, throwOnError: true });
     for (const { id, outcome } of data.items)
       if (BigInt(id) <= BigInt(newestId)) results.push({ id, outcome });
     cursor = data.nextCursor ?? undefined;

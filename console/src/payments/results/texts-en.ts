@@ -1,11 +1,50 @@
-/** English texts for unmatched results, returns and reversals. */
+/** English texts for the bank's reports, unmatched results, returns and reversals. */
 import { counted } from '../../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
 
-export const unmatched: typeof zh.unmatched = {
-  title: 'Unmatched results',
+export const reports: typeof zh.reports = {
+  title: 'Bank reports',
   about:
-    'Results from the bank that do not fit the books. Until one is decided, its station’s month enters no new payment order or payment list. Check the bank’s statement first.',
+    'Every payment, failure and return that the bank has reported. A report that does not fit the books is open, and its station’s month is not paid until a clerk decides it. Check the bank’s statement first.',
+  empty: 'There are no such reports.',
+  all: 'All reports',
+  source: 'Source',
+  report: (id) => `Report ${id}`,
+  fileRow: (row) => `row ${row}`,
+  serialNo: (serialNo) => `Serial number ${serialNo}`,
+  holder: (name) => `Name in the report: ${name}`,
+  repeats: (id) => `Repeats report ${id}`,
+  takeBack: { label: 'Take back', done: 'The booking was taken back' },
+  takeBackOf: {
+    PAID: {
+      about:
+        'Only if the bank did not pay this. The payment no longer counts, and the report is dismissed. The month can be paid again, and the auditor of its next order sees this.',
+    },
+    FAILED: {
+      about:
+        'The report becomes open. The bank may still pay, so the month enters no new payment order or payment list until you decide the report.',
+    },
+    other: {
+      about:
+        'Only if the money did not come back. The payment counts as paid again, and the report is dismissed.',
+    },
+  },
+  secondPayment: {
+    label: 'This is a second payment',
+    about:
+      'Only if the bank’s statement shows both payments. The report is booked as another payment, and an amount above the bill becomes an overpayment. If it cannot be booked yet, it becomes open.',
+    done: 'Booked as a second payment',
+  },
+  reopen: {
+    label: 'Reopen',
+    about:
+      'The report becomes open, and the books stay as they are. Until you book or dismiss it, its month enters no new payment order or payment list.',
+    done: 'The report is open again',
+  },
+  stillWaits: (why) => `The report could not be booked, and is open now: ${why}`,
+};
+
+export const unmatched: typeof zh.unmatched = {
   empty: 'There are no unmatched results.',
   ofOrder: 'Only this payment order',
   station: 'Station',
@@ -13,7 +52,6 @@ export const unmatched: typeof zh.unmatched = {
   reported: 'Reported result',
   amount: 'Amount',
   books: 'Bill / paid',
-  mismatch: 'Why it does not fit',
   received: (from, time) => `${from}, ${time}`,
   select: (household, month) => `Select ${household} ${month}`,
   selectShown: 'Select all open results that are shown',
@@ -46,8 +84,8 @@ export const unmatched: typeof zh.unmatched = {
   openOfOrder: 'This payment order has open unmatched results.',
   handle: 'Decide them',
   keptRows: (rows) =>
-    `Rows that do not fit the books: ${rows}. When you confirm, they are kept under “Unmatched results”.`,
-  rowsKept: (rows) => `Rows that do not fit the books: ${rows}. They are kept under “Unmatched results”.`,
+    `Rows that do not fit the books: ${rows}. When you confirm, they are kept under “Bank reports”.`,
+  rowsKept: (rows) => `Rows that do not fit the books: ${rows}. They are kept under “Bank reports”.`,
   doubtful: {
     title: 'These bills may have been paid before',
     about:

@@ -1,9 +1,43 @@
-/** Chinese texts for unmatched results, returns and reversals. */
+/** Chinese texts for the bank's reports, unmatched results, returns and reversals. */
+
+export const reports = {
+  title: '银行结果',
+  about:
+    '银行报来的每笔付款、失败和退票都保留在这里。与账面不符的结果等待处理，处理之前该电站该账期不会再付款。请先核对银行流水。',
+  empty: '没有符合条件的银行结果。',
+  all: '全部结果',
+  source: '来源',
+  report: (id: string) => `结果 ${id}`,
+  fileRow: (row: string) => `第 ${row} 行`,
+  serialNo: (serialNo: string) => `流水号 ${serialNo}`,
+  holder: (name: string) => `银行所列姓名：${name}`,
+  repeats: (id: string) => `与结果 ${id} 重复`,
+  takeBack: { label: '撤销入账', done: '已撤销入账' },
+  takeBackOf: {
+    PAID: {
+      about:
+        '仅在银行并未付出这笔钱时使用。这笔付款不再计入已付，结果改为已忽略。该账期可以再次付款，下一张付款单的审核人会看到这次撤销。',
+    },
+    FAILED: {
+      about: '撤销后，结果改为待处理。银行仍可能付款，所以处理之前该账期不会进入新的付款单和付款清单。',
+    },
+    other: { about: '仅在款项并未退回时使用。原付款重新计入已付，结果改为已忽略。' },
+  },
+  secondPayment: {
+    label: '这是第二笔付款',
+    about:
+      '仅在银行流水中确有两笔付款时使用。这条结果将另记一笔付款，超过账单的部分记为多付。如果暂时不能入账，结果改为待处理。',
+    done: '已记为第二笔付款',
+  },
+  reopen: {
+    label: '重新打开',
+    about: '结果改为待处理，账面不变。入账或忽略之前，该账期不会进入新的付款单和付款清单。',
+    done: '结果已改为待处理',
+  },
+  stillWaits: (why: string) => `结果未能入账，已改为待处理：${why}`,
+};
 
 export const unmatched = {
-  title: '不符的付款结果',
-  about:
-    '银行报来、但与账面不符的付款结果。处理之前，该电站该账期不会进入新的付款单和付款清单。请先核对银行流水。',
   empty: '没有不符的付款结果。',
   ofOrder: '只看这张付款单',
   station: '电站',
@@ -11,7 +45,6 @@ export const unmatched = {
   reported: '银行结果',
   amount: '金额',
   books: '账单金额 / 已付',
-  mismatch: '不符原因',
   received: (from: string, time: string) => `${from}，${time}`,
   select: (household: string, month: string) => `勾选 ${household} ${month}`,
   selectShown: '勾选已显示的全部待处理结果',
@@ -41,8 +74,8 @@ export const unmatched = {
     `本付款单中的账期在付款单 ${orderNo} 中有待处理的付款结果。请先处理，否则可能重复付款。`,
   openOfOrder: '这张付款单有不符的付款结果待处理。',
   handle: '去处理',
-  keptRows: (rows: string) => `有 ${rows} 行与账面不符，确认导入后保留在“不符的付款结果”中，等待处理。`,
-  rowsKept: (rows: string) => `有 ${rows} 行与账面不符，已保留在“不符的付款结果”中，等待处理。`,
+  keptRows: (rows: string) => `有 ${rows} 行与账面不符，确认导入后保留在“银行结果”中，等待处理。`,
+  rowsKept: (rows: string) => `有 ${rows} 行与账面不符，已保留在“银行结果”中，等待处理。`,
   doubtful: {
     title: '这些账单可能已经付过',
     about: '它们的账期曾有被忽略的付款，或被冲销、退票的付款。审核前请核对银行流水。',

@@ -1,0 +1,30 @@
+/** Leads from a household's month to the bank's reports for it. */
+import { useMutation } from '@tanstack/react-query';
+import { Button } from 'antd';
+import { useNavigate } from 'react-router';
+import { createStationSelectionMutation, type StationMonths } from '../../api/client.ts';
+import { reportsPath } from '../../links.ts';
+import { Refusal } from '../../parts/refusal.tsx';
+import { useTexts } from '../../texts/language.ts';
+
+export function ReportsOfMonth({ station, month }: { station: StationMonths['station']; month: string }) {
+  const { reports: words } = useTexts();
+  const navigate = useNavigate();
+  // The list finds a station only through a saved selection.
+  const select = useMutation({
+    ...createStationSelectionMutation(),
+    onSuccess: ({ stationSelection }) => navigate(reportsPath({ stationSelection, billYearMonth: month })),
+  });
+  return (
+    <div>
+      <Button
+        size="small"
+        loading={select.isPending}
+        onClick={() => select.mutate({ body: { text: station.partnerStationNo } })}
+      >
+        {words.title}
+      </Button>{' '}
+      <Refusal error={select.error} />
+    </div>
+  );
+}

@@ -1,0 +1,220 @@
+/** The bank's reports, newest first. The page opens on those that wait for a clerk to book or dismiss them (RES-4). */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { Checkbox } from 'antd';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import { REPORT_STATUSES } from '../../../../src/domain/payments/results/unmatched-result.ts';
+import { listPaymentReportsInfiniteOptions, type PaymentReport } from '../../api/client.ts';
+import { PAGED } from '../../api/paged.ts';
+import { useFilters } from '../../filters.ts';
+import { useFormats } from '../../formats.ts';
+import { orderPath } from '../../links.ts';
+import { Amount } from '../../parts/amount.tsx';
+import { ExportButtons } from '../../parts/export-buttons.tsx';
+import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { Page } from '../../parts/page.tsx';
+import { RecordTable } from '../../parts/record-table.tsx';
+import { StateTag, type Tone } from '../../parts/state-tag.tsx';
+import { StationCell } from '../../parts/station-cell.tsx';
+import { useTexts } from '../../texts/language.ts';
+import { useHasRole } from '../../use-has-role.ts';
+import { ChangeReport } from './change-report.tsx';
+import { DecideButtons, type Decided, DecidedNotice } from './decide-results.tsx';
+
+const TONES: Readonly<Record<PaymentReport['status'], Tone>> = {
+  OPEN: 'warn',
+  BOOKED: 'good',
+  REPEAT: 'neutral',
+  DISMISSED: 'neutral',
+};
+
+/** In the address: reports in every status. */
+const ALL = 'ALL';
+
+export function ReportsPage() {
+  const { unmatched: words, reports, filters: labels, reportStatuses } = useTexts();
+  const [chosen, change] = useFilters([
+    'status',
+    'partnerOrgId',
+    'paymentOrderId',
+    'billYearMonth',
+    'stationSelection',
+  ]);
+  const filters = {
+    ...chosen,
+    status: REPORT_STATUSES.find((status) => status === (chosen.status ?? 'OPEN')),
+  };
+  const query = useInfiniteQuery({ ...listPaymentReportsInfiniteOptions({ query: filters }), ...PAGED });
+  const [tickedIds, setTickedIds] = useState<ReadonlySet<string>>(new Set());
+  const [decided, setDecided] = useState<Decided | null>(null);
+  const isClerk = useHasRole('clerk');
+  const shown = query.data?.pages.flatMap(({ items }) => items) ?? [];
+  const open = shown.filter(({ status }) => status === 'OPEN');
+  // A result that a filter hides is not decided, even if it was ticked before.
+  const ticked = open.filter(({ id }) => tickedIds.has(id));
+  const tick = (results: readonly PaymentReport[]) => setTickedIds(new Set(results.map(({ id }) => id)));
+  const tickColumn = {
+    title: (
+      <Checkbox
+        aria-label={words.selectShown}
+        disabled={open.length === 0}
+        checked={open.length > 0 && ticked.length === open.length}
+        onChange={({ target }) => tick(target.checked ? open : [])}
+      />
+    ),
+    render: (_: unknown, result: PaymentReport) =>
+      result.status === 'OPEN' ? (
+        <Checkbox
+          aria-label={words.select(
+            result.householdName ?? result.partnerStationNo ?? reports.report(result.id),
+            result.billYearMonth ?? '',
+          )}
+          checked={tickedIds.has(result.id)}
+          onChange={({ target }) =>
+            tick(target.checked ? [...ticked, result] : ticked.filter(({ id }) => id !== result.id))
+          }
+        />
+      ) : null,
+  };
+  const changeColumn = {
+    title: '',
+    render: (_: unknown, report: PaymentReport) => <ChangeReport report={report} />,
+  };
+  return (
+    <Page
+      title={reports.title}
+      about={reports.about}
+      actions={<ExportButtons list="payment-reports" filters={filters} />}
+    >
+      <div className="filters">
+        <ChoiceField
+          label={labels.state}
+          choices={{ [ALL]: reports.all, ...reportStatuses }}
+          value={filters.status ?? ALL}
+          onChange={(status) => change({ status: status ?? ALL })}
+        />
+        <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
+        <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
+        <StationsField
+          value={filters.stationSelection}
+          onChange={(stationSelection) => change({ stationSelection })}
+        />
+        {filters.paymentOrderId === undefined ? null : (
+          <Checkbox checked onChange={() => change({ paymentOrderId: undefined })}>
+            {words.ofOrder}
+          </Checkbox>
+        )}
+      </div>
+      {decided === null ? null : <DecidedNotice decided={decided} />}
+      <RecordTable<PaymentReport>
+        query={query}
+        label={reports.title}
+        emptyText={filters.status === 'OPEN' ? words.empty : reports.empty}
+        rowKey="id"
+        actions={
+          open.length === 0 ? undefined : (
+            <DecideButtons
+              ticked={ticked}
+              all={query.hasNextPage ? { filters, newestId: open[0]!.id } : null}
+              onDecided={(outcome) => {
+                setDecided(outcome);
+                tick([]);
+              }}
+            />
+          )
+        }
+        columns={[
+          ...(isClerk && open.length > 0 ? [tickColumn] : []),
+          { title: words.station, render: (_, report) => <Household report={report} /> },
+          { title: labels.month, render: (_, { billYearMonth }) => billYearMonth ?? '–' },
+          {
+            title: words.order,
+            render: (_, { paymentOrderId, orderNo, partnerName }) => (
+              <>
+                {paymentOrderId === null ? '–' : <Link to={orderPath(paymentOrderId)}>{orderNo}</Link>}
+                <div className="soft">{partnerName}</div>
+              </>
+            ),
+          },
+          { title: words.reported, render: (_, report) => <Reported report={report} /> },
+          { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+          {
+            title: words.books,
+            align: 'right',
+            render: (_, { billAmount, paidAmount }) =>
+              billAmount === null ? (
+                '–'
+              ) : (
+                <>
+                  <Amount value={billAmount} /> / <Amount value={paidAmount} />
+                </>
+              ),
+          },
+          { title: reports.source, render: (_, report) => <Source report={report} /> },
+          { title: labels.state, render: (_, report) => <Status report={report} /> },
+          ...(isClerk && shown.length > open.length ? [changeColumn] : []),
+        ]}
+      />
+    </Page>
+  );
+}
+
+function Household({ report }: { report: PaymentReport }) {
+  const { reports: words } = useTexts();
+  const { billYearMonth, namedAs, holder } = report;
+  return (
+    <>
+      {billYearMonth === null ? (namedAs ?? '–') : <StationCell {...report} month={billYearMonth} />}
+      {holder === null ? null : <div className="soft">{words.holder(holder)}</div>}
+    </>
+  );
+}
+
+function Reported({ report: { outcome, resultTime, bankReason, serialNo } }: { report: PaymentReport }) {
+  const { reports: words, resultOutcomes } = useTexts();
+  const formats = useFormats();
+  return (
+    <>
+      {resultOutcomes[outcome]} {bankReason}
+      {resultTime === null ? null : <div className="soft">{formats.time(resultTime)}</div>}
+      {serialNo === null ? null : <div className="soft">{words.serialNo(serialNo)}</div>}
+    </>
+  );
+}
+
+function Source({ report: { id, source, fileRow, receivedFrom, createTime } }: { report: PaymentReport }) {
+  const { reports: words, unmatched, reportSources } = useTexts();
+  const formats = useFormats();
+  const parts = [
+    words.report(id),
+    source && reportSources[source],
+    fileRow && words.fileRow(String(fileRow)),
+  ];
+  return (
+    <>
+      {parts.filter(Boolean).join(' · ')}
+      <div className="soft">{unmatched.received(receivedFrom, formats.time(createTime))}</div>
+    </>
+  );
+}
+
+function Status({ report }: { report: PaymentReport }) {
+  const { reports: words, unmatched, reportStatuses, mismatches } = useTexts();
+  const formats = useFormats();
+  const { status, mismatch, repeatOfId, decidedBy, decidedTime, decisionReason } = report;
+  return (
+    <>
+      <StateTag tone={TONES[status]}>{reportStatuses[status]}</StateTag>
+      {status === 'REPEAT' && repeatOfId !== null ? <div>{words.repeats(repeatOfId)}</div> : null}
+      {mismatch === null ? null : (
+        <div className={status === 'OPEN' ? undefined : 'soft'}>{mismatches[mismatch]}</div>
+      )}
+      {decidedTime === null || (decisionReason ?? mismatch) === null ? null : (
+        <div className="soft">
+          <div>{decisionReason ?? unmatched.sentAgain}</div>
+          {unmatched.received(decidedBy ?? '', formats.time(decidedTime))}
+        </div>
+      )}
+    </>
+  );
+}
