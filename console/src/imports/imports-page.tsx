@@ -17,6 +17,7 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
+import { countRows } from './at-bank.ts';
 
 const REFRESH_MS = 5_000;
 
@@ -44,7 +45,7 @@ export function ImportsPage() {
   const counted = (title: string, rowsOf: (rows: Import['rows']) => number) => ({
     title,
     align: 'right' as const,
-    render: (_: unknown, { rows }: Import) => formats.count(rowsOf(rows)),
+    render: (_: unknown, one: Import) => formats.count(rowsOf(countRows(one))),
   });
   return (
     <Page
@@ -98,7 +99,17 @@ export function ImportsPage() {
           },
           {
             title: labels.state,
-            render: (_, { state }) => <StateTag tone={TONES[state]}>{words.states[state]}</StateTag>,
+            render: (_, one) => {
+              const { atBank } = countRows(one);
+              return (
+                <>
+                  <StateTag tone={TONES[one.state]}>{words.states[one.state]}</StateTag>
+                  {atBank === 0 ? null : (
+                    <div className="soft">{words.rowsAtBank(formats.count(atBank))}</div>
+                  )}
+                </>
+              );
+            },
           },
           counted(words.outcomes.CREATED, (rows) => rows.CREATED),
           counted(words.outcomes.CHANGED, (rows) => rows.CHANGED),

@@ -15,6 +15,7 @@ import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
+import { countRows, isAtBank } from './at-bank.ts';
 
 const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
   CREATED: 'good',
@@ -30,8 +31,11 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
   const { imports: words } = useTexts();
   const show = useShownValue(kind);
   const [chosen, change] = useFilters(['outcome', 'stationSelection']);
+  const counts = countRows(one);
+  // The API has one filter for both.
+  const refused = counts.REFUSED === 0 ? words.atBank : words.refusedOrAtBank;
   // A few refused rows among thousands would not be seen, so they are shown first.
-  const wanted = chosen.outcome ?? (one.rows.REFUSED > 0 ? 'REFUSED' : ALL);
+  const wanted = chosen.outcome ?? (counts.REFUSED > 0 ? 'REFUSED' : ALL);
   const filters = { ...chosen, outcome: ROW_OUTCOMES.find((outcome) => outcome === wanted) };
   const path = { id: one.id };
   const query = useInfiniteQuery({
@@ -51,7 +55,11 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
       <div className="filters">
         <ChoiceField
           label={words.result}
-          choices={{ [ALL]: words.allRows, ...words.outcomes }}
+          choices={{
+            [ALL]: words.allRows,
+            ...words.outcomes,
+            ...(counts.atBank > 0 ? { REFUSED: refused } : {}),
+          }}
           value={filters.outcome ?? ALL}
           onChange={(outcome) => change({ outcome: outcome ?? ALL })}
         />
@@ -73,7 +81,12 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
           },
           {
             title: words.result,
-            render: (_, { outcome }) => <StateTag tone={TONES[outcome]}>{words.outcomes[outcome]}</StateTag>,
+            render: (_, row) =>
+              isAtBank(row) ? (
+                <StateTag tone="neutral">{words.atBank}</StateTag>
+              ) : (
+                <StateTag tone={TONES[row.outcome]}>{words.outcomes[row.outcome]}</StateTag>
+              ),
           },
           ...(loaded.some(hasDetails)
             ? [

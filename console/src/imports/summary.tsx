@@ -4,10 +4,18 @@ import { Alert, Button, Card, Flex, Progress, Spin } from 'antd';
 import { type Import, type ImportKind, startImport } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
-import { newImportPath, orderPath, pushPath, unmatchedResultsPath, withQuery } from '../links.ts';
+import {
+  newImportPath,
+  orderPath,
+  pushPath,
+  reportsPath,
+  unmatchedResultsPath,
+  withQuery,
+} from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
+import { countRows } from './at-bank.ts';
 import { downloadPath } from './download-path.ts';
 import { unreadMoneyOf } from './unread-money.ts';
 
@@ -21,7 +29,10 @@ interface SummaryProps {
 
 const rowsToWrite = ({ rows }: Import) => rows.CREATED + rows.CHANGED;
 /** Refused rows that a person must correct. */
-const rowsLeftOut = ({ rows, keptRows }: Import) => rows.REFUSED - keptRows;
+const rowsLeftOut = (one: Import) => countRows(one).REFUSED - one.keptRows;
+/** Rows of a bank's file that repeat a report. They are stored too, unless the file itself was imported before. */
+const repeatsOf = ({ kind, rows, sameFileAs }: Import) =>
+  kind === 'results' && sameFileAs === null ? rows.UNCHANGED : 0;
 /** The import's amount is then the rent, and not the amount that will be paid. */
 const hasProposals = ({ kind, paymentBasis }: Import) => kind === 'bills' && paymentBasis === 'PROPOSAL';
 
@@ -29,7 +40,8 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
   const { language, texts } = useLanguage();
   const { imports: words } = texts;
   const formats = useFormats();
-  const { state, rows } = one;
+  const { state } = one;
+  const rows = countRows(one);
   if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} />;
   const isPreview = state === 'CHECKED';
   const resultPath = state === 'DONE' ? resultPathOf(one) : null;
@@ -38,9 +50,13 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
       <Flex vertical gap={14}>
         <Verdict one={one} />
         <KeptRows one={one} />
+        <Repeats one={one} />
         {state === 'REFUSED' || (one.startedBy === null && !isPreview) ? null : <Totals one={one} />}
         <Flex gap={8} wrap>
-          {isPreview && hasRole && one.fileRemovedBy === null && rowsToWrite(one) + one.keptRows > 0 ? (
+          {isPreview &&
+          hasRole &&
+          one.fileRemovedBy === null &&
+          rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 ? (
             <Confirm one={one} kind={kind} disabled={isChanging} />
           ) : null}
           {resultPath === null ? null : (
@@ -119,7 +135,8 @@ function Verdict({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
   const extent = useExtent(one);
-  const { state, rows } = one;
+  const { state } = one;
+  const rows = countRows(one);
   if (state === 'STOPPED' || state === 'FAILED')
     return <Alert type="error" showIcon title={state === 'FAILED' ? words.failed : words.stopped} />;
   if (state === 'REFUSED') {
@@ -136,7 +153,7 @@ function Verdict({ one }: { one: Import }) {
   }
   const isEmpty = rowsToWrite(one) === 0;
   const leftOut = rowsLeftOut(one);
-  if (isEmpty && one.keptRows > 0 && leftOut === 0) return null;
+  if (isEmpty && one.keptRows + repeatsOf(one) > 0 && leftOut === 0) return null;
   const sentence = state === 'DONE' ? words.done : words.checked;
   const withoutRefusals = state === 'DONE' ? 'success' : 'info';
   return (
@@ -159,17 +176,30 @@ function KeptRows({ one: { keptRows, state, paymentOrderId } }: { one: Import })
   return <Alert type="warning" showIcon title={words.rowsKept(rows)} action={action} />;
 }
 
+function Repeats({ one }: { one: Import }) {
+  const { imports: words, reports } = useTexts();
+  const rows = useFormats().count(repeatsOf(one));
+  if (repeatsOf(one) === 0) return null;
+  if (one.state !== 'DONE') return <Alert type="info" showIcon title={words.repeats(rows)} />;
+  const path = reportsPath({ status: 'REPEAT', paymentOrderId: one.paymentOrderId });
+  const action = <LinkButton to={path}>{reports.title}</LinkButton>;
+  return <Alert type="info" showIcon title={words.repeatsStored(rows)} action={action} />;
+}
+
 function Totals({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
+  const { atBank, ...rows } = countRows(one);
+  const refusedAmount = atBank === 0 ? words.refusedAmount : words.unbookedAmount;
   const figures = [
-    ...Object.entries(one.rows).map(([outcome, count]) => [
+    ...Object.entries(rows).map(([outcome, count]) => [
       words.outcomes[outcome as keyof Import['rows']],
       formats.count(count),
     ]),
+    ...(atBank === 0 ? [] : [[words.atBank, formats.count(atBank)]]),
     ...(one.amount === null ? [] : [[words.kinds[one.kind].amount, formats.money(one.amount)]]),
     ...(one.proposedAmount === null ? [] : [[words.proposedAmount, formats.money(one.proposedAmount)]]),
-    ...(one.refusedAmount === null ? [] : [[words.refusedAmount, formats.money(one.refusedAmount)]]),
+    ...(one.refusedAmount === null ? [] : [[refusedAmount, formats.money(one.refusedAmount)]]),
   ];
   return (
     <dl className="figures">
@@ -191,11 +221,12 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
   const { id, checkNo, rows } = one;
   const leftOut = rowsLeftOut(one);
   const keepsOnly = rowsToWrite(one) === 0;
+  const keepTitle = one.keptRows === 0 ? words.repeatsTitle : words.keepTitle(formats.count(one.keptRows));
   return (
     <ActionButton
       role={kind.role}
       label={words.confirm}
-      title={keepsOnly ? words.keepTitle(formats.count(one.keptRows)) : words.confirmTitle(extent)}
+      title={keepsOnly ? keepTitle : words.confirmTitle(extent)}
       about={
         <Flex vertical gap={8}>
           {keepsOnly ? null : (
@@ -207,6 +238,7 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
           {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
           {leftOut === 0 ? null : <span>{words.refusedToo(formats.count(leftOut))}</span>}
           <KeptRows one={one} />
+          <Repeats one={one} />
           {unread.length === 0 ? null : <strong>{words.unreadMoney(unread)}</strong>}
           {one.sameFileAs === null ? null : <strong>{words.sameFile}</strong>}
         </Flex>

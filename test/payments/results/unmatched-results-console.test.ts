@@ -1,4 +1,4 @@
-/** A clerk records a return, reverses a payment, and decides unmatched results in the console. */
+/** A clerk records a return, reverses a payment, and decides the bank's reports in the console. */
 import { expect } from 'chai';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
@@ -40,7 +40,7 @@ describe('console: returns and unmatched results', function () {
     await ask('POST', '/verifications', { verifications });
     unused = await until('payable bills', STEP_TIMEOUT_MS, async () => {
       const payable = (await ask('GET', `/snapshots?${ofMonth}&paymentStatus=PAYABLE`)).items;
-      return payable.length >= 4 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
+      return payable.length >= 6 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
     });
     visit = await world.visit({ locale: 'zh-CN' });
   });
@@ -154,5 +154,58 @@ describe('console: returns and unmatched results', function () {
     await page.getByRole('button', { name: '入账（1）' }).click();
     const total = (Number(amount) + 1).toLocaleString('en', { minimumFractionDigits: 2 });
     await dialog.getByText(new RegExp(`入账后共 \\D*${total}`)).waitFor();
+  });
+
+  it('RES-2 RES-4 a clerk takes back a return that was clicked by mistake, and declares a repeat a second payment', async () => {
+    const { page, open } = visit;
+    const dialog = page.getByRole('dialog');
+    const { path, bills, approve } = await publish(unused.splice(0, 2));
+    await approve();
+    const [paid, pending] = [bills[0]!, bills[1]!];
+    const paidAmount = async () => (await ask('GET', path)).paidAmount;
+    const upload = async (...lines: string[]) => {
+      await open(path);
+      await page.getByRole('link', { name: '导入付款结果' }).click();
+      const buffer = Buffer.from(['付款单明细编号,金额,付款结果,付款时间', ...lines].join('\n'));
+      await page
+        .locator('input[type=file]')
+        .setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
+    };
+    const confirm = async (name: string, reason?: string) => {
+      await page.getByRole('button', { name }).first().click();
+      if (reason !== undefined) await dialog.getByLabel('原因').fill(reason);
+      await dialog.getByRole('button', { name }).click();
+      await dialog.waitFor({ state: 'hidden' });
+    };
+    const paidLine = `${paid.orderBillId},${paid.amount},成功,2026-11-05`;
+
+    await upload(paidLine, `${pending.orderBillId},${pending.amount},处理中,`);
+    await page.getByRole('cell', { name: /^(结果\s*)?银行处理中$/ }).waitFor();
+    expect(await page.getByText('被拒绝').count()).to.equal(0);
+    await confirm('确认导入');
+    await page.getByText('已导入 1 行').waitFor();
+
+    await open(`/stations/${paid.stationId}#${MONTH}`);
+    await confirm('登记退票', '点错了农户');
+    expect(await paidAmount()).to.equal('0.00');
+    await page.getByRole('button', { name: '银行结果' }).click();
+    const returned = page.getByRole('row', { name: '点错了农户' });
+    await returned.getByText('手工录入').waitFor();
+    // The newest report is the return.
+    await confirm('撤销入账', '银行没有退票');
+    await returned.getByText('已忽略').waitFor();
+    expect(await paidAmount()).to.equal(paid.amount);
+
+    await upload(paidLine);
+    await page.getByText(/该行与结果 \d+ 重复/).waitFor();
+    await confirm('确认导入');
+    await page.getByRole('link', { name: '银行结果' }).click();
+    await page.getByText(/^与结果 \d+ 重复/).waitFor();
+    expect(await paidAmount()).to.equal(paid.amount);
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await confirm('这是第二笔付款', '银行流水中有两笔');
+    await page.getByText('没有符合条件的银行结果').waitFor();
+    expect(await paidAmount()).to.equal((2 * Number(paid.amount)).toFixed(2));
   });
 });
