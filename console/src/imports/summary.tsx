@@ -30,9 +30,9 @@ interface SummaryProps {
 const rowsToWrite = ({ rows }: Import) => rows.CREATED + rows.CHANGED;
 /** Refused rows that a person must correct. */
 const rowsLeftOut = (one: Import) => countRows(one).REFUSED - one.keptRows;
-/** Rows of a bank's file that repeat a report. They are stored too, unless the file itself was imported before. */
-const repeatsOf = ({ kind, rows, sameFileAs }: Import) =>
-  kind === 'results' && sameFileAs === null ? rows.UNCHANGED : 0;
+/** Rows of a bank's file that repeat a report. They are stored too, unless an import of the same file has stored them. */
+const repeatsOf = ({ kind, rows, startedBy, pendingRows }: Import) =>
+  kind === 'results' && (startedBy !== null || pendingRows > 0) ? rows.UNCHANGED : 0;
 /** The import's amount is then the rent, and not the amount that will be paid. */
 const hasProposals = ({ kind, paymentBasis }: Import) => kind === 'bills' && paymentBasis === 'PROPOSAL';
 

@@ -198,6 +198,8 @@ describe('console: returns and unmatched results', function () {
 
     await upload(paidLine);
     await page.getByText(/该行与结果 \d+ 重复/).waitFor();
+    // An upload that was not confirmed has stored nothing.
+    await upload(paidLine);
     await confirm('确认导入');
     await page.getByRole('link', { name: '银行结果' }).click();
     await page.getByText(/^与结果 \d+ 重复/).waitFor();
@@ -207,5 +209,8 @@ describe('console: returns and unmatched results', function () {
     await confirm('这是第二笔付款', '银行流水中有两笔');
     await page.getByText('没有符合条件的银行结果').waitFor();
     expect(await paidAmount()).to.equal((2 * Number(paid.amount)).toFixed(2));
+
+    await upload(paidLine);
+    await page.getByText('没有可以导入的新内容').waitFor();
   });
 });
