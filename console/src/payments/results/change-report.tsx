@@ -17,10 +17,7 @@ export function ChangeReport({ report }: { report: PaymentReport }) {
   const isTakeBack = status === 'BOOKED';
   const isSecondPayment = status === 'REPEAT' && outcome === 'PAID';
   const { label, about, done } = isTakeBack
-    ? {
-        ...words.takeBack,
-        ...words.takeBackOf[outcome === 'PAID' || outcome === 'FAILED' ? outcome : 'other'],
-      }
+    ? words[outcome === 'PAID' ? 'takeBackPayment' : 'takeBackOther']
     : words[isSecondPayment ? 'secondPayment' : 'reopen'];
   const facts = [
     report.householdName ?? report.partnerStationNo ?? report.namedAs,

@@ -18,6 +18,7 @@ export function ReportsOfMonth({ station, month }: { station: StationMonths['sta
   return (
     <div>
       <Button
+        type="link"
         size="small"
         loading={select.isPending}
         onClick={() => select.mutate({ body: { text: station.partnerStationNo } })}

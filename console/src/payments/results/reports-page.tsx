@@ -48,8 +48,8 @@ export function ReportsPage() {
   const [tickedIds, setTickedIds] = useState<ReadonlySet<string>>(new Set());
   const [decided, setDecided] = useState<Decided | null>(null);
   const isClerk = useHasRole('clerk');
-  const shown = query.data?.pages.flatMap(({ items }) => items) ?? [];
-  const open = shown.filter(({ status }) => status === 'OPEN');
+  const open =
+    query.data?.pages.flatMap(({ items }) => items).filter(({ status }) => status === 'OPEN') ?? [];
   // A result that a filter hides is not decided, even if it was ticked before.
   const ticked = open.filter(({ id }) => tickedIds.has(id));
   const tick = (results: readonly PaymentReport[]) => setTickedIds(new Set(results.map(({ id }) => id)));
@@ -75,10 +75,6 @@ export function ReportsPage() {
           }
         />
       ) : null,
-  };
-  const changeColumn = {
-    title: '',
-    render: (_: unknown, report: PaymentReport) => <ChangeReport report={report} />,
   };
   return (
     <Page
@@ -132,7 +128,7 @@ export function ReportsPage() {
             render: (_, { paymentOrderId, orderNo, partnerName }) => (
               <>
                 {paymentOrderId === null ? '–' : <Link to={orderPath(paymentOrderId)}>{orderNo}</Link>}
-                <div className="soft">{partnerName}</div>
+                <div className="soft marks">{partnerName}</div>
               </>
             ),
           },
@@ -146,13 +142,13 @@ export function ReportsPage() {
                 '–'
               ) : (
                 <>
-                  <Amount value={billAmount} /> / <Amount value={paidAmount} />
+                  <Amount value={billAmount} /> /<br />
+                  <Amount value={paidAmount} />
                 </>
               ),
           },
           { title: reports.source, render: (_, report) => <Source report={report} /> },
           { title: labels.state, render: (_, report) => <Status report={report} /> },
-          ...(isClerk && shown.length > open.length ? [changeColumn] : []),
         ]}
       />
     </Page>
@@ -175,7 +171,9 @@ function Reported({ report: { outcome, resultTime, bankReason, serialNo } }: { r
   const formats = useFormats();
   return (
     <>
-      {resultOutcomes[outcome]} {bankReason}
+      <div className="marks">
+        {resultOutcomes[outcome]} {bankReason}
+      </div>
       {resultTime === null ? null : <div className="soft">{formats.time(resultTime)}</div>}
       {serialNo === null ? null : <div className="soft">{words.serialNo(serialNo)}</div>}
     </>
@@ -185,14 +183,12 @@ function Reported({ report: { outcome, resultTime, bankReason, serialNo } }: { r
 function Source({ report: { id, source, fileRow, receivedFrom, createTime } }: { report: PaymentReport }) {
   const { reports: words, unmatched, reportSources } = useTexts();
   const formats = useFormats();
-  const parts = [
-    words.report(id),
-    source && reportSources[source],
-    fileRow && words.fileRow(String(fileRow)),
-  ];
   return (
     <>
-      {parts.filter(Boolean).join(' · ')}
+      {words.report(id)}
+      <div className="soft">
+        {source && reportSources[source]} {fileRow && words.fileRow(fileRow)}
+      </div>
       <div className="soft">{unmatched.received(receivedFrom, formats.time(createTime))}</div>
     </>
   );
@@ -203,7 +199,7 @@ function Status({ report }: { report: PaymentReport }) {
   const formats = useFormats();
   const { status, mismatch, repeatOfId, decidedBy, decidedTime, decisionReason } = report;
   return (
-    <>
+    <div className="marks">
       <StateTag tone={TONES[status]}>{reportStatuses[status]}</StateTag>
       {status === 'REPEAT' && repeatOfId !== null ? <div>{words.repeats(repeatOfId)}</div> : null}
       {mismatch === null ? null : (
@@ -215,6 +211,9 @@ function Status({ report }: { report: PaymentReport }) {
           {unmatched.received(decidedBy ?? '', formats.time(decidedTime))}
         </div>
       )}
-    </>
+      <div>
+        <ChangeReport report={report} />
+      </div>
+    </div>
   );
 }

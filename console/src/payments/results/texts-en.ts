@@ -14,20 +14,17 @@ export const reports: typeof zh.reports = {
   serialNo: (serialNo) => `Serial number ${serialNo}`,
   holder: (name) => `Name in the report: ${name}`,
   repeats: (id) => `Repeats report ${id}`,
-  takeBack: { label: 'Take back', done: 'The booking was taken back' },
-  takeBackOf: {
-    PAID: {
-      about:
-        'Only if the bank did not pay this. The payment no longer counts, and the report is dismissed. The month can be paid again, and the auditor of its next order sees this.',
-    },
-    FAILED: {
-      about:
-        'The report becomes open. The bank may still pay, so the month enters no new payment order or payment list until you decide the report.',
-    },
-    other: {
-      about:
-        'Only if the money did not come back. The payment counts as paid again, and the report is dismissed.',
-    },
+  takeBackPayment: {
+    label: 'Take back',
+    about:
+      'Only if the bank did not pay this. The payment no longer counts, and the report is dismissed. The month can be paid again, and the auditor of its next order sees this.',
+    done: 'The booking was taken back',
+  },
+  takeBackOther: {
+    label: 'Take back',
+    about:
+      'Only if this report is wrong. If it undid a payment, that payment counts again, and the report is dismissed. Otherwise the report becomes open and holds its month, because the bank may still pay.',
+    done: 'The booking was taken back',
   },
   secondPayment: {
     label: 'This is a second payment',

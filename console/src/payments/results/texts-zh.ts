@@ -12,16 +12,17 @@ export const reports = {
   serialNo: (serialNo: string) => `流水号 ${serialNo}`,
   holder: (name: string) => `银行所列姓名：${name}`,
   repeats: (id: string) => `与结果 ${id} 重复`,
-  takeBack: { label: '撤销入账', done: '已撤销入账' },
-  takeBackOf: {
-    PAID: {
-      about:
-        '仅在银行并未付出这笔钱时使用。这笔付款不再计入已付，结果改为已忽略。该账期可以再次付款，下一张付款单的审核人会看到这次撤销。',
-    },
-    FAILED: {
-      about: '撤销后，结果改为待处理。银行仍可能付款，所以处理之前该账期不会进入新的付款单和付款清单。',
-    },
-    other: { about: '仅在款项并未退回时使用。原付款重新计入已付，结果改为已忽略。' },
+  takeBackPayment: {
+    label: '撤销入账',
+    about:
+      '仅在银行并未付出这笔钱时使用。这笔付款不再计入已付，结果改为已忽略。该账期可以再次付款，下一张付款单的审核人会看到这次撤销。',
+    done: '已撤销入账',
+  },
+  takeBackOther: {
+    label: '撤销入账',
+    about:
+      '仅在这条结果有误时使用。如果它扣回过一笔付款，该付款重新计入已付，结果改为已忽略。否则结果改为待处理，该账期暂停付款，因为银行仍可能付款。',
+    done: '已撤销入账',
   },
   secondPayment: {
     label: '这是第二笔付款',
