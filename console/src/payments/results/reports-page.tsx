@@ -147,8 +147,8 @@ export function ReportsPage() {
                 </>
               ),
           },
-          { title: reports.source, render: (_, report) => <Source report={report} /> },
           { title: labels.state, render: (_, report) => <Status report={report} /> },
+          { title: reports.source, render: (_, report) => <Source report={report} /> },
         ]}
       />
     </Page>
@@ -161,7 +161,7 @@ function Household({ report }: { report: PaymentReport }) {
   return (
     <>
       {billYearMonth === null ? (namedAs ?? '–') : <StationCell {...report} month={billYearMonth} />}
-      {holder === null ? null : <div className="soft">{words.holder(holder)}</div>}
+      {holder === null ? null : <div className="soft marks">{words.holder(holder)}</div>}
     </>
   );
 }
@@ -175,7 +175,7 @@ function Reported({ report: { outcome, resultTime, bankReason, serialNo } }: { r
         {resultOutcomes[outcome]} {bankReason}
       </div>
       {resultTime === null ? null : <div className="soft">{formats.time(resultTime)}</div>}
-      {serialNo === null ? null : <div className="soft">{words.serialNo(serialNo)}</div>}
+      {serialNo === null ? null : <div className="soft marks">{words.serialNo(serialNo)}</div>}
     </>
   );
 }
