@@ -9,10 +9,10 @@ import { amount } from '../../domain/money.ts';
 import { laterMonth, shanghaiMonth } from '../../domain/month.ts';
 import { bookBill } from '../../domain/statements/booking.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
+import { reduceWriteOffsOfBills } from '../../store/payments/overpayments/reduce-write-offs.ts';
 import { listBillFacts, listEntriesOfBills, saveEntries } from '../../store/statements/entries.ts';
 import { holdPeriod, insertPeriodIfMissing, type Period } from '../../store/statements/period.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { reduceWriteOffsOfBills } from '../payments/overpayments/reduce-write-offs.ts';
 
 const BILLS_AT_ONCE = 2_000;
 

@@ -23,6 +23,7 @@ import { isSamePerson } from '../../../domain/users/user-name.ts';
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
+import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
 import {
   decideIfPending,
   findSettlement,
@@ -42,7 +43,6 @@ import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
-import { reduceWriteOffs } from './reduce-write-offs.ts';
 
 export interface SettlementRequest {
   readonly partnerBillId: string;

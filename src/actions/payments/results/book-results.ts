@@ -6,6 +6,7 @@ import { PAYMENT_REASONS } from '../../../domain/payments/results/payment-result
 import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import { advancePaidSum } from '../../../store/payments/orders/order-figures.ts';
+import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
 import { insertEventsIfNew } from '../../../store/payments/results/payment-events.ts';
 import { insertFailures, insertPayments } from '../../../store/payments/results/payment-facts.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -15,7 +16,6 @@ import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import type { Requester } from '../orders/second-person.ts';
-import { reduceWriteOffs } from '../overpayments/reduce-write-offs.ts';
 import type { Booking } from './bill-books.ts';
 import { eventConflict } from './events.ts';
 

@@ -22,6 +22,7 @@ import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
+import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
 import {
   findEarlierPayment,
   findValidEarlierPayment,
@@ -47,7 +48,6 @@ import type { RowEnd } from '../../imports/import-kind.ts';
 import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
-import { reduceWriteOffs } from '../overpayments/reduce-write-offs.ts';
 
 /** Decides what would become of each payment, without changing anything. */
 export async function judgeEarlierPayments(
