@@ -18,8 +18,8 @@ export function joinRefusals(refusals: readonly RowRefusal[]): RowRefusal {
 }
 
 export const IS_KEPT: Text = {
-  en: 'This is kept under “Unmatched results”, where a clerk books or dismisses it.',
-  zh: '该结果保留在“不符的付款结果”中，由财务人员入账或忽略。',
+  en: 'This is kept under “Bank reports”, where a clerk books or dismisses it.',
+  zh: '该结果保留在“银行结果”中，由财务人员入账或忽略。',
 };
 
 export function asKept(refused: RowRefusal): RowRefusal {
@@ -256,8 +256,8 @@ export const repeats = (id: string | null, fate: 'BOOKED' | 'DISMISSED' | 'TAKEN
 
 const REPEAT_ADVICE = {
   BOOKED: {
-    en: 'If the bank did this twice, reopen the repeat among the bank’s reports, and book it.',
-    zh: '如银行确实处理了两次，请在银行结果中重新打开这条重复结果并入账。',
+    en: 'If the bank did this twice, book the repeat under “Bank reports”.',
+    zh: '如银行确实处理了两次，请在“银行结果”中将这条重复结果入账。',
   },
   DISMISSED: { en: 'A person has dismissed that one.', zh: '该结果已被人工忽略。' },
   TAKEN_BACK: {
