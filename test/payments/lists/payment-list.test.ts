@@ -458,7 +458,10 @@ describe('payment: the payment list', () => {
     expect(text).to.include('No payment list has the reference RT000000000000');
     await upload(['付款参考号,金额,付款结果', `${first},110.00,成功`, 'RT000000000000,110.00,成功']);
     const kept = await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${submit.orderId}`);
-    expect(kept.body.items.map((one) => one.namedAs)).to.deep.equal(['RT000000000000']);
+    expect(kept.body.items.map((one) => one.namedAs)).to.deep.equal([
+      'RT000000000000',
+      `RT000000000000 ${partnerStationNo} ${billYearMonth}`,
+    ]);
     expect(await showOrder()).to.include({ paidAmount: '110.00' });
   });
 });

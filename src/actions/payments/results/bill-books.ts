@@ -67,10 +67,12 @@ export class BillBooks {
     return moneyText(sumOf(this.#standing.map((one) => one.amount)));
   }
 
-  /** A failure with an amount takes that amount back. @returns first the booking with `eventId`. @throws RefusedError */
+  /** A failure with an amount takes that amount back. One of the bookings has `eventId`. @throws RefusedError */
   book(report: PlacedReport, eventId: string): Booking[] {
-    const [first, ...others] = this.#book(report, eventId);
-    return [{ ...first!, contentDigest: report.contentDigest }, ...others];
+    const { contentDigest } = report;
+    return this.#book(report, eventId).map((one) =>
+      one.eventId === eventId ? { ...one, contentDigest } : one,
+    );
   }
 
   #book(report: PlacedReport, eventId: string): Booking[] {
@@ -124,14 +126,15 @@ export class BillBooks {
         this.#standing.findLast((one) => left.equals(one.amount)) ??
         this.#standing.findLast((one) => left.lessThan(one.amount)) ??
         this.#standing.at(-1)!;
-      bookings.push(
+      const reversal =
         bookings.length === 0
           ? { ...this.#reverse(eventId, payment, back), moved }
-          : this.#reverse(correctionId(), payment, { ...back, isReturn: false }),
-      );
+          : this.#reverse(correctionId(), payment, { ...back, isReturn: false });
       left = left.minus(payment.amount);
+      // The rest stands directly before its reversal, where the roof's page looks for it (ROF-2).
       if (left.lessThan(0))
         bookings.push(this.#pay({ ...payment, eventId: restId, amount: moneyText(left.negated()) }, false));
+      bookings.push(reversal);
     }
     return bookings;
   }

@@ -197,7 +197,7 @@ async function book(one: Case): Promise<Booking[]> {
     },
     eventId,
   );
-  const amount = bookings[0]!.moved ?? report.amount;
+  const amount = bookings.find((booking) => booking.eventId === eventId)!.moved ?? report.amount;
   await moveReport(tx, report, { status: 'BOOKED', bookedEventId: eventId, amount }, one);
   return bookings;
 }

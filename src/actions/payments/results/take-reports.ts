@@ -134,7 +134,7 @@ export async function placeUnknown(db: Db, orderId: string, arrivals: readonly A
   return { groups, placeOf };
 }
 
-/** The first booking of a place has its event. Programs choose their own event ids, so ours may be taken. */
+/** A place has one booking, because a part that comes back needs a person. Programs choose their own event ids, so ours may be taken. */
 async function planBookings(tx: Transaction, groups: readonly Group[], actor: string) {
   const wished = new Map<Place, string>();
   for (const { payment, places } of groups)
