@@ -29,7 +29,7 @@ export const REPORT_STATUS_WORDS: Words<ReportStatus> = {
 
 export const REPORT_SOURCE_WORDS: Words<ReportSource> = {
   FILE: { en: 'Result file', zh: '结果文件' },
-  API: { en: 'API', zh: '接口' },
+  API: { en: 'Program (API)', zh: '接口' },
   HAND: { en: 'Entered by hand', zh: '手工录入' },
   EARLIER: { en: 'Earlier payment', zh: '历史付款' },
 };
@@ -50,7 +50,7 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   OTHER_ORDER: { en: 'Uploaded in another payment order', zh: '在其他付款单中上传' },
   UNREADABLE: { en: 'The row could not be read', zh: '该行无法识别' },
   MAY_BE_OLD: { en: 'May be the result of an earlier order', zh: '可能是此前付款单的结果' },
-  MONTH_IN_PAYMENT: { en: 'A payment order holds the month', zh: '该账期已在付款单中' },
+  MONTH_IN_PAYMENT: { en: 'The month is in a payment order', zh: '该账期已在付款单中' },
   NOT_SAVED: { en: 'Booking it failed', zh: '入账时出错' },
   TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已撤销' },
   REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
