@@ -69,6 +69,7 @@ const LANGUAGES = [
     record: '确认导入',
     recorded: /已导入 4 行，其中已付 ¥/,
     one: /已选 1 张账单/,
+    two: /已选 2 张账单/,
     revise: '修改',
     void: '作废',
     reason: '原因',
@@ -110,6 +111,7 @@ const LANGUAGES = [
     record: 'Confirm import',
     recorded: /Imported 4 rows with ¥/,
     one: /1 bill selected/,
+    two: /2 bills selected/,
     revise: 'Revise',
     void: 'Void',
     reason: 'Reason',
@@ -174,8 +176,8 @@ describe('console: payments', () => {
       await page.getByRole('button', { name: words.next }).waitFor();
       await page.getByRole('combobox', { name: words.partner, exact: true }).click();
       await page.keyboard.type('晴耕');
-      await page.locator('.ant-select-item-option-active').filter({ hasText: '晴耕' }).waitFor();
-      await page.keyboard.press('Enter');
+      await page.locator('.ant-select-item-option-active').filter({ hasText: '晴耕' }).click();
+      await page.waitForURL(/partnerOrgId=/);
       await page.getByRole('button', { name: words.stations }).click();
       await page
         .getByRole('dialog')
@@ -301,6 +303,7 @@ describe('console: payments', () => {
       await openSelection(page, chosen);
       for (const bill of chosen)
         await page.getByRole('checkbox', { name: `${words.select} ${bill.householdName} ${MONTH}` }).click();
+      await page.getByRole('status').getByText(words.two).waitFor();
       await setVerdict(chosen.slice(1), 'UNQUALIFIED');
       await until('the snapshot to have the verdict', STEP_TIMEOUT_MS, async () => {
         const { items } = await ask(
