@@ -3,6 +3,7 @@
  *
  * Protected by: versions, orders and guards, if they are read with `lockPayments`.
  */
+import { compareIds } from '../../../domain/ids.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Payment } from '../../../domain/payments/results/place-reports.ts';
 import { reportsOfUnreported } from '../../../domain/payments/results/unreported-results.ts';
@@ -63,7 +64,7 @@ export async function lockPayments(
 }
 
 function ascending(ids: readonly string[]): string[] {
-  return [...new Set(ids)].sort((left, right) => Number(BigInt(left) - BigInt(right)));
+  return [...new Set(ids)].sort(compareIds);
 }
 
 async function readPaymentsOf(db: Db, bills: readonly BillWithOrder[]): Promise<OrderPayments> {

@@ -49,7 +49,7 @@ export interface Intake {
 
 export interface Taken {
   readonly place: Place;
-  /** What this arrival has booked; null if it waits, repeats another report, or was known. */
+  /** The booking of this arrival; null if it waits, repeats another report, or was stored before. */
   readonly booking: Booking | null;
 }
 

@@ -23,7 +23,7 @@ export interface ResultRequest extends Arrival {
   readonly needsConfirmation: boolean;
   /** The first row of a bill brings its further rows, so that all are judged together, in whichever steps they stand. */
   readonly further: readonly Report[];
-  /** What the check has found. A further row may be stored with the first, in an earlier step, and ends so. */
+  /** The row's outcome in the check. A further row keeps it if an earlier step has stored the row already. */
   readonly expected: RowEnd;
   readonly isFurther: boolean;
   /** The row is a return of a payment. */

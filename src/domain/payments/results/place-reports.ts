@@ -1,6 +1,6 @@
 /**
  * Gives each report of a payment its place: it is booked, repeats another, or waits for a person (RES-1, RES-2, RES-9).
- * What is booked stays booked, and what is dismissed stays dismissed, until a person decides otherwise.
+ * Only a person takes back a booked payment, or reopens a dismissed report.
  */
 import { amount } from '../../money.ts';
 import { byTime, mayTakeBack, stateOfPayment } from './payment-state.ts';

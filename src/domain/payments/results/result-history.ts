@@ -1,4 +1,4 @@
-/** What the books have of an order bill: its payments, and its failures and returns. Times are ISO 8601. */
+/** The booked payments, failures and returns of an order bill. Times are ISO 8601. */
 import { amount } from '../../money.ts';
 import { shanghaiTime } from '../../month.ts';
 import type { ResultOutcome } from './unmatched-result.ts';

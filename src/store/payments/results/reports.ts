@@ -11,7 +11,7 @@ import { toDatetime } from '../../text-in-sql.ts';
 
 const report = alias(UnmatchedResult, 'u');
 
-/** What a report is about. Only the partner is always known. */
+/** The partner, order, bill and month of a report. Only the partner is always known. */
 export interface ReportSubject {
   readonly partnerOrgId: string;
   readonly paymentOrderId: string | null;
