@@ -115,6 +115,7 @@ export interface TableToSend<Item> {
   readonly language: Language;
   readonly headings: readonly string[];
   readonly hasAmounts?: readonly boolean[];
+  readonly sheetName?: string | undefined;
   read(
     cursor: string | null,
   ): Promise<{ readonly items: readonly Item[]; readonly nextCursor: string | null }>;
@@ -133,7 +134,7 @@ export async function sendTable<Item>(response: Response, table: TableToSend<Ite
       'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
       'Content-Disposition': dispositionOf(table.name, table.month ?? null, format, language),
     });
-    if (format === 'xlsx') await writeXlsx(response, headings, rows, table.hasAmounts);
+    if (format === 'xlsx') await writeXlsx(response, headings, rows, table.hasAmounts, table.sheetName);
     else {
       await writeCsv(response, headings, rows);
       response.end();
@@ -152,8 +153,13 @@ export async function sendTable<Item>(response: Response, table: TableToSend<Ite
  */
 export function dispositionOf(name: Text, month: string | null, format: string, language: Language): string {
   const ending = `${month === null ? '' : `-${month}`}.${format}`;
-  const plain = `attachment; filename="${name.en}${ending}"`;
-  return language === 'en' ? plain : `${plain}; filename*=UTF-8''${encodeURIComponent(name.zh + ending)}`;
+  const ascii = name.en.replace(/[^ -~]+/g, '_');
+  const plain = `attachment; filename="${ascii}${ending}"`;
+  if (language === 'en' && ascii === name.en) return plain;
+  const encoded = encodeURIComponent(name[language] + ending)
+    .replaceAll('(', '%28')
+    .replaceAll(')', '%29');
+  return `${plain}; filename*=UTF-8''${encoded}`;
 }
 
 /** The month that the list is filtered by, for the name of the file. */

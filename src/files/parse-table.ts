@@ -1,6 +1,7 @@
 /** Recognises the format of a file by its content, never by its name, and reads its table (FIL-1). */
 import { RefusedError } from '../errors/errors.ts';
 import type { FileBytes } from './file-bytes.ts';
+import { FormBuilder } from './form-builder.ts';
 import { readCsv } from './formats/csv.ts';
 import { findEncoding, textOf } from './formats/encoding.ts';
 import { HeadingMatcher } from './headings.ts';
@@ -16,6 +17,8 @@ export interface ParseRequest {
   readonly refuseShortRows: boolean;
   readonly acceptNoRows: boolean;
   readonly limits: TableLimits;
+  /** Only the upper `limits.rowsMax` rows are wanted, as they stand. */
+  readonly isForm?: true;
 }
 
 export interface ParseOutput {
@@ -57,14 +60,16 @@ export async function parseTable(
   const { limits, refuseShortRows, acceptNoRows } = request;
   const matcher = new HeadingMatcher(request.columns, request.assigned);
   const textLengthMax = Math.min(200_000_000, 20_000_000 + 50 * file.size);
-  const builder = new TableBuilder({
-    matcher,
-    limits,
-    refuseShortRows,
-    acceptNoRows,
-    textLengthMax,
-    storeGroup: output.storeGroup,
-  });
+  const builder = request.isForm
+    ? new FormBuilder(limits.rowsMax, output.storeGroup)
+    : new TableBuilder({
+        matcher,
+        limits,
+        refuseShortRows,
+        acceptNoRows,
+        textLengthMax,
+        storeGroup: output.storeGroup,
+      });
   const source = findFormat(file, request.charset);
   const onChunk = () => output.onProgress(builder.rowCount);
   const text = () => textOf(file, source.encoding!, onChunk);

@@ -10,6 +10,7 @@
  */
 import { type FileHandle, open } from 'node:fs/promises';
 import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
+import type { FormSheet } from './form-builder.ts';
 import { findFormat, findWorkbookFormat, type ParseRequest, parseTable } from './parse-table.ts';
 import { runWorker } from './run-worker.ts';
 import type { StoredRow } from './sheet-reader.ts';
@@ -65,6 +66,18 @@ export async function readTable<Name extends string>(
     limits: { ...TABLE_LIMITS, ...options.limits },
   };
   return tableOf(await readSource(source, request, options), Object.keys(columns) as Name[]);
+}
+
+/** Reads the upper rows of an empty form. @throws RefusedError */
+export async function readForm(
+  bytes: Uint8Array,
+  rowsMax: number,
+): Promise<FormSheet & Pick<TableLayout, 'format' | 'encoding'>> {
+  const plain = { columns: {}, assigned: {}, charset: undefined, refuseShortRows: false, acceptNoRows: true };
+  const limits = { ...TABLE_LIMITS, rowsMax, bytesMax: SMALL_BYTES_MAX };
+  const { index, readGroup, close } = await readSource({ bytes }, { ...plain, limits, isForm: true }, {});
+  const { format, encoding } = index.layout;
+  return { ...JSON.parse(await readGroup(0).finally(close)), format, encoding };
 }
 
 /**

@@ -7,6 +7,7 @@ import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import type { Cell } from './csv.ts';
+import { SHEET_NAME_LENGTH_MAX, safeName } from './names.ts';
 import { ClientDisconnectedError, write } from './write.ts';
 
 /** A new sheet begins after the page that reaches this number. Excel can show 1,048,576 rows of a sheet. */
@@ -26,17 +27,21 @@ const DECLARATION = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n';
 const STYLE = { plain: 0, amount: 1, heading: 2 } as const;
 
 /** The parts have a fixed time without a time zone, so that the same rows always give the same bytes (LST-2). */
-const UNDATED = { mtime: new Date(2000, 0, 1), forceDosTimestamp: true };
+export const UNDATED = { mtime: new Date(2000, 0, 1), forceDosTimestamp: true };
 
 /** Some rows of the list. */
 type Page = readonly (readonly Cell[])[];
 
-/** @param hasAmounts for each column. In other columns, text such as the station number `123.40` stays text. */
+/**
+ * @param hasAmounts for each column. In other columns, text such as the station number `123.40` stays text.
+ * @param name of the first sheet. Without it, all sheets are numbered, as in older payment lists (LST-2).
+ */
 export async function writeXlsx(
   output: Writable,
   headings: readonly string[],
   rows: AsyncIterable<Page>,
   hasAmounts: readonly boolean[] = [],
+  name?: string,
 ): Promise<void> {
   const zip = new ZipFile();
   const sending = pipeline(zip.outputStream, output);
@@ -56,7 +61,7 @@ export async function writeXlsx(
       zip.addReadStream(sheet, `xl/worksheets/sheet${sheets}.xml`, UNDATED);
       next = await writeSheet(sheet, headings, hasAmounts, pages, next);
     } while (!next.done);
-    for (const [path, xml] of Object.entries(workbookParts(sheets)))
+    for (const [path, xml] of Object.entries(workbookParts(sheets, name)))
       zip.addBuffer(Buffer.from(DECLARATION + xml), path, UNDATED);
     zip.end();
     await sending;
@@ -138,7 +143,11 @@ function escapeXml(text: string): string {
 }
 
 /** The parts of the file that are not sheets: content types, relationships, workbook and styles. */
-function workbookParts(sheets: number): Record<string, string> {
+function workbookParts(sheets: number, name: string | undefined): Record<string, string> {
+  const nameOf = (number: number) =>
+    number === 1 && name ? escapeXml(safeName(name, SHEET_NAME_LENGTH_MAX)) : number;
+  // Excel is reported to crash when it prints a sheet whose workbook has no view.
+  const views = name === undefined ? '' : '<bookViews><workbookView/></bookViews>';
   const numbers = Array.from({ length: sheets }, (_, index) => index + 1);
   const relation = (number: number, type: string, target: string) =>
     `<Relationship Id="r${number}" Type="${RELATIONS}/${type}" Target="${target}"/>`;
@@ -152,8 +161,8 @@ function workbookParts(sheets: number): Record<string, string> {
       `${numbers.map((number) => part(`/xl/worksheets/sheet${number}.xml`, 'worksheet')).join('')}</Types>`,
     '_rels/.rels': `<Relationships xmlns="${PACKAGE}/relationships">${relation(1, 'officeDocument', 'xl/workbook.xml')}</Relationships>`,
     'xl/workbook.xml':
-      `<workbook xmlns="${MAIN}" xmlns:r="${RELATIONS}"><sheets>` +
-      `${numbers.map((number) => `<sheet name="${number}" sheetId="${number}" r:id="r${number}"/>`).join('')}</sheets></workbook>`,
+      `<workbook xmlns="${MAIN}" xmlns:r="${RELATIONS}">${views}<sheets>` +
+      `${numbers.map((number) => `<sheet name="${nameOf(number)}" sheetId="${number}" r:id="r${number}"/>`).join('')}</sheets></workbook>`,
     'xl/_rels/workbook.xml.rels':
       `<Relationships xmlns="${PACKAGE}/relationships">` +
       `${numbers.map((number) => relation(number, 'worksheet', `worksheets/sheet${number}.xml`)).join('')}` +

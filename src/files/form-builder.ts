@@ -1,0 +1,53 @@
+/** Keeps the upper rows of a file's first visible sheet as they stand, for a form that is to be filled in. */
+import { ownText, type SheetRow, type SheetSink } from './sheet.ts';
+import type { TableLayout } from './table.ts';
+import type { TableIndex } from './table-builder.ts';
+
+export interface FormSheet {
+  readonly name: string;
+  readonly delimiter?: string;
+  /** With empty rows and cells, so that every text keeps its place. */
+  readonly rows: string[][];
+}
+
+export class FormBuilder implements SheetSink {
+  readonly rowCount = 0;
+  wantsRows = false;
+  #sheet: FormSheet = { name: '', rows: [] };
+  readonly #rowsMax: number;
+  readonly #store: (json: string) => void;
+
+  constructor(rowsMax: number, store: (json: string) => void) {
+    this.#rowsMax = rowsMax;
+    this.#store = store;
+  }
+
+  beginSheet({ isHidden, ...sheet }: Parameters<SheetSink['beginSheet']>[0]): void {
+    this.wantsRows = !isHidden && this.#sheet.rows.length === 0;
+    if (this.wantsRows) this.#sheet = { ...sheet, rows: [] };
+  }
+
+  addRow({ rowNo, cells }: SheetRow): void {
+    this.wantsRows &&= rowNo <= this.#rowsMax;
+    const texts = cells.map((cell) => ownText(cell) ?? '');
+    const width = texts.findLastIndex((text) => text !== '') + 1;
+    if (!this.wantsRows || width === 0) return;
+    const { rows } = this.#sheet;
+    while (rows.length < rowNo - 1) rows.push([]);
+    rows.push(texts.slice(0, width));
+  }
+
+  /** The sheet is stored as the only group of a table without columns. */
+  finish(source: Pick<TableLayout, 'format' | 'encoding'>): TableIndex {
+    this.#store(JSON.stringify(this.#sheet));
+    const layout = { ...source, columns: [], missing: [], notes: [] };
+    return {
+      layout,
+      headingRow: { sheet: null, rowNo: 1 },
+      titles: [],
+      hasUnreadParts: true,
+      rowCount: 0,
+      groups: [],
+    };
+  }
+}
