@@ -63,3 +63,8 @@ export const signedAmount = z
   .transform(String)
   .refine((text) => AMOUNT_PATTERN.test(text.replace(/^-/, '')), MUST_BE_AMOUNT)
   .transform((text) => moneyText(decimalOf(text)));
+
+export const positiveAmount = amount.refine(
+  (text) => Number(text) > 0,
+  message({ en: 'must be above 0', zh: '必须大于 0' }),
+);

@@ -197,11 +197,12 @@ export function list<
   return { ...parts, address, role: 'viewer', paged: true, answer: namedSchema(parts.pageName, page), serve };
 }
 
-/** A read whose answer is a file. The handler sends it through `call.response`. Every user may call it. */
+/** A read whose answer is a file. The handler sends it through `call.response`. By default, every user may call it. */
 export function download<Address extends Read, Query extends Filters = None>(
   address: Address,
   parts: Described<Address, never> & {
     readonly filters?: Query;
+    readonly role?: UserRole;
     send(context: Context, call: Call<Address>, query: FilterValues<Query>): Promise<void>;
   },
 ): Route<Address, null> {
@@ -211,7 +212,7 @@ export function download<Address extends Read, Query extends Filters = None>(
       const query = readQuery(request, parts.filters ?? ({} as Query));
       return parts.send(context, callOf(parts, response), query);
     };
-  return { ...parts, address, role: 'viewer', answer: null, serve };
+  return { role: 'viewer', ...parts, address, answer: null, serve };
 }
 
 /** The parts that `command` and `upload` share. They differ in where `input` comes from. */

@@ -23,6 +23,8 @@ import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
 import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
 import { IMPORTED_PAYEE_ROUTES } from './payees/imported-payees.ts';
+import { BANK_TEMPLATE_ROUTES } from './payments/lists/bank-templates.ts';
+import { BATCH_ROUTES } from './payments/lists/batches.ts';
 import { ORDER_ROUTES } from './payments/orders/payment-orders.ts';
 import { OVERPAYMENT_ROUTES } from './payments/overpayments/overpayments.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/results/earlier-payments.ts';
@@ -85,6 +87,8 @@ const DECLARED = [
   checkResultFile,
   importResultFile,
   ...UNMATCHED_RESULT_ROUTES,
+  ...BATCH_ROUTES,
+  ...BANK_TEMPLATE_ROUTES,
   ...EARLIER_PAYMENT_ROUTES,
   ...OVERPAYMENT_ROUTES,
   ...STATEMENT_ROUTES,

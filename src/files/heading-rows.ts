@@ -124,6 +124,11 @@ export function headingsOf(rows: readonly SheetRow[], matcher: HeadingMatcher, w
       };
     },
   );
+  const texts = meanings.map(({ text }) => text);
+  for (const name of Object.keys(matcher.columns)) {
+    const spare = meanings[matcher.findSpare(name, texts)];
+    if (spare !== undefined && meanings.every((one) => one.name !== name)) spare.name = name;
+  }
   const named = Map.groupBy(
     meanings.filter(({ name }) => name !== null),
     ({ name }) => name!,

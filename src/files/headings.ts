@@ -77,6 +77,15 @@ export class HeadingMatcher {
     return heading.length > HEADING_LENGTH_MAX ? null : this.#find(normaliseHeading(heading));
   }
 
+  /** The position of the heading that stands in for the column, or -1. A person's choice for a heading comes first. */
+  findSpare(name: string, headings: readonly string[]): number {
+    const { spareHeadings } = this.columns[name]!;
+    if (spareHeadings === undefined) return -1;
+    const keys = headings.map(normaliseHeading);
+    const spare = spareHeadings.find((key) => keys.includes(key) && !this.#assigned.has(key));
+    return spare === undefined ? -1 : keys.indexOf(spare);
+  }
+
   /** How many different columns these texts name. */
   count(texts: readonly string[]): number {
     return new Set(texts.map((text) => this.meaningOf(text).name).filter((name) => name !== null)).size;

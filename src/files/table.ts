@@ -24,6 +24,8 @@ export interface TableColumn {
   readonly heading: Text;
   /** Further headings that mean this column and nothing else. */
   readonly otherHeadings?: readonly string[];
+  /** If no other heading means this column, the first of these that the file has does. */
+  readonly spareHeadings?: readonly string[];
   /** Whether every row must have a value. If not, the file may also lack the column. */
   readonly required?: boolean;
   /** The column has account numbers. Its values are stored and shown only masked (SEC-2). */

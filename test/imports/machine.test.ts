@@ -79,7 +79,6 @@ describe('imports: the machine', () => {
       ['kind=stations', '', 'NO_FILE'],
       ['kind=bills', 'a', 'PARTNER_NOT_NAMED'],
       ['kind=bills&partner=NOBODY', 'a', 'NO_SUCH_PARTNER'],
-      ['kind=results', 'a', 'ORDER_NOT_NAMED'],
       ['kind=stations&order=1', 'a', 'ORDER_NOT_WANTED'],
     ] as const)
       expect((await imports.upload(query, file)).body.code).to.equal(code);

@@ -13,7 +13,7 @@ import type { Store } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { noSuchOrder } from '../payments/refusals.ts';
 import type { Importer, ImportKind, ImportSubject } from './import-kind.ts';
-import { orderNotWanted, orderOfOtherPartner, subjectMissing } from './refusals.ts';
+import { orderNotWanted, orderOfOtherPartner, partnerMissing } from './refusals.ts';
 import { refuseWithoutKey } from './refuse-without-key.ts';
 
 const PIECE_BYTES = 512 * 1024;
@@ -57,10 +57,10 @@ async function getSubject(store: Store, { kind, partner, order, importer }: Uplo
   const partnerOrgId = partner === null ? null : await getPartnerId(store, partner);
   if (kind.needs !== 'order') {
     if (order !== null) throw orderNotWanted();
-    if (kind.needs === 'partner' && partnerOrgId === null) throw subjectMissing('partner');
+    if (kind.needs === 'partner' && partnerOrgId === null) throw partnerMissing();
     return { partnerOrgId, paymentOrderId: null, importer };
   }
-  if (order === null) throw subjectMissing('order');
+  if (order === null) return { partnerOrgId, paymentOrderId: null, importer };
   const found = await findOrderNamed(store, { orderNo: order, id: isPositiveId(order) ? order : null });
   if (found === null) throw noSuchOrder(order);
   if (partnerOrgId !== null && partnerOrgId !== found.partnerOrgId) throw orderOfOtherPartner();

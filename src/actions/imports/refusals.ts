@@ -71,12 +71,11 @@ export function noSuchColumn(name: string, known: readonly string[]): RefusedErr
   });
 }
 
-export function subjectMissing(what: 'partner' | 'order'): RefusedError {
-  const detail = {
-    partner: { en: 'Name the partner to which the file belongs.', zh: '请指定文件所属的合作方。' },
-    order: { en: 'Name the payment order to which the file belongs.', zh: '请指定文件所属的付款单。' },
-  };
-  return new RefusedError('malformed', `${what.toUpperCase()}_NOT_NAMED`, detail[what]);
+export function partnerMissing(): RefusedError {
+  return new RefusedError('malformed', 'PARTNER_NOT_NAMED', {
+    en: 'Name the partner to which the file belongs.',
+    zh: '请指定文件所属的合作方。',
+  });
 }
 
 export function orderNotWanted(): RefusedError {

@@ -2,7 +2,13 @@
 import { amount, moneyText } from '../../domain/money.ts';
 import { shanghaiTime } from '../../domain/month.ts';
 import { type Owner, ownerIn, ownersOf, periodsOf } from '../../domain/overview/roof-periods.ts';
-import { movedMoneyOf, paidOwnerOf, totalsByYear, yearOf } from '../../domain/overview/transfers.ts';
+import {
+  joinMonths,
+  movedMoneyOf,
+  paidOwnerOf,
+  totalsByYear,
+  yearOf,
+} from '../../domain/overview/transfers.ts';
 import { renumberingsOf } from '../../domain/stations/station-numbers.ts';
 import type { Db } from '../../store/db.ts';
 import {
@@ -99,8 +105,8 @@ async function readMoney(db: Db, platformStationId: string, owners: readonly Own
       kind: 'REFUND' as const,
       amount: moneyText(amount(refund.amount).negated()),
     }));
-  const transfers = [...payments, ...refunds]
-    .map((one) => ({ ...one, year: yearOf(one.time, one.billYearMonth) }))
+  const transfers = [...earlier, ...joinMonths(ofOrders), ...refunds]
+    .map((one) => ({ months: [one.billYearMonth], ...one, year: yearOf(one.time, one.billYearMonth) }))
     .sort((one, other) => sortKeyOf(one).localeCompare(sortKeyOf(other)));
   const offsets = settled.flatMap(({ kind: _kind, partnerOrgId: _partner, offsetMonth, ...offset }) =>
     offsetMonth === null ? [] : [{ ...offset, offsetMonth, year: yearOf(offset.time, offsetMonth) }],

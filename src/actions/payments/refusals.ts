@@ -33,3 +33,11 @@ export function orderNotOpen(order: OrderRow): RefusedError {
     zh: `付款单 ${order.orderNo} 的状态为 ${order.orderStatus}，不能操作。`,
   });
 }
+
+export function noSuchBatch(batchNo: string | number = ''): RefusedError {
+  const shown = String(batchNo).slice(0, 40);
+  return new RefusedError('not-found', 'NO_SUCH_BATCH', {
+    en: `The payment order has no such batch${shown && ` (${shown})`}.`,
+    zh: `付款单中没有该批次${shown && `（${shown}）`}。`,
+  });
+}

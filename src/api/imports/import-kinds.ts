@@ -35,7 +35,7 @@ const importKind = namedSchema(
     role: z.enum(USER_ROLES),
     needs: z.enum(['partner', 'partner-or-column', 'order']).meta({
       description:
-        'What must be named with the file. With partner-or-column, the rows may name their partners.',
+        'What must be named with the file. With partner-or-column, the rows may name their partners. Rows with a payment reference need no order.',
     }),
     needsReason: z.boolean(),
     needsReasonToChange: z

@@ -81,6 +81,7 @@ export const fileImport = namedSchema(
       .meta({ description: 'The import would do something else than the file suggests. Show them first.' }),
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
+    batchNo: count.nullable(),
     ...sharedFields,
     amount: money.nullable().meta({ description: 'Of the new and changed rows. Null: they have no money.' }),
     proposedAmount: money
@@ -142,6 +143,7 @@ export function importView(
     paymentBasis: layout?.basis ?? null,
     warnings: (layout?.warnings ?? []).map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
+    batchNo: one.choices?.statements.batchNo ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),
     proposedAmount: amountOf(groups.filter(isWriting), 'proposed'),

@@ -32,7 +32,9 @@ const uploadImport = upload('POST /imports', {
   filters: {
     kind: filter.oneOf(IMPORT_KINDS, 'Required. GET /import-kinds says what each kind needs.'),
     partner: filter.text('The code or id of the partner to which the file belongs.'),
-    order: filter.text('For the bank’s results: the number or id of the payment order.'),
+    order: filter.text(
+      'For the bank’s results: the number or id of the payment order. Rows with a reference need none.',
+    ),
     fileName: filter.text('The name under which the file is shown.'),
   },
   answer: fileImport,
@@ -89,12 +91,17 @@ const checkImport = command('POST /imports/{id}/checks', {
       .boolean()
       .optional()
       .meta({ description: 'The bank’s file lists only payments that succeeded.' }),
+    batchNo: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({ description: 'The batch of the order that rows without a reference answer.' }),
     resultsConfirmedBecause: reasonForAudit.nullable().optional().meta({
       description: 'Why the results belong to this order, although its bills had results in an earlier one.',
     }),
   }),
   answer: fileImport,
-  async run({ store }, { columns, allPaid, resultsConfirmedBecause: because }, call) {
+  async run({ store }, { columns, allPaid, batchNo, resultsConfirmedBecause: because }, call) {
     const stored = await getImport(store, call.path.id);
     const { id, kind } = stored;
     checkRole(call.request, KINDS[kind].role);
@@ -104,6 +111,7 @@ const checkImport = command('POST /imports/{id}/checks', {
       assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
       statements: {
         ...(allPaid === undefined ? {} : { allPaid }),
+        ...(batchNo === undefined ? {} : { batchNo }),
         ...(because === undefined ? {} : { resultsConfirmedBecause: because ?? undefined }),
       },
     });

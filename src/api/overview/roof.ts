@@ -42,6 +42,7 @@ const transfer = namedSchema(
     year,
     amount: money.meta({ description: 'Negative: the money came back.' }),
     billYearMonth: month,
+    months: z.array(month).meta({ description: 'All months of the transfer. `billYearMonth` is the first.' }),
     partnerOrgId: id,
     ownerId,
     householdName: text.nullable().meta({ description: 'The name that the order has kept.' }),

@@ -227,6 +227,7 @@ function factsOf(
     pausedStages,
     payments: [...ofMonth.payments, ...ofMonth.earlierPayments.filter(({ status }) => status === 'VALID')],
     openResult: records.openResults.find(({ billYearMonth }) => billYearMonth === month),
+    fitsUnknownPayment: records.openResults.some(({ billYearMonth }) => billYearMonth === null),
     lastMonth: records.lastMonth,
     partnerName: station.partnerName,
     mapped: station.platformStationId !== null,

@@ -35,6 +35,7 @@ interface ImportOptions extends AdminOptions {
   readonly column?: readonly string[];
   readonly allPaid?: boolean;
   readonly confirmResults?: string;
+  readonly batch?: string;
 }
 
 export function importCommand(): Command {
@@ -75,6 +76,10 @@ export function importCommand(): Command {
         zh: '确认结果属于此付款单（其账单此前已有付款结果）',
       }),
     )
+    .option(
+      '--batch <number>',
+      say({ en: 'the batch that rows without a reference answer', zh: '没有付款参考号的行所对应的批次' }),
+    )
     .action(importFile);
 }
 
@@ -98,8 +103,8 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
   if (report.rows.REFUSED > 0 || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
 }
 
-function choicesOf({ column = [], allPaid, confirmResults }: ImportOptions): object | null {
-  if (column.length === 0 && allPaid === undefined && confirmResults === undefined) return null;
+function choicesOf({ column = [], allPaid, confirmResults, batch }: ImportOptions): object | null {
+  if (column.length === 0 && (allPaid ?? confirmResults ?? batch) === undefined) return null;
   const columns = column.map((given) => {
     const at = given.lastIndexOf('=');
     if (at > 0) return { heading: given.slice(0, at), name: given.slice(at + 1) || null };
@@ -108,7 +113,7 @@ function choicesOf({ column = [], allPaid, confirmResults }: ImportOptions): obj
       zh: '--column 的格式为 标题=列名，例如 --column "应付=rent"',
     });
   });
-  return { columns, allPaid, resultsConfirmedBecause: confirmResults };
+  return { columns, allPaid, resultsConfirmedBecause: confirmResults, batchNo: batch && Number(batch) };
 }
 
 async function upload(

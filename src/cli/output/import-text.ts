@@ -86,6 +86,10 @@ const OPTIONS_FOR_CODES: Readonly<Record<string, Text>> = {
     en: 'If the bank has paid all rows, add --all-paid.',
     zh: '如银行已支付所有行，请加 --all-paid。',
   },
+  BATCH_NOT_NAMED: {
+    en: 'Name the batch with --order and --batch.',
+    zh: '请用 --order 和 --batch 指定批次。',
+  },
   RESULT_MAY_BE_OLD: {
     en: 'If these results belong to this order, add --confirm-results "reason".',
     zh: '如这些结果确属此付款单，请加 --confirm-results "原因"。',

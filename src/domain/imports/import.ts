@@ -33,6 +33,8 @@ export interface ImportStatements {
   readonly allPaid?: boolean | undefined;
   /** `RESULT_MAY_BE_OLD`: why the results belong to this order, although its bills were in an earlier one. */
   readonly resultsConfirmedBecause?: string | undefined;
+  /** `BATCH_NOT_NAMED`: the batch of the order that rows without a reference answer. */
+  readonly batchNo?: number | undefined;
 }
 
 /** A person's choices for one check. */

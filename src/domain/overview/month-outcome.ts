@@ -91,7 +91,11 @@ export interface MonthFacts {
     readonly isReturn?: boolean;
   } | null;
   /** The oldest open unmatched result of the platform station's month, if there is one. */
-  readonly openResult?: { readonly paymentOrderId: string; readonly orderNo: string } | undefined;
+  readonly openResult?:
+    | { readonly paymentOrderId: string | null; readonly orderNo: string | null }
+    | undefined;
+  /** A report that names no month holds the station's unpaid ones (RES-8). */
+  readonly fitsUnknownPayment?: boolean;
 }
 
 /** The values for the outcome's sentence. Each code has only those that its sentence needs. */
@@ -135,10 +139,11 @@ function unpaidOf(bill: MonthBill): Amount {
 }
 
 /** The books may be wrong about this month, so this comes even before a payment. */
-function outcomeIfUnmatched({ openResult }: MonthFacts): MonthOutcome | null {
-  if (openResult === undefined) return null;
-  const { paymentOrderId, orderNo } = openResult;
-  return outcome('RESULT_UNMATCHED', 'CLERK', { paymentOrderId, orderNo });
+function outcomeIfUnmatched({ openResult, fitsUnknownPayment, bill }: MonthFacts): MonthOutcome | null {
+  const isHeld = fitsUnknownPayment && bill !== null && unpaidOf(bill).greaterThan(0);
+  if (openResult === undefined && !isHeld) return null;
+  const { paymentOrderId, orderNo } = openResult ?? {};
+  return outcome('RESULT_UNMATCHED', 'CLERK', paymentOrderId && orderNo ? { paymentOrderId, orderNo } : {});
 }
 
 /** Applies only if something was paid and nothing is left to pay. */

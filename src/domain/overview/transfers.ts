@@ -7,6 +7,7 @@
 import { amount, moneyText, sumOf } from '../money.ts';
 import { shanghaiMonth } from '../month.ts';
 import { isRestEvent } from '../payments/results/payment-result.ts';
+import { dayOf } from '../payments/results/same-report.ts';
 import { type Owner, ownerIn } from './roof-periods.ts';
 
 /** `RETURN`: the bank has sent a payment back. `REFUND`: the household has. */
@@ -47,6 +48,35 @@ export function movedMoneyOf<Entry extends BookedEntry>(entries: readonly Entry[
     }
   }
   return payments.flat();
+}
+
+type OfMonth = Record<'kind' | 'time' | 'amount' | 'billYearMonth' | 'ownerId', string> & {
+  readonly reference: string | null;
+};
+
+/** The months that one transfer has paid, or brought back, on one day are one movement. A month again begins another. */
+export function joinMonths<Part extends OfMonth>(parts: readonly Part[]): (Part & { months: string[] })[] {
+  const keyOf = ({ reference, kind, ownerId, time }: Part) => [reference, kind, ownerId, dayOf(time)].join();
+  const groups: Part[][] = [];
+  for (const part of parts) {
+    const group = groups.find(
+      (own) =>
+        part.reference !== null &&
+        keyOf(own[0]!) === keyOf(part) &&
+        own.every((one) => one.billYearMonth !== part.billYearMonth),
+    );
+    if (group === undefined) groups.push([part]);
+    else group.push(part);
+  }
+  return groups.map((own) => {
+    const months = own.map((one) => one.billYearMonth).sort();
+    return {
+      ...own[0]!,
+      billYearMonth: months[0]!,
+      months,
+      amount: moneyText(sumOf(own.map((one) => one.amount))),
+    };
+  });
 }
 
 /**

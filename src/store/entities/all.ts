@@ -22,6 +22,7 @@ import * as orderFigures from './order-figures.ts';
 import * as overpayment from './overpayment.ts';
 import * as partner from './partner.ts';
 import * as payment from './payment.ts';
+import * as paymentBatch from './payment-batch.ts';
 import * as paymentList from './payment-list.ts';
 import * as paymentResult from './payment-result.ts';
 import * as push from './push.ts';
@@ -50,6 +51,7 @@ export const entities = [
   ...Object.values(paymentResult),
   ...Object.values(selectionFigures),
   ...Object.values(unmatchedResult),
+  ...Object.values(paymentBatch),
   ...Object.values(paymentList),
   ...Object.values(orderFigures),
   ...Object.values(overpayment),

@@ -6,7 +6,7 @@
 import { defineEntity, p } from '@mikro-orm/core';
 import type { AccountNotice } from '../../domain/payments/account-gaps.ts';
 import type { Language } from '../../domain/text.ts';
-import { createdAt, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
+import { code, createdAt, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
 
 /** The names of an order bill, as they were when its version was built. The audit approves these (LST-7). */
 export const OrderBillNames = defineEntity({
@@ -49,6 +49,8 @@ export const PaymentList = defineEntity({
     lastYearMonth: month(),
     /** 1: the file has the columns of payee and paying account (PYT-6). */
     hasAccounts: flag(),
+    /** A list keeps the format in which it was begun (`LIST_FILE_VERSION`). */
+    fileVersion: code().default(1),
     madeBy: text(80),
     createTime: createdAt(),
     /** Null while lines are being written. */
@@ -69,15 +71,21 @@ export const PaymentListCompany = defineEntity({
   },
 });
 
-/** One payment. A line is never changed or deleted, so the file stays the same and a late result finds it (LST-2). */
+/** One bill. A line is never changed or deleted, so the file stays the same and a late result finds it (LST-2). */
 export const PaymentListLine = defineEntity({
   name: 'PaymentListLine',
   tableName: 'payment_list_line',
   uniques: [{ name: 'uk_list_line_reference', properties: ['reference'] }],
-  indexes: [{ name: 'idx_list_line_company', properties: ['paymentOrderVersionId', 'projectCompanyId'] }],
+  indexes: [
+    { name: 'idx_list_line_transfer', properties: ['transferReference'] },
+    { name: 'idx_list_line_company', properties: ['paymentOrderVersionId', 'projectCompanyId'] },
+  ],
   properties: {
     orderBillId: id().primary().autoincrement(false),
     reference: text(20),
+    /** Both are null unless the line belongs to a transfer, which has the reference of its first line. */
+    transferReference: text(20).nullable(),
+    batchNo: p.integer().nullable(),
     paymentOrderVersionId: id(),
     projectCompanyId: id(),
     householdName: text(64).nullable(),

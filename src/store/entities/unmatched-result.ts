@@ -22,12 +22,13 @@ export const UnmatchedResult = defineEntity({
     { name: 'idx_unmatched_event', properties: ['eventId'] },
     { name: 'idx_unmatched_reversed', properties: ['reversedEventId'] },
     { name: 'idx_unmatched_named', properties: ['namedAs'] },
+    { name: 'idx_unmatched_row', properties: ['rowDigest'] },
     { name: 'idx_unmatched_waited', properties: ['hasWaited', 'id'] },
   ],
   properties: {
     id: id().primary(),
     partnerOrgId: id(),
-    /** Null for an earlier payment. */
+    /** Null for an earlier payment, and for an unknown one in a file without an order, whose partner is 0. */
     paymentOrderId: id().nullable(),
     /** These three are null if the bill is unknown. A reversal gets them when its payment arrives. */
     orderBillId: id().nullable(),
@@ -62,6 +63,9 @@ export const UnmatchedResult = defineEntity({
     fileDigest: digest().nullable(),
     fileRow: text(80).nullable(),
     holder: text(120).nullable(),
+    wholeAmount: money().nullable(),
+    accountLastFour: text(4).nullable(),
+    rowDigest: digest().nullable(),
     doubt: text(32).$type<Mismatch>().nullable(),
     /** The import of an earlier payment. */
     importId: id().nullable(),
@@ -69,4 +73,12 @@ export const UnmatchedResult = defineEntity({
     /** 1: it has a mismatch and an order. An earlier release stores only such reports. */
     hasWaited: flag(1),
   },
+});
+
+/** A station that a report of an unknown payment fits. While the report is open, none of its months is paid (RES-8). */
+export const ReportHold = defineEntity({
+  name: 'ReportHold',
+  tableName: 'report_hold',
+  indexes: [{ name: 'idx_report_hold_report', properties: ['reportId'] }],
+  properties: { platformStationId: id().primary(), reportId: id().primary() },
 });

@@ -61,6 +61,7 @@ import { Migration20270103AccountsInOrders } from './20270103-accounts-in-orders
 import { Migration20270104StationNumbers } from './20270104-station-numbers.ts';
 import { Migration20270105SecretUploads } from './20270105-secret-uploads.ts';
 import { Migration20270106Reports } from './20270106-reports.ts';
+import { Migration20270107Transfers } from './20270107-transfers.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -124,4 +125,5 @@ export const migrations = [
   Migration20270104StationNumbers,
   Migration20270105SecretUploads,
   Migration20270106Reports,
+  Migration20270107Transfers,
 ];

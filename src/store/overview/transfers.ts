@@ -7,7 +7,9 @@ import { PaymentListCompany, PaymentListLine } from '../entities/payment-list.ts
 import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
+import { referenceOf } from '../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
+import { countHolds } from '../payments/results/open-results.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 
 const bill = alias(OrderBill, 'o');
@@ -26,7 +28,7 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
   const rows = await db.many(
     sql`SELECT ${pick(payment, 'eventId', 'orderBillId', 'amount', 'reversedEventId', 'paidTime', 'paymentOrderId')},
                ${pick(bill, 'partnerOrgId', 'billYearMonth')}, ${pick(order, 'orderNo')}, ${pick(failure, 'returned')},
-               ${pick(keptNames, 'ownerId')}, ${pick(line, 'reference')},
+               ${pick(keptNames, 'ownerId')}, ${referenceOf(line)} ${AS.textOrNull('reference')},
                ${pick(payee, 'holder', 'bankName', 'lastFour')},
                COALESCE(${keptNames.householdName}, ${line.householdName}) ${AS.textOrNull('householdName')},
                COALESCE(${company.projectCompanyName}, ${keptNames.projectCompanyName})
@@ -79,7 +81,7 @@ export async function listRefundsAndOffsets(db: Db, platformStationId: string) {
 
 export async function countOpenResults(db: Db, platformStationId: string): Promise<number> {
   const { results } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('results')} FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
+    sql`SELECT COUNT(*) + ${countHolds(platformStationId)} ${AS.text('results')} FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
          WHERE ${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.status} = 'OPEN'`,
   );
   return Number(results);

@@ -15,6 +15,7 @@ import { assertProperty } from '../../support/run/properties.ts';
 import { openPayments, type Payments } from '../../support/worlds/payments.ts';
 import { FATES, type Fate, fenOf, nameOf, sum } from './bank-model.ts';
 import { type Browsers, idsOf, Office } from './bank-office.ts';
+import { Dice } from './dice.ts';
 
 const CASES = sizeOf({ short: 3, full: 100 });
 const STEPS = 40;
@@ -29,21 +30,6 @@ const KINDS = [
   ...['order', 'exclusion', 'revision', 'void', 'release', 'withdrawal', 'wrong withdrawal'],
   ...['correction upwards', 'correction downwards', 'REFUNDED', 'OFFSET', 'WRITTEN_OFF'],
 ];
-
-/** Makes the choices of one step from its random numbers. */
-class Dice {
-  readonly #numbers: Iterator<number>;
-  constructor(numbers: Iterator<number>) {
-    this.#numbers = numbers;
-  }
-  oneIn = (count: number): boolean => this.#numbers.next().value % count === 0;
-  pick = <T>(all: readonly T[]): T | undefined => all[this.#numbers.next().value % all.length];
-  shuffle = <T>(all: readonly T[]): T[] =>
-    all
-      .map((one) => ({ one, rank: this.#numbers.next().value }))
-      .sort((a, b) => a.rank - b.rank)
-      .map(({ one }) => one);
-}
 
 type Errand = (office: Office, dice: Dice) => Promise<void>;
 

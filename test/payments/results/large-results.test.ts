@@ -147,7 +147,7 @@ describe('payments: the list and the results of a large order', () => {
       const bytes = Buffer.from(['partnerStationNo,billYearMonth,amount,paymentResult', ...some].join('\n'));
       await using table = await readTable({ bytes }, RESULT_COLUMNS, {});
       const requests: ResultRequest[] = [];
-      for await (const group of checkResults(tx, order, { ...source, statements: {} }, table))
+      for await (const group of checkResults(tx, order, { ...source, statements: {} }, table, []))
         requests.push(...group.flatMap(({ verdict }) => ('request' in verdict ? verdict.request : [])));
       await writeResults(tx, source, requests);
     };

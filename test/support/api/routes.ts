@@ -1,7 +1,8 @@
 /** Lists the routes of a router, and sends a request to every GET route with ids that the database contains. */
 
+import { BankAccount } from '../../../src/store/entities/bank-account.ts';
 import type { Statement } from '../../../src/store/statement.ts';
-import { sql } from '../../../src/store/statement.ts';
+import { alias, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
 import {
   BulkActions,
@@ -38,6 +39,8 @@ export function walkRoutes(router: ListableRouter, prefix = ''): string[] {
   });
 }
 
+const accounts = alias(BankAccount);
+
 /** SQL statements that return the possible ids for a part of a path. */
 const ID_QUERIES: readonly (readonly [route: RegExp, statement: Statement<{ value: unknown }>])[] = [
   [
@@ -47,6 +50,10 @@ const ID_QUERIES: readonly (readonly [route: RegExp, statement: Statement<{ valu
   [/\{partnerOrgId\}/, sql`SELECT ${Partners.partnerOrgId.as('value')} FROM ${Partners}`],
   [/\/payment-sessions\/\{id\}/, sql`SELECT ${Sessions.id.as('value')} FROM ${Sessions}`],
   [/\/payment-orders\/\{id\}/, sql`SELECT ${Orders.id.as('value')} FROM ${Orders}`],
+  [
+    /\/bank-accounts\/\{id\}/,
+    sql`SELECT ${accounts.id.as('value')} FROM ${accounts} ORDER BY ${accounts.kind} DESC LIMIT 30`,
+  ],
   [/\/bulk-actions\/\{id\}/, sql`SELECT ${BulkActions.id.as('value')} FROM ${BulkActions}`],
   [/\/inspections\/\{runId\}/, sql`SELECT ${InspectionRuns.id.as('value')} FROM ${InspectionRuns}`],
   [/\/stations\/\{stationId\}/, sql`SELECT ${Mappings.id.as('value')} FROM ${Mappings} LIMIT 30`],

@@ -157,6 +157,8 @@ export interface PayableRoofsOptions {
   readonly verified?: boolean;
 }
 
+const AT_ONCE = 500;
+
 export const JANUARY = '2026-01';
 export const FEBRUARY = '2026-02';
 
@@ -186,14 +188,18 @@ export async function makePayableRoofs(
         { settlement_amount: '180.00', pre_rent: '100.00', deduction_amount: '10.00', ...options.bill },
       );
   }
-  await acceptPush(
-    store,
-    partnerOrgId,
-    mappings.map((mapping) => ({ mapping, bills: months.map((month) => bill(month, options.bill)) })),
-  );
+  for (let at = 0; at === 0 || at < mappings.length; at += AT_ONCE)
+    await acceptPush(
+      store,
+      partnerOrgId,
+      mappings
+        .slice(at, at + AT_ONCE)
+        .map((mapping) => ({ mapping, bills: months.map((month) => bill(month, options.bill)) })),
+    );
   await stages.turnsUpTo('bill-snapshot', partnerOrgId);
   const bills = await listPushedBills(store, partnerOrgId);
-  if (options.verified !== false) await verify(world, bills);
+  if (options.verified !== false)
+    for (let at = 0; at < bills.length; at += AT_ONCE) await verify(world, bills.slice(at, at + AT_ONCE));
   return { partnerOrgId, mappings, months, bills };
 }
 

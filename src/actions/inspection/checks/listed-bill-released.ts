@@ -1,12 +1,14 @@
-/** Inspection rule. A bill on a payment list stays locked until it has a result or the list is withdrawn (LST-3). */
+/** Inspection rule. A bill on a payment list stays locked until it has a result or its list or batch is withdrawn (LST-3). */
 import { PAYMENT_REASONS } from '../../../domain/payments/results/payment-result.ts';
 import { BillLock } from '../../../store/entities/payment.ts';
+import { PaymentBatch } from '../../../store/entities/payment-batch.ts';
 import { PaymentListLine, PaymentListWithdrawal } from '../../../store/entities/payment-list.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { BILL_LOCKS } from '../../../store/inspection/scan-keys.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { referenceOf } from '../../../store/payments/lists/payment-list-lines.ts';
+import { AS, alias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 export const listedBillReleased: InvariantRule = {
@@ -42,19 +44,22 @@ export const listedBillReleased: InvariantRule = {
   find: (reader) => findInRanges(reader, BILL_LOCKS, listReleasedWithoutResult),
 };
 
+const batch = alias(PaymentBatch, 'batch');
 const lock = alias(BillLock, 'l');
 const line = alias(PaymentListLine, 'line');
 const withdrawal = alias(PaymentListWithdrawal, 'w');
 
 function listReleasedWithoutResult(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
-    sql`SELECT ${lock.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(line, 'reference', 'amount')},
+    sql`SELECT ${lock.id.as('targetId')}, ${TOTAL_COUNT}, ${referenceOf(line)} ${AS.text('reference')}, ${pick(line, 'amount')},
                ${pick(lock, 'releaseReason', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
           FROM ${lock} STRAIGHT_JOIN ${line} ON ${line.orderBillId} = ${lock.orderBillId}
          WHERE ${inRange([lock.id], range)} AND ${lock.lockStatus} = 'RELEASED'
            AND ${lock.releaseReason} NOT IN (${PAYMENT_REASONS})
            AND NOT EXISTS (SELECT 1 FROM ${withdrawal}
                             WHERE ${withdrawal.paymentOrderVersionId} = ${line.paymentOrderVersionId})
+           AND (SELECT ${batch.withdrawnBy} FROM ${batch}
+                 WHERE ${batch.paymentOrderId} = ${lock.paymentOrderId} AND ${batch.batchNo} = ${line.batchNo}) IS NULL
          ORDER BY ${lock.id} ${FINDINGS_LIMIT}`,
   );
 }

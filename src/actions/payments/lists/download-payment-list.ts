@@ -3,22 +3,23 @@ import type { Language } from '../../../domain/text.ts';
 import type { UserRole } from '../../../domain/users/user-role.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { listBatches } from '../../../store/payments/lists/batches.ts';
 import {
   type ListCompany,
   listCompaniesOfList,
   sumCompanies,
 } from '../../../store/payments/lists/payment-list-lines.ts';
-import { findPaymentList } from '../../../store/payments/lists/sent-orders.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/transaction.ts';
-import { noSuchOrder, refuse } from '../refusals.ts';
-import { listWithdrawn, noPaymentList } from './sent-to-bank.ts';
+import { noSuchOrder } from '../refusals.ts';
+import { batchWithdrawn, getPayableList } from './sent-to-bank.ts';
 
 export interface ListToSend {
   readonly orderNo: string;
   readonly versionId: string;
   readonly versionNo: string;
   readonly language: Language;
+  readonly fileVersion: number;
   readonly companies: readonly ListCompany[];
   /** How the file shows account numbers. Null: it has no accounts (PYT-6). */
   readonly numbers: 'WHOLE' | 'MASKED' | null;
@@ -26,7 +27,7 @@ export interface ListToSend {
 
 /**
  * @param projectCompanyId null for the whole list
- * @throws RefusedError `NO_PAYMENT_LIST`, `LIST_WITHDRAWN`, `LIST_UNFINISHED`, `NO_SUCH_COMPANY`
+ * @throws RefusedError `NO_PAYMENT_LIST`, `LIST_WITHDRAWN`, `LIST_UNFINISHED`, `NO_SUCH_COMPANY`, `BATCH_WITHDRAWN`
  */
 export async function beginListDownload(
   store: Store,
@@ -37,15 +38,8 @@ export async function beginListDownload(
   const order = await findOrder(store, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
   const { orderNo } = order;
-  const list = await findPaymentList(store, order);
-  if (list === null) throw noPaymentList(order);
-  if (list.withdrawals.length > 0) throw listWithdrawn(order);
-  if (list.finishTime === null)
-    throw refuse('LIST_UNFINISHED', {
-      en: `The payment list of order ${orderNo} is not finished. Make it again to continue.`,
-      zh: `付款单 ${orderNo} 的付款清单尚未生成完毕。请再次生成以继续。`,
-    });
-  const { paymentOrderVersionId, language } = list;
+  const list = await getPayableList(store, order);
+  const { paymentOrderVersionId, language, fileVersion } = list;
   const companies = (await listCompaniesOfList(store, paymentOrderVersionId)).filter(
     (company) => projectCompanyId === null || company.projectCompanyId === projectCompanyId,
   );
@@ -54,6 +48,13 @@ export async function beginListDownload(
       en: `The payment list of order ${orderNo} has no line of project company ${projectCompanyId}.`,
       zh: `付款单 ${orderNo} 的付款清单中没有项目公司 ${projectCompanyId} 的账单。`,
     });
+  const withdrawn = (list.hasAccounts === 1 ? await listBatches(store, order.id) : []).find(
+    (batch) =>
+      batch.withdrawnBy !== null &&
+      batch.paymentOrderVersionId === paymentOrderVersionId &&
+      (projectCompanyId ?? batch.projectCompanyId) === batch.projectCompanyId,
+  );
+  if (withdrawn !== undefined) throw batchWithdrawn(withdrawn);
   const { billCount: items, amount } = sumCompanies(companies);
   const projectCompanyName = projectCompanyId === null ? null : companies[0]!.projectCompanyName;
   const hasWholeNumbers = roles.includes('clerk');
@@ -68,5 +69,5 @@ export async function beginListDownload(
   });
   const versionNo = order.currentPublishVersion!;
   const numbers = list.hasAccounts === 0 ? null : hasWholeNumbers ? 'WHOLE' : 'MASKED';
-  return { orderNo, versionId: paymentOrderVersionId, versionNo, language, companies, numbers };
+  return { orderNo, versionId: paymentOrderVersionId, versionNo, language, fileVersion, companies, numbers };
 }

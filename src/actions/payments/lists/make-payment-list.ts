@@ -1,6 +1,6 @@
 /**
- * Makes the payment list of an order's approved version: one line, with a new reference, for each bill that is to be
- * paid (LST-1). The first line marks the order as sent to the bank (LST-3). Bills that must not be paid now are
+ * Makes the payment list of an order's approved version: one line for each bill that is to be paid (LST-1), and
+ * transfers (TRF-1). The first line marks the order as sent to the bank (LST-3). Bills that must not be paid now are
  * released, because the bank will send no result for them (LST-10).
  *
  * The lines are written in steps, each in its own transaction. A repeated request continues an interrupted one, and
@@ -14,7 +14,6 @@ import { isStopped } from '../../../domain/ledger/proposal-check.ts';
 import { amount } from '../../../domain/money.ts';
 import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../../../domain/payments/account-gaps.ts';
 import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
-import { ORDER_BILL_IDS_MAX } from '../../../domain/payments/locks/lock-release.ts';
 import type { Language } from '../../../domain/text.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
@@ -42,9 +41,10 @@ import { findOpenRevision } from '../../../store/payments/selection/sessions.ts'
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
 import { checkStations } from '../../ledger/check-stations.ts';
-import { acceptLockRelease } from '../locks/accept-lock-release.ts';
+import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import { lockGuardsOfBills, lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
+import { makeTransfers } from './make-transfers.ts';
 import { listWithdrawn } from './sent-to-bank.ts';
 
 const BILLS_PER_STEP = 1_000;
@@ -120,20 +120,22 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
     });
   }
 
-  const lines = toPay.map((bill) => ({ ...bill, reference: newReference() }));
+  const { single = [], joined = [] } = Object.groupBy(toPay, ({ payeeId }) =>
+    payeeId === null || list?.fileVersion === 1 ? 'single' : 'joined',
+  );
+  const lines = [
+    ...single.map((bill) => ({ ...bill, reference: newReference() })),
+    ...(await makeTransfers(tx, request, joined)),
+  ];
   await insertLines(tx, version.id, lines);
   if (!list?.hasAccounts && lines.some((line) => line.payeeId !== null))
     await markHasAccounts(tx, version.id);
-  for (let at = 0; at < leftOff.length; at += ORDER_BILL_IDS_MAX) {
-    const some = leftOff.slice(at, at + ORDER_BILL_IDS_MAX);
-    await storeAccountChanges(tx, some);
-    await acceptLockRelease(tx, {
-      paymentOrderVersionId,
-      lockReleaseReason: 'NOT_ON_PAYMENT_LIST',
-      selection: { orderBillIds: some.map((bill) => bill.orderBillId) },
-      actor,
-    });
-  }
+  await storeAccountChanges(tx, leftOff);
+  await acceptReleaseOfBills(
+    tx,
+    { paymentOrderVersionId, lockReleaseReason: 'NOT_ON_PAYMENT_LIST', actor },
+    leftOff,
+  );
   await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
   if (!isLastStep) return { ...cursor, hasLines: true, leftOff: [] };
 

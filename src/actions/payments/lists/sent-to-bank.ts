@@ -8,7 +8,12 @@
 import { isSamePerson } from '../../../domain/users/user-name.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
-import { findPaymentList, insertWithdrawal } from '../../../store/payments/lists/sent-orders.ts';
+import type { Db } from '../../../store/db.ts';
+import {
+  findPaymentList,
+  insertWithdrawal,
+  type PaymentListRow,
+} from '../../../store/payments/lists/sent-orders.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
@@ -63,7 +68,26 @@ export async function withdrawPaymentList(
   });
 }
 
-export function noPaymentList({ orderNo }: OrderRow): RefusedError {
+/** @throws RefusedError `NO_PAYMENT_LIST`, `LIST_WITHDRAWN`, `LIST_UNFINISHED` */
+export async function getPayableList(db: Db, order: OrderRow): Promise<PaymentListRow> {
+  const list = await findPaymentList(db, order);
+  if (list === null) throw noPaymentList(order);
+  if (list.withdrawals.length > 0) throw listWithdrawn(order);
+  if (list.finishTime !== null) return list;
+  throw refuse('LIST_UNFINISHED', {
+    en: `The payment list of order ${order.orderNo} is not finished. Make it again to continue.`,
+    zh: `付款单 ${order.orderNo} 的付款清单尚未生成完毕。请再次生成以继续。`,
+  });
+}
+
+export function batchWithdrawn({ batchNo }: { readonly batchNo: number }): RefusedError {
+  return refuse('BATCH_WITHDRAWN', {
+    en: `Batch ${batchNo} was withdrawn and must not be paid, so no file with its transfers is given out.`,
+    zh: `第 ${batchNo} 批已撤回，不得再用于付款，因此不再提供含有该批转账的文件。`,
+  });
+}
+
+function noPaymentList({ orderNo }: OrderRow): RefusedError {
   return new RefusedError('not-found', 'NO_PAYMENT_LIST', {
     en: `Payment order ${orderNo} has no payment list.`,
     zh: `付款单 ${orderNo} 尚未生成付款清单。`,

@@ -19,6 +19,7 @@ import {
   lockReleaseCode,
   lockReleaseData,
   lockReleaseKey,
+  ORDER_BILL_IDS_MAX,
 } from '../../../domain/payments/locks/lock-release.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
 import type { Text } from '../../../domain/text.ts';
@@ -79,6 +80,19 @@ export async function acceptLockRelease(
   await recordAcceptance(tx, auditOf(request, identity, task!, reused));
   const { taskCode, businessKey } = seed;
   return { taskId: task!.id, taskCode, businessKey, partnerOrgId: subject.partnerOrgId, reused };
+}
+
+/** For any number of bills. One task takes only a limited number. */
+export async function acceptReleaseOfBills(
+  tx: Transaction,
+  request: Omit<LockReleaseRequest, 'selection'>,
+  bills: readonly { readonly orderBillId: string }[],
+): Promise<void> {
+  for (const ids = bills.map((bill) => bill.orderBillId); ids.length > 0; )
+    await acceptLockRelease(tx, {
+      ...request,
+      selection: { orderBillIds: ids.splice(0, ORDER_BILL_IDS_MAX) },
+    });
 }
 
 async function requireSubject(tx: Transaction, identity: LockReleaseIdentity): Promise<ReleaseSubjectRow> {

@@ -9,6 +9,7 @@ import {
   isSameTime,
   standingPayments,
 } from '../../../domain/payments/results/result-history.ts';
+import { otherAmount } from '../../../domain/payments/results/result-refusals.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { type BillOfOrder, listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
@@ -118,6 +119,10 @@ function refuseExcluded(order: OrderRow, { orderBillId }: BillOfOrder): RefusedE
 }
 
 function requireFitting(result: PaymentResult, { bill, history }: OrderPayment): void {
+  if ('amount' in result && result.insteadOf !== undefined) {
+    const { code, message } = otherAmount(result.wholeAmount ?? result.amount!, result.insteadOf);
+    throw new RefusedError('invalid', code, message, { orderBillId: bill.orderBillId });
+  }
   const standing = standingPayments(history);
   const paid = moneyText(sumOf(standing.map((one) => one.amount)));
   if (result.outcome === 'FAILED' && standing.length > 0) throw refuseFailure(bill, paid);

@@ -14,7 +14,7 @@ import { announceBookings } from '../../events/announce.ts';
 import { followPayments } from '../../ledger/move-to-companies.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { refreshAccounts } from '../../ledger/refresh-accounts.ts';
-import { acceptLockRelease } from '../locks/accept-lock-release.ts';
+import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import type { Requester } from '../orders/second-person.ts';
 import type { Booking } from './bill-books.ts';
 import { eventConflict } from './events.ts';
@@ -71,14 +71,17 @@ async function writeOfVersion(
   ];
   for (const reason of PAYMENT_REASONS) {
     const withReason = releasing.filter((one) => one.release === reason);
-    if (withReason.length === 0) continue;
-    await acceptLockRelease(tx, {
+    const release = {
       paymentOrderVersionId: version.id,
       lockReleaseReason: reason,
-      selection: { orderBillIds: withReason.map(({ of }) => of.bill.orderBillId) },
       actor: requester.name,
       eventId: withReason.map(({ eventId }) => eventId).join(','),
-    });
+    };
+    await acceptReleaseOfBills(
+      tx,
+      release,
+      withReason.map(({ of }) => of.bill),
+    );
   }
   await followPayments(tx, changed);
   await refreshAccounts(tx, 'PAYMENT', partnerOrgId, differences);

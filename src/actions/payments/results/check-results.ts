@@ -8,8 +8,8 @@
 import type { ImportStatements } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
-import { type Place, placeReports } from '../../../domain/payments/results/place-reports.ts';
-import type { Report } from '../../../domain/payments/results/report.ts';
+import { placeReports } from '../../../domain/payments/results/place-reports.ts';
+import { fileRowOf, type Report } from '../../../domain/payments/results/report.ts';
 import type { ResultColumn, ResultFile } from '../../../domain/payments/results/result-claim.ts';
 import {
   fileOfOtherOrder,
@@ -20,34 +20,41 @@ import { looksLikeResult } from '../../../domain/payments/results/result-words.t
 import type { Table } from '../../../files/table.ts';
 import { readClock } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
-import { isoInstant } from '../../../store/instant.ts';
+import { instantOrNull, isoInstant } from '../../../store/instant.ts';
+import { listBatches, listTransfers } from '../../../store/payments/lists/batches.ts';
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { findOrderOfFile } from '../../../store/payments/results/result-files.ts';
-import type { CheckedRow, RowVerdict } from '../../imports/import-kind.ts';
-import { refuse } from '../refusals.ts';
+import type { SecretKey } from '../../../store/secret-box.ts';
+import type { CheckedRow } from '../../imports/import-kind.ts';
+import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import type { PublishedOrder } from './published-order.ts';
-import { type OrderPayment, readPayments } from './read-payments.ts';
+import { readPayments } from './read-payments.ts';
 import { type Check, type Reading, readRows } from './read-result-rows.ts';
-import { resolveRows } from './resolve-references.ts';
-import { describeHeadings, resultRowOf } from './result-columns.ts';
-import { endOfRow } from './row-ends.ts';
+import { type RowSource, resolveRows } from './resolve-rows.ts';
+import { describeHeadings } from './result-columns.ts';
+import { foundOf, joinVerdicts, type Verdict, verdictOf } from './row-verdicts.ts';
 import { placeUnknown } from './take-reports.ts';
 import type { ResultRequest } from './write-results.ts';
 
 export type CheckedResult = CheckedRow<ResultColumn, ResultRequest>;
-type Verdict = RowVerdict<ResultRequest>;
 
-/** @throws RefusedError `FILE_OF_OTHER_ORDER` */
+/** @throws RefusedError `FILE_OF_OTHER_ORDER`, `NO_SUCH_BATCH` */
 export async function* checkResults(
   db: Db,
-  order: PublishedOrder,
+  order: PublishedOrder | null,
   { fileDigest, statements }: { readonly fileDigest: string; readonly statements: ImportStatements },
   table: Table<ResultColumn>,
+  keys: readonly SecretKey[],
 ): AsyncIterable<CheckedResult[]> {
-  const owner = await findOrderOfFile(db, fileDigest);
-  const claimedBy = owner === null || owner.paymentOrderId === order.paymentOrderId ? null : owner.orderNo;
-  const { repeated, namesAnyBill, needsOrder } = await surveyRows(db, order, table);
+  const owner = order && (await findOrderOfFile(db, fileDigest));
+  const claimedBy = owner === null || owner.paymentOrderId === order?.paymentOrderId ? null : owner.orderNo;
+  const source = {
+    layout: table.layout,
+    fileDigest,
+    ...(await readBatch(db, keys, order, statements.batchNo)),
+  };
+  const { repeated, needsOrder, ...survey } = await surveyRows(db, order, source, table);
   if (claimedBy !== null && needsOrder) {
     const { code, message } = fileOfOtherOrder(claimedBy);
     throw refuse(code, message);
@@ -55,10 +62,10 @@ export async function* checkResults(
   const check: Check = {
     order,
     file: await describeFile(table, statements),
-    layout: table.layout,
-    fileDigest,
+    ...source,
+    ...survey,
     claimedBy,
-    namesAnyBill,
+    keys,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
     now: isoInstant((await readClock(db)).now),
   };
@@ -68,13 +75,36 @@ export async function* checkResults(
     const single = await judgeReadings(
       db,
       order,
-      readings.filter(({ fileRow }) => !ofRepeated.has(fileRow)),
+      readings.filter((one) => !ofRepeated.has(keyOf(one))),
     );
-    yield readings.map(({ fileRow }, at) => ({
-      row: group[at]!,
-      verdict: single.get(fileRow) ?? ofRepeated.get(fileRow)!,
+    const ofRows = Map.groupBy(readings, ({ fileRow }) => fileRow);
+    yield group.map((row) => ({
+      row,
+      verdict: joinVerdicts(
+        ofRows
+          .get(fileRowOf(row))!
+          .map(keyOf)
+          .map((key) => single.get(key) ?? ofRepeated.get(key)!),
+      ),
     }));
   }
+}
+
+const keyOf = ({ fileRow, orderBillId }: Reading): string => `${orderBillId} ${fileRow}`;
+
+/** A person who names an order with only one batch has named that batch. */
+async function readBatch(
+  db: Db,
+  keys: readonly SecretKey[],
+  order: PublishedOrder | null,
+  batchNo: number | undefined,
+): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'>> {
+  const all = order === null ? [] : await listBatches(db, order.paymentOrderId);
+  const named = all.find((one) => (batchNo === undefined ? all.length === 1 : one.batchNo === batchNo));
+  if (named === undefined && batchNo !== undefined) throw noSuchBatch(batchNo);
+  if (named === undefined) return { batch: null, mayHaveTransfers: order === null || all.length > 0 };
+  const transfers = Map.groupBy(await listTransfers(db, keys, named), (one) => one.amount);
+  return { batch: { downloadTime: instantOrNull(named.downloadTime), transfers }, mayHaveTransfers: true };
 }
 
 /** Without a result column, every row is looked at: one failure among thousands of payments is enough. */
@@ -98,31 +128,37 @@ async function describeFile(table: Table<ResultColumn>, statements: ImportStatem
 }
 
 /** `needsOrder`: no row names its bill by a reference, its id or the order's number. */
-async function surveyRows(db: Db, order: PublishedOrder, table: Table<ResultColumn>) {
+async function surveyRows(
+  db: Db,
+  order: PublishedOrder | null,
+  source: RowSource,
+  table: Table<ResultColumn>,
+) {
   const seen = new Set<string>();
   const repeated = new Set<string>();
   let needsOrder = true;
+  let hasReferences = false;
   for await (const group of table.rows()) {
-    const rows = await resolveRows(
-      db,
-      group.map((row) => resultRowOf(row, table.layout)),
-    );
+    const rows = (await resolveRows(db, source, group)).map(({ row }) => row);
+    hasReferences ||= rows.some((row) => row.referredBillId !== undefined && row.byAccount === undefined);
     const ids = rows.map((row) => row.referredBillId ?? orderBillIdOf(row));
     const others = await findBillsOfRows(
       db,
       order,
       rows.filter((_, at) => ids[at] === null),
     );
-    needsOrder &&= rows.every((row, at) => ids[at] === null && !namesOrder(row, order));
+    needsOrder &&=
+      order !== null &&
+      rows.every((row, at) => ids[at] === null && row.byAccount === undefined && !namesOrder(row, order));
     for (const id of [...ids, ...others.map(({ bill }) => bill?.orderBillId ?? null)])
       if (id !== null) (seen.has(id) ? repeated : seen).add(id);
   }
   let namesAnyBill = false;
-  for (const ids = [...seen]; !namesAnyBill && ids.length > 0; )
+  for (const ids = [...seen]; order !== null && !namesAnyBill && ids.length > 0; )
     namesAnyBill = (await listOrdersOfBills(db, ids.splice(0, BILLS_AT_ONCE))).some(
       ({ paymentOrderId }) => paymentOrderId === order.paymentOrderId,
     );
-  return { repeated, namesAnyBill, needsOrder };
+  return { repeated, namesAnyBill, needsOrder, hasReferences };
 }
 
 const BILLS_AT_ONCE = 1000;
@@ -141,8 +177,7 @@ async function judgeRepeated(
     readings.push(...(await readRows(db, check, group)).filter((one) => repeated.has(one.orderBillId ?? '')));
   for (const ofBills = [...Map.groupBy(readings, (one) => one.orderBillId).values()]; ofBills.length > 0; ) {
     const some = ofBills.splice(0, BILLS_AT_ONCE).flatMap(withDoubtsOfSiblings);
-    for (const [fileRow, verdict] of await judgeReadings(db, check.order, some))
-      verdicts.set(fileRow, verdict);
+    for (const [key, verdict] of await judgeReadings(db, check.order, some)) verdicts.set(key, verdict);
   }
   return verdicts;
 }
@@ -166,19 +201,19 @@ export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
   });
 }
 
-/** @returns by row */
-async function judgeReadings(db: Db, order: PublishedOrder, readings: readonly Reading[]) {
+/** @returns by `keyOf` */
+async function judgeReadings(db: Db, order: PublishedOrder | null, readings: readonly Reading[]) {
   const verdicts = new Map<string, Verdict>();
   const arrivals: (Reading & { readonly report: Report })[] = [];
   for (const one of readings)
     if (one.report === null)
-      verdicts.set(one.fileRow, { outcome: 'REFUSED', refusal: one.refusal!, found: foundOf(one) });
+      verdicts.set(keyOf(one), { outcome: 'REFUSED', refusal: one.refusal!, found: foundOf(one) });
     else arrivals.push({ ...one, report: one.report });
   const payments = await readPayments(
     db,
     arrivals.flatMap(({ orderBillId }) => orderBillId ?? []),
   );
-  const unknown = await placeUnknown(db, order.paymentOrderId, arrivals);
+  const unknown = await placeUnknown(db, order?.paymentOrderId ?? null, arrivals);
   for (const [orderBillId, own] of Map.groupBy(arrivals, (one) => one.orderBillId)) {
     const payment = payments.get(orderBillId ?? '');
     const reports = own.map(({ report }) => report);
@@ -193,63 +228,10 @@ async function judgeReadings(db: Db, order: PublishedOrder, readings: readonly R
     for (const [at, reading] of own.entries()) {
       const further = payment !== undefined && at === 0 ? reports.slice(1) : [];
       verdicts.set(
-        reading.fileRow,
+        keyOf(reading),
         verdictOf(reading, ofArrivals[at]!, payment, { further, isFirst: at === 0, isPaid, isKnown }),
       );
     }
   }
   return verdicts;
-}
-
-interface RowOfBill {
-  readonly further: readonly Report[];
-  readonly isFirst: boolean;
-  readonly isPaid: boolean;
-  readonly isKnown: boolean;
-}
-
-function verdictOf(
-  reading: Reading & { readonly report: Report },
-  place: Place,
-  payment: OrderPayment | undefined,
-  { further, isFirst, isPaid, isKnown }: RowOfBill,
-): Verdict {
-  const { orderBillId, report, refusal, needsOrder, needsConfirmation } = reading;
-  const end = endOfRow({ report, place, doubt: refusal }, payment);
-  const found = foundOf(reading);
-  const request: ResultRequest = {
-    orderBillId,
-    report,
-    refusal,
-    needsOrder,
-    needsConfirmation,
-    further,
-    expected: end,
-    isFurther: !isFirst && orderBillId !== null,
-    takesBack: isPaid && report.outcome === 'RETURNED',
-  };
-  const toStore = isKnown ? {} : { request };
-  if (end.outcome === 'REFUSED') return { outcome: end.outcome, refusal: end.refusal, found, ...toStore };
-  if (end.outcome === 'UNCHANGED') return { ...end, outcome: end.outcome, found, ...toStore };
-  const created = {
-    outcome: 'CREATED',
-    request,
-    found: { ...found, paymentResult: report.outcome },
-  } as const;
-  if (report.outcome !== 'PAID') return created;
-  // The rest of a bill that is paid in part becomes payable again, so the preview shows both amounts.
-  const isWhole = amount(report.amount).equals(payment!.amount);
-  return {
-    ...created,
-    amount: report.amount,
-    ...(isWhole ? {} : { changes: { amount: [payment!.amount, report.amount] } }),
-  };
-}
-
-/** A row that names another person shows that name, and not ours. */
-function foundOf({ bill, report }: Reading): Record<string, string | null> {
-  if (bill === null) return {};
-  const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = bill;
-  const householdName = report?.doubt === 'OTHER_PERSON' ? report.holder : bill.householdName;
-  return { orderBillId, partnerStationNo, platformStationNo, householdName, billYearMonth };
 }

@@ -16,6 +16,7 @@ import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import { listMonthStates } from '../../../store/payments/results/earlier-payments.ts';
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
 import { deleteFailure } from '../../../store/payments/results/payment-facts.ts';
+import { listHolds } from '../../../store/payments/results/report-holds.ts';
 import {
   insertReports,
   listReportsBy,
@@ -95,7 +96,7 @@ interface Case extends Decision {
   readonly actor: string;
 }
 
-async function decideStep(
+export async function decideStep(
   tx: Transaction,
   step: readonly StoredReport[],
   decision: Decision,
@@ -103,12 +104,10 @@ async function decideStep(
   const { from, action, decide } = RULES[decision.decision];
   const actor = decision.requester.name;
   const valuesOf = (name: 'id' | 'orderBillId' | 'paymentOrderId') => step.flatMap((one) => one[name] ?? []);
-  const payments = await lockPayments(
-    tx,
-    valuesOf('orderBillId'),
-    valuesOf('paymentOrderId'),
-    monthsOf(step),
-  );
+  const payments = await lockPayments(tx, valuesOf('orderBillId'), valuesOf('paymentOrderId'), [
+    ...monthsOf(step),
+    ...(await listHolds(tx, valuesOf('id'))),
+  ]);
   const unreported = [...payments.values()].flatMap((payment) =>
     payment.reports.flatMap((one) =>
       one.id === null ? { ...one, ...subjectOf(payment.order, payment) } : [],
@@ -149,7 +148,9 @@ async function decideStep(
   return undecided;
 }
 
-function monthsOf(reports: readonly StoredReport[]) {
+export function monthsOf(
+  reports: readonly StoredReport[],
+): Record<'platformStationId' | 'billYearMonth', string>[] {
   return reports.flatMap(({ platformStationId, billYearMonth }) =>
     platformStationId === null || billYearMonth === null ? [] : { platformStationId, billYearMonth },
   );
@@ -250,7 +251,7 @@ function undecidedOf(id: string, { code, detail }: RefusedError): Undecided {
   return { id, code, message: detail };
 }
 
-const noSuchReport = (id: string) =>
+export const noSuchReport = (id: string) =>
   refuse('NO_SUCH_RESULT', { en: `There is no report ${id}.`, zh: `付款结果 ${id} 不存在。` });
 
 function wrongPlace(decision: ReportDecision): RefusedError {
@@ -278,6 +279,6 @@ const UNREADABLE = refuse('RESULT_UNCLEAR', {
 });
 
 const UNKNOWN_BILL = refuse('UNKNOWN_BILL', {
-  en: 'The bill of this payment is unknown. Record the payment for the right bill, and then dismiss this result.',
-  zh: '找不到这笔付款对应的账单。请先为正确的账单录入付款，再忽略该结果。',
+  en: 'The bill of this payment is unknown. Name its station and months, or dismiss it.',
+  zh: '找不到这笔付款对应的账单。请为它指定电站和账期，或忽略该结果。',
 });

@@ -2,6 +2,7 @@
 
 import { type NamedBill, nameBill, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import { NO_SUCH_BILL, ORDER_NOT_NAMED } from '../../../domain/payments/results/result-refusals.ts';
 import type { Db } from '../../../store/db.ts';
 import {
   type FoundOrderBill,
@@ -18,10 +19,10 @@ type NamingVersion = Pick<PublishedOrder, 'paymentOrderId' | 'orderNo' | 'partne
 /** An id finds its bill in any order. Station and month are searched in the order's versions, newest first. */
 export async function findBillsOfRows(
   db: Db,
-  order: PublishedOrder,
+  order: PublishedOrder | null,
   rows: readonly ResultRow[],
 ): Promise<NamedBill<FoundOrderBill>[]> {
-  const inPublished = await findInVersion(db, order, rows);
+  const inPublished = order === null ? rows.map(withoutOrder) : await findInVersion(db, order, rows);
   const named = new Map(rows.map((row, at) => [row, inPublished[at]!]));
   const search = async (version: NamingVersion, some: readonly ResultRow[]) => {
     const left = some.filter((row) => named.get(row)!.bill === null);
@@ -29,7 +30,9 @@ export async function findBillsOfRows(
       if (found.bill !== null) named.set(left[at]!, found);
   };
   const byId = Map.groupBy(
-    rows.filter((row) => named.get(row)!.bill === null),
+    rows.filter(
+      (row) => named.get(row)!.bill === null && (order !== null || row.referredBillId !== undefined),
+    ),
     orderBillIdOf,
   );
   const owners = await listOrdersOfBills(
@@ -41,9 +44,16 @@ export async function findBillsOfRows(
       { ...bills[0]!, versionId },
       bills.flatMap(({ orderBillId }) => byId.get(orderBillId)!),
     );
-  for (const versionId of order.earlierVersionIds)
-    await search({ ...order, versionId }, byId.get(null) ?? []);
+  for (const versionId of order?.earlierVersionIds ?? [])
+    await search({ ...order!, versionId }, byId.get(null) ?? []);
   return rows.map((row) => named.get(row)!);
+}
+
+function withoutOrder({ referredBillId, unknownReference }: ResultRow): NamedBill<FoundOrderBill> {
+  return {
+    bill: null,
+    refusals: [(referredBillId ?? unknownReference) === undefined ? ORDER_NOT_NAMED : NO_SUCH_BILL],
+  };
 }
 
 /** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */

@@ -1,12 +1,13 @@
 /** Finds the bill of each row in a file of payment results, and makes a report of the row if it is one (PAY-14 to PAY-16). */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
-import { maskLongNumbers } from '../../../domain/masked.ts';
+import { maskedAccount, maskLongNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
+import { compareAccount, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
 import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
-import { fileRowOf, newReport, type Report } from '../../../domain/payments/results/report.ts';
+import { newReport, type Report } from '../../../domain/payments/results/report.ts';
 import {
   type ResultClaim,
   type ResultColumn,
@@ -20,27 +21,32 @@ import {
   type EarlierResult,
   findFutureTime,
   findMissingAmount,
+  findOtherAmount,
   findWrongAmount,
   isSameName,
   mayBeOld,
   withPaidPart,
 } from '../../../domain/payments/results/row-doubts.ts';
 import type { Mismatch } from '../../../domain/payments/results/unmatched-result.ts';
-import type { TableLayout, TableRow } from '../../../files/table.ts';
+import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
+import { openNumber } from '../../../store/payees/account-numbers.ts';
 import type { FoundOrderBill } from '../../../store/payments/results/named-order-bills.ts';
 import { listResultsOfBills } from '../../../store/payments/results/result-files.ts';
+import type { SecretKey } from '../../../store/secret-box.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import type { PublishedOrder } from './published-order.ts';
-import { resolveRows } from './resolve-references.ts';
-import { resultRowOf } from './result-columns.ts';
+import { type RowSource, resolveRows } from './resolve-rows.ts';
+import { findFittingStations } from './unknown-payments.ts';
 
 /** The data that the checks of all rows share. */
-export interface Check {
-  readonly order: PublishedOrder;
+export interface Check extends RowSource {
+  /** Null: only rows with a reference find their bills. */
+  readonly order: PublishedOrder | null;
+  readonly keys: readonly SecretKey[];
+  /** Whether a row has a known reference. Then this bank returns them, and a row without one may be other business. */
+  readonly hasReferences: boolean;
   readonly file: ResultFile;
-  readonly layout: TableLayout<ResultColumn>;
-  readonly fileDigest: string;
   /** The other order that has recorded rows of this file, if there is one. */
   readonly claimedBy: string | null;
   /** False if no row names a bill. Such a file is most likely the wrong one. */
@@ -49,7 +55,10 @@ export interface Check {
   readonly now: string;
 }
 
+/** A row about a transfer has one for each bill. */
 export interface Reading {
+  /** See `Arrival`. */
+  readonly holds?: readonly string[];
   readonly fileRow: string;
   readonly orderBillId: string | null;
   readonly bill: FoundOrderBill | null;
@@ -69,21 +78,28 @@ export async function readRows(
   check: Check,
   group: readonly TableRow<ResultColumn>[],
 ): Promise<Reading[]> {
-  const rows = await resolveRows(
-    db,
-    group.map((row) => resultRowOf(row, check.layout)),
-  );
+  const resolved = await resolveRows(db, check, group);
+  const rows = resolved.map(({ row }) => row);
   const named = await findBillsOfRows(db, check.order, rows);
   // A row that names its order bill cannot be the result of an earlier one (PAY-16).
   const withoutId = named.flatMap(({ bill }, at) =>
     rows[at]!.cells.orderBillId === null ? (bill?.partnerBillId ?? []) : [],
   );
   const results = Map.groupBy(await listResultsOfBills(db, withoutId), (one) => one.partnerBillId);
-  return rows.map((row, at) => {
+  const unknown = rows.filter(
+    (row, at) => named[at]!.bill === null && (row.unknownReference ?? row.byAccount) !== undefined,
+  );
+  const fitting = await findFittingStations(db, check.keys, unknown);
+  return resolved.map(({ row, fileRow, rowDigest }, at) => {
     const { bill } = named[at]!;
     const all = results.get(bill?.partnerBillId ?? '') ?? [];
     const hasResult = all.some((one) => one.orderBillId === bill?.orderBillId);
-    return readRow(check, row, fileRowOf(group[at]!), named[at]!, hasResult ? null : (all.at(-1) ?? null));
+    const reading = readRow(check, row, fileRow, named[at]!, hasResult ? null : (all.at(-1) ?? null));
+    const holds = fitting.get(row);
+    if (reading.report === null || (holds ?? row.byAccount) === undefined) return reading;
+    if (row.byAccount !== undefined && holds?.length === 0 && (check.hasReferences || check.order === null))
+      return { ...reading, report: null, refusal: why.OTHER_BUSINESS };
+    return { ...reading, holds: holds ?? [], report: { ...reading.report, rowDigest } };
   });
 }
 
@@ -95,13 +111,13 @@ export function readRow(
   earlier: EarlierResult | null,
 ): Reading {
   const { order, file } = check;
-  const { cells } = row;
+  const { cells, byAccount = 'FOUND' } = row;
   const written = readClaim(row, file);
   const claim = bill === null ? written : withPaidPart(written, bill);
-  const needsOrder = cells.orderBillId === null && bill !== null && !namesOrder(row, order);
-  const isOfVersion = bill?.paymentOrderVersionId === order.versionId;
+  const needsOrder = cells.orderBillId === null && bill !== null && !namesOrder(row, order!);
+  const isOfVersion = order !== null && bill?.paymentOrderVersionId === order.versionId;
   const faults = [
-    ...naming,
+    ...(byAccount === 'FOUND' || byAccount === 'UNDATED' ? naming : [why.ACCOUNT_MISMATCHES[byAccount]]),
     ...claim.refusals,
     ...findFutureTime(claim, check.now),
     ...(bill === null ? [] : findWrongAmount(claim, bill.amount)),
@@ -120,7 +136,7 @@ export function readRow(
     ...(needsOrder && check.claimedBy !== null ? [why.fileOfOtherOrder(check.claimedBy)] : []),
   ];
   const isOld = isOfVersion && claim.outcome !== 'NONE' && mayBeOld(row, earlier, order);
-  const doubts = bill === null ? [] : findDoubts(check, row, bill, isOld ? earlier : null);
+  const doubts = bill === null ? [] : findDoubts(check, row, written, bill, isOld ? earlier : null);
   const refusals = [...faults, ...barriers, ...doubts.map(([, refusal]) => refusal)];
   const reading = {
     fileRow,
@@ -129,12 +145,18 @@ export function readRow(
     isPending: claim.outcome === 'NONE',
     refusal: refusals.length === 0 ? null : why.joinRefusals(refusals),
     needsOrder,
-    needsConfirmation: isOld,
+    needsConfirmation: isOld || byAccount === 'UNDATED',
   };
   if (reading.isPending || barriers.length > 0 || faults.includes(why.ALL_PAID_NOT_STATED))
     return { ...reading, report: null };
 
-  const origin = { source: 'FILE', fileDigest: check.fileDigest, fileRow, ...namesOf(row) } as const;
+  const origin = {
+    source: 'FILE',
+    fileDigest: check.fileDigest,
+    fileRow,
+    ...namesOf(row),
+    wholeAmount: row.whole?.reported?.replace('-', '') ?? null,
+  } as const;
   const clear = reportOfRow(row, claim);
   if (faults.length === 0)
     return { ...reading, report: newReport({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? null }) };
@@ -145,22 +167,28 @@ export function readRow(
   return { ...reading, report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }) };
 }
 
-function namesOf({ cells, faults }: ResultRow): Pick<Report, 'serialNo' | 'holder'> {
+function namesOf({
+  cells,
+  faults,
+}: ResultRow): Partial<Pick<Report, 'serialNo' | 'holder' | 'accountLastFour'>> {
   // If the cells have shifted, an account number may stand in any column (SEC-2).
-  if (faults.some(({ column }) => column === null)) return { serialNo: null, holder: null };
+  if (faults.some(({ column }) => column === null)) return {};
   const holder = cells.holder ?? cells.householdName;
   return {
+    accountLastFour: lastFourIn(cells.payeeAccountNo),
     serialNo: cells.serialNo?.slice(-64).toWellFormed() ?? null,
     holder: holder && maskLongNumbers(holder).slice(0, 120).toWellFormed(),
   };
 }
 
 function findDoubts(
-  { order, isConfirmed }: Check,
-  { cells, referredBillId }: ResultRow,
+  { order, isConfirmed, keys, file }: Check,
+  row: ResultRow,
+  claim: ResultClaim,
   bill: FoundOrderBill,
   earlier: EarlierResult | null,
 ): (readonly [Mismatch, RowRefusal])[] {
+  const { cells, referredBillId } = row;
   const doubts: (readonly [Mismatch, RowRefusal])[] = [];
   const ours = [bill.holder, bill.householdName].filter((name) => name !== null);
   const fits = (name: string, names: readonly string[]) =>
@@ -170,6 +198,18 @@ function findDoubts(
     cells.householdName !== null && !fits(cells.householdName, ours) ? cells.householdName : null,
   ].find((name) => name !== null);
   if (other !== undefined) doubts.push(['OTHER_PERSON', why.otherPerson(maskLongNumbers(other), ours[0]!)]);
+  if (bill.sealedNumber) {
+    const accountNo = cells.payeeAccountNo && openNumber(keys, bill.sealedNumber);
+    if (accountNo && compareAccount(cells.payeeAccountNo, accountNo) === 'OTHER')
+      doubts.push(['OTHER_PERSON', why.otherAccount(maskedAccount(accountNo))]);
+    // The order's downloaded list repeats a part that was booked before.
+    const isBookedPart = file.isOwnDownload && withPaidPart(claim, bill) !== claim;
+    for (const refusal of isBookedPart ? [] : findOtherAmount(row, claim, bill.amount))
+      doubts.push(['OTHER_AMOUNT', refusal]);
+  }
+  if (order === null) return doubts;
+  if (row.byAccount === 'UNDATED' && !isConfirmed)
+    doubts.push(['MAY_BE_OLD', why.ACCOUNT_MISMATCHES.UNDATED]);
   // A mistyped number may name a bill of any order. A mistyped reference names none.
   if (bill.paymentOrderId !== order.paymentOrderId && referredBillId === undefined)
     doubts.push(['OTHER_ORDER', why.otherOrder(bill.orderNo, order.orderNo)]);
@@ -178,10 +218,16 @@ function findDoubts(
   return doubts;
 }
 
-/** Any row with a reference of our form is a report. Without one, only a clear payment in a file of this order is (RES-8). */
+/** Any row with a reference of our form is a report. Without one, only a clear result for a payee is, or a clear payment in a file of this order (RES-8). */
 function readUnknown(check: Check, row: ResultRow, claim: ResultClaim, naming: readonly RowRefusal[]) {
   const isSound =
     findFutureTime(claim, check.now).length + findMissingAmount(row, claim, check.file).length === 0;
+  if (row.byAccount !== undefined) {
+    const { accountLastFour, holder } = namesOf(row);
+    const read = isSound && claim.refusals.length === 0 ? reportOfRow(row, claim) : null;
+    const namedAs = `${holder ?? ''} ${maskedAccount(accountLastFour ?? '')}`.trim();
+    return read === null ? null : { ...read, namedAs };
+  }
   const namedAs = isSound ? unknownNameOf(row, claim, naming) : null;
   const clear = namedAs === null ? null : reportOfRow(row, claim);
   const [reference] = findReferences(row.unknownReference ?? '');

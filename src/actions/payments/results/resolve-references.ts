@@ -1,112 +1,114 @@
 /**
- * Finds the order bills that payment results name by the reference of a list's line (LST-6). Afterwards, such a result
+ * Finds the order bills that results of the API name by the reference of a list's line (LST-6). Afterwards, such a result
  * is treated like one that names the order bill, also if its list was withdrawn or belongs to another order.
  */
 
-import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
-import { orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
-import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import { amount, moneyText, sumOf } from '../../../domain/money.ts';
+import { sharesOf } from '../../../domain/payments/lists/transfer.ts';
+import type { PaymentResult } from '../../../domain/payments/results/payment-result.ts';
+import { sha256Hex } from '../../../domain/sha256.ts';
 import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { type ListLine, listLinesByReference } from '../../../store/payments/lists/payment-list-lines.ts';
+import { listReportsBy } from '../../../store/payments/results/reports.ts';
 
-interface Naming {
-  readonly outcome: string;
-  readonly orderBillId?: string | undefined;
-  readonly reference?: string | undefined;
-}
+type Named<Result> = Result extends { readonly orderBillId: string }
+  ? Omit<Result, 'orderBillId'> & {
+      readonly orderBillId?: string | undefined;
+      readonly reference?: string | undefined;
+    }
+  : Result;
+export type SentResult = Named<PaymentResult>;
 
-type Resolved<Result> = Result extends unknown
-  ? 'reference' extends keyof Result
-    ? Omit<Result, 'reference' | 'orderBillId'> & { readonly orderBillId: string }
-    : Result
-  : never;
-
-/**
- * For results from the API. The reference is removed, so a result counts once however it names its bill.
- * @returns the results whose bill is clear, and the first refusal of the others: `NO_SUCH_REFERENCE` or
- *   `REFERENCE_OF_OTHER_BILL`. `unknown` has the results whose reference no list has, with it as their bill.
- */
-export async function resolveResults<Result extends Naming>(
-  db: Db,
-  results: readonly Result[],
-): Promise<{
-  readonly results: Resolved<Result>[];
-  readonly unknown: Resolved<Result>[];
+interface Resolved {
+  /** For each sent result, one for each of its bills. A reference that no list has stands as the bill. */
+  readonly parts: readonly (readonly PaymentResult[])[];
+  /** The first `NO_SUCH_REFERENCE` or `REFERENCE_OF_OTHER_BILL`. */
   readonly refusal: RefusedError | null;
-}> {
-  const keyOf = (reference: string) => reference.toUpperCase();
-  const lines = await listLinesByReference(
-    db,
-    results.flatMap(({ reference }) => (reference === undefined ? [] : keyOf(reference))),
+}
+
+/** The reference is removed, so a result counts once however it names its bill. */
+export async function resolveResults(db: Db, sent: readonly SentResult[]): Promise<Resolved> {
+  const references = sent.flatMap((one) =>
+    one.outcome === 'REVERSED' ? [] : (one.reference?.toUpperCase() ?? []),
   );
-  const ends = results.map(({ reference, ...result }) => {
-    if (reference === undefined) return result;
-    const line = lines.get(keyOf(reference));
-    if (line === undefined)
-      return new RefusedError('invalid', 'NO_SUCH_REFERENCE', unknownReference(reference), { reference });
-    if ((result.orderBillId ?? line.orderBillId) !== line.orderBillId)
-      return new RefusedError('invalid', 'REFERENCE_OF_OTHER_BILL', ofOtherBill(line), { reference });
-    return { ...result, orderBillId: line.orderBillId };
+  const linesOf = await listLinesByReference(db, references);
+  const partCounts = await countParts(
+    db,
+    sent.flatMap((one) => (one.outcome === 'REVERSED' ? one.reversedEventId : [])),
+  );
+  const refusals: RefusedError[] = [];
+  const parts = sent.map((one): PaymentResult[] => {
+    if (one.outcome === 'REVERSED') {
+      const length = partCounts.get(one.reversedEventId);
+      if (length === undefined) return [one];
+      return Array.from({ length }, (_, at) => ({
+        ...one,
+        eventId: partEventId(one.eventId, at),
+        reversedEventId: partEventId(one.reversedEventId, at),
+      }));
+    }
+    const { reference, orderBillId, ...result } = one;
+    if (reference === undefined) return [{ ...result, orderBillId: orderBillId! }];
+    const lines = linesOf.get(reference.toUpperCase());
+    if (lines === undefined) {
+      refusals.push(
+        new RefusedError('invalid', 'NO_SUCH_REFERENCE', unknownReference(reference), { reference }),
+      );
+      return [{ ...result, orderBillId: reference, isUnknown: true }];
+    }
+    const own = lines.filter((line) => (orderBillId ?? line.orderBillId) === line.orderBillId);
+    if (own.length > 0) return divide({ ...result, orderBillId: own[0]!.orderBillId }, own);
+    refusals.push(
+      new RefusedError('invalid', 'REFERENCE_OF_OTHER_BILL', ofOtherBill(lines[0]!), { reference }),
+    );
+    return [{ ...result, orderBillId: `${reference} ${orderBillId}`, isUnknown: true }];
   });
-  return {
-    results: ends.filter((end) => !(end instanceof RefusedError)) as Resolved<Result>[],
-    unknown: results.flatMap(({ reference, ...result }) =>
-      reference === undefined || lines.has(keyOf(reference))
-        ? []
-        : { ...result, orderBillId: reference, isUnknown: true },
-    ) as unknown as Resolved<Result>[],
-    refusal: ends.find((end): end is RefusedError => end instanceof RefusedError) ?? null,
-  };
+  return { parts, refusal: refusals[0] ?? null };
 }
 
-/** For rows of a file. A bank may return the reference in a column of its own choice, such as a remark. */
-export async function resolveRows(db: Db, rows: readonly ResultRow[]): Promise<ResultRow[]> {
-  const found = rows.map(({ cells, unread }) => [
-    ...new Set((cells.reference === null ? unread : [cells.reference]).flatMap(findReferences)),
-  ]);
-  const lines = await listLinesByReference(db, found.flat());
-  return rows.map((row, at) => {
-    const known = found[at]!.flatMap((reference) => lines.get(reference) ?? []);
-    const unknown = known.length === 0 ? (row.cells.reference ?? found[at]![0]) : undefined;
-    if (unknown === undefined)
-      return resolveRow(known.length === 0 ? row : { ...row, referredBillId: known[0]!.orderBillId }, known);
-    return resolveRow({ ...row, unknownReference: unknown, monthOfUnknown: row.cells.billYearMonth }, known);
-  });
+/** The result of a transfer is that of all its bills (TRF-7). */
+function divide(
+  result: Exclude<PaymentResult, { outcome: 'REVERSED' }>,
+  lines: readonly ListLine[],
+): PaymentResult[] {
+  const reported = result.outcome === 'FAILED' ? undefined : result.amount;
+  if (lines[0]!.batchNo === null || (reported !== undefined && !amount(reported).greaterThan(0)))
+    return [result];
+  const amounts = lines.map((line) => line.amount);
+  const ordered = moneyText(sumOf(amounts));
+  const marked = amount(reported ?? ordered).equals(ordered) ? result : { ...result, insteadOf: ordered };
+  if (lines.length === 1) return [marked];
+  return sharesOf(reported ?? ordered, amounts)
+    .flatMap((share, at) => (amount(share).isZero() ? [] : { share, orderBillId: lines[at]!.orderBillId }))
+    .map(({ share, orderBillId }, at) => ({
+      ...marked,
+      ...(reported === undefined ? {} : { amount: share, wholeAmount: reported }),
+      orderBillId,
+      eventId: partEventId(result.eventId, at),
+    }));
 }
 
-function resolveRow(row: ResultRow, [line, second]: readonly ListLine[]): ResultRow {
-  const { cells } = row;
-  const wrong = (message: Text): ResultRow => ({
-    ...row,
-    // Without these cells, the row is not taken for another bill than the one that its reference was meant for.
-    cells: { ...cells, orderBillId: null, billYearMonth: null },
-    faults: [...row.faults, { column: 'orderBillId', message }],
-  });
-  if (line === undefined) return cells.reference === null ? row : wrong(unknownReference(cells.reference));
-  if (second !== undefined) return wrong(SEVERAL_REFERENCES);
-  if (cells.orderBillId !== null && orderBillIdOf(row) !== line.orderBillId) return wrong(ofOtherBill(line));
-  // A station may have got another number since the list was made. The list's own numbers are not checked again.
-  const unlessListed = (name: 'partnerStationNo' | 'platformStationNo') =>
-    cells[name] === line[name] ? null : cells[name];
-  return {
-    ...row,
-    cells: {
-      ...cells,
-      orderBillId: line.orderBillId,
-      partnerStationNo: unlessListed('partnerStationNo'),
-      platformStationNo: unlessListed('platformStationNo'),
-    },
-  };
+/** The sender's id may have the greatest length already, so it cannot be extended. */
+function partEventId(eventId: string, at: number): string {
+  return `part-${at + 1}-${sha256Hex(eventId).slice(0, 40)}`;
 }
 
-const SEVERAL_REFERENCES: Text = {
-  en: 'The row has several payment references. Give each payment a row of its own.',
-  zh: '该行有多个付款参考号。请每笔付款单独一行。',
-};
+/** The number of parts of those events that were divided. */
+async function countParts(db: Db, eventIds: readonly string[]): Promise<Map<string, number>> {
+  const counts = new Map<string, number>();
+  for (let left = eventIds, at = 0; left.length > 0; at++) {
+    const wholeOf = new Map(left.map((id) => [partEventId(id, at), id]));
+    left = (await listReportsBy(db, 'eventId', [...wholeOf.keys()])).map(
+      ({ eventId }) => wholeOf.get(eventId!)!,
+    );
+    for (const id of left) counts.set(id, at + 1);
+  }
+  return counts;
+}
 
-function unknownReference(reference: string): Text {
+export function unknownReference(reference: string): Text {
   const shown = reference.slice(0, 40).toWellFormed();
   return {
     en: `No payment list has the reference ${shown}. Check its spelling.`,
@@ -114,7 +116,7 @@ function unknownReference(reference: string): Text {
   };
 }
 
-function ofOtherBill({ reference, orderBillId }: ListLine): Text {
+export function ofOtherBill({ reference, orderBillId }: ListLine): Text {
   return {
     en: `The reference ${reference} belongs to order bill ${orderBillId}, but the result names another one.`,
     zh: `参考号 ${reference} 属于付款单明细 ${orderBillId}，与所填的明细编号不一致。`,

@@ -72,15 +72,30 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   serialNo: {
     kind: 'code',
     heading: { en: 'Bank’s serial number', zh: '银行流水号' },
-    otherHeadings: ['流水号', '交易流水号', 'Serial number', 'Transaction id'],
+    spareHeadings: ['交易流水号', '流水号'],
+    otherHeadings: ['Serial number', 'Transaction id'],
   },
   holder: {
     kind: 'text',
     heading: { en: 'Payee', zh: '收款户名' },
-    otherHeadings: ['户名', '姓名', '收款人', '收款人姓名', '收款方户名', '收款账号名称', '对方户名'],
+    spareHeadings: [
+      '收款人',
+      '收款人姓名',
+      '收款人名称',
+      '收款方户名',
+      '收款账号名称',
+      '对方户名',
+      '户名',
+      '姓名',
+    ],
   },
-  // These decide nothing, so a number that the bank has masked or a spreadsheet has rounded is no fault (PYT-6).
-  payeeAccountNo: { kind: 'text', heading: { en: 'Payee’s account', zh: '收款账号' }, isSecret: true },
+  // A number that the bank has masked or a spreadsheet has rounded is no fault (PYT-6).
+  payeeAccountNo: {
+    kind: 'text',
+    heading: { en: 'Payee’s account', zh: '收款账号' },
+    spareHeadings: ['收款方账号', '收款人账号', '收款卡号', '收款帐号', '对方账号', '卡号', '账号'],
+    isSecret: true,
+  },
   payingAccountNo: { kind: 'text', heading: { en: 'Paying account', zh: '付款账号' }, isSecret: true },
 };
 

@@ -51,31 +51,36 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
       en: 'May be left out. A row that names another person than the order waits for a clerk.',
       zh: '可不填。姓名与付款单不符的行，等待财务人员处理。',
     },
-    payeeAccountNo: NOT_COMPARED,
+    payeeAccountNo: {
+      en: 'May be masked. With name, amount and date, it finds the transfer of a row without a reference.',
+      zh: '可带星号。没有付款参考号时，凭账号、户名、金额和日期查找转账。',
+    },
     payingAccountNo: NOT_COMPARED,
   },
 
   async admit(store, { paymentOrderId, importer }) {
-    await getPublishedOrder(store, paymentOrderId!, importer);
+    if (paymentOrderId !== null) await getPublishedOrder(store, paymentOrderId, importer);
   },
 
   async *check(store, context, table) {
-    const order = await getPublishedOrder(store, context.paymentOrderId!, context.importer);
-    yield* checkResults(store, order, context, table);
+    const { paymentOrderId, importer } = context;
+    const order = paymentOrderId === null ? null : await getPublishedOrder(store, paymentOrderId, importer);
+    yield* checkResults(store, order, context, table, store.secretKeys);
   },
 
   write(tx, { paymentOrderId, fileDigest, importer, statements }, requests) {
     const confirmedBecause = statements.resultsConfirmedBecause ?? null;
-    return writeResults(
-      tx,
-      { paymentOrderId: paymentOrderId!, fileDigest, requester: importer, confirmedBecause },
-      requests,
-    );
+    return writeResults(tx, { paymentOrderId, fileDigest, requester: importer, confirmedBecause }, requests);
   },
 
-  toKeep: (request) => ({
+  toKeep,
+};
+
+function toKeep(request: ResultRequest): ResultRequest {
+  return {
     ...request,
     report: { ...request.report, doubt: 'NOT_SAVED' },
     further: request.further.map((one) => ({ ...one, doubt: 'NOT_SAVED' })),
-  }),
-};
+    otherBills: request.otherBills?.map(toKeep) ?? [],
+  };
+}

@@ -39,6 +39,14 @@ export function endOfRow(
     : { outcome: 'UNCHANGED', note: why.repeats(head.id, 'BOOKED') };
 }
 
+/** A row about several bills shows the end that matters most to a clerk. */
+export function joinEnds<End extends RowEnd>(ends: readonly End[]): End {
+  const created = ends.find(({ outcome }) => outcome === 'CREATED');
+  const refused = ends.find((one) => 'isKept' in one) ?? ends.find(({ outcome }) => outcome === 'REFUSED');
+  if (refused?.outcome !== 'REFUSED' || created === undefined) return refused ?? created ?? ends[0]!;
+  return { ...refused, refusal: why.joinRefusals([refused.refusal, why.OTHER_MONTHS_FIT]) };
+}
+
 function explain(place: Place, { history, amount: ordered, isLocked, isExcluded }: OrderPayment): RowRefusal {
   const standing = standingPayments(history);
   const paid = moneyText(sumOf(standing.map((one) => one.amount)));

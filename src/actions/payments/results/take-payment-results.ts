@@ -31,6 +31,7 @@ import type { PaymentAnswer } from './bill-books.ts';
 import { holdBlamedPayees } from './blame-accounts.ts';
 import { digestOf, findAnswers, type IncomingEvent } from './events.ts';
 import { lockPayments, type OrderPayments, readPayments } from './read-payments.ts';
+import { resolveResults, type SentResult } from './resolve-references.ts';
 import { type Arrival, takeReports } from './take-reports.ts';
 
 export interface PaymentResults {
@@ -47,15 +48,31 @@ export interface Sender extends Requester {
 /** @returns an answer for each result, in their order. @throws RefusedError; then none of them was booked */
 export async function takePaymentResults(
   store: Store,
-  request: PaymentResults,
+  sent: Omit<PaymentResults, 'results'> & { readonly results: readonly SentResult[] },
   sender: Sender,
 ): Promise<PaymentAnswer[]> {
+  const { parts, refusal } = await resolveResults(store, sent.results);
+  const request = { ...sent, results: parts.flat() };
   try {
-    return await store.transaction('record payment results', (tx) => answerResults(tx, request, sender));
+    if (refusal !== null) throw refusal;
+    const answers = await store.transaction('record payment results', (tx) =>
+      answerResults(tx, request, sender),
+    );
+    return sent.results.map(({ eventId, outcome }, at) => {
+      const bills = answers.splice(0, parts[at]!.length);
+      return parts[at]![0]!.eventId === eventId ? bills[0]! : { eventId, outcome, bills };
+    });
   } catch (error) {
     if (!isFinalRefusal(error)) throw error;
     const refused = error.code === 'AUDIT_NOT_APPROVED' ? await ofOtherVersions(store, request) : request;
-    throw await keepRefusedRequest(store, refused, sender, error);
+    const kept = new Set(await keepRefusedRequest(store, refused, sender));
+    const keptEventIds = sent.results.flatMap(({ eventId }, at) =>
+      parts[at]!.some((part) => kept.has(part.eventId)) ? eventId : [],
+    );
+    if (keptEventIds.length === 0) throw error;
+    const { kind, code, detail, members } = error;
+    const withNote = { en: `${detail.en} ${IS_KEPT.en}`, zh: `${detail.zh}${IS_KEPT.zh}` };
+    throw new RefusedError(kind, code, withNote, { ...members, keptEventIds });
   }
 }
 
@@ -119,14 +136,9 @@ function firstReason(results: readonly PaymentResult[]): string | null {
   return reasons.find((reason) => reason !== undefined) ?? null;
 }
 
-/** @returns the refusal for the sender. It names the results that wait for a person. */
-export async function keepRefusedRequest(
-  store: Store,
-  request: PaymentResults,
-  requester: Sender,
-  refusal: RefusedError,
-): Promise<RefusedError> {
-  const keptEventIds = await store.transaction('keep refused results', async (tx) => {
+/** @returns the events that wait for a person */
+function keepRefusedRequest(store: Store, request: PaymentResults, requester: Sender): Promise<string[]> {
+  return store.transaction('keep refused results', async (tx) => {
     const order = await findOrder(tx, request.paymentOrderId);
     if (order === null) return [];
     const arrivals = await arrivalsOfRefused(tx, request, requester);
@@ -141,10 +153,6 @@ export async function keepRefusedRequest(
       headOf(taken[at]!.place).status === 'OPEN' ? report.eventId! : [],
     );
   });
-  if (keptEventIds.length === 0) return refusal;
-  const { kind, code, detail, members } = refusal;
-  const withNote = { en: `${detail.en} ${IS_KEPT.en}`, zh: `${detail.zh}${IS_KEPT.zh}` };
-  return new RefusedError(kind, code, withNote, { ...members, keptEventIds });
 }
 
 /** A late result may be sent to the order that has its month now. It stays with the order of the bill that it names. */
@@ -170,7 +178,10 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
     ),
   ];
   return results.flatMap((result): Arrival | [] => {
-    const report: Report = { ...asReport(request, result, sender), doubt: 'REFUSED_WITH_OTHERS' };
+    const report: Report = {
+      ...asReport(request, result, sender),
+      doubt: 'insteadOf' in result ? 'OTHER_AMOUNT' : 'REFUSED_WITH_OTHERS',
+    };
     if (booked.get(result.eventId)?.contentDigest === report.contentDigest) return [];
     if (report.amount !== null && !amount(report.amount).greaterThan(0)) return [];
     if (result.outcome === 'REVERSED') {
@@ -197,6 +208,7 @@ function asReport(request: PaymentResults, result: PaymentResult, sender: Sender
     source: sender.isAdminToken || sender.isProgramToken ? 'API' : 'HAND',
     eventId: result.eventId,
     contentDigest: digestOf(eventOf(request, result)),
+    wholeAmount: 'wholeAmount' in result ? result.wholeAmount : null,
     partnerReason: (result.outcome === 'RETURNED' ? result.partnerReason : null) ?? null,
   });
 }

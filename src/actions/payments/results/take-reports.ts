@@ -6,6 +6,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
+import { NO_PARTNER } from '../../../domain/ids.ts';
 import { headOf, type Place, placeReports } from '../../../domain/payments/results/place-reports.ts';
 import type { Report } from '../../../domain/payments/results/report.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
@@ -13,6 +14,7 @@ import type { Db } from '../../../store/db.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
 import { deleteFailure } from '../../../store/payments/results/payment-facts.ts';
+import { insertHolds } from '../../../store/payments/results/report-holds.ts';
 import {
   insertReport,
   insertReports,
@@ -34,11 +36,13 @@ export interface Arrival {
   /** Null if the payment is unknown. Then the report has `namedAs` or `reversedEventId`. */
   readonly orderBillId: string | null;
   readonly report: Report;
+  /** The platform stations that an unknown payment fits. The caller has locked their guards. */
+  readonly holds?: readonly string[];
 }
 
 export interface Intake {
   /** Reports of unknown payments stay with this order. */
-  readonly order: OrderRow;
+  readonly order: OrderRow | null;
   readonly payments: OrderPayments;
   readonly requester: Requester;
   /** For the audit. */
@@ -54,7 +58,7 @@ export interface Taken {
 }
 
 interface Group {
-  readonly order: OrderRow;
+  readonly order: OrderRow | null;
   readonly payment: OrderPayment | null;
   readonly places: readonly Place[];
 }
@@ -65,7 +69,7 @@ export async function takeReports(
   intake: Intake,
   arrivals: readonly Arrival[],
 ): Promise<Taken[]> {
-  const unknown = await placeUnknown(tx, intake.order.id, arrivals);
+  const unknown = await placeUnknown(tx, intake.order?.id ?? null, arrivals);
   const groups: Group[] = unknown.groups.map((places) => ({ order: intake.order, payment: null, places }));
   const placed = unknown.placeOf;
   for (const [orderBillId, own] of Map.groupBy(arrivals, (one) => one.orderBillId)) {
@@ -81,8 +85,11 @@ export async function takeReports(
   }
 
   const bookings = await planBookings(tx, groups, intake.requester.name);
+  const holds = new Map(
+    arrivals.flatMap((one) => (one.holds?.length ? [[placed.get(one)!, one.holds]] : [])),
+  );
   // The places come first. Otherwise the refresh would count a payment both as booked and as waiting (AMT-4).
-  await storePlaces(tx, groups, intake.requester.name, (place) => bookings.get(place)?.[0]);
+  await storePlaces(tx, groups, holds, intake.requester.name, (place) => bookings.get(place)?.[0]);
   await writeBookings(tx, [...bookings.values()].flat(), intake.requester);
   await auditBookings(tx, [...bookings.values()].flat(), intake);
   await announceWaiting(tx, groups);
@@ -109,7 +116,7 @@ function unknownKeyOf({ namedAs, reversedEventId }: Report): string {
 }
 
 /** Places those of the arrivals whose payment is unknown. They wait, unless they repeat a report with the same name. */
-export async function placeUnknown(db: Db, orderId: string, arrivals: readonly Arrival[]) {
+export async function placeUnknown(db: Db, orderId: string | null, arrivals: readonly Arrival[]) {
   const unknown = arrivals.filter(({ orderBillId }) => orderBillId === null);
   const valuesOf = (name: 'namedAs' | 'reversedEventId') =>
     unknown.flatMap(({ report }) => report[name] ?? []);
@@ -117,8 +124,11 @@ export async function placeUnknown(db: Db, orderId: string, arrivals: readonly A
     ...(await listReportsBy(db, 'namedAs', valuesOf('namedAs'))),
     ...(await listReportsBy(db, 'reversedEventId', valuesOf('reversedEventId'))),
   ];
+  // A row that says too little about itself may be another payment in each order.
+  const isKnownAnywhere = ({ rowDigest, time, serialNo, fileDigest }: Report) =>
+    rowDigest !== null && ((time ?? serialNo) !== null || fileDigest === unknown[0]!.report.fileDigest);
   const storedOf = Map.groupBy(
-    stored.filter(({ paymentOrderId }) => paymentOrderId === orderId),
+    stored.filter((one) => one.paymentOrderId === orderId || isKnownAnywhere(one)),
     unknownKeyOf,
   );
   const placeOf = new Map<Arrival, Place>();
@@ -165,11 +175,11 @@ async function planBookings(tx: Transaction, groups: readonly Group[], actor: st
   return bookings;
 }
 
-export function subjectOf(order: OrderRow, payment: OrderPayment | null): ReportSubject {
+export function subjectOf(order: OrderRow | null, payment: OrderPayment | null): ReportSubject {
   const { orderBillId = null, platformStationId = null, billYearMonth = null } = payment?.bill ?? {};
   return {
-    partnerOrgId: order.partnerOrgId,
-    paymentOrderId: order.id,
+    partnerOrgId: order?.partnerOrgId ?? NO_PARTNER,
+    paymentOrderId: order?.id ?? null,
     orderBillId,
     platformStationId,
     billYearMonth,
@@ -179,6 +189,7 @@ export function subjectOf(order: OrderRow, payment: OrderPayment | null): Report
 async function storePlaces(
   tx: Transaction,
   groups: readonly Group[],
+  holds: ReadonlyMap<Place, readonly string[]>,
   actor: string,
   bookingOf: (place: Place) => Booking | undefined,
 ): Promise<void> {
@@ -203,9 +214,10 @@ async function storePlaces(
       if (place.id !== null) {
         if (PLACE_FIELDS.some((name) => row[name] !== before![name]))
           await moveReport(tx, before as StoredReport, row, { actor, reason: null });
-      } else if (places.some(({ original }) => original === place))
+      } else if (holds.has(place) || places.some(({ original }) => original === place)) {
         ids.set(place, await insertReport(tx, row, actor));
-      else fresh.push(row);
+        await insertHolds(tx, ids.get(place)!, holds.get(place) ?? []);
+      } else fresh.push(row);
     }
   }
   await insertReports(tx, fresh, actor);
@@ -231,8 +243,8 @@ async function announceWaiting(tx: Transaction, groups: readonly Group[]): Promi
       .filter(({ status, before }) => status === 'OPEN' && before?.status !== 'OPEN')
       .map(({ outcome }) => ({ order, payment, outcome })),
   );
-  for (const own of Map.groupBy(waiting, ({ order }) => order.id).values())
-    await announceUnmatchedResults(tx, own[0]!.order, own.length);
+  for (const own of Map.groupBy(waiting, ({ order }) => order?.id).values())
+    if (own[0]!.order !== null) await announceUnmatchedResults(tx, own[0]!.order, own.length);
   await recheckStations(
     tx,
     waiting.flatMap(({ outcome, payment }) => (outcome === 'PAID' ? (payment?.bill ?? []) : [])),

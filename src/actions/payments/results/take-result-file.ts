@@ -36,7 +36,13 @@ export async function takeResultFile(
   const { layout } = table;
   const fileDigest = createHash('sha256').update(bytes).digest('hex');
   const allPaid = statements.allPaid ?? isPlainList(table);
-  const checked = checkResults(store, order, { fileDigest, statements: { ...statements, allPaid } }, table);
+  const checked = checkResults(
+    store,
+    order,
+    { fileDigest, statements: { ...statements, allPaid } },
+    table,
+    store.secretKeys,
+  );
   const confirmedBecause = statements.resultsConfirmedBecause ?? null;
   const source = { paymentOrderId: order.paymentOrderId, fileDigest, requester, confirmedBecause };
   const rows: CheckedResult[] = [];

@@ -13,8 +13,9 @@ import type { RowEnd } from '../../imports/import-kind.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import { lockPayments } from './read-payments.ts';
-import { endOfRow } from './row-ends.ts';
+import { endOfRow, joinEnds } from './row-ends.ts';
 import { type Arrival, takeReports } from './take-reports.ts';
+import { closeMisplaced, listEqualReports } from './unknown-payments.ts';
 
 /** The fields are those of `Reading`. */
 export interface ResultRequest extends Arrival {
@@ -28,10 +29,12 @@ export interface ResultRequest extends Arrival {
   readonly isFurther: boolean;
   /** The row is a return of a payment. */
   readonly takesBack: boolean;
+  /** For the other bills of the row's transfer. */
+  readonly otherBills?: readonly ResultRequest[];
 }
 
 export interface ResultSource {
-  readonly paymentOrderId: string;
+  readonly paymentOrderId: string | null;
   readonly fileDigest: string;
   readonly requester: Requester;
   /** For the audit: why results that may be old are taken. */
@@ -41,24 +44,41 @@ export interface ResultSource {
 export async function writeResults(
   tx: Transaction,
   source: ResultSource,
+  rows: readonly ResultRequest[],
+): Promise<RowEnd[]> {
+  const ofRows = rows.map((row) => [row, ...(row.otherBills ?? [])]);
+  const ends = await writeOfBills(tx, source, ofRows.flat());
+  return ofRows.map(({ length }) => joinEnds(ends.splice(0, length)));
+}
+
+const keyOf = ({ orderBillId, report }: Arrival): string => `${orderBillId} ${report.fileRow}`;
+
+async function writeOfBills(
+  tx: Transaction,
+  source: ResultSource,
   requests: readonly ResultRequest[],
 ): Promise<RowEnd[]> {
   if (requests.length === 0) return [];
   const { paymentOrderId, requester } = source;
-  const ids = requests.flatMap(({ orderBillId }) => orderBillId ?? []);
-  const payments = await lockPayments(tx, ids, [paymentOrderId]);
+  const misplaced = (await listEqualReports(tx, requests)).filter(({ status }) => status === 'OPEN');
+  const held = requests.flatMap(({ holds = [] }) =>
+    holds.map((platformStationId) => ({ platformStationId })),
+  );
+  const ids = [...requests, ...misplaced].flatMap(({ orderBillId }) => orderBillId ?? []);
+  const payments = await lockPayments(tx, ids, paymentOrderId === null ? [] : [paymentOrderId], held);
   const owner = await findOrderOfFile(tx, source.fileDigest);
   const refusal =
     owner === null || owner.paymentOrderId === paymentOrderId ? null : fileOfOtherOrder(owner.orderNo);
   const admitted = requests.filter(({ needsOrder }) => refusal === null || !needsOrder);
-  const byRow = new Map<string | null, Arrival>();
-  for (const { orderBillId, report, further } of admitted)
-    for (const one of [report, ...further])
-      if (!byRow.has(one.fileRow)) byRow.set(one.fileRow, { orderBillId, report: one });
-  const arrivals = [...byRow.values()];
-  const order = (await findOrder(tx, paymentOrderId))!;
+  const all = admitted.flatMap((request) => [
+    request,
+    ...request.further.map((report) => ({ orderBillId: request.orderBillId, report })),
+  ]);
+  const arrivals = [...Map.groupBy(all, keyOf).values()].map(([first]) => first!);
+  const order = paymentOrderId === null ? null : await findOrder(tx, paymentOrderId);
   const reason = admitted.some(({ needsConfirmation }) => needsConfirmation) ? source.confirmedBecause : null;
   const taken = await takeReports(tx, { order, payments, requester, reason }, arrivals);
+  if (misplaced.length > 0) await closeMisplaced(tx, admitted, requester.name);
   if (owner === null && taken.some(({ booking }) => booking?.of.order.id === paymentOrderId))
     await claimFile(
       tx,
@@ -66,11 +86,11 @@ export async function writeResults(
       requests.some(({ needsOrder }) => needsOrder),
     );
   const placed = new Map(
-    arrivals.map(({ report }, at) => [report.fileRow, { report, place: taken[at]!.place }]),
+    arrivals.map((one, at) => [keyOf(one), { report: one.report, place: taken[at]!.place }]),
   );
   return requests.map((request): RowEnd => {
     if (refusal !== null && request.needsOrder) return { outcome: 'REFUSED', refusal };
-    const { report, place } = placed.get(request.report.fileRow)!;
+    const { report, place } = placed.get(keyOf(request))!;
     const isAsChecked = place.status === (request.expected.outcome === 'CREATED' ? 'BOOKED' : 'OPEN');
     if (request.isFurther && place.id !== null && isAsChecked) return request.expected;
     return endOfRow({ report, place, doubt: request.refusal }, payments.get(request.orderBillId ?? ''));
@@ -83,7 +103,7 @@ async function claimFile(
   { fileDigest, paymentOrderId }: ResultSource,
   isNeeded: boolean,
 ): Promise<void> {
-  await insertFileIfNew(tx, fileDigest, paymentOrderId);
+  await insertFileIfNew(tx, fileDigest, paymentOrderId!);
   const owner = (await findOrderOfFile(tx, fileDigest))!;
   const { code, message } = fileOfOtherOrder(owner.orderNo);
   if (isNeeded && owner.paymentOrderId !== paymentOrderId) throw refuse(code, message);

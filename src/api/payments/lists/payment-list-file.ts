@@ -8,6 +8,7 @@ import { RESULT_COLUMNS } from '../../../actions/payments/results/result-columns
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { maskedAccount } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
+import { safeName } from '../../../files/write/names.ts';
 import { openNumber } from '../../../store/payees/account-numbers.ts';
 import {
   type ListLine,
@@ -69,11 +70,13 @@ export function paymentListTable(
   projectCompanyId: string | null,
 ): Omit<TableToSend<Row>, 'format'> {
   const { orderNo, versionNo, language } = list;
-  const ending = `${orderNo}-v${versionNo}${projectCompanyId === null ? '' : `-${projectCompanyId}`}`;
+  const company = projectCompanyId === null ? '' : `-${companyInName(list.companies[0]!)}`;
+  const ending = `${orderNo}-v${versionNo}${company}`;
   const pages = readPages(store, list);
   const names = [...BILL_COLUMNS, ...(list.numbers === null ? [] : ACCOUNT_COLUMNS), ...LAST_COLUMNS];
   return {
     name: { en: `payment-list-${ending}`, zh: `付款清单-${ending}` },
+    sheetName: list.fileVersion === 1 ? undefined : ending,
     language,
     headings: names.map((name) => COLUMNS[name].heading[language]),
     hasAmounts: names.map((name) => name === 'amount'),
@@ -84,6 +87,11 @@ export function paymentListTable(
     },
     cellsOf: (row) => names.map((name) => row[name] ?? null),
   };
+}
+
+/** A file's name may have 255 bytes, and a Chinese character has three. */
+export function companyInName({ projectCompanyName }: { readonly projectCompanyName: string }): string {
+  return safeName(projectCompanyName, 50);
 }
 
 /** Yields lines and subtotals, and returns the total. */

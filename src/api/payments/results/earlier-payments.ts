@@ -28,7 +28,9 @@ export const earlierPayment = namedSchema(
       paidTime: instant.nullable().meta({ description: 'Null: the file did not say when.' }),
       remark: text.nullable(),
       status: z.enum(EARLIER_PAYMENT_STATUSES).meta({ description: 'Only a VALID payment counts as paid.' }),
-      importId: id.meta({ description: 'The import that has recorded it.' }),
+      importId: id.meta({
+        description: 'The import that has recorded it; 0 if a person has booked it from a report.',
+      }),
       recordedBy: text,
       createTime: instant,
       reversedBy: text.nullable(),

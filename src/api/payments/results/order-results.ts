@@ -9,11 +9,7 @@ import { z } from 'zod';
 import { takeAuditResult } from '../../../actions/payments/orders/take-audit-result.ts';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { holdPayeesOfOrder } from '../../../actions/payments/results/blame-accounts.ts';
-import { resolveResults } from '../../../actions/payments/results/resolve-references.ts';
-import {
-  keepRefusedRequest,
-  takePaymentResults,
-} from '../../../actions/payments/results/take-payment-results.ts';
+import { takePaymentResults } from '../../../actions/payments/results/take-payment-results.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
 import { checkReason } from '../../access/require-reason.ts';
 import * as fields from '../../body-fields.ts';
@@ -72,12 +68,10 @@ const paidTime = z.iso
 
 const namesBill = {
   orderBillId: fields.id.optional(),
-  reference: z
-    .string()
-    .min(1)
-    .max(REFERENCE_LENGTH_MAX)
-    .optional()
-    .meta({ description: 'The reference of a line in the payment list. Give this or `orderBillId`.' }),
+  reference: z.string().min(1).max(REFERENCE_LENGTH_MAX).optional().meta({
+    description:
+      'The reference of a line in the payment list, or of a transfer with all its bills. Give this or `orderBillId`.',
+  }),
 };
 
 const blamesAccount = z.boolean().optional().meta({
@@ -113,10 +107,7 @@ const resultSchema = z
       eventId: fields.eventId,
       outcome: z.literal('RETURNED'),
       ...namesBill,
-      amount: fields.amount
-        .refine((text) => Number(text) > 0, message({ en: 'must be above 0', zh: '必须大于 0' }))
-        .optional()
-        .meta({ description: 'The whole payment unless given.' }),
+      amount: fields.positiveAmount.optional().meta({ description: 'The whole payment unless given.' }),
       reason: fields.reason
         .optional()
         .meta({ description: 'Why, in the bank’s words. People who are signed in must give one.' }),
@@ -153,15 +144,7 @@ export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-re
   async run({ store }, body, { path, operator, request }) {
     for (const result of body.results)
       if (result.outcome === 'REVERSED' || result.outcome === 'RETURNED') checkReason(request, result.reason);
-    const { results, unknown, refusal } = await resolveResults(store, body.results);
-    const sent = { paymentOrderId: path.id, ...body, results };
-    if (refusal !== null)
-      throw await keepRefusedRequest(
-        store,
-        { ...sent, results: [...unknown, ...results] },
-        operator,
-        refusal,
-      );
+    const sent = { paymentOrderId: path.id, ...body };
     return { ...sent, results: await takePaymentResults(store, sent, operator) };
   },
 });

@@ -34,7 +34,7 @@ const receipt = namedSchema(
     orderBillId: id.nullable(),
     partnerStationNo: text.nullable(),
     householdName: text.nullable(),
-    billYearMonth: month.nullable(),
+    billYearMonth: month.nullable().meta({ description: 'Of a transfer, its first month.' }),
     note: text.nullable().meta({ description: 'Which report the row repeats.' }),
     code: text.nullable().meta({ description: 'The code of the refusal.', examples: ['RESULT_MAY_BE_OLD'] }),
     message: text.nullable().meta({ description: 'Why the row was refused.' }),
@@ -60,6 +60,7 @@ const receipts = namedSchema(
 );
 
 const statements = {
+  batchNo: filter.id('The batch that rows without a reference answer.'),
   allPaid: filter.flag('True: the file has no result column, and lists only payments that succeeded.'),
   resultsConfirmedBecause: reasonForAudit.meta({
     description:
@@ -81,6 +82,7 @@ function resultFileRoute(address: Address, described: Pick<Route, 'id' | 'summar
       const { layout, rows } = await takeResultFile(store, order, {
         bytes,
         statements: {
+          batchNo: query.batchNo === null ? undefined : Number(query.batchNo),
           allPaid: query.allPaid ?? undefined,
           resultsConfirmedBecause: query.resultsConfirmedBecause ?? undefined,
         },
@@ -131,7 +133,7 @@ function receiptOf({ row, verdict }: CheckedResult, language: Language): Receipt
     orderBillId,
     partnerStationNo,
     householdName,
-    billYearMonth,
+    billYearMonth: billYearMonth?.split(' ')[0] ?? null,
     note: (verdict.outcome === 'UNCHANGED' ? verdict.note?.message[language] : null) ?? null,
     code: refusal?.code ?? null,
     message: refusal && maskCardNumbers(refusal.message[language]),

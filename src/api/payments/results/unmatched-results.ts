@@ -1,7 +1,8 @@
 /** Lists and decides the bank's reports (RES-1 to RES-5, RES-10). */
 import { z } from 'zod';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
-import { decideReports } from '../../../actions/payments/results/decide-reports.ts';
+import { assignReport } from '../../../actions/payments/results/assign-report.ts';
+import { decideReports, noSuchReport } from '../../../actions/payments/results/decide-reports.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import {
   MISMATCHES,
@@ -28,8 +29,10 @@ import { amountColumn, column, STATION } from '../../headings.ts';
 import { readIdCursor } from '../../list-parameters.ts';
 import { reasonForAudit } from '../../reason-body.ts';
 import { command, list } from '../../route.ts';
+import { message } from '../../schema-texts.ts';
 
 const DECIDED_MAX = 1000;
+const MONTHS_MAX = 60;
 
 const unmatchedResult = namedSchema(
   'UnmatchedResult',
@@ -116,14 +119,27 @@ const listResults = list('GET /unmatched-results', {
     const { items, nextCursor } = await listReports(store, { ...given, statuses, onlyUnmatched: true }, page);
     return {
       nextCursor,
-      items: items.map(({ source, serialNo, fileRow, holder, repeatOfId, originalEventId, ...one }) => ({
-        ...one,
-        paymentOrderId: one.paymentOrderId!,
-        orderNo: one.orderNo!,
-        mismatch: one.mismatch!,
-        status: one.status === 'REPEAT' ? ('BOOKED' as const) : one.status,
-        bookedEventId: one.bookedEventId ?? originalEventId,
-      })),
+      items: items.map(
+        ({
+          source,
+          serialNo,
+          fileRow,
+          holder,
+          repeatOfId,
+          originalEventId,
+          wholeAmount,
+          accountLastFour,
+          fittingStations,
+          ...one
+        }) => ({
+          ...one,
+          paymentOrderId: one.paymentOrderId!,
+          orderNo: one.orderNo!,
+          mismatch: one.mismatch!,
+          status: one.status === 'REPEAT' ? ('BOOKED' as const) : one.status,
+          bookedEventId: one.bookedEventId ?? originalEventId,
+        }),
+      ),
     };
   },
 });
@@ -136,7 +152,9 @@ const listAllReports = list('GET /payment-reports', {
     'PaymentReport',
     z.strictObject({
       ...unmatchedResult.shape,
-      paymentOrderId: id.nullable().meta({ description: 'Null for an earlier payment.' }),
+      paymentOrderId: id.nullable().meta({
+        description: 'Null for an earlier payment, and for an unknown one in a file without an order.',
+      }),
       orderNo: text.nullable(),
       mismatch: z.enum(MISMATCHES).nullable().meta({ description: 'Why it waits or has waited.' }),
       status: z.enum(REPORT_STATUSES).meta({ description: 'While it is OPEN, its month is not paid.' }),
@@ -148,6 +166,15 @@ const listAllReports = list('GET /payment-reports', {
       fileRow: text.nullable(),
       holder: text.nullable().meta({ description: 'The person whom the row names.' }),
       repeatOfId: id.nullable(),
+      accountLastFour: text.nullable(),
+      wholeAmount: money
+        .nullable()
+        .meta({ description: 'The amount as it came, if `amount` is one month’s share of it.' }),
+      fittingStations: z
+        .array(z.strictObject({ platformStationId: id, platformStationNo: text.nullable() }))
+        .meta({
+          description: 'For an unknown payment. While it is OPEN, no month of these stations is paid.',
+        }),
     }),
   ),
   pageName: 'PaymentReports',
@@ -160,6 +187,7 @@ const listAllReports = list('GET /payment-reports', {
       column('serialNo', 'Bank’s serial number', '银行流水号'),
       column('holder', 'Name in the row', '该行的姓名'),
       column('repeatOfId', 'Repeats report', '重复的结果编号'),
+      amountColumn('wholeAmount', 'Whole transfer', '整笔金额'),
     ],
     words: {
       outcome: RESULT_OUTCOME_WORDS,
@@ -209,6 +237,31 @@ const decideResults = command('POST /unmatched-results/decisions', {
   },
 });
 
+const assign = command('POST /payment-reports/{id}/months', {
+  id: 'assignReport',
+  summary: 'Book the report of an unknown payment to months of a station',
+  role: 'clerk',
+  ids: { id: noSuchReport },
+  body: z.strictObject({
+    partnerOrgId: fields.id,
+    platformStationId: fields.id,
+    months: z
+      .array(z.strictObject({ billYearMonth: fields.billMonth, amount: fields.positiveAmount.optional() }))
+      .min(1)
+      .max(MONTHS_MAX)
+      .refine(
+        (all) => new Set(all.map((one) => one.billYearMonth)).size === all.length,
+        message({ en: 'must name each month only once', zh: '账期不能重复' }),
+      )
+      .meta({ description: 'If the report has an amount, theirs must add up to it.' }),
+    reason: reasonForAudit,
+  }),
+  answer: namedSchema('AssignedReports', z.strictObject({ reportIds: z.array(id) })),
+  run: async ({ store }, body, { path, operator }) => ({
+    reportIds: await assignReport(store, path.id, { ...body, requester: operator }),
+  }),
+});
+
 const listDoubtful = list('GET /payment-orders/{id}/doubtful-bills', {
   id: 'listDoubtfulBills',
   summary: 'List the bills of an order whose month had a dismissed payment or a reversal',
@@ -250,4 +303,10 @@ const listDoubtful = list('GET /payment-orders/{id}/doubtful-bills', {
   },
 });
 
-export const UNMATCHED_RESULT_ROUTES = [listResults, listAllReports, decideResults, listDoubtful] as const;
+export const UNMATCHED_RESULT_ROUTES = [
+  listResults,
+  listAllReports,
+  decideResults,
+  assign,
+  listDoubtful,
+] as const;

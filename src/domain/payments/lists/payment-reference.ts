@@ -9,6 +9,7 @@ import { randomBytes } from 'node:crypto';
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const RANDOM_LENGTH = 12;
 const REFERENCE = new RegExp(`(?<![0-9A-Z])RT[${ALPHABET}]{${RANDOM_LENGTH}}(?![0-9A-Z])`, 'g');
+const POSSIBLE_REFERENCE = new RegExp(`(?=(RT[${ALPHABET}]{${RANDOM_LENGTH}}))`, 'g');
 
 export function newReference(): string {
   return `RT${Array.from(randomBytes(RANDOM_LENGTH), (byte) => ALPHABET[byte % ALPHABET.length]).join('')}`;
@@ -17,4 +18,9 @@ export function newReference(): string {
 /** Finds references also inside a remark, and in lower case or full-width characters. */
 export function findReferences(text: string): string[] {
   return text.normalize('NFKC').toUpperCase().match(REFERENCE) ?? [];
+}
+
+/** Also those that touch other letters or digits, because a bank may drop spaces. Only a known one of these counts. */
+export function findPossibleReferences(text: string): string[] {
+  return [...text.normalize('NFKC').toUpperCase().matchAll(POSSIBLE_REFERENCE)].map(([, found]) => found!);
 }

@@ -13,6 +13,10 @@ interface OfBill {
   readonly orderBillId: string;
   /** Only in a refused request: `orderBillId` is a reference that no list has (RES-8). */
   readonly isUnknown?: true;
+  /** The amount that was reported for the transfer, if the result has only a share of it (TRF-7). */
+  readonly wholeAmount?: string;
+  /** The amount of the transfer, if another one was reported. */
+  readonly insteadOf?: string;
 }
 
 export type PaymentResult =

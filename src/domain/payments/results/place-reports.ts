@@ -69,7 +69,9 @@ function placeOf(report: Report, before: PlacedReport | null): Place {
 
 /** These doubts end only by a person's decision. */
 function isForPerson({ doubt }: Place): boolean {
-  return doubt === 'TAKEN_BACK' || doubt === 'REOPENED' || doubt === 'OTHER_PERSON';
+  return (
+    doubt === 'TAKEN_BACK' || doubt === 'REOPENED' || doubt === 'OTHER_PERSON' || doubt === 'OTHER_AMOUNT'
+  );
 }
 
 function admit(places: Place[], report: Report): Place {
@@ -107,7 +109,10 @@ function makeRepeat(places: readonly Place[], repeat: Place, original: Place): v
 }
 
 function findOriginal(places: readonly Place[], report: Report): Place | undefined {
-  const heads = places.filter((one) => one.status !== 'REPEAT');
+  // An unknown payment whose bills were found later repeats a report of those bills, and still stands for its movement.
+  const heads = places.filter(
+    (one) => one.status !== 'REPEAT' || (one.namedAs !== null && one.original === null),
+  );
   const witnessesOf = (head: Place) => places.filter((one) => headOf(one) === head);
   const byId = places.find((one) => hasSameId(one, report) && isSameMovement(one, report));
   if (byId !== undefined) return headOf(byId);

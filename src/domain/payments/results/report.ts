@@ -14,6 +14,11 @@ export interface Report extends ReportedResult {
   readonly fileRow: string | null;
   /** The person whom the row names. */
   readonly holder: string | null;
+  readonly accountLastFour: string | null;
+  /** The amount as it came, if it was for several bills. `amount` is then the share of one (TRF-7). */
+  readonly wholeAmount: string | null;
+  /** For a row that names no bill of ours: the hash of what it says. It finds the row when it comes again (TRF-8). */
+  readonly rowDigest: string | null;
   /** How it names a payment that we do not know. */
   readonly namedAs: string | null;
   readonly partnerReason: string | null;
@@ -44,6 +49,9 @@ export function newReport(values: Pick<Report, 'outcome' | 'source'> & Partial<R
     fileDigest: null,
     fileRow: null,
     holder: null,
+    accountLastFour: null,
+    wholeAmount: null,
+    rowDigest: null,
     namedAs: null,
     partnerReason: null,
     doubt: null,

@@ -9,6 +9,7 @@ import { cutBankReason } from './payment-result.ts';
 import type { ReportedResult } from './result-history.ts';
 import * as why from './result-refusals.ts';
 import { deniesPayment, findResultMeaning, isFailureReason, isReturnWord } from './result-words.ts';
+import type { AccountMatch } from './unmatched-result.ts';
 
 export type ResultColumn =
   | 'reference'
@@ -39,6 +40,10 @@ export interface ResultRow {
   readonly unknownReference?: string;
   /** The month beside an unknown reference. `cells` may have lost it, so that the row names no other bill. */
   readonly monthOfUnknown?: string | null;
+  /** Present if the row is about several bills of a transfer. `cells` then has the share of one (TRF-7). */
+  readonly whole?: { readonly reported: string | null; readonly ordered: string };
+  /** Present if the row names only a payee: whether that has found its transfer (TRF-8). */
+  readonly byAccount?: AccountMatch;
   /** A fault without a column concerns the whole row. */
   readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
 }

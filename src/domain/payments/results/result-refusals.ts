@@ -2,6 +2,7 @@
 import type { RowRefusal } from '../../imports/import.ts';
 import { shanghaiTime } from '../../month.ts';
 import type { Text } from '../../text.ts';
+import type { AccountMatch } from './unmatched-result.ts';
 
 function refusal(code: string, en: string, zh: string): RowRefusal {
   return { code, message: { en, zh } };
@@ -265,3 +266,65 @@ const REPEAT_ADVICE = {
     zh: '但账面记录这笔付款已退回。如并未退回，请在银行结果中撤销退票的入账。',
   },
 } as const;
+
+// Transfers
+
+export const otherAmount = (reported: string, ordered: string) =>
+  refusal(
+    'OTHER_AMOUNT',
+    `The result is for ${reported}, but ${ordered} were to be transferred.`,
+    `结果中的金额为 ${reported}，而应转账的金额为 ${ordered}。`,
+  );
+
+export const otherAccount = (ours: string) =>
+  refusal(
+    'OTHER_PERSON',
+    `The row names another account than the order, which pays to ${ours}.`,
+    `该行的收款账号与付款单不符，付款单中为 ${ours}。`,
+  );
+
+export const OTHER_MONTHS_FIT = refusal(
+  'OTHER_MONTHS_FIT',
+  'Other months of this transfer fit, and are booked.',
+  '这笔转账的其他账期相符，照常入账。',
+);
+
+export const ORDER_NOT_NAMED = refusal(
+  'ORDER_NOT_NAMED',
+  'The row has no payment reference. If it is a rent, upload the file in its payment order.',
+  '该行没有付款参考号。如果是租金，请在所属的付款单中上传该文件。',
+);
+
+export const OTHER_BUSINESS = refusal(
+  'OTHER_BUSINESS',
+  'The row has neither a payment reference nor the account of a payee, so nothing is recorded.',
+  '该行没有付款参考号，账号也不属于任何收款账户，视为其他业务，未录入。',
+);
+
+export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>, RowRefusal>> = {
+  UNDATED: refusal(
+    'RESULT_MAY_BE_OLD',
+    'The row has neither a reference nor a date, so it may be an earlier rent of the same amount. Assign the column with the date, or confirm the results.',
+    '该行没有付款参考号，也没有日期，可能是此前金额相同的租金。请指定日期所在的列，或确认结果属于本付款单。',
+  ),
+  BATCH_NOT_NAMED: refusal(
+    'BATCH_NOT_NAMED',
+    'The row has no payment reference. Name the payment order and the batch that the file answers.',
+    '该行没有付款参考号。请指定文件对应的付款单和批次。',
+  ),
+  NO_SUCH_TRANSFER: refusal(
+    'NO_SUCH_TRANSFER',
+    'No transfer of this batch has the row’s account, name and amount. If the row belongs to another batch, upload the file for that one too.',
+    '本批次中没有账号、户名和金额都与该行一致的转账。如该行属于其他批次，请再为那个批次上传一次该文件。',
+  ),
+  SEVERAL_TRANSFERS: refusal(
+    'SEVERAL_TRANSFERS',
+    'Several transfers of this batch have the row’s account, name and amount.',
+    '本批次中有多笔转账的账号、户名和金额与该行一致。',
+  ),
+  BEFORE_DOWNLOAD: refusal(
+    'BEFORE_DOWNLOAD',
+    'The batch had not been downloaded on the row’s day, so the row may be an earlier rent of the same amount.',
+    '在该行的日期，本批次尚未下载，该行可能是此前金额相同的租金。',
+  ),
+};

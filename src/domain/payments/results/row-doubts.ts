@@ -62,6 +62,13 @@ export function findWrongAmount(
   return amount(paid).greaterThan(0) ? [] : [why.amountNotPayable('AMOUNT_NOT_POSITIVE', paid, ordered)];
 }
 
+/** A bank pays a transfer whole (TRF-7). A failure or return may have no amount, or 0, or a negative one. */
+export function findOtherAmount({ whole }: ResultRow, claim: ResultClaim, ofBill: string): RowRefusal[] {
+  const { reported, ordered } = whole ?? { reported: claim.otherAmount ?? claim.amount, ordered: ofBill };
+  const moved = amount(reported).abs();
+  return moved.isZero() || moved.equals(ordered) ? [] : [why.otherAmount(reported!, ordered)];
+}
+
 /** A bank may mask a part of the name with stars. */
 export function isSameName(inRow: string, ours: string): boolean {
   const plain = (name: string) =>

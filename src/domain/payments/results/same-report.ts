@@ -19,6 +19,8 @@ export function isSameMovement(one: Report, other: Report): boolean {
     return isSameRow(one, other) || (one.outcome === other.outcome && hasSameId(one, other));
   // A report about another person must not vanish as the confirmation of a payment to the right one.
   if ((one.doubt === 'OTHER_PERSON') !== (other.doubt === 'OTHER_PERSON')) return false;
+  // The share of another amount may equal the bill by chance.
+  if ((one.doubt === 'OTHER_AMOUNT') !== (other.doubt === 'OTHER_AMOUNT')) return false;
   if (!isSameContent(one, other)) return false;
   return (
     hasSameId(one, other) || isSameRow(one, other) || (!areProvenTwo(one, other) && isSameMoment(one, other))
@@ -40,7 +42,7 @@ function idOf({ source, serialNo, eventId }: Report): string | null {
   return source === null ? null : (serialNo ?? eventId);
 }
 
-function isSameRow(one: Report, other: Report): boolean {
+export function isSameRow(one: Report, other: Pick<Report, 'fileDigest' | 'fileRow'>): boolean {
   return one.fileDigest !== null && one.fileDigest === other.fileDigest && one.fileRow === other.fileRow;
 }
 
@@ -59,6 +61,6 @@ function isSameMoment(one: Report, other: Report): boolean {
   return apartMs < SAME_MINUTE_MS || isSameTime(one.time, other.time);
 }
 
-function dayOf(time: string): string {
+export function dayOf(time: string): string {
   return shanghaiTime(time).slice(0, 10);
 }

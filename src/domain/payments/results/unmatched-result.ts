@@ -39,5 +39,16 @@ export const MISMATCHES = [
   'NOT_SAVED',
   'TAKEN_BACK',
   'REOPENED',
+  'OTHER_AMOUNT',
+  'ASSIGNED',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
+
+/** The result of looking for a transfer by its account (TRF-8). `UNDATED` has found its transfer too. */
+export type AccountMatch =
+  | 'FOUND'
+  | 'UNDATED'
+  | 'BATCH_NOT_NAMED'
+  | 'NO_SUCH_TRANSFER'
+  | 'SEVERAL_TRANSFERS'
+  | 'BEFORE_DOWNLOAD';

@@ -14,7 +14,17 @@ import {
   itsStationNumbersIn,
   joinByPlatformStation,
 } from '../../lists/names.ts';
-import { AS, alias, insertInto, outerAlias, pick, type RowOf, sql } from '../../statement.ts';
+import {
+  AS,
+  alias,
+  type Columns,
+  insertInto,
+  outerAlias,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../../statement.ts';
 import { joinKeptNames, keptNames, keptOr } from '../orders/order-bill-names.ts';
 import { LIVE_LOCK_KEY } from '../orders/reservations.ts';
 import { hasOpenResult } from '../results/open-results.ts';
@@ -55,7 +65,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
   ${itsStationNumbersIn(bill.billYearMonth)}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
   COALESCE(${keptNames.projectCompanyId}, ${ITS_COMPANY.id}, 0) ${AS.text('projectCompanyId')},
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
-  ${pick(bill, 'partnerBillId')}, ${pick(keptNames, 'payeeId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
+  ${pick(bill, 'partnerBillId')}, ${pick(keptNames, 'payeeId', 'payingAccountId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
   (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK}
    AND NOT ${isOutsideItsMapping(bill.billYearMonth)}
    AND NOT ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })}) ${AS.numeric('isToPay')}`;
@@ -63,35 +73,59 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
 /** `isToPay` is 1 if the version still locks the bill, it has no result, booked or waiting (RES-3), and nothing holds it. */
 export type BillToList = RowOf<typeof BILL_COLUMNS>;
 
-/** The next bills of the version, by station and month. */
-export function listBillsToList(
+/** The next bills of the version, by station and month. A station with a payee is never cut, so they may exceed the limit. */
+export async function listBillsToList(
   db: Db,
   versionId: string,
   { lastStationId, lastYearMonth }: ListCursor,
   limit: number,
+): Promise<BillToList[]> {
+  const isLaterMonth = (stationId: string, month: string) =>
+    sql`${bill.platformStationId} = ${stationId} AND ${bill.billYearMonth} > ${month}`;
+  const isAfter = sql`${bill.platformStationId} > ${lastStationId} OR (${isLaterMonth(lastStationId, lastYearMonth)})`;
+  const bills = await listBillsWhere(db, versionId, isAfter, sql`LIMIT ${limit}`);
+  const last = bills[limit - 1];
+  if (last?.payeeId == null) return bills;
+  return [
+    ...bills,
+    ...(await listBillsWhere(db, versionId, isLaterMonth(last.platformStationId, last.billYearMonth))),
+  ];
+}
+
+function listBillsWhere(
+  db: Db,
+  versionId: string,
+  condition: Statement,
+  limit: Statement = sql``,
 ): Promise<BillToList[]> {
   return db.many(
     sql`SELECT ${BILL_COLUMNS} FROM ${bill} FORCE INDEX (uk_order_bill)
           LEFT JOIN ${lock} FORCE INDEX (uk_bill_lock_key)
             ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${bill.id} AND ${lock.lockStatus} = 'ACTIVE'
           ${joinKeptNames(bill.id)} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
-         WHERE ${bill.paymentOrderVersionId} = ${versionId}
-           AND (${bill.platformStationId} > ${lastStationId}
-                OR (${bill.platformStationId} = ${lastStationId} AND ${bill.billYearMonth} > ${lastYearMonth}))
-         ORDER BY ${bill.platformStationId}, ${bill.billYearMonth} LIMIT ${limit}`,
+         WHERE ${bill.paymentOrderVersionId} = ${versionId} AND (${condition})
+         ORDER BY ${bill.platformStationId}, ${bill.billYearMonth} ${limit}`,
   );
 }
+
+export type NewLine = BillToList & {
+  readonly reference: string;
+  readonly transferReference?: string;
+  readonly batchNo?: number;
+};
 
 /** Also adds the lines to the sums of their project companies. */
 export async function insertLines(
   db: Db,
   paymentOrderVersionId: string,
-  lines: readonly (BillToList & { readonly reference: string })[],
+  lines: readonly NewLine[],
 ): Promise<void> {
   if (lines.length === 0) return;
   const rows = lines.map((one) => ({
     orderBillId: one.orderBillId,
     reference: one.reference,
+    transferReference: one.transferReference ?? null,
+    batchNo: one.batchNo ?? null,
     paymentOrderVersionId,
     projectCompanyId: one.projectCompanyId,
     householdName: one.householdName,
@@ -132,8 +166,13 @@ export function sumCompanies(companies: readonly ListCompany[]): { billCount: nu
   };
 }
 
-const LINE_COLUMNS = sql`${pick(line, 'orderBillId', 'reference', 'householdName', 'partnerStationNo')},
-  ${pick(line, 'platformStationNo', 'billYearMonth', 'amount')}`;
+/** The reference under which the bank knows a line. */
+export function referenceOf(of: Columns<'reference' | 'transferReference'>): Statement {
+  return sql`COALESCE(${of.transferReference}, ${of.reference})`;
+}
+
+const LINE_COLUMNS = sql`${referenceOf(line)} ${AS.text('reference')}, ${pick(line, 'orderBillId', 'householdName', 'partnerStationNo')},
+  ${pick(line, 'platformStationNo', 'billYearMonth', 'amount', 'batchNo')}`;
 export type ListLine = RowOf<typeof LINE_COLUMNS>;
 
 export function listLinesOfCompany(
@@ -149,15 +188,38 @@ export function listLinesOfCompany(
   );
 }
 
-/** Searches all lists, also withdrawn ones and those of other orders. @returns the lines by their references */
+/** Searches all lists, also withdrawn ones and those of other orders. @returns the lines of each reference, by month */
 export async function listLinesByReference(
   db: Db,
   references: readonly string[],
-): Promise<Map<string, ListLine>> {
+): Promise<Map<string, ListLine[]>> {
   if (references.length === 0) return new Map();
   const lines = await db.many(
     sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (uk_list_line_reference)
          WHERE ${line.reference} IN (${references})`,
   );
-  return new Map(lines.map((one) => [one.reference, one]));
+  const { single = [], joined = [] } = Object.groupBy(lines, ({ batchNo }) =>
+    batchNo === null ? 'single' : 'joined',
+  );
+  const ofTransfers =
+    joined.length === 0
+      ? []
+      : await db.many(
+          sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (idx_list_line_transfer)
+         WHERE ${line.transferReference} IN (${joined.map((one) => one.reference)}) ORDER BY ${line.billYearMonth}`,
+        );
+  return Map.groupBy([...single, ...ofTransfers], (one) => one.reference);
+}
+
+/** By order bill. A bill that is in no transfer has no entry. */
+export async function readTransferReferences(
+  db: Db,
+  orderBillIds: readonly string[],
+): Promise<Map<string | null, string>> {
+  if (orderBillIds.length === 0) return new Map();
+  const lines = await db.many(
+    sql`SELECT ${pick(line, 'orderBillId', 'transferReference')} FROM ${line} FORCE INDEX (PRIMARY)
+         WHERE ${line.orderBillId} IN (${orderBillIds}) AND ${line.transferReference} IS NOT NULL`,
+  );
+  return new Map(lines.map((one) => [one.orderBillId, one.transferReference!]));
 }

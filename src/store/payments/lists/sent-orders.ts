@@ -1,4 +1,6 @@
 /** Statements on the payment list that marks an order as sent to the bank, and on its withdrawal (LST-3, LST-4). */
+
+import { LIST_FILE_VERSION } from '../../../domain/payments/lists/transfer.ts';
 import type { Language } from '../../../domain/text.ts';
 import type { Db } from '../../db.ts';
 import { PaymentOrderVersionTable } from '../../entities/payment.ts';
@@ -26,6 +28,7 @@ const LIST_COLUMNS = pick(
   'lastStationId',
   'lastYearMonth',
   'hasAccounts',
+  'fileVersion',
   'madeBy',
   'createTime',
   'finishTime',
@@ -78,7 +81,11 @@ export async function insertPaymentList(
     readonly madeBy: string;
   },
 ): Promise<void> {
-  await db.changeExactly(1, 'beginning a payment list', insertInto(PaymentList, { ...row }));
+  await db.changeExactly(
+    1,
+    'beginning a payment list',
+    insertInto(PaymentList, { ...row, fileVersion: LIST_FILE_VERSION }),
+  );
 }
 
 export async function markHasAccounts(db: Db, versionId: string): Promise<void> {

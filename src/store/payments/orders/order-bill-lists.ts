@@ -15,6 +15,7 @@ import {
 } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql, where } from '../../statement.ts';
+import { referenceOf } from '../lists/payment-list-lines.ts';
 import { paidFor } from '../results/payment-facts.ts';
 import { joinKeptNames, keptNames, keptOr } from './order-bill-names.ts';
 
@@ -43,7 +44,7 @@ const FAILURES = sql`FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId', 'partnerBillId')},
   ${pick(bill, 'platformStationId', 'billYearMonth', 'amount', 'kept')},
   ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNamesWith(keptOr(keptNames.householdName, itsHousehold))},
-  ${pick(keptNames, 'partnerHouseholdName', 'projectCompanyName')}, ${pick(line, 'reference')}, ${itsBasisChanges}, ${itsCycleMonth},
+  ${pick(keptNames, 'partnerHouseholdName', 'projectCompanyName')}, ${referenceOf(line)} ${AS.textOrNull('reference')}, ${itsBasisChanges}, ${itsCycleMonth},
   ${pick(keptNames, 'payeeId', 'payingAccountId', 'accountNotice')},
   (SELECT ${failure.reason} ${FAILURES} ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
   (SELECT COUNT(*) > 0 ${FAILURES}) ${AS.numeric('hasFailed')},

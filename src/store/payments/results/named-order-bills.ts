@@ -25,7 +25,7 @@ const payee = outerAlias(BankAccount, 'payee');
 const station = outerAlias(PropStation, 's');
 const namedStation = alias(PropStation, 'named');
 
-/** `holder` is that of the payee that the order has kept. */
+/** `holder` and `sealedNumber` are those of the payee that the order has kept. */
 export type FoundOrderBill = RowOf<typeof COLUMNS>;
 
 const orderBill = alias(OrderBill, 'o');
@@ -33,7 +33,7 @@ const orderBill = alias(OrderBill, 'o');
 const ITS_ORDER = sql`LEFT JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}`;
 
 const COLUMNS = sql`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId', 'amount')},
-  ${pick(orderBill, 'paymentOrderId', 'paymentOrderVersionId')}, ${pick(order, 'orderNo')}, ${pick(payee, 'holder')},
+  ${pick(orderBill, 'paymentOrderId', 'paymentOrderVersionId')}, ${pick(order, 'orderNo')}, ${pick(payee, 'holder', 'sealedNumber')},
   ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
   ${keptOr(keptNames.householdName, householdOf(mapping, account, station.householdName))}
   ${AS.textOrNull('householdName')}`;
@@ -119,6 +119,20 @@ export async function listOrdersOfBills(db: Db, ids: readonly string[]): Promise
   if (ids.length === 0) return [];
   return db.many(
     sql`SELECT ${WITH_ORDER} FROM ${orderBill} FORCE INDEX (PRIMARY) ${ITS_ORDER} WHERE ${orderBill.id} IN (${ids})`,
+  );
+}
+
+/** The bills that payment lists have had for these months of a partner's station, oldest first. */
+export function listListedBills(
+  db: Db,
+  { partnerOrgId, platformStationId }: Record<'partnerOrgId' | 'platformStationId', string>,
+  months: readonly string[],
+): Promise<BillWithOrder[]> {
+  return db.many(
+    sql`SELECT ${WITH_ORDER} FROM ${orderBill} FORCE INDEX (idx_order_bill_station)
+          STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${orderBill.id} ${ITS_ORDER}
+         WHERE ${orderBill.platformStationId} = ${platformStationId} AND ${orderBill.billYearMonth} IN (${months})
+           AND ${orderBill.partnerOrgId} = ${partnerOrgId} ORDER BY ${orderBill.id}`,
   );
 }
 

@@ -11,7 +11,7 @@ import { toDatetime } from '../../text-in-sql.ts';
 
 const report = alias(UnmatchedResult, 'u');
 
-/** The partner, order, bill and month of a report. Only the partner is always known. */
+/** The partner, order, bill and month of a report. Each may be unknown; the partner is then 0. */
 export interface ReportSubject {
   readonly partnerOrgId: string;
   readonly paymentOrderId: string | null;
@@ -32,6 +32,7 @@ async function read(db: Db, index: Statement, condition: Statement): Promise<Sto
     sql`SELECT ${pick(report, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
                ${pick(report, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
                ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
+               ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest')},
                ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
           FROM ${report} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${report.id}`,
   );
@@ -49,6 +50,7 @@ const INDEXES = {
   orderBillId: sql`idx_unmatched_order_bill`,
   eventId: sql`idx_unmatched_event`,
   reversedEventId: sql`idx_unmatched_reversed`,
+  rowDigest: sql`idx_unmatched_row`,
   namedAs: sql`idx_unmatched_named`,
 } as const;
 
@@ -96,6 +98,9 @@ function rowOf(one: NewReport, receivedFrom: string) {
     fileDigest: one.fileDigest,
     fileRow: one.fileRow,
     holder: one.holder,
+    wholeAmount: one.wholeAmount,
+    accountLastFour: one.accountLastFour,
+    rowDigest: one.rowDigest,
     importId: one.importId ?? null,
     receivedFrom,
     ...placeOf(one),

@@ -3,7 +3,7 @@
 import type { ReportStatus } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Db } from '../../db.ts';
 import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
-import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
@@ -13,6 +13,7 @@ import { joinByPlatformStation } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { paidFor } from './payment-facts.ts';
+import { listHolds } from './report-holds.ts';
 
 const itsBill = outerAlias(OrderBill, 'its_bill');
 const itsOrder = outerAlias(PaymentOrderTable, 'its_order');
@@ -20,6 +21,7 @@ const order = alias(PaymentOrderTable, 'o');
 const original = outerAlias(UnmatchedResult, 'original');
 const version = alias(PaymentOrderVersionTable, 'v');
 const held = alias(OrderBill, 'held');
+const hold = alias(ReportHold, 'h');
 const unmatched = alias(UnmatchedResult, 'u');
 
 /** Null: any. */
@@ -63,7 +65,7 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
                ${pick(unmatched, 'orderBillId', 'outcome', 'amount', 'resultTime', 'bankReason', 'mismatch')},
                ${pick(unmatched, 'eventId', 'reversedEventId', 'receivedFrom', 'createTime', 'status')},
                ${pick(unmatched, 'decidedBy', 'decidedTime', 'decisionReason', 'bookedEventId', 'namedAs')},
-               ${pick(unmatched, 'source', 'serialNo', 'fileRow', 'holder', 'repeatOfId')}, ${original.bookedEventId.as('originalEventId')},
+               ${pick(unmatched, 'source', 'serialNo', 'fileRow', 'holder', 'repeatOfId', 'wholeAmount', 'accountLastFour')}, ${original.bookedEventId.as('originalEventId')},
                ${pick(itsOrder, 'orderNo')}, ${namesInOrderOf(unmatched.orderBillId, unmatched.billYearMonth)}, ${itsBill.amount.as('billAmount')},
                ${paidFor(itsBill)} ${AS.text('paidAmount')}
           FROM ${unmatched} FORCE INDEX (PRIMARY) LEFT JOIN ${itsOrder} ON ${itsOrder.id} = ${unmatched.paymentOrderId}
@@ -72,8 +74,11 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
                ${joinByPlatformStation(unmatched.partnerOrgId, unmatched.platformStationId)}
          WHERE ${unmatched.id} IN (${ids})`,
   );
+  const unknownIds = rows.flatMap(({ id, namedAs }) => (namedAs === null ? [] : id));
+  const holds = Map.groupBy(await listHolds(db, unknownIds), ({ reportId }) => reportId);
   const items = rows.map((row) => ({
     ...row,
+    fittingStations: (holds.get(row.id) ?? []).map(({ reportId, ...station }) => station),
     resultTime: instantOrNull(row.resultTime),
     createTime: isoInstant(row.createTime),
     decidedTime: instantOrNull(row.decidedTime),
@@ -108,13 +113,19 @@ export function isOfStations(
     (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`;
 }
 
-/** The open results of these months of a platform station, of any partner. */
+/** The open results of these months of a platform station, of any partner, and the unknown payments that fit it. */
 export function listOpenResultsOfStation(db: Db, platformStationId: string, months: readonly string[]) {
-  return db.many(
-    sql`SELECT ${pick(unmatched, 'id', 'billYearMonth')}, ${order.id.as('paymentOrderId')}, ${pick(order, 'orderNo')}
-          FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
-          STRAIGHT_JOIN ${order} ON ${order.id} = ${unmatched.paymentOrderId}
-         WHERE ${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.billYearMonth} IN (${months})
-           AND ${unmatched.status} = 'OPEN' ORDER BY ${unmatched.id}`,
+  const select = (from: Statement, condition: Statement) =>
+    sql`SELECT ${pick(unmatched, 'id', 'billYearMonth', 'paymentOrderId')}, ${pick(itsOrder, 'orderNo')}
+          FROM ${from} LEFT JOIN ${itsOrder} ON ${itsOrder.id} = ${unmatched.paymentOrderId}
+         WHERE ${condition} AND ${unmatched.status} = 'OPEN'`;
+  const ofMonths = select(
+    sql`${unmatched} FORCE INDEX (idx_unmatched_month)`,
+    sql`${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.billYearMonth} IN (${months})`,
   );
+  const unknown = select(
+    sql`${hold} STRAIGHT_JOIN ${unmatched} FORCE INDEX (PRIMARY) ON ${unmatched.id} = ${hold.reportId}`,
+    sql`${hold.platformStationId} = ${platformStationId}`,
+  );
+  return db.many(sql`${ofMonths} UNION ALL ${unknown} ORDER BY 1`);
 }

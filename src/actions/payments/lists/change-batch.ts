@@ -1,0 +1,119 @@
+/**
+ * Writes a batch again from a corrected template, withdraws it, or releases its bills (TRF-5, TRF-6). A repeated
+ * withdrawal or release changes nothing.
+ *
+ * Protected by: the order's row.
+ */
+import { isSamePerson } from '../../../domain/users/user-name.ts';
+import { RefusedError } from '../../../errors/errors.ts';
+import { type Operation, recordOperation } from '../../../store/audit/operation-audit.ts';
+import {
+  type Batch,
+  type BatchKey,
+  listBatches,
+  listBillsOfBatch,
+  markReleasedIfWithdrawn,
+  takeTemplateIfLive,
+  withdrawIfLive,
+} from '../../../store/payments/lists/batches.ts';
+import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
+import type { Store, Transaction } from '../../../store/transaction.ts';
+import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
+import { noSuchBatch, noSuchOrder, refuse } from '../refusals.ts';
+import { batchWithdrawn, getPayableList } from './sent-to-bank.ts';
+
+export interface BatchChange extends BatchKey {
+  readonly actor: string;
+  readonly reason: string;
+}
+
+/** @throws RefusedError `BATCH_WITHDRAWN`, `TEMPLATE_UNCHANGED`, `BATCH_ANSWERED` */
+export function rewriteBatch(store: Store, change: BatchChange): Promise<void> {
+  return store.transaction('write batch again', async (tx) => {
+    const batch = await lockBatch(tx, change);
+    if (batch.withdrawnBy !== null) throw batchWithdrawn(batch);
+    if (!hasNewerTemplate(batch))
+      throw refuse('TEMPLATE_UNCHANGED', {
+        en: 'This batch has the present template. Correct the template first.',
+        zh: '该批次使用的已是当前模板。请先修改模板。',
+      });
+    if ((await listBillsOfBatch(tx, batch)).some(({ isAnswered }) => isAnswered))
+      throw refuse('BATCH_ANSWERED', {
+        en: 'This batch has results, so the bank has taken its file. Pay failed transfers with a new order.',
+        zh: '该批次已有付款结果，说明银行已受理其文件。失败的转账请用新的付款单支付。',
+      });
+    await takeTemplateIfLive(tx, batch);
+    await auditBatch(tx, 'PAYMENT_BATCH_REWRITE', batch, change);
+  });
+}
+
+export function hasNewerTemplate({ templateId, newestTemplateId }: Batch): boolean {
+  return templateId !== null && templateId !== newestTemplateId;
+}
+
+export function withdrawBatch(store: Store, change: BatchChange): Promise<void> {
+  return store.transaction('withdraw batch', async (tx) => {
+    const batch = await lockBatch(tx, change);
+    if (batch.withdrawnBy !== null) return;
+    await withdrawIfLive(tx, batch, change.actor, change.reason);
+    await auditBatch(tx, 'PAYMENT_BATCH_WITHDRAW', batch, change);
+  });
+}
+
+/** @throws RefusedError `SENT_TO_BANK`, `SECOND_PERSON_REQUIRED` */
+export function releaseBatch(store: Store, change: BatchChange): Promise<void> {
+  const { actor } = change;
+  return store.transaction('release batch', async (tx) => {
+    const batch = await lockBatch(tx, change);
+    if (batch.withdrawnBy === null)
+      throw refuse('SENT_TO_BANK', {
+        en: 'This batch is at the bank. Record its results, or ask another clerk to state that the bank has not paid it.',
+        zh: '该批次已送银行。请录入付款结果，或请其他财务人员确认银行未付款。',
+      });
+    if (isSamePerson(batch.withdrawnBy, actor))
+      throw new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
+        en: 'You withdrew this batch yourself. Another person must release its bills.',
+        zh: '该批次由您本人撤回，须由其他人释放账单。',
+      });
+    if (batch.releasedBy !== null) return;
+    await markReleasedIfWithdrawn(tx, batch, actor);
+    const open = (await listBillsOfBatch(tx, batch)).filter(({ isAnswered }) => !isAnswered);
+    const { paymentOrderVersionId } = batch;
+    await acceptReleaseOfBills(
+      tx,
+      { paymentOrderVersionId, lockReleaseReason: 'NOT_ON_PAYMENT_LIST', actor },
+      open,
+    );
+    await auditBatch(tx, 'PAYMENT_BATCH_RELEASE', batch, change);
+  });
+}
+
+/** The batches of the order's list, which must be finished and not withdrawn. @param batchNo null for all */
+export async function lockBatches(
+  tx: Transaction,
+  paymentOrderId: string,
+  batchNo: number | null,
+): Promise<{ orderNo: string; batches: Batch[] }> {
+  const order = await lockOrder(tx, paymentOrderId);
+  if (order === null) throw noSuchOrder(paymentOrderId);
+  const { paymentOrderVersionId } = await getPayableList(tx, order);
+  const batches = (await listBatches(tx, order.id)).filter(
+    (one) => one.paymentOrderVersionId === paymentOrderVersionId && (batchNo ?? one.batchNo) === one.batchNo,
+  );
+  if (batches.length === 0) throw noSuchBatch(batchNo ?? '');
+  return { orderNo: order.orderNo, batches };
+}
+
+async function lockBatch(tx: Transaction, { paymentOrderId, batchNo }: BatchKey): Promise<Batch> {
+  return (await lockBatches(tx, paymentOrderId, batchNo)).batches[0]!;
+}
+
+export async function auditBatch(
+  tx: Transaction,
+  action: Operation['action'],
+  { paymentOrderId, batchNo, projectCompanyName, transferCount, amount, downloads }: Batch,
+  { actor, reason }: Pick<Operation, 'actor' | 'reason'>,
+): Promise<void> {
+  const after = { batchNo, projectCompanyName, transferCount, amount, downloads };
+  await recordOperation(tx, { actor, action, target: paymentOrderId, before: null, after, reason });
+}

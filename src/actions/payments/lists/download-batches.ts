@@ -1,0 +1,110 @@
+/**
+ * Gives out the bank files of an order, and records this before the first byte is sent (TRF-3).
+ *
+ * Protected by: the order's row, so of two cashiers only one gets a file without a warning.
+ */
+import { shanghaiTime } from '../../../domain/month.ts';
+import { rowsOfBatch } from '../../../domain/payments/lists/batch-rows.ts';
+import { writeForm } from '../../../files/write/form.ts';
+import { isoInstant } from '../../../store/instant.ts';
+import { openNumber } from '../../../store/payees/account-numbers.ts';
+import { findLayout } from '../../../store/payments/lists/bank-templates.ts';
+import {
+  type Batch,
+  countDownloadIfLive,
+  listBatches,
+  listBillsOfBatch,
+  listTransfers,
+  takeTemplateIfLive,
+} from '../../../store/payments/lists/batches.ts';
+import type { Store, Transaction } from '../../../store/transaction.ts';
+import { refuse } from '../refusals.ts';
+import { auditBatch, lockBatches } from './change-batch.ts';
+import { batchWithdrawn } from './sent-to-bank.ts';
+
+interface BatchDownload {
+  readonly paymentOrderId: string;
+  /** Null: all that are not withdrawn. */
+  readonly batchNo: number | null;
+  /** The person has seen the warning. */
+  readonly isAgain: boolean;
+  readonly actor: string;
+}
+
+/** @throws RefusedError `BATCH_WITHDRAWN`, `NO_BANK_TEMPLATE`, `MAY_BE_AT_BANK`, and those of a list */
+export function beginBatchDownload(
+  store: Store,
+  { paymentOrderId, batchNo, isAgain, actor }: BatchDownload,
+): Promise<{ orderNo: string; batches: Batch[] }> {
+  return store.transaction('download batches', async (tx) => {
+    const { orderNo, batches } = await lockBatches(tx, paymentOrderId, batchNo);
+    const live = batches.filter(({ withdrawnBy }) => withdrawnBy === null);
+    if (live.length === 0) throw batchWithdrawn(batches[0]!);
+    const lacking = live.find(({ newestTemplateId }) => newestTemplateId === null);
+    if (lacking !== undefined)
+      throw refuse('NO_BANK_TEMPLATE', {
+        en: `The paying account of ${lacking.projectCompanyName} has no bank template. Set it up first.`,
+        zh: `${lacking.projectCompanyName}的付款账户还没有银行模板，请先设置。`,
+      });
+    if (!isAgain) await warnOfSecondPayment(tx, live);
+    for (const batch of live) {
+      // A download that fails for a missing key must not count.
+      openNumber(store.secretKeys, batch.sealedNumber);
+      if (batch.templateId === null) await takeTemplateIfLive(tx, batch);
+      await countDownloadIfLive(tx, batch, actor);
+      await auditBatch(
+        tx,
+        'PAYMENT_BATCH_DOWNLOAD',
+        { ...batch, downloads: batch.downloads + 1 },
+        { actor, reason: null },
+      );
+    }
+    const numbers = new Set(live.map((one) => one.batchNo));
+    return {
+      orderNo,
+      batches: (await listBatches(tx, paymentOrderId)).filter((one) => numbers.has(one.batchNo)),
+    };
+  });
+}
+
+async function warnOfSecondPayment(tx: Transaction, batches: readonly Batch[]): Promise<void> {
+  const warned: Batch[] = [];
+  for (const batch of batches)
+    if (
+      batch.downloads > 0 ||
+      (await listBillsOfBatch(tx, batch)).some((bill) => bill.isAnswered || bill.isHeld)
+    )
+      warned.push(batch);
+  if (warned.length === 0) return;
+  const causes = warned.map(({ batchNo, downloadedBy, downloadTime }) => {
+    if (downloadTime === null)
+      return {
+        en: `The bank has reported on months of batch ${batchNo}. `,
+        zh: `第 ${batchNo} 批中的账期已有银行结果。`,
+      };
+    const time = shanghaiTime(isoInstant(downloadTime));
+    return {
+      en: `${downloadedBy} downloaded batch ${batchNo} at ${time}. `,
+      zh: `第 ${batchNo} 批已由 ${downloadedBy} 于 ${time} 下载。`,
+    };
+  });
+  const detail = {
+    en: `${causes.map(({ en }) => en).join('')}If the bank gets a payment twice, it pays twice.`,
+    zh: `${causes.map(({ zh }) => zh).join('')}再次提交银行会重复付款。`,
+  };
+  throw refuse('MAY_BE_AT_BANK', detail, { confirmWith: 'again=true' });
+}
+
+/** It is written from stored values only. @param batch from `beginBatchDownload` */
+export async function writeBatchFile(
+  store: Store,
+  orderNo: string,
+  batch: Batch,
+): Promise<{ format: string; bytes: Buffer }> {
+  const layout = (await findLayout(store, batch.templateId!))!;
+  const day = shanghaiTime(isoInstant(batch.writtenTime!)).slice(0, 10);
+  const payer = { ...batch, accountNo: openNumber(store.secretKeys, batch.sealedNumber), day };
+  const sheetName = layout.sheetName || `${orderNo} 第${batch.batchNo}批 ${batch.projectCompanyName}`;
+  const rows = rowsOfBatch(layout, payer, await listTransfers(store, store.secretKeys, batch));
+  return { format: layout.format, bytes: await writeForm({ ...layout, sheetName }, rows) };
+}

@@ -1,0 +1,76 @@
+/**
+ * Joins the bills of one step of a payment list to transfers, and adds these to the batches of their paying accounts
+ * (TRF-1, TRF-2).
+ *
+ * Protected by: the order's row.
+ */
+import { moneyText, sumOf } from '../../../domain/money.ts';
+import { BATCH_TRANSFERS_MAX } from '../../../domain/payments/lists/bank-template.ts';
+import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
+import { purposeOf } from '../../../domain/payments/lists/transfer.ts';
+import { findLayout, templateIdOf } from '../../../store/payments/lists/bank-templates.ts';
+import {
+  type BatchSums,
+  insertTransfers,
+  listBatchSums,
+  type NewTransfer,
+} from '../../../store/payments/lists/batches.ts';
+import type { BillToList, NewLine } from '../../../store/payments/lists/payment-list-lines.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+
+/** @param bills with payees, by station and month. @returns their lines */
+export async function makeTransfers(
+  tx: Transaction,
+  { paymentOrderId, paymentOrderVersionId }: Pick<BatchSums, 'paymentOrderId' | 'paymentOrderVersionId'>,
+  bills: readonly BillToList[],
+): Promise<NewLine[]> {
+  if (bills.length === 0) return [];
+  const stored = await listBatchSums(tx, paymentOrderId);
+  let lastNo = stored.length;
+  const changed = new Map<number, BatchSums>();
+  const transfers: NewTransfer[] = [];
+  const lines: NewLine[] = [];
+  for (const [payingAccountId, ofAccount] of Map.groupBy(bills, (bill) => bill.payingAccountId!)) {
+    const transfersMax =
+      (await findLayout(tx, templateIdOf(payingAccountId)))?.transfersMax ?? BATCH_TRANSFERS_MAX;
+    const { projectCompanyId } = ofAccount[0]!;
+    const empty = {
+      paymentOrderId,
+      paymentOrderVersionId,
+      projectCompanyId,
+      payingAccountId,
+      transferCount: 0,
+      amount: '0.00',
+    };
+    let batch = stored.findLast(
+      (one) => one.paymentOrderVersionId === paymentOrderVersionId && one.payingAccountId === payingAccountId,
+    );
+    // A payee belongs to one station and owner.
+    for (const [payeeId, own] of Map.groupBy(ofAccount, (bill) => bill.payeeId!)) {
+      if (batch === undefined || batch.transferCount >= transfersMax) batch = { ...empty, batchNo: ++lastNo };
+      const amount = moneyText(sumOf(own.map((bill) => bill.amount)));
+      batch = {
+        ...batch,
+        transferCount: batch.transferCount + 1,
+        amount: moneyText(sumOf([batch.amount, amount])),
+      };
+      const { batchNo, transferCount: lineNo } = batch;
+      const reference = newReference();
+      const purpose = purposeOf(
+        reference,
+        own.map((bill) => bill.billYearMonth),
+      );
+      changed.set(batchNo, batch);
+      transfers.push({ paymentOrderId, batchNo, lineNo, reference, payeeId, amount, purpose });
+      for (const [at, bill] of own.entries())
+        lines.push({
+          ...bill,
+          reference: at === 0 ? reference : newReference(),
+          transferReference: reference,
+          batchNo,
+        });
+    }
+  }
+  await insertTransfers(tx, transfers, [...changed.values()]);
+  return lines;
+}

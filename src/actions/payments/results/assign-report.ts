@@ -1,0 +1,134 @@
+/**
+ * Books a report of an unknown payment to the months that a person names, wholly or not at all (RES-12). Each month gets
+ * a report of its own, which the unknown one then repeats.
+ *
+ * Protected by: versions, orders and the station's guard.
+ */
+import { moneyText, sumOf } from '../../../domain/money.ts';
+import { standingPayments } from '../../../domain/payments/results/result-history.ts';
+import { RefusedError } from '../../../errors/errors.ts';
+import { listMonthStates } from '../../../store/payments/results/earlier-payments.ts';
+import { listListedBills } from '../../../store/payments/results/named-order-bills.ts';
+import {
+  insertReport,
+  listReportsBy,
+  moveReport,
+  type NewReport,
+  type StoredReport,
+} from '../../../store/payments/results/reports.ts';
+import type { Store } from '../../../store/transaction.ts';
+import { refuse } from '../refusals.ts';
+import { type Decision, decideStep } from './decide-reports.ts';
+import { lockPayments, type OrderPayment } from './read-payments.ts';
+import { subjectOf } from './take-reports.ts';
+
+/** A month without a list is booked like an earlier payment, which normally has an import. */
+const NO_IMPORT = '0';
+
+interface Assignment extends Pick<Decision, 'reason' | 'requester'> {
+  readonly partnerOrgId: string;
+  readonly platformStationId: string;
+  /** Different months. Amounts are above 0. */
+  readonly months: readonly { readonly billYearMonth: string; readonly amount?: string | undefined }[];
+}
+
+/** @returns the new reports. @throws RefusedError */
+export function assignReport(store: Store, id: string, assignment: Assignment): Promise<string[]> {
+  const { partnerOrgId, platformStationId, months, reason, requester } = assignment;
+  const station = { partnerOrgId, platformStationId };
+  return store.transaction('assign report', async (tx) => {
+    const listed = await listListedBills(
+      tx,
+      station,
+      months.map((one) => one.billYearMonth),
+    );
+    const payments = await lockPayments(
+      tx,
+      listed.map((one) => one.orderBillId),
+      [],
+      [station],
+    );
+    const [report] = await listReportsBy(tx, 'id', [id]);
+    if (report?.status !== 'OPEN' || report.namedAs === null) throw NOT_UNKNOWN;
+    requireSum(report, months);
+    const states = await listMonthStates(
+      tx,
+      months.map((one) => ({ ...station, ...one })),
+    );
+    const ids: string[] = [];
+    for (const [at, { billYearMonth, amount = null }] of months.entries()) {
+      const own = listed
+        .filter((one) => one.billYearMonth === billYearMonth)
+        .map((one) => payments.get(one.orderBillId)!);
+      const payment = choosePayment(report, own);
+      if (payment === undefined && (report.outcome !== 'PAID' || states[at]!.billAmount === null))
+        throw noBill(billYearMonth);
+      const subject: Partial<NewReport> =
+        payment === undefined
+          ? {
+              ...station,
+              billYearMonth,
+              paymentOrderId: null,
+              source: 'EARLIER',
+              importId: NO_IMPORT,
+              bankReason: report.namedAs,
+            }
+          : subjectOf(payment.order, payment);
+      const share = {
+        amount: report.amount && amount,
+        wholeAmount: months.length > 1 ? report.amount : null,
+      };
+      const fresh = { namedAs: null, rowDigest: null, eventId: null, contentDigest: null, doubt: null };
+      ids.push(
+        await insertReport(
+          tx,
+          { ...report, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
+          requester.name,
+        ),
+      );
+    }
+    await moveReport(
+      tx,
+      report,
+      { status: 'REPEAT', mismatch: 'ASSIGNED', repeatOfId: ids[0]! },
+      { actor: requester.name, reason },
+    );
+    const [refused] = await decideStep(tx, await listReportsBy(tx, 'id', ids), {
+      ids,
+      decision: 'BOOK',
+      reason,
+      requester,
+    });
+    if (refused !== undefined) throw refuse(refused.code, refused.message);
+    return ids;
+  });
+}
+
+/** A return goes to the last payment that stands, and anything else to the month's last list. */
+function choosePayment(
+  { outcome }: StoredReport,
+  payments: readonly OrderPayment[],
+): OrderPayment | undefined {
+  const paid = payments.findLast(({ history }) => standingPayments(history).length > 0);
+  return (outcome === 'RETURNED' ? paid : undefined) ?? payments.at(-1);
+}
+
+function requireSum({ amount }: StoredReport, months: Assignment['months']): void {
+  const sum = sumOf(months.map((one) => one.amount));
+  if (amount === null || (sum.equals(amount) && months.every((one) => one.amount !== undefined))) return;
+  throw new RefusedError('invalid', 'SUM_DIFFERS', {
+    en: `Each month needs an amount, and together they must be ${amount}. They are ${moneyText(sum)}.`,
+    zh: `每个账期都须填写金额，合计须为 ${amount}，现为 ${moneyText(sum)}。`,
+  });
+}
+
+const NOT_UNKNOWN = refuse('NOT_UNKNOWN', {
+  en: 'Only a waiting report of an unknown payment can be given months.',
+  zh: '只能为待处理且找不到账单的结果指定账期。',
+});
+
+const noBill = (month: string): RefusedError =>
+  refuse('NO_SUCH_BILL', {
+    en: `The station has nothing in ${month} that this report can be about. A payment needs a bill; a failure or return needs a payment list.`,
+    zh: `该电站在 ${month} 没有可对应的记录。付款须有账单；失败或退票须曾列入付款清单。`,
+  });

@@ -1,0 +1,195 @@
+/**
+ * Finds the lines of payment lists that the rows of a result file are about: by a reference (LST-6), or else by account,
+ * holder and amount (TRF-8). A row about a transfer becomes one row for each of its bills (TRF-7).
+ */
+import { amount, moneyText, sumOf } from '../../../domain/money.ts';
+import { findPossibleReferences, findReferences } from '../../../domain/payments/lists/payment-reference.ts';
+import { sharesOf } from '../../../domain/payments/lists/transfer.ts';
+import {
+  digestOfRow,
+  hasNoBillName,
+  matchTransfer,
+  type NamedBatch,
+} from '../../../domain/payments/results/match-transfer.ts';
+import { orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
+import { fileRowOf } from '../../../domain/payments/results/report.ts';
+import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import { isSameRow } from '../../../domain/payments/results/same-report.ts';
+import type { Text } from '../../../domain/text.ts';
+import type { TableLayout, TableRow } from '../../../files/table.ts';
+import type { Db } from '../../../store/db.ts';
+import {
+  type ListLine,
+  listLinesByReference,
+  readTransferReferences,
+} from '../../../store/payments/lists/payment-list-lines.ts';
+import { listReportsBy, type StoredReport } from '../../../store/payments/results/reports.ts';
+import { ofOtherBill, unknownReference } from './resolve-references.ts';
+import { resultRowOf } from './result-columns.ts';
+
+export interface RowSource {
+  readonly layout: TableLayout<ResultColumn>;
+  readonly fileDigest: string;
+  readonly batch: NamedBatch | null;
+  /** False for an order without batches. */
+  readonly mayHaveTransfers: boolean;
+}
+
+export interface ResolvedRow {
+  readonly fileRow: string;
+  readonly row: ResultRow;
+  /** See `Report`. */
+  readonly rowDigest: string | null;
+}
+
+export async function resolveRows(
+  db: Db,
+  source: RowSource,
+  group: readonly TableRow<ResultColumn>[],
+): Promise<ResolvedRow[]> {
+  const possible = group.map(({ cells, written }) => [
+    ...new Set(findPossibleReferences(cells.reference ?? written.join('|'))),
+  ]);
+  const lines = await listLinesByReference(db, possible.flat());
+  const rows = group.flatMap((tableRow, at): ResolvedRow[] => {
+    const fileRow = fileRowOf(tableRow);
+    const row = resultRowOf(tableRow, source.layout);
+    const [own, second] = possible[at]!.map((reference) => lines.get(reference)).filter(
+      (one) => one !== undefined,
+    );
+    if (own === undefined) return [{ fileRow, row: withUnknownReference(row), rowDigest: digestOfRow(row) }];
+    const parts = rowsOfBills(row, own).map((one) =>
+      second === undefined ? one : wrong(one, SEVERAL_REFERENCES),
+    );
+    return parts.map((part) => ({ fileRow, row: part, rowDigest: null }));
+  });
+  return source.mayHaveTransfers ? resolveByAccount(db, source, rows) : rows;
+}
+
+function withUnknownReference(row: ResultRow): ResultRow {
+  const { reference, billYearMonth } = row.cells;
+  const unknown = reference ?? row.unread.flatMap(findReferences)[0];
+  if (unknown === undefined) return row;
+  const marked = { ...row, unknownReference: unknown, monthOfUnknown: billYearMonth };
+  return reference === null ? marked : wrong(marked, unknownReference(reference));
+}
+
+/** A file with several batches is uploaded once for each. So a row that has found its transfer before keeps it. */
+async function resolveByAccount(
+  db: Db,
+  { batch, fileDigest }: RowSource,
+  rows: readonly ResolvedRow[],
+): Promise<ResolvedRow[]> {
+  const nameless = rows.filter(
+    ({ row, rowDigest }) =>
+      rowDigest !== null &&
+      row.unknownReference === undefined &&
+      hasNoBillName(row) &&
+      (row.cells.payeeAccountNo ?? row.cells.holder) !== null,
+  );
+  const stored = await listReportsBy(
+    db,
+    'rowDigest',
+    nameless.map(({ rowDigest }) => rowDigest!),
+  );
+  const references = await readTransferReferences(
+    db,
+    stored.flatMap(({ orderBillId }) => orderBillId ?? []),
+  );
+  const storedOf = Map.groupBy(stored, ({ rowDigest }) => rowDigest);
+  const soleTransferOf = (reports: readonly StoredReport[]) => {
+    const [reference, second] = new Set(
+      reports.flatMap(({ orderBillId }) => references.get(orderBillId) ?? []),
+    );
+    return reference === undefined || second !== undefined
+      ? undefined
+      : { match: 'FOUND' as const, reference };
+  };
+  const matchOf = ({ row, rowDigest, fileRow }: ResolvedRow): ReturnType<typeof matchTransfer> => {
+    const equal = storedOf.get(rowDigest) ?? [];
+    const same = equal.filter(
+      (one) => row.cells.serialNo !== null || isSameRow(one, { fileDigest, fileRow }),
+    );
+    if (same.some(({ mismatch }) => mismatch === 'ASSIGNED')) return { match: 'NO_SUCH_TRANSFER' };
+    const found =
+      soleTransferOf(same.filter(({ status }) => status === 'BOOKED')) ?? matchTransfer(row, batch);
+    if (found.reference !== undefined || found.match === 'SEVERAL_TRANSFERS' || row.cells.paidTime === null)
+      return found;
+    return soleTransferOf(equal.filter(({ status }) => status !== 'REPEAT')) ?? found;
+  };
+  const matches = new Map(nameless.map((one) => [one, matchOf(one)]));
+  const lines = await listLinesByReference(
+    db,
+    [...matches.values()].flatMap(({ reference }) => reference ?? []),
+  );
+  return rows.flatMap((one) => {
+    const found = matches.get(one);
+    if (found === undefined) return one;
+    const row = { ...one.row, byAccount: found.match };
+    const parts = found.reference === undefined ? [row] : rowsOfBills(row, lines.get(found.reference)!);
+    return parts.map((part) => ({ ...one, row: part }));
+  });
+}
+
+/** A row of our own list has the transfer's reference too, but beside the month and the amount of one bill. */
+function rowsOfBills(row: ResultRow, lines: readonly ListLine[]): ResultRow[] {
+  const { cells } = row;
+  if (lines.length === 1) return [rowOfLine(row, lines[0]!)];
+  const amounts = lines.map((line) => line.amount);
+  const whole = { reported: cells.paidAmount ?? cells.amount, ordered: moneyText(sumOf(amounts)) };
+  const named = lines.find((line) =>
+    cells.orderBillId === null
+      ? line.billYearMonth === cells.billYearMonth
+      : line.orderBillId === orderBillIdOf(row),
+  );
+  if (
+    named !== undefined &&
+    !amount(cells.amount ?? cells.paidAmount)
+      .abs()
+      .equals(whole.ordered)
+  )
+    return [rowOfLine(row, named)];
+  const [shares, paidShares] = [cells.amount, cells.paidAmount].map((one) =>
+    one === null ? [] : sharesOf(one, amounts),
+  );
+  return lines.flatMap((line, at) => {
+    const own = { amount: shares![at] ?? null, paidAmount: paidShares![at] ?? null };
+    if (amount(own.paidAmount ?? own.amount).isZero() && !amount(whole.reported).isZero()) return [];
+    const names =
+      named === undefined ? {} : { orderBillId: null, billYearMonth: null, partnerStationNo: null };
+    return rowOfLine({ ...row, whole, cells: { ...cells, ...own, ...names } }, line);
+  });
+}
+
+function rowOfLine(written: ResultRow, line: ListLine): ResultRow {
+  const row = { ...written, referredBillId: line.orderBillId };
+  const { cells } = row;
+  if (cells.orderBillId !== null && orderBillIdOf(row) !== line.orderBillId)
+    return wrong(row, ofOtherBill(line));
+  // A station may have got another number since the list was made. The list's own numbers are not checked again.
+  const unlessListed = (name: 'partnerStationNo' | 'platformStationNo') =>
+    cells[name] === line[name] ? null : cells[name];
+  return {
+    ...row,
+    cells: {
+      ...cells,
+      orderBillId: line.orderBillId,
+      partnerStationNo: unlessListed('partnerStationNo'),
+      platformStationNo: unlessListed('platformStationNo'),
+    },
+  };
+}
+
+const SEVERAL_REFERENCES: Text = {
+  en: 'The row has several payment references. Give each payment a row of its own.',
+  zh: '该行有多个付款参考号。请每笔付款单独一行。',
+};
+
+function wrong(row: ResultRow, message: Text): ResultRow {
+  return {
+    ...row,
+    // Without these cells, the row is not taken for another bill than the one that its reference was meant for.
+    cells: { ...row.cells, orderBillId: null, billYearMonth: null },
+    faults: [...row.faults, { column: 'orderBillId', message }],
+  };
+}

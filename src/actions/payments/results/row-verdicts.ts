@@ -1,0 +1,81 @@
+/** Says in the preview what would become of a row in a file of payment results, and what is to be written for it (PAY-10). */
+import { amount, moneyText, sumOf } from '../../../domain/money.ts';
+import type { Place } from '../../../domain/payments/results/place-reports.ts';
+import type { Report } from '../../../domain/payments/results/report.ts';
+import type { RowVerdict } from '../../imports/import-kind.ts';
+import type { OrderPayment } from './read-payments.ts';
+import type { Reading } from './read-result-rows.ts';
+import { endOfRow, joinEnds } from './row-ends.ts';
+import type { ResultRequest } from './write-results.ts';
+
+export type Verdict = RowVerdict<ResultRequest>;
+
+interface RowOfBill {
+  readonly further: readonly Report[];
+  readonly isFirst: boolean;
+  readonly isPaid: boolean;
+  readonly isKnown: boolean;
+}
+
+export function verdictOf(
+  reading: Reading & { readonly report: Report },
+  place: Place,
+  payment: OrderPayment | undefined,
+  { further, isFirst, isPaid, isKnown }: RowOfBill,
+): Verdict {
+  const { orderBillId, report, refusal, needsOrder, needsConfirmation } = reading;
+  const end = endOfRow({ report, place, doubt: refusal }, payment);
+  const found = foundOf(reading);
+  const request: ResultRequest = {
+    orderBillId,
+    report,
+    refusal,
+    needsOrder,
+    needsConfirmation,
+    ...(reading.holds && { holds: reading.holds }),
+    further,
+    expected: end,
+    isFurther: !isFirst && orderBillId !== null,
+    takesBack: isPaid && report.outcome === 'RETURNED',
+  };
+  const toStore = isKnown ? {} : { request };
+  if (end.outcome === 'REFUSED') return { outcome: end.outcome, refusal: end.refusal, found, ...toStore };
+  if (end.outcome === 'UNCHANGED') return { ...end, outcome: end.outcome, found, ...toStore };
+  const created = {
+    outcome: 'CREATED',
+    request,
+    found: { ...found, paymentResult: report.outcome },
+  } as const;
+  if (report.outcome !== 'PAID') return created;
+  // The rest of a bill that is paid in part becomes payable again, so the preview shows both amounts.
+  const isWhole = amount(report.amount).equals(payment!.amount);
+  return {
+    ...created,
+    amount: report.amount,
+    ...(isWhole ? {} : { changes: { amount: [payment!.amount, report.amount] } }),
+  };
+}
+
+/** A row that names another person shows that name, and not ours. */
+export function foundOf({ bill, report }: Reading): Record<string, string | null> {
+  if (bill === null) return {};
+  const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = bill;
+  const householdName = report?.doubt === 'OTHER_PERSON' ? report.holder : bill.householdName;
+  return { orderBillId, partnerStationNo, platformStationNo, householdName, billYearMonth };
+}
+
+/** The verdict of a row from those of its bills (TRF-7). */
+export function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
+  if (verdicts.length === 1) return verdicts[0]!;
+  const joined = joinEnds(verdicts);
+  const requests = verdicts.flatMap((one) => ('request' in one ? one.request : []));
+  const leading = 'request' in joined ? joined.request : requests[0];
+  const months = verdicts.flatMap(({ found }) => found?.billYearMonth ?? []);
+  const amounts = verdicts.flatMap((one) => one.amount ?? []);
+  return {
+    ...joined,
+    ...(leading && { request: { ...leading, otherBills: requests.filter((one) => one !== leading) } }),
+    ...(joined.outcome === 'CREATED' && amounts.length > 0 && { amount: moneyText(sumOf(amounts)) }),
+    found: { ...joined.found, orderBillId: null, billYearMonth: months.join(' ') || null },
+  };
+}

@@ -1,0 +1,94 @@
+/** Shows and saves the bank template of a paying account (TRF-4). */
+import { z } from 'zod';
+import { noSuchAccount } from '../../../actions/payees/refusals.ts';
+import {
+  getPayingAccount,
+  proposeLayout,
+  saveTemplate,
+} from '../../../actions/payments/lists/bank-templates.ts';
+import { BANK_PRESETS } from '../../../domain/payments/lists/bank-presets.ts';
+import {
+  BANK_FILE_DELIMITERS,
+  BANK_FILE_ENCODINGS,
+  BANK_FILE_FORMATS,
+  BATCH_TRANSFERS_MAX,
+  COLUMN_CONTENTS,
+  TEMPLATE_LIMITS,
+} from '../../../domain/payments/lists/bank-template.ts';
+import { SHEET_NAME_LENGTH_MAX } from '../../../files/write/names.ts';
+import { findLayout, templateIdOf } from '../../../store/payments/lists/bank-templates.ts';
+import { namedSchema } from '../../fields.ts';
+import { readFileBody } from '../../read-body.ts';
+import { command, show, upload } from '../../route.ts';
+
+const cell = z.string().max(TEMPLATE_LIMITS.textLength);
+const column = z.strictObject({
+  heading: cell,
+  content: z.enum(COLUMN_CONTENTS),
+  text: cell.default('').meta({ description: 'The CONSTANT, or the word of SAME_BANK for the same bank.' }),
+  otherText: cell.default('').meta({ description: 'The word of SAME_BANK for another bank.' }),
+});
+const layoutFields = {
+  format: z.enum(BANK_FILE_FORMATS),
+  encoding: z
+    .enum(BANK_FILE_ENCODINGS)
+    .default('gb18030')
+    .meta({ description: 'Only for CSV, like `delimiter`.' }),
+  delimiter: z.enum(BANK_FILE_DELIMITERS).default(','),
+  sheetName: z
+    .string()
+    .max(SHEET_NAME_LENGTH_MAX)
+    .default('')
+    .meta({ description: 'Empty: named after the batch.' }),
+  titleRows: z.array(z.array(cell).max(TEMPLATE_LIMITS.columns)).max(TEMPLATE_LIMITS.titleRows).default([]),
+  columns: z.array(column).max(TEMPLATE_LIMITS.columns),
+  transfersMax: z
+    .int()
+    .min(1)
+    .max(BATCH_TRANSFERS_MAX)
+    .default(BATCH_TRANSFERS_MAX)
+    .meta({ description: 'For lists that are made from now on.' }),
+};
+const layout = namedSchema('BankLayout', z.strictObject(layoutFields));
+
+const showRoute = show('GET /bank-accounts/{id}/template', {
+  id: 'showBankTemplate',
+  summary: 'Show the bank template of a paying account, and the presets',
+  ids: { id: noSuchAccount },
+  answer: namedSchema(
+    'BankTemplate',
+    z.strictObject({
+      layout: layout.nullable(),
+      presets: z
+        .strictObject({ CCB: layout, ICBC: layout, ABC: layout })
+        .meta({ description: 'No bank has tried them.' }),
+    }),
+  ),
+  async read({ store }, { path }) {
+    await getPayingAccount(store, path.id);
+    return { layout: await findLayout(store, templateIdOf(path.id)), presets: BANK_PRESETS };
+  },
+});
+
+const saveRoute = command('PUT /bank-accounts/{id}/template', {
+  id: 'saveBankTemplate',
+  summary: 'Save the bank template of a paying account; downloaded batches keep theirs',
+  role: 'clerk',
+  ids: { id: noSuchAccount },
+  body: z.strictObject(layoutFields),
+  answer: layout,
+  async run({ store }, body, { path, operator }) {
+    await saveTemplate(store, path.id, body, operator.name);
+    return body;
+  },
+});
+
+const proposeRoute = upload('POST /bank-template-checks', {
+  id: 'proposeBankTemplate',
+  summary: 'Read a bank’s empty template, and propose the content of each column; nothing is stored',
+  role: 'clerk',
+  answer: layout,
+  run: async (_context, _query, { request }) => proposeLayout(await readFileBody(request)),
+});
+
+export const BANK_TEMPLATE_ROUTES = [showRoute, saveRoute, proposeRoute] as const;

@@ -1,0 +1,179 @@
+/** Shows, downloads and changes the batches of an order (TRF-2, TRF-3, TRF-5, TRF-6). */
+import { buffer } from 'node:stream/consumers';
+import { ZipFile } from 'yazl';
+import { z } from 'zod';
+import {
+  type BatchChange,
+  hasNewerTemplate,
+  releaseBatch,
+  rewriteBatch,
+  withdrawBatch,
+} from '../../../actions/payments/lists/change-batch.ts';
+import { beginBatchDownload, writeBatchFile } from '../../../actions/payments/lists/download-batches.ts';
+import { noSuchBatch, noSuchOrder } from '../../../actions/payments/refusals.ts';
+import type { Language, Text } from '../../../domain/text.ts';
+import { UNDATED } from '../../../files/write/xlsx.ts';
+import { instantOrNull } from '../../../store/instant.ts';
+import { type Batch, listBatches } from '../../../store/payments/lists/batches.ts';
+import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
+import type { Store } from '../../../store/transaction.ts';
+import * as fields from '../../body-fields.ts';
+import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
+import { filter } from '../../filters.ts';
+import { type Answer, command, download, type Route, show } from '../../route.ts';
+import { dispositionOf } from '../../serve-list.ts';
+import { companyInName } from './payment-list-file.ts';
+
+const batch = namedSchema(
+  'PaymentBatch',
+  z.strictObject({
+    batchNo: count,
+    paymentOrderVersionId: id,
+    projectCompanyId: id,
+    projectCompanyName: text,
+    payingAccount: z.strictObject({ id, holder: text, bankName: text, lastFour: text }),
+    transferCount: count,
+    amount: money,
+    hasTemplate: z.boolean(),
+    hasNewerTemplate: z
+      .boolean()
+      .meta({ description: 'The template was changed after the file was written.' }),
+    downloads: count,
+    downloadedBy: text.nullable().meta({ description: 'Of the first download, like `downloadTime`.' }),
+    downloadTime: instant.nullable(),
+    withdrawnBy: text.nullable(),
+    withdrawalReason: text.nullable(),
+    releasedBy: text.nullable(),
+  }),
+);
+const batches = namedSchema('PaymentBatches', z.strictObject({ batches: z.array(batch) }));
+
+async function showBatches(store: Store, orderId: string): Promise<Answer<typeof batches>> {
+  if ((await findOrder(store, orderId)) === null) throw noSuchOrder(orderId);
+  return { batches: (await listBatches(store, orderId)).map(viewOf) };
+}
+
+function viewOf(one: Batch): Answer<typeof batch> {
+  const { payingAccountId, holder, bankName, lastFour, bankCode, sealedNumber, ...own } = one;
+  const { paymentOrderId, templateId, newestTemplateId, writtenTime, ...shown } = own;
+  return {
+    ...shown,
+    payingAccount: { id: payingAccountId, holder, bankName, lastFour },
+    hasTemplate: newestTemplateId !== null,
+    hasNewerTemplate: hasNewerTemplate(one),
+    downloadTime: instantOrNull(one.downloadTime),
+  };
+}
+
+const showRoute = show('GET /payment-orders/{id}/batches', {
+  id: 'showBatches',
+  summary: 'Show the batches of all payment lists of an order',
+  ids: { id: noSuchOrder },
+  answer: batches,
+  read: ({ store }, { path }) => showBatches(store, path.id),
+});
+
+const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
+  id: 'downloadBankFiles',
+  summary: 'Download the bank file of a batch, or all as a ZIP; each download is audited',
+  role: 'clerk',
+  ids: { id: noSuchOrder },
+  filters: {
+    batchNo: filter.id('Default: a ZIP of all batches that are not withdrawn.'),
+    again: filter.flag('True: download despite the warning MAY_BE_AT_BANK.'),
+  },
+  async send({ store }, { path, operator, response, language }, { batchNo, again }) {
+    const { orderNo, batches: all } = await beginBatchDownload(store, {
+      paymentOrderId: path.id,
+      batchNo: batchNo === null ? null : Number(batchNo),
+      isAgain: again === true,
+      actor: operator.name,
+    });
+    const { name, format, bytes } = await (batchNo === null
+      ? zipOf(store, orderNo, all, language)
+      : fileOf(store, orderNo, all[0]!));
+    // The type of a text would name a charset, which may not be the template's.
+    response
+      .type(format === 'csv' ? 'bin' : format)
+      .set('Content-Disposition', dispositionOf(name, null, format, language))
+      .end(bytes);
+  },
+});
+
+interface NamedFile {
+  readonly name: Text;
+  readonly format: string;
+  readonly bytes: Buffer;
+}
+
+/** Online banking asks for count and total with each upload, so the name has both. */
+async function fileOf(store: Store, orderNo: string, one: Batch): Promise<NamedFile> {
+  const start = `${companyInName(one)}-${orderNo}`;
+  const name = {
+    en: `${start}-batch-${one.batchNo}-count-${one.transferCount}-CNY-${one.amount}`,
+    zh: `${start}-第${one.batchNo}批-${one.transferCount}笔-${one.amount}元`,
+  };
+  return { name, ...(await writeBatchFile(store, orderNo, one)) };
+}
+
+/** It is complete before it is sent, so that a failure gives an error and not a part of the batches. */
+async function zipOf(
+  store: Store,
+  orderNo: string,
+  all: readonly Batch[],
+  language: Language,
+): Promise<NamedFile> {
+  const zip = new ZipFile();
+  const zipped = buffer(zip.outputStream);
+  for (const one of all) {
+    const { name, format, bytes } = await fileOf(store, orderNo, one);
+    zip.addBuffer(bytes, `${name[language]}.${format}`, UNDATED);
+  }
+  zip.end();
+  return {
+    name: { en: `bank-files-${orderNo}`, zh: `银行文件-${orderNo}` },
+    format: 'zip',
+    bytes: await zipped,
+  };
+}
+
+function changeRoute(
+  address: `POST /payment-orders/{id}/batches/{batchNo}/${'rewrite' | 'withdraw' | 'release'}`,
+  change: (store: Store, change: BatchChange) => Promise<void>,
+  described: Pick<Route, 'id' | 'summary'>,
+) {
+  return command(address, {
+    ...described,
+    role: 'clerk',
+    needsReason: true,
+    ids: { id: noSuchOrder, batchNo: noSuchBatch },
+    body: z.strictObject({ reason: fields.reason }),
+    answer: batches,
+    async run({ store }, { reason }, { path, operator }) {
+      await change(store, {
+        paymentOrderId: path.id,
+        batchNo: Number(path.batchNo),
+        actor: operator.name,
+        reason,
+      });
+      return showBatches(store, path.id);
+    },
+  });
+}
+
+export const BATCH_ROUTES = [
+  showRoute,
+  downloadRoute,
+  changeRoute('POST /payment-orders/{id}/batches/{batchNo}/rewrite', rewriteBatch, {
+    id: 'rewriteBatch',
+    summary: 'Write a batch again from the corrected template, with the same transfers',
+  }),
+  changeRoute('POST /payment-orders/{id}/batches/{batchNo}/withdraw', withdrawBatch, {
+    id: 'withdrawBatch',
+    summary: 'State that the bank has not paid a batch',
+  }),
+  changeRoute('POST /payment-orders/{id}/batches/{batchNo}/release', releaseBatch, {
+    id: 'releaseBatch',
+    summary: 'Release the unanswered bills of a batch that another person has withdrawn',
+  }),
+] as const;

@@ -1,0 +1,26 @@
+/** Tells the bank of an account from its bank code, or else from the name of its branch (TRF-4). */
+
+export interface Branch {
+  readonly bankName: string;
+  readonly bankCode: string | null;
+}
+
+/** By the first digits of a bank code. Other digits may stand for a whole class, such as all rural banks. */
+const NATIONAL_BANKS = [
+  ['102', '中国工商银行', /工商银行|工行|\bICBC\b/i],
+  ['103', '中国农业银行', /农业银行|农行|\bABC\b/i],
+  ['104', '中国银行', /中国银行|^中行|\bBOC\b/i],
+  ['105', '中国建设银行', /建设银行|建行|\bCCB\b/i],
+  ['301', '交通银行', /交通银行|^交行/],
+  ['308', '招商银行', /招商银行|招行|\bCMB\b/i],
+  ['403', '中国邮政储蓄银行', /邮政储蓄|邮储|邮政银行|\bPSBC\b/i],
+] as const;
+
+/** The bank's name without its branch. */
+export function bankOf({ bankName, bankCode }: Branch): string {
+  const name = /^.*?(银行|信用社|联社)/.exec(bankName)?.[0] ?? bankName;
+  const national = NATIONAL_BANKS.find(([digits, , spelling]) =>
+    bankCode === null ? spelling.test(name) : bankCode.startsWith(digits),
+  );
+  return national?.[1] ?? name;
+}

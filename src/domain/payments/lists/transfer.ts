@@ -1,0 +1,39 @@
+import { amount, moneyText } from '../../money.ts';
+import { addMonths } from '../../month.ts';
+
+/** 1: numbered sheets, and a reference for each bill. 2: named sheets, and transfers (LST-2). */
+export const LIST_FILE_VERSION = 2;
+
+/** The shortest known remark of a bank holds 20 Chinese characters, each as wide as two letters. */
+const PURPOSE_WIDTH_MAX = 40;
+
+/** For example `RT7K2M9QX4B1ZD 7-9月租金`. A bank that cuts it keeps the reference. @param months ascending */
+export function purposeOf(reference: string, months: readonly string[]): string {
+  const [first, last] = [months[0]!, months.at(-1)!];
+  const numberOf = (month: string) => Number(month.slice(5));
+  const withYear = (month: string) => `${month.slice(2, 4)}年${numberOf(month)}月`;
+  const isOneYear = first.slice(0, 4) === last.slice(0, 4);
+  const isRange = months.length > 1 && addMonths(first, months.length - 1) === last;
+  const [named, separator] = isRange ? [[first, last], '-'] : [months, '、'];
+  const text = isOneYear ? `${named.map(numberOf).join(separator)}月` : named.map(withYear).join(separator);
+  const purpose = `${reference} ${text}租金`;
+  const fits = purpose.replace(/[^ -~]/g, '..').length <= PURPOSE_WIDTH_MAX;
+  return fits ? purpose : `${reference} ${withYear(first)}等${months.length}个月租金`;
+}
+
+/**
+ * Divides a reported amount in the proportion of the ordered ones. The shares add up to it, and the whole transfer gives
+ * each bill its own amount (TRF-7).
+ */
+export function sharesOf(reported: string, ordered: readonly string[]): string[] {
+  const fenOf = (text: string) => BigInt(amount(text).times(100).toFixed(0));
+  const weights = ordered.map(fenOf);
+  let left = fenOf(reported);
+  let weightLeft = weights.reduce((sum, one) => sum + one, 0n);
+  return weights.map((weight) => {
+    const share = (left * weight) / weightLeft;
+    left -= share;
+    weightLeft -= weight;
+    return moneyText(amount(String(share)).dividedBy(100));
+  });
+}

@@ -1,0 +1,99 @@
+/** Finds the transfer of a row that has no reference, by its account, holder and amount (TRF-8). */
+import { plainDigits } from '../../masked.ts';
+import { amount } from '../../money.ts';
+import { sha256Hex } from '../../sha256.ts';
+import type { OpenTransfer } from '../lists/batch-rows.ts';
+import type { ResultRow } from './result-claim.ts';
+import { findResultMeaning } from './result-words.ts';
+import { isSameName } from './row-doubts.ts';
+import { dayOf } from './same-report.ts';
+import type { AccountMatch } from './unmatched-result.ts';
+
+/** A spreadsheet keeps 15 digits, and may round the last of them. */
+const ROUNDED = /^\d{15}0+$/;
+const MASKED = /^(\d*)(?:[*×•#]+|[xX]{2,}|\.{3,}|尾号)(\d*)$/;
+
+/** The digits that a cell shows. `start` and `end` may be empty; `whole` is null unless all digits are there. */
+function readAccount(cell: string | null): { start: string; end: string; whole: string | null } {
+  const text = plainDigits(cell ?? '').replace(/^['`]/, '');
+  if (/^\d{5,}$/.test(text)) return { start: '', end: text, whole: text };
+  const [, start = '', end = /^\d{4}$/.test(text) ? text : ''] = MASKED.exec(text) ?? [];
+  return { start, end, whole: null };
+}
+
+export function lastFourIn(cell: string | null): string | null {
+  return /\d{4}$/.exec(readAccount(cell).end)?.[0] ?? null;
+}
+
+/** `UNKNOWN`: the cell shows too little to tell. */
+export function compareAccount(
+  cell: string | null,
+  accountNo: string,
+): 'SAME' | 'SAME_IN_PART' | 'OTHER' | 'UNKNOWN' {
+  const { start, end, whole } = readAccount(cell);
+  if (whole === null) {
+    if (!accountNo.startsWith(start) || !accountNo.endsWith(end)) return 'OTHER';
+    return end.length < 3 ? 'UNKNOWN' : 'SAME_IN_PART';
+  }
+  if (whole === accountNo || whole === accountNo.replace(/^0+/, '')) return 'SAME';
+  const isRounded =
+    whole.length === accountNo.length &&
+    ROUNDED.test(whole) &&
+    /^\d+$/.test(accountNo) &&
+    amount(whole)
+      .minus(accountNo)
+      .abs()
+      .lessThan(10 ** (whole.length - 15));
+  return isRounded ? 'UNKNOWN' : 'OTHER';
+}
+
+export function holderIn({ cells }: ResultRow): string | null {
+  return cells.holder ?? cells.householdName;
+}
+
+export function hasNoBillName({ cells }: ResultRow): boolean {
+  const hasStationAndMonth =
+    cells.billYearMonth !== null && (cells.partnerStationNo ?? cells.platformStationNo) !== null;
+  return cells.orderBillId === null && !hasStationAndMonth;
+}
+
+/** Equal for the same movement in two files. It has only the last digits of the account, so it is no secret. */
+export function digestOfRow(row: ResultRow): string {
+  const { payeeAccountNo, amount: reported, paidAmount, paymentResult, paidTime, serialNo } = row.cells;
+  const identity = serialNo ?? [lastFourIn(payeeAccountNo), holderIn(row), paidTime && dayOf(paidTime)];
+  return sha256Hex(
+    JSON.stringify([identity, reported ?? paidAmount, findResultMeaning(paymentResult ?? '')]),
+  );
+}
+
+export interface NamedBatch {
+  /** Of the first download; null before it. */
+  readonly downloadTime: string | null;
+  /** Answered or not, by their amounts. */
+  readonly transfers: ReadonlyMap<string, readonly OpenTransfer[]>;
+}
+
+/** Rents are often equal each month. So only the batch and the day tell this month's transfer from the last one's. */
+export function matchTransfer(
+  row: ResultRow,
+  batch: NamedBatch | null,
+): { match: AccountMatch; reference?: string } {
+  if (batch === null) return { match: 'BATCH_NOT_NAMED' };
+  const { payeeAccountNo, amount: reported, paidAmount, paidTime } = row.cells;
+  const holder = holderIn(row);
+  const lastFour = lastFourIn(payeeAccountNo) ?? '';
+  const [transfer, second] = (
+    batch.transfers.get((reported ?? paidAmount ?? '').replace('-', '')) ?? []
+  ).filter(
+    (one) =>
+      one.accountNo.endsWith(lastFour) &&
+      compareAccount(payeeAccountNo, one.accountNo).startsWith('SAME') &&
+      holder !== null &&
+      isSameName(holder, one.holder),
+  );
+  if (transfer === undefined) return { match: 'NO_SUCH_TRANSFER' };
+  if (second !== undefined) return { match: 'SEVERAL_TRANSFERS' };
+  if (batch.downloadTime === null || (paidTime !== null && dayOf(paidTime) < dayOf(batch.downloadTime)))
+    return { match: 'BEFORE_DOWNLOAD' };
+  return { match: paidTime === null ? 'UNDATED' : 'FOUND', reference: transfer.reference };
+}

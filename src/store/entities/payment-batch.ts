@@ -1,0 +1,58 @@
+/** The transfers of a payment list, their batches, and the banks' templates. A batch changes only while its order is locked. */
+import { defineEntity, p } from '@mikro-orm/core';
+import { counter, createdAt, id, instant, json, sumOfMoney, text } from './columns.ts';
+
+/** Never changed, so a batch keeps its bytes. The newest one of a paying account is in force (TRF-4). */
+export const BankTemplate = defineEntity({
+  name: 'BankTemplate',
+  tableName: 'bank_template',
+  indexes: [{ name: 'idx_bank_template_account', properties: ['payingAccountId', 'id'] }],
+  properties: {
+    id: id().primary(),
+    payingAccountId: id(),
+    layout: json(),
+    savedBy: text(80),
+    createTime: createdAt(),
+  },
+});
+
+/** One file for the bank (TRF-2). The numbers run on through the versions of an order. */
+export const PaymentBatch = defineEntity({
+  name: 'PaymentBatch',
+  tableName: 'payment_batch',
+  properties: {
+    paymentOrderId: id().primary(),
+    batchNo: p.integer().primary(),
+    paymentOrderVersionId: id(),
+    projectCompanyId: id(),
+    payingAccountId: id(),
+    transferCount: p.integer(),
+    amount: sumOfMoney(),
+    /** The first download sets both, and only writing the batch again changes them. */
+    templateId: id().nullable(),
+    writtenTime: instant().nullable(),
+    downloads: counter(),
+    /** Of the first download. */
+    downloadedBy: text(80).nullable(),
+    downloadTime: instant().nullable(),
+    withdrawnBy: text(80).nullable(),
+    withdrawalReason: text(500).nullable(),
+    releasedBy: text(80).nullable(),
+  },
+});
+
+/** The lines of a list that have this reference, as one payment (TRF-1). Never changed or deleted. */
+export const PaymentTransfer = defineEntity({
+  name: 'PaymentTransfer',
+  tableName: 'payment_transfer',
+  uniques: [{ name: 'uk_transfer_reference', properties: ['reference'] }],
+  properties: {
+    paymentOrderId: id().primary(),
+    batchNo: p.integer().primary(),
+    lineNo: p.integer().primary(),
+    reference: text(20),
+    payeeId: id(),
+    amount: sumOfMoney(),
+    purpose: text(40),
+  },
+});

@@ -1,0 +1,176 @@
+/** Statements on batches and their transfers (TRF-1 to TRF-6). Every write needs the row of the order. */
+import type { OpenTransfer } from '../../../domain/payments/lists/batch-rows.ts';
+import type { Db } from '../../db.ts';
+import { BankAccount } from '../../entities/bank-account.ts';
+import { OrderBill } from '../../entities/payment.ts';
+import { PaymentBatch, PaymentTransfer } from '../../entities/payment-batch.ts';
+import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
+import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { openNumber } from '../../payees/account-numbers.ts';
+import type { SecretKey } from '../../secret-box.ts';
+import {
+  AS,
+  alias,
+  assign,
+  insertInto,
+  type Picked,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../../statement.ts';
+import { hasOpenResult } from '../results/open-results.ts';
+import { templateIdOf } from './bank-templates.ts';
+
+const account = alias(BankAccount, 'account');
+const batch = alias(PaymentBatch, 'payment_batch');
+const bill = alias(OrderBill, 'o');
+const company = alias(PaymentListCompany, 'company');
+const line = alias(PaymentListLine, 'line');
+const report = alias(UnmatchedResult, 'u');
+const transfer = alias(PaymentTransfer, 't');
+
+export interface BatchKey {
+  readonly paymentOrderId: string;
+  readonly batchNo: number;
+}
+
+const SUMS = sql`${pick(batch, 'paymentOrderId', 'batchNo', 'paymentOrderVersionId', 'projectCompanyId')},
+  ${pick(batch, 'payingAccountId', 'transferCount', 'amount')}`;
+export type BatchSums = RowOf<typeof SUMS>;
+
+const ACCOUNT = pick(account, 'holder', 'bankName', 'bankCode', 'sealedNumber');
+const COLUMNS = sql`${SUMS}, ${pick(batch, 'templateId', 'writtenTime', 'downloads', 'downloadedBy', 'downloadTime')},
+  ${pick(batch, 'withdrawnBy', 'withdrawalReason', 'releasedBy')}, ${pick(company, 'projectCompanyName')},
+  ${ACCOUNT}, ${pick(account, 'lastFour')}, ${templateIdOf(batch.payingAccountId)} ${AS.textOrNull('newestTemplateId')}`;
+/** The account is the paying one. */
+export type Batch = RowOf<typeof COLUMNS>;
+
+/** Of all versions of the order, by number. */
+export function listBatches(db: Db, paymentOrderId: string): Promise<Batch[]> {
+  return db.many(
+    sql`SELECT ${COLUMNS} FROM ${batch}
+          STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${batch.payingAccountId}
+          STRAIGHT_JOIN ${company} FORCE INDEX (PRIMARY) ON ${company.paymentOrderVersionId} = ${batch.paymentOrderVersionId}
+           AND ${company.projectCompanyId} = ${batch.projectCompanyId}
+         WHERE ${batch.paymentOrderId} = ${paymentOrderId} ORDER BY ${batch.batchNo}`,
+  );
+}
+
+export function listBatchSums(db: Db, paymentOrderId: string): Promise<BatchSums[]> {
+  return db.many(
+    sql`SELECT ${SUMS} FROM ${batch} WHERE ${batch.paymentOrderId} = ${paymentOrderId} ORDER BY ${batch.batchNo}`,
+  );
+}
+
+export type NewTransfer = BatchKey &
+  Picked<typeof transfer, 'lineNo' | 'reference' | 'payeeId' | 'amount' | 'purpose'>;
+
+/** @param sums those of the new and the grown batches, with these transfers */
+export async function insertTransfers(
+  db: Db,
+  transfers: readonly NewTransfer[],
+  sums: readonly BatchSums[],
+): Promise<void> {
+  await db.changeExactly(
+    transfers.length,
+    'writing transfers',
+    insertInto(
+      PaymentTransfer,
+      transfers.map((one) => ({ ...one })),
+    ),
+  );
+  await db.change(
+    sql`${insertInto(PaymentBatch, sums)} ON DUPLICATE KEY UPDATE
+          ${batch.transferCount} = VALUES(${batch.transferCount}), ${batch.amount} = VALUES(${batch.amount})`,
+  );
+}
+
+function isOf(row: typeof batch | typeof transfer, { paymentOrderId, batchNo }: BatchKey): Statement {
+  return sql`${row.paymentOrderId} = ${paymentOrderId} AND ${row.batchNo} = ${batchNo}`;
+}
+
+/** With the payees' whole numbers. @throws Failure `SECRET_KEY_MISSING` */
+export async function listTransfers(
+  db: Db,
+  keys: readonly SecretKey[],
+  key: BatchKey,
+): Promise<OpenTransfer[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(transfer, 'lineNo', 'reference', 'amount', 'purpose')}, ${ACCOUNT} FROM ${transfer} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${transfer.payeeId}
+         WHERE ${isOf(transfer, key)} ORDER BY ${transfer.lineNo}`,
+  );
+  return rows.map(({ sealedNumber, ...row }) => ({
+    ...row,
+    accountNo: openNumber(keys, sealedNumber),
+  }));
+}
+
+/** `isAnswered`: a result is or was booked. `isHeld`: a report about its month waits, in any order. */
+export async function listBillsOfBatch(
+  db: Db,
+  key: BatchKey,
+): Promise<{ orderBillId: string; isAnswered: boolean; isHeld: boolean }[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(line, 'orderBillId')},
+               (SELECT COUNT(${report.bookedEventId}) FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
+                 WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
+               ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })} ${AS.numeric('held')}
+          FROM ${transfer} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${line} FORCE INDEX (idx_list_line_transfer) ON ${line.transferReference} = ${transfer.reference}
+          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId}
+         WHERE ${isOf(transfer, key)}`,
+  );
+  return rows.map(({ orderBillId, booked, held }) => ({
+    orderBillId,
+    isAnswered: Number(booked) > 0,
+    isHeld: Number(held) > 0,
+  }));
+}
+
+async function update(db: Db, key: BatchKey, set: Statement, condition: Statement): Promise<void> {
+  await db.changeExactly(
+    1,
+    'changing a batch',
+    sql`UPDATE ${batch} SET ${set} WHERE ${isOf(batch, key)} AND ${condition}`,
+  );
+}
+
+const IS_LIVE = sql`${batch.withdrawnBy} IS NULL`;
+
+export function takeTemplateIfLive(db: Db, one: Batch): Promise<void> {
+  return update(
+    db,
+    one,
+    assign(batch, { templateId: one.newestTemplateId, writtenTime: sql`NOW(3)` }),
+    IS_LIVE,
+  );
+}
+
+export function countDownloadIfLive(db: Db, one: Batch, actor: string): Promise<void> {
+  const set = assign(batch, {
+    downloads: one.downloads + 1,
+    downloadedBy: one.downloadedBy ?? actor,
+    downloadTime: sql`COALESCE(${batch.downloadTime}, NOW(3))`,
+  });
+  return update(db, one, set, sql`${IS_LIVE} AND ${batch.downloads} = ${one.downloads}`);
+}
+
+export function withdrawIfLive(
+  db: Db,
+  key: BatchKey,
+  withdrawnBy: string,
+  withdrawalReason: string,
+): Promise<void> {
+  return update(db, key, assign(batch, { withdrawnBy, withdrawalReason }), IS_LIVE);
+}
+
+export function markReleasedIfWithdrawn(db: Db, key: BatchKey, releasedBy: string): Promise<void> {
+  return update(
+    db,
+    key,
+    assign(batch, { releasedBy }),
+    sql`NOT (${IS_LIVE}) AND ${batch.releasedBy} IS NULL`,
+  );
+}

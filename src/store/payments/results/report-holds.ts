@@ -1,0 +1,39 @@
+/** Finds, stores and reads the stations that a report of an unknown payment fits (RES-8). */
+import type { Db } from '../../db.ts';
+import { BankAccount } from '../../entities/bank-account.ts';
+import { PropStation } from '../../entities/partner.ts';
+import { ReportHold } from '../../entities/unmatched-result.ts';
+import { alias, insertInto, type Picked, pick, type RowOf, sql } from '../../statement.ts';
+
+const hold = alias(ReportHold, 'h');
+const payee = alias(BankAccount, 'payee');
+const station = alias(PropStation, 's');
+
+/** Also replaced versions, because the payment may be an old one. */
+export async function listPayeesEndingIn(
+  db: Db,
+  lastFours: readonly string[],
+): Promise<Picked<typeof payee, 'subjectId' | 'holder' | 'lastFour' | 'sealedNumber'>[]> {
+  if (lastFours.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(payee, 'subjectId', 'holder', 'lastFour', 'sealedNumber')} FROM ${payee} FORCE INDEX (idx_bank_account_last_four)
+         WHERE ${payee.lastFour} IN (${lastFours}) AND ${payee.kind} = 'PAYEE' AND ${payee.status} <> 'REJECTED'`,
+  );
+}
+
+/** The caller holds the guards of the stations. */
+export async function insertHolds(db: Db, reportId: string, stationIds: readonly string[]): Promise<void> {
+  const rows = stationIds.map((platformStationId) => ({ platformStationId, reportId }));
+  if (rows.length > 0) await db.changeExactly(rows.length, 'holding stations', insertInto(ReportHold, rows));
+}
+
+const HOLD = sql`${pick(hold, 'reportId', 'platformStationId')}, ${station.stationNo.as('platformStationNo')}`;
+
+export async function listHolds(db: Db, reportIds: readonly string[]): Promise<RowOf<typeof HOLD>[]> {
+  if (reportIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${HOLD} FROM ${hold} FORCE INDEX (idx_report_hold_report)
+          STRAIGHT_JOIN ${station} FORCE INDEX (PRIMARY) ON ${station.id} = ${hold.platformStationId}
+         WHERE ${hold.reportId} IN (${reportIds})`,
+  );
+}

@@ -1,0 +1,194 @@
+/** Transfers, batches and templates, through the operators' API (TRF-1 to TRF-6). */
+import { CFB, read } from '@e965/xlsx';
+import { expect } from 'chai';
+import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
+import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
+import { PaymentList } from '../../../src/store/entities/payment-list.ts';
+import { OwnerChange } from '../../../src/store/entities/station-history.ts';
+import { alias, insertInto, sql } from '../../../src/store/statement.ts';
+import { listAudit } from '../../support/api/control-plane.ts';
+import { givePayees } from '../../support/rows/payees.ts';
+import {
+  type Company,
+  codeOf,
+  openTreasury,
+  rowsOf,
+  type Treasury,
+  transfersOf,
+} from './transfers-set-up.ts';
+
+describe('payment: bank files', () => {
+  let office: Treasury;
+  let company: Company;
+  before(async () => {
+    office = await openTreasury();
+  });
+  after(() => office.world.close());
+  beforeEach(async () => {
+    company = await office.addCompany(3);
+  });
+
+  async function listOrder(template: object | null = {}) {
+    if (template !== null) await company.saveTemplate(template);
+    const order = await company.approveOrder();
+    await order.makeList();
+    return order;
+  }
+  const lastAudit = async () => (await listAudit(office.world.store)).at(-1)!;
+
+  it('TRF-1 TRF-2 each owner gets one transfer, and batches fill up across the steps of the list', async () => {
+    const { store } = office.world;
+    const sold = { platformStationId: company.stations[0]!, fromMonth: '2026-03' };
+    await store.change(insertInto(OwnerChange, sold));
+    const [buyer] = await givePayees(store, [sold.platformStationId], {
+      fromMonth: '2026-03',
+      bankName: '中国建设银行',
+    });
+    await company.saveTemplate({ transfersMax: 3 });
+    const order = await company.approveOrder();
+    await makePaymentList(store, {
+      paymentOrderId: order.id,
+      ...order.version,
+      language: 'zh',
+      actor: 'Lin',
+      billsPerStep: 2,
+    });
+    expect((await order.batches()).map((one) => [one.batchNo, one.transferCount, one.amount])).to.deep.equal([
+      [1, 3, '660.00'],
+      [2, 1, '330.00'],
+    ]);
+    const { bytes, name } = await order.download();
+    expect(name).to.match(/^晴耕_\d+-RIPO-[\d-]+-第1批-3笔-660\.00元\.xls$/);
+    expect(read(bytes).SheetNames[0]).to.include('第1批');
+    const [first, second, third] = transfersOf(bytes).map(({ reference }) => reference);
+    expect(
+      rowsOf(bytes)
+        .slice(1)
+        .map((cells) => cells.join()),
+    ).to.deep.equal([
+      `1,${company.payees[0]!.accountNo},刘䶮𠮷,220.00,1,中国邮政储蓄银行,,${first} 1-2月租金,${first}`,
+      `2,${buyer!.accountNo},杨桂英,110.00,0,中国建设银行,,${second} 3月租金,${second}`,
+      `3,${company.payees[1]!.accountNo},刘䶮𠮷,330.00,1,中国邮政储蓄银行,,${third} 1-3月租金,${third}`,
+    ]);
+    expect(
+      (await office.get(`${order.path}/bills`)).items.filter((bill) => bill.reference === third),
+    ).to.have.length(3);
+  });
+
+  it('TRF-3 of two cashiers one is warned, both get the same bytes, and a viewer gets nothing', async () => {
+    const order = await listOrder(null);
+    expect((await order.download()).code).to.equal('NO_BANK_TEMPLATE');
+    await company.saveTemplate();
+    expect((await order.download('batchNo=1', 'Chen')).code).to.equal('ROLE_MISSING');
+    expect((await order.download('batchNo=2')).code).to.equal('NO_SUCH_BATCH');
+    const both = await Promise.all([order.download(), order.download('batchNo=1', 'Wang')]);
+    expect(both.map(({ code }) => code)).to.have.members([200, 'MAY_BE_AT_BANK']);
+    await company.saveTemplate({ format: 'csv' });
+    await givePayees(office.world.store, company.stations);
+    expect((await order.download('batchNo=1&again=true')).bytes).to.deep.equal(
+      both.find(({ code }) => code === 200)!.bytes,
+    );
+    expect((await lastAudit()).after).to.include({ batchNo: 1, downloads: 2, amount: '990.00' });
+  });
+
+  it('TRF-3 the ZIP has the file of each batch, and counts as their download', async () => {
+    const order = await listOrder({ transfersMax: 2, format: 'csv' });
+    const zip = CFB.read((await order.download('')).bytes, { type: 'buffer' });
+    const files = zip.FileIndex.filter(({ name }: { name: string }) => name.endsWith('.csv'));
+    expect(files).to.have.length(2);
+    expect((await order.download('batchNo=2')).code).to.equal('MAY_BE_AT_BANK');
+    expect((await order.download('batchNo=2&again=true')).bytes).to.deep.equal(Buffer.from(files[1].content));
+  });
+
+  it('TRF-3 the first download warns if the batch was paid in another way', async () => {
+    const order = await listOrder();
+    const { reference } = (await office.get(`${order.path}/bills`)).items[0]!;
+    await order.report({
+      eventId: 'by-list',
+      outcome: 'PAID',
+      reference,
+      amount: '330.00',
+      paidTime: '2026-04-01T00:00:00Z',
+    });
+    expect((await order.download()).code).to.equal('MAY_BE_AT_BANK');
+  });
+
+  it('TRF-4 a template cannot bring its own account or amount, and belongs to a paying account', async () => {
+    const { columns } = BANK_PRESETS.CCB;
+    const constant = (at: number, text: string) => [
+      ...columns.with(at, { ...columns[at]!, content: 'CONSTANT', text }),
+      { ...columns[at], heading: '其他' },
+    ];
+    for (const unfit of [
+      { columns: constant(6, '6217 9900 0000 1234') },
+      { columns: constant(3, '9999') },
+      { columns: columns.slice(2) },
+      { titleRows: [['1', '6217990000001234', '某人', '9999']] },
+    ])
+      expect(codeOf(await company.saveTemplate(unfit))).to.equal('TEMPLATE_UNFIT');
+    expect(
+      (
+        await office.world.plane.ask(
+          'PUT',
+          `/bank-accounts/${company.payees[0]!.id}/template`,
+          BANK_PRESETS.CCB,
+        )
+      ).status,
+    ).to.equal(404);
+    for (const preset of Object.values(BANK_PRESETS))
+      expect(codeOf(await company.saveTemplate(preset))).to.equal(200);
+    expect(await lastAudit()).to.include({ action: 'PAYING_ACCOUNT_TEMPLATE' });
+  });
+
+  it('TRF-5 a batch is written again with the same transfers, until it has a result', async () => {
+    const order = await listOrder();
+    const rewrite = async () => codeOf(await office.post('Lin', `${order.path}/batches/1/rewrite`));
+    const before = transfersOf((await order.download()).bytes);
+    await company.saveTemplate();
+    expect(await rewrite()).to.equal('TEMPLATE_UNCHANGED');
+    await company.saveTemplate({ format: 'csv' });
+    expect(await rewrite()).to.equal(200);
+    expect(await lastAudit()).to.include({ action: 'PAYMENT_BATCH_REWRITE' });
+    expect((await order.download()).code).to.equal('MAY_BE_AT_BANK');
+    const { name, bytes } = await order.download('batchNo=1&again=true');
+    expect([name.slice(-3), transfersOf(bytes)]).to.deep.equal(['csv', before]);
+    await office.upload([before[0]!]);
+    await company.saveTemplate();
+    expect(await rewrite()).to.equal('BATCH_ANSWERED');
+  });
+
+  it('TRF-6 two people free the unanswered bills of one batch, and its late payment waits', async () => {
+    const order = await listOrder({ transfersMax: 2 });
+    const [paid, late] = transfersOf((await order.download()).bytes);
+    await office.upload([paid!]);
+    const change = async (who: 'Lin' | 'Wang', verb: string) =>
+      codeOf(await office.post(who, `${order.path}/batches/1/${verb}`));
+    expect([
+      await change('Wang', 'release'),
+      await change('Lin', 'withdraw'),
+      await change('Lin', 'release'),
+    ]).to.deep.equal(['SENT_TO_BANK', 200, 'SECOND_PERSON_REQUIRED']);
+    expect((await order.download('batchNo=1&again=true')).code).to.equal('BATCH_WITHDRAWN');
+    expect((await office.download(`${order.path}/payment-list`)).code).to.equal('BATCH_WITHDRAWN');
+    expect(await company.selectable()).to.have.length(0);
+    expect([await change('Wang', 'release'), await change('Wang', 'release')]).to.deep.equal([200, 200]);
+    expect(await company.selectable()).to.have.length(3);
+    expect((await office.get(order.path)).sentToBank).to.equal(true);
+    expect((await order.download('')).code).to.equal(200);
+    await office.upload([late!]);
+    expect(await company.selectable()).to.have.length(0);
+    await office.expectSoundBooks();
+    await office.post('Lin', `${order.path}/payment-list/withdrawals`, order.version);
+    expect((await order.download('batchNo=2&again=true')).code).to.equal('LIST_WITHDRAWN');
+  });
+
+  it('LST-2 a new list names its company and its sheet, and an older one keeps its numbered sheet', async () => {
+    const order = await listOrder();
+    const download = () => office.download(`${order.path}/payment-list?projectCompanyId=${company.id}`);
+    expect((await download()).name).to.include(`晴耕_${company.id}`);
+    expect(read((await download()).bytes).SheetNames[0]).to.match(/^RIPO-/);
+    const list = alias(PaymentList);
+    await office.world.store.change(sql`UPDATE ${list} SET ${list.fileVersion} = DEFAULT`);
+    expect(read((await download()).bytes).SheetNames).to.deep.equal(['1']);
+  });
+});

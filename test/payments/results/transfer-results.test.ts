@@ -1,0 +1,234 @@
+/** The bank's results for transfers, and payments that we do not know (TRF-7, TRF-8, RES-8, RES-12). */
+import { expect } from 'chai';
+import { givePayees } from '../../support/rows/payees.ts';
+import {
+  type Company,
+  codeOf,
+  masked,
+  openTreasury,
+  QUARTER,
+  type Row,
+  type Treasury,
+  today,
+  transfersOf,
+} from '../lists/transfers-set-up.ts';
+
+const PAID = [110, 110, 110];
+const UNPAID = [0, 0, 0];
+const paidTime = '2026-04-01T00:00:00Z';
+const bare = (row: Row): Row => masked({ ...row, purpose: '租金' });
+
+describe('payment: results of transfers', () => {
+  let office: Treasury;
+  let company: Company;
+  before(async () => {
+    office = await openTreasury();
+  });
+  after(() => office.world.close());
+  beforeEach(async () => {
+    await office.decide(await office.waiting(), 'DISMISS');
+    company = await office.addCompany();
+  });
+  afterEach(() => office.expectSoundBooks());
+
+  async function send(months = QUARTER, transfersMax = 1_000) {
+    await company.saveTemplate({ transfersMax, format: 'csv' });
+    const order = await company.approveOrder(months);
+    await order.makeList();
+    const rows = [];
+    for (const { batchNo } of await order.batches())
+      rows.push(...transfersOf((await order.download(`batchNo=${batchNo}`)).bytes));
+    return { order, first: rows[0]!, second: rows[1]! };
+  }
+  const waiting = async () => (await office.waiting()).map(({ mismatch, amount }) => `${mismatch} ${amount}`);
+  const assign = async (id: string, amounts: string[], station = 0) =>
+    codeOf(
+      await office.post('Lin', `/payment-reports/${id}/months`, {
+        partnerOrgId: company.partnerOrgId,
+        platformStationId: company.stations[station],
+        months: amounts.map((amount, at) => ({ billYearMonth: QUARTER[at], amount })),
+      }),
+    );
+
+  it('TRF-7 a row pays, fails or returns all months of its transfer, and its file needs no order', async () => {
+    const { first, second } = await send();
+    const supplier = { ...first, accountNo: '11001234567890', holder: '供电公司', purpose: '电费' };
+    const rows = [
+      { ...first, purpose: first.purpose.replace(' ', '') },
+      { ...second, result: '失败' },
+      supplier,
+    ];
+    expect(await office.upload(rows)).to.deep.equal(['CREATED', 'CREATED', 'OTHER_BUSINESS']);
+    expect(await office.upload(rows.toReversed())).to.deep.equal([
+      'OTHER_BUSINESS',
+      'UNCHANGED',
+      'UNCHANGED',
+    ]);
+    expect(await company.paid()).to.deep.equal([PAID, UNPAID]);
+    await office.upload([{ ...first, result: '退票', amount: '-330.00' }]);
+    expect(await company.selectable()).to.have.length(6);
+    const { transfers } = await office.get(`/own-stations/${company.stations[0]}/overview`);
+    expect(transfers.map(({ amount, months }) => [amount, months])).to.deep.equal([
+      ['330.00', QUARTER],
+      ['-330.00', QUARTER],
+    ]);
+  });
+
+  it('PAY-16 a row with only station and month needs its order', async () => {
+    const { order } = await send();
+    const file = `partnerStationNo,账期,金额,付款结果\n${company.roofs.bills[0]!.partnerStationNo},2026-01,110,成功`;
+    expect([await office.upload(file), await office.upload(file, order)]).to.deep.equal([
+      ['ORDER_NOT_NAMED'],
+      ['CREATED'],
+    ]);
+  });
+
+  it('TRF-7 another amount or account waits whole, also beside the right payment', async () => {
+    const { first, second } = await send();
+    await office.upload([first]);
+    expect(
+      await office.upload([
+        { ...first, amount: '330.01' },
+        { ...second, accountNo: first.accountNo },
+      ]),
+    ).to.deep.equal(['OTHER_AMOUNT', 'OTHER_PERSON']);
+    expect(await waiting()).to.have.members([
+      'OTHER_AMOUNT 110.00',
+      'OTHER_AMOUNT 110.00',
+      'OTHER_AMOUNT 110.01',
+      ...QUARTER.map(() => 'OTHER_PERSON 110.00'),
+    ]);
+    expect(await company.paid()).to.deep.equal([PAID, UNPAID]);
+    expect(JSON.stringify(await office.waiting())).not.to.include(first.accountNo);
+  });
+
+  it('TRF-7 two halves that a person books pay each month', async () => {
+    const { first } = await send();
+    await office.upload([1, 2].map(() => ({ ...first, amount: '165.00' })));
+    await office.decide(await office.waiting(), 'BOOK');
+    expect(await company.paid()).to.deep.equal([PAID, UNPAID]);
+  });
+
+  it('TRF-7 the filled list answers month by month, and the bank’s file confirms it', async () => {
+    const { order, first } = await send();
+    const list = (await office.download(`${order.path}/payment-list?format=csv`)).bytes.toString();
+    await office.upload(list.replaceAll(/^(RT.*),,,/gm, '$1,Paid,,'));
+    expect(await office.upload([first])).to.deep.equal(['UNCHANGED']);
+    expect(await company.paid()).to.deep.equal([PAID, PAID]);
+  });
+
+  it('TRF-7 a program reports, repeats and reverses a transfer by its reference', async () => {
+    const { order, first, second } = await send();
+    const payment = {
+      eventId: 'whole',
+      outcome: 'PAID',
+      reference: first.reference,
+      amount: '330.00',
+      paidTime,
+    };
+    const { body } = await order.report(payment);
+    expect(body.results[0].bills).to.have.length(3);
+    expect((await order.report(payment)).body).to.deep.equal(body);
+    const part = await order.report({
+      ...payment,
+      eventId: 'part',
+      reference: second.reference,
+      amount: '300.00',
+    });
+    expect(part.body).to.deep.include({ code: 'OTHER_AMOUNT', keptEventIds: ['part'] });
+    expect(await company.paid()).to.deep.equal([PAID, UNPAID]);
+    await order.report({ eventId: 'undo', outcome: 'REVERSED', reversedEventId: 'whole', paidTime });
+    expect(await company.paid()).to.deep.equal([UNPAID, UNPAID]);
+  });
+
+  it('TRF-8 a file without references is uploaded for each batch, and each row counts once', async () => {
+    const { order, first, second } = await send(QUARTER, 1);
+    const rows = [first, second].map(bare);
+    expect(await office.upload(rows, order)).to.deep.equal(['BATCH_NOT_NAMED', 'BATCH_NOT_NAMED']);
+    expect(await office.upload(rows, order, { batchNo: 1 })).to.deep.equal(['CREATED', 'NO_SUCH_TRANSFER']);
+    expect(await waiting()).to.deep.equal(['UNKNOWN_BILL 330.00']);
+    expect(await office.upload(rows.toReversed(), order, { batchNo: 2 })).to.deep.equal([
+      'CREATED',
+      'UNCHANGED',
+    ]);
+    expect([await company.paid(), await waiting()]).to.deep.equal([[PAID, PAID], []]);
+  });
+
+  it('TRF-8 last month’s equal rent does not answer this month’s transfer', async () => {
+    const january = await send(['2026-01']);
+    const { order, first, second } = await send(['2026-02']);
+    const old = [{ ...bare(january.first), serialNo: 'J1' }];
+    await office.upload(old, january.order);
+    expect(await office.upload(old, order)).to.deep.equal(['UNCHANGED']);
+    const doubtful = [
+      { ...bare(first), time: '2026-02-01' },
+      { ...bare(second), time: '' },
+    ];
+    expect(await office.upload(doubtful, order)).to.deep.equal(['BEFORE_DOWNLOAD', 'RESULT_MAY_BE_OLD']);
+    expect(await company.paid()).to.deep.equal([[110, 0, 0], UNPAID]);
+    await office.upload(doubtful, order, { resultsConfirmedBecause: 'Asked the bank' });
+    expect(await company.paid()).to.deep.equal([
+      [110, 0, 0],
+      [0, 110, 0],
+    ]);
+  });
+
+  it('TRF-8 a row that waited in the wrong order moves to the right one', async () => {
+    const [january, february] = [await send(['2026-01']), await send(['2026-02'])];
+    const rows = ['W1', 'W2'].map((serialNo) => ({ ...bare(january.first), serialNo, time: today() }));
+    await office.upload(rows, january.order);
+    expect(await waiting()).to.deep.equal(['SECOND_PAYMENT 110.00']);
+    await office.upload(rows, february.order);
+    expect([await company.paid(), await waiting()]).to.deep.equal([[[110, 110, 0], UNPAID], []]);
+  });
+
+  it('TRF-8 RES-12 a row that fits two transfers waits, even if one is answered, until a person names its months', async () => {
+    const { accountNo, holder } = company.payees[0]!;
+    await givePayees(office.world.store, [company.stations[1]!], { accountNo, holder });
+    const { order, first, second } = await send();
+    await office.upload([first]);
+    const rows = [{ ...bare(second), time: today() }];
+    expect(await office.upload(rows, order)).to.deep.equal(['SEVERAL_TRANSFERS']);
+    expect(await assign((await office.waiting())[0]!.id, ['110', '110', '110'], 1)).to.equal(200);
+    expect(await office.upload(rows, order)).to.deep.equal(['UNCHANGED']);
+    expect([await company.paid(), await waiting()]).to.deep.equal([[PAID, PAID], []]);
+    expect((await office.get(order.path)).locks.held).to.equal(0);
+  });
+
+  it('RES-8 RES-12 an unknown reference holds the station of its payee, and is booked to months once', async () => {
+    const row = {
+      ...company.payees[0]!,
+      amount: '220.00',
+      reference: '',
+      purpose: 'RT0000000000ZZ 1-2月租金',
+      time: '2026-04-01',
+    };
+    await office.upload([masked(row)]);
+    expect((await company.selectable()).map((one) => one.platformStationId)).to.deep.equal(
+      QUARTER.map(() => company.stations[1]),
+    );
+    const { id, fittingStations } = (await office.waiting())[0]!;
+    expect(fittingStations[0]).to.include({ platformStationId: company.stations[0] });
+    expect([
+      await assign(id, ['110']),
+      await assign(id, ['110', '110']),
+      await assign(id, ['110', '110']),
+    ]).to.deep.equal(['SUM_DIFFERS', 200, 'NOT_UNKNOWN']);
+    expect(await office.upload([row])).to.deep.equal(['UNCHANGED']);
+    expect(await company.paid()).to.deep.equal([[110, 110, 0], UNPAID]);
+    expect(await company.selectable()).to.have.length(4);
+  });
+
+  it('RES-8 RES-12 an unknown payment keeps its station off a list, and no month is booked while an order holds one', async () => {
+    const order = await company.approveOrder(['2026-02']);
+    await office.upload(
+      `付款参考号,partnerStationNo,金额,付款结果\nRT0000000000YY,${company.roofs.bills[0]!.partnerStationNo},220,成功`,
+    );
+    expect(await assign((await office.waiting())[0]!.id, ['110', '110'])).to.equal('MONTH_IN_PAYMENT');
+    expect([await company.paid(), await waiting()]).to.deep.equal([
+      [UNPAID, UNPAID],
+      ['UNKNOWN_BILL 220.00'],
+    ]);
+    expect(await order.makeList()).to.include({ billCount: 1 });
+  });
+});
