@@ -96,7 +96,7 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
 interface OrderFieldProps {
   readonly partnerOrgId: string | undefined;
   readonly value: string | undefined;
-  readonly onChange: (paymentOrderId: string) => void;
+  readonly onChange: (paymentOrderId: string | undefined) => void;
 }
 
 /** Offers the newest approved orders. The page of an older one links here with its id. */
@@ -117,6 +117,7 @@ function OrderField({ partnerOrgId, value, onChange }: OrderFieldProps) {
   ];
   return (
     <Select
+      allowClear
       showSearch={{ optionFilterProp: 'label' }}
       aria-label={orders.order}
       placeholder={orders.order}
@@ -146,8 +147,7 @@ function FileDrop({ kind, subject, limits }: FileDropProps) {
   const input = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
   const megabytes = formats.count(Math.floor(limits.bytesMax / MEBIBYTE));
-  const missing =
-    kind.needs !== 'partner-or-column' && subject[kind.needs] === undefined ? words.first[kind.needs] : null;
+  const missing = kind.needs === 'partner' && subject.partner === undefined ? words.partnerFirst : null;
   const upload = useSingleMutation({
     mutationFn: async (files: readonly File[]) => {
       const [file] = files;

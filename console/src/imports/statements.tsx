@@ -1,6 +1,8 @@
-/** A person's statements about a bank's file: that all its rows are paid, and that they belong to this order. */
-import { Card, Checkbox, Flex } from 'antd';
-import { checkImport, type Import, type ImportKind } from '../api/client.ts';
+/** A person's statements about a bank's file: that all its rows are paid, and to which order and batch they belong. */
+
+import { useQuery } from '@tanstack/react-query';
+import { Card, Checkbox, Flex, Select } from 'antd';
+import { checkImport, type Import, type ImportKind, showBatchesOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -20,10 +22,12 @@ export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
     one.startedBy === null ? (one.refusals.find((refusal) => refusal.code === code)?.rows ?? 0) : 0;
   const asksAllPaid = one.allPaid || rowsWith('ALL_PAID_NOT_STATED') > 0;
   const mayBeOld = rowsWith('RESULT_MAY_BE_OLD');
-  if (!asksAllPaid && mayBeOld === 0 && one.resultsConfirmedBecause === null) return null;
+  const asksBatch = one.paymentOrderId !== null && (one.batchNo !== null || rowsWith('BATCH_NOT_NAMED') > 0);
+  if (!asksAllPaid && !asksBatch && mayBeOld === 0 && one.resultsConfirmedBecause === null) return null;
   return (
     <Card size="small">
       <Flex vertical gap={10} align="start">
+        {asksBatch ? <BatchField one={one} mayCheck={mayCheck} check={check} /> : null}
         {asksAllPaid ? (
           <>
             <span>{words.allPaidAbout}</span>
@@ -61,5 +65,29 @@ export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
         )}
       </Flex>
     </Card>
+  );
+}
+
+function BatchField({ one, mayCheck, check }: Omit<StatementsProps, 'kind'>) {
+  const { batches: words } = useTexts();
+  const formats = useFormats();
+  const { data, isPending } = useQuery(showBatchesOptions({ path: { id: one.paymentOrderId! } }));
+  return (
+    <>
+      <strong>{words.which}</strong>
+      <Select
+        aria-label={words.batch}
+        placeholder={words.batch}
+        loading={isPending}
+        disabled={!mayCheck}
+        value={one.batchNo}
+        options={(data?.batches ?? []).map(({ batchNo, projectCompanyName, amount }) => ({
+          value: batchNo,
+          label: `${words.batchNo(batchNo)} · ${projectCompanyName} · ${formats.money(amount)}`,
+        }))}
+        onChange={(batchNo: number) => check.mutate({ batchNo })}
+        style={{ width: 480, maxWidth: '100%' }}
+      />
+    </>
   );
 }

@@ -167,12 +167,12 @@ function Verdict({ one }: { one: Import }) {
 }
 
 /** Rows of a bank's file that do not fit the books. */
-function KeptRows({ one: { keptRows, state, paymentOrderId } }: { one: Import }) {
+function KeptRows({ one: { keptRows, state } }: { one: Import }) {
   const { unmatched: words } = useTexts();
   const rows = useFormats().count(keptRows);
   if (keptRows === 0) return null;
   if (state !== 'DONE') return <Alert type="warning" showIcon title={words.keptRows(rows)} />;
-  const action = <LinkButton to={unmatchedResultsPath(paymentOrderId)}>{words.handle}</LinkButton>;
+  const action = <LinkButton to={unmatchedResultsPath()}>{words.handle}</LinkButton>;
   return <Alert type="warning" showIcon title={words.rowsKept(rows)} action={action} />;
 }
 
@@ -268,6 +268,6 @@ function resultPathOf({ id, kind, partnerOrgId, paymentOrderId, pushId }: Import
     case 'payees':
       return withQuery('/bank-accounts', { importId: id });
     case 'results':
-      return paymentOrderId === null ? null : orderPath(paymentOrderId);
+      return paymentOrderId === null ? '/payment-orders' : orderPath(paymentOrderId);
   }
 }

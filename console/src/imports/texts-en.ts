@@ -75,9 +75,9 @@ export const imports: typeof zh.imports = {
     partner: 'The partner to which the file belongs.',
     'partner-or-column':
       'The partner to which the file belongs. Not needed if the file has a column “Partner”.',
-    order: 'The payment order to which the results belong.',
+    order: 'The payment order to which the results belong. Not needed if the rows have payment references.',
   },
-  first: { partner: 'Choose the partner first.', order: 'Choose the payment order first.' },
+  partnerFirst: 'Choose the partner first.',
   noOrders: 'There is no approved payment order.',
   drop: 'Drop the file here, or',
   choose: 'Choose a file',

@@ -66,9 +66,9 @@ export const imports = {
   needs: {
     partner: '文件属于哪个合作方。',
     'partner-or-column': '文件属于哪个合作方。如果文件中有“合作方”一列，可以不选。',
-    order: '文件是哪张付款单的结果。',
+    order: '文件是哪张付款单的结果。如果各行带有付款参考号，可以不选。',
   },
-  first: { partner: '请先选择合作方。', order: '请先选择付款单。' },
+  partnerFirst: '请先选择合作方。',
   noOrders: '没有已审核通过的付款单。',
   drop: '把文件拖到这里，或者',
   choose: '选择文件',

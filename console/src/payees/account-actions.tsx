@@ -13,6 +13,7 @@ import {
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
+import { BankTemplateButton } from '../payments/lists/bank-template.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 
@@ -25,13 +26,16 @@ export function AccountActions({ account }: { account: BankAccount }) {
   const needsOther = <span className="soft">{words.needsOther}</span>;
   if (status === 'APPROVED')
     return isOwnerUnclear ? null : (
-      <ActionButton
-        {...words.hold}
-        role="clerk"
-        reason="required"
-        button={{ size: 'small' }}
-        run={(reason) => holdBankAccount(request(reason))}
-      />
+      <Flex gap={8} justify="end" wrap>
+        {account.kind === 'PAYING' ? <BankTemplateButton account={account} /> : null}
+        <ActionButton
+          {...words.hold}
+          role="clerk"
+          reason="required"
+          button={{ size: 'small' }}
+          run={(reason) => holdBankAccount(request(reason))}
+        />
+      </Flex>
     );
   if (status === 'HELD')
     return isSamePerson(heldBy!, me.name) ? (

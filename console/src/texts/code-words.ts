@@ -10,6 +10,7 @@ import {
 } from '../../../src/domain/ledger/bill-words.ts';
 import type { PaymentBasis } from '../../../src/domain/ledger/payment-terms.ts';
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
+import { COLUMN_CONTENT_WORDS } from '../../../src/domain/payments/lists/bank-template.ts';
 import {
   AUDIT_STATUS_WORDS,
   EARLIER_PAYMENT_STATUS_WORDS,
@@ -70,6 +71,7 @@ export function codeWords(language: Language) {
     resultOutcomes: wordsIn(language, RESULT_OUTCOME_WORDS),
     reportStatuses: wordsIn(language, REPORT_STATUS_WORDS),
     reportSources: wordsIn(language, REPORT_SOURCE_WORDS),
+    columnContents: wordsIn(language, COLUMN_CONTENT_WORDS),
     mismatches: wordsIn(language, MISMATCH_WORDS),
     versionStatuses: wordsIn(language, VERSION_STATUS_WORDS),
     lockStatuses: wordsIn(language, LOCK_STATUS_WORDS),

@@ -108,7 +108,7 @@ export function MonthHistory({ month, station }: MonthHistoryProps) {
             <FailedPaymentLine key={failure.eventId} failure={failure} />
           ))}
         {payments.map((payment) => (
-          <PaymentLine key={payment.eventId} payment={payment} month={month} />
+          <PaymentLine key={payment.eventId} payment={payment} month={month} station={station} />
         ))}
         {month.earlierPayments.map((payment) => (
           <EarlierPaymentLine key={payment.id} payment={payment} />
@@ -185,13 +185,17 @@ function FailedPaymentLine({ failure }: { failure: StationMonth['failedPayments'
   );
 }
 
-function PaymentLine({ payment, month }: { payment: StationMonth['payments'][number]; month: StationMonth }) {
+function PaymentLine({
+  payment,
+  month,
+  station,
+}: MonthHistoryProps & { payment: StationMonth['payments'][number] }) {
   const formats = useFormats();
   return (
     <div>
       {formats.day(payment.paidTime)} <Amount value={payment.amount} />{' '}
       <Link to={orderPath(payment.paymentOrderId)}>{payment.orderNo ?? payment.paymentOrderId}</Link>{' '}
-      <TakeBackPayment payment={payment} month={month} />
+      <TakeBackPayment payment={payment} month={month} platformStationId={station.platformStationId} />
     </div>
   );
 }

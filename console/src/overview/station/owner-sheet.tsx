@@ -119,7 +119,11 @@ function TransferRow({ transfer }: { transfer: RoofTransfer }) {
   return (
     <tr>
       <td className="figure">{time === null ? '–' : formats.day(time)}</td>
-      <td className="figure">{formats.month(transfer.billYearMonth)}</td>
+      <td className="figure">
+        {transfer.months.map((month) => (
+          <div key={month}>{formats.month(month)}</div>
+        ))}
+      </td>
       <td className="kind">{words.kinds[transfer.kind]}</td>
       <td>
         {householdName ?? '–'}

@@ -1,19 +1,24 @@
 /** The payment list on an order's page: make it, download it, or state that the bank has not paid it. */
 
 import { DownloadOutlined } from '@ant-design/icons';
+import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Table } from 'antd';
 import {
   makePaymentList,
+  type PaymentBatch,
   type PaymentList,
   type PaymentOrderDetail,
+  showBatchesOptions,
   withdrawPaymentList,
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
+import { Loaded } from '../../parts/loaded.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
+import { BatchesCard } from './batches.tsx';
 
 /** A proxy would end a request that makes the whole list of a large order. */
 const BILLS_PER_REQUEST = 10_000;
@@ -30,7 +35,21 @@ interface Props {
   readonly versionId: string;
 }
 
-export function PaymentListCard({ order, versionId }: Props) {
+export function PaymentListCards({ order, versionId }: Props) {
+  const enabled = order.paymentList?.status === 'SENT' && order.paymentList.hasAccounts;
+  const query = useQuery({ ...showBatchesOptions({ path: { id: order.id } }), enabled });
+  const batches = query.data?.batches.filter((one) => one.paymentOrderVersionId === versionId) ?? [];
+  return (
+    <>
+      <ListCard order={order} versionId={versionId} batches={batches} />
+      {enabled ? (
+        <Loaded query={query}>{() => <BatchesCard order={order} batches={batches} />}</Loaded>
+      ) : null}
+    </>
+  );
+}
+
+function ListCard({ order, versionId, batches }: Props & { readonly batches: readonly PaymentBatch[] }) {
   const { paymentList: words } = useTexts();
   const { paymentList: list } = order;
   const hasOpenBills = order.orderStatus === 'OPEN' && order.locks.held > 0;
@@ -42,15 +61,19 @@ export function PaymentListCard({ order, versionId }: Props) {
       extra={list && <StateTag tone={TONES[list.status]}>{words.statuses[list.status]}</StateTag>}
     >
       <Flex vertical gap={8}>
-        {list === null ? words.none : <Summary order={order} list={list} hasOpenBills={hasOpenBills} />}
+        {list === null ? (
+          words.none
+        ) : (
+          <Summary order={order} list={list} hasOpenBills={hasOpenBills} hasBatches={batches.length > 0} />
+        )}
         <Flex gap={8} wrap>
           {list === null || list.status === 'UNFINISHED' ? (
             <Make order={order} versionId={versionId} />
           ) : null}
-          {list?.status === 'SENT' ? (
+          {list?.status === 'SENT' && batches.every(({ withdrawnBy }) => withdrawnBy === null) ? (
             <>
               <Button
-                type="primary"
+                type={batches.length === 0 ? 'primary' : 'default'}
                 icon={<DownloadOutlined aria-hidden />}
                 href={addressOf(order, 'format=xlsx')}
               >
@@ -113,10 +136,11 @@ interface SummaryProps {
   readonly order: PaymentOrderDetail;
   readonly list: PaymentList;
   readonly hasOpenBills: boolean;
+  readonly hasBatches: boolean;
 }
 
-function Summary({ order, list, hasOpenBills }: SummaryProps) {
-  const { paymentList: words, paying } = useTexts();
+function Summary({ order, list, hasOpenBills, hasBatches }: SummaryProps) {
+  const { paymentList: words, paying, batches } = useTexts();
   const isClerk = useHasRole('clerk');
   const formats = useFormats();
   const isSent = list.status === 'SENT';
@@ -129,7 +153,7 @@ function Summary({ order, list, hasOpenBills }: SummaryProps) {
   return (
     <>
       <div>
-        {words.summary(
+        {(hasBatches ? batches : words).summary(
           formats.count(list.billCount),
           formats.money(list.amount),
           list.madeBy,
@@ -140,22 +164,23 @@ function Summary({ order, list, hasOpenBills }: SummaryProps) {
       {isSent && list.hasAccounts ? (
         <div className="soft">{isClerk ? paying.wholeNumbers : paying.maskedNumbers}</div>
       ) : null}
+      {isSent && hasBatches ? <div>{batches.onlyForChecking}</div> : null}
       {isSent && leftOut > 0 ? (
         <Alert type="warning" showIcon title={words.leftOut(formats.count(leftOut))} />
       ) : null}
-      {isSent && hasResults ? <Alert type="info" showIcon title={words.hasResults} /> : null}
+      {isSent && !hasBatches && hasResults ? <Alert type="info" showIcon title={words.hasResults} /> : null}
       {list.withdrawals.map(({ statedBy, createTime, reason }) => (
         <div key={statedBy}>{words.stated(statedBy, formats.time(createTime), reason)}</div>
       ))}
       {list.status === 'WITHDRAWN' && hasOpenBills ? (
         <Alert type="warning" showIcon title={words.withdrawn} />
       ) : null}
-      {isSent && list.companies.length > 1 ? <Companies order={order} list={list} /> : null}
+      {isSent && !hasBatches && list.companies.length > 1 ? <Companies order={order} list={list} /> : null}
     </>
   );
 }
 
-function Companies({ order, list }: Omit<SummaryProps, 'hasOpenBills'>) {
+function Companies({ order, list }: Pick<SummaryProps, 'order' | 'list'>) {
   const { paymentList: words } = useTexts();
   const formats = useFormats();
   return (

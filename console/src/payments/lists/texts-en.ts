@@ -38,3 +38,72 @@ export const paymentList: typeof zh.paymentList = {
   otherName: (name) => `The partner says: ${name}`,
   otherNames: (count) => `Only the ${counted(count, 'bill')} for which the partner gives another name`,
 };
+
+export const batches: typeof zh.batches = {
+  title: 'Bank files',
+  about:
+    'Each batch is one file. Upload it to online banking as it is, without saving it in Excel. A household’s months are one transfer. Give each file to the bank only once.',
+  batch: 'Batch',
+  batchNo: (no) => `Batch ${no}`,
+  account: 'Paying account',
+  transfers: 'Transfers',
+  noTemplate: 'Set up the bank template first',
+  notDownloaded: 'Not downloaded yet',
+  downloaded: (person, time, count) =>
+    `Downloaded by ${person} at ${time}${count > 1 ? `, ${count} times in all` : ''}`,
+  withdrawn: (person, reason) => `Withdrawn by ${person}: ${reason}`,
+  released: (person) => `${person} has released its bills. Pay them with a new order`,
+  needsOther: 'Another person must release its bills',
+  download: 'Download the bank file',
+  downloadAll: 'Download all (ZIP)',
+  againTitle: 'This may pay twice',
+  again: 'Download anyway',
+  onlyForChecking:
+    'Pay with the bank files below. The payment list shows the same money month by month, for checking.',
+  summary: (count, amount, person, time) =>
+    `${counted(count, 'bill')}, ${amount} in total. Made by ${person} at ${time}.`,
+  rewrite: {
+    label: 'Write again with the new template',
+    about:
+      'Do this only if the bank has refused the whole file for its form. References, payees and amounts stay the same: if the bank has taken the old file, the new one pays twice.',
+  },
+  withdraw: {
+    label: 'Withdraw this batch',
+    about:
+      'Check with the bank first that it has not paid the transfers without a result, and will not. This cannot be undone. Somebody other than you then releases the bills. Other batches stay as they are.',
+  },
+  release: {
+    label: 'Release the bills',
+    about:
+      'The bills of this batch that have no result leave the order, and can be paid again. Make sure that the bank has not paid them.',
+  },
+  which:
+    'Some rows have no payment reference. Which batch does the file answer? If it has several, upload it once for each.',
+};
+
+export const bankTemplate: typeof zh.bankTemplate = {
+  title: 'Bank template',
+  save: 'Save the template',
+  saved: 'The template is saved',
+  about:
+    'Get the empty template for batch payments from online banking, upload it, and confirm what each column is. This is needed once for each paying account.',
+  upload: 'Upload the bank’s empty template',
+  orPreset: 'or use a preset:',
+  presets: { CCB: 'CCB', ICBC: 'ICBC', ABC: 'ABC' },
+  untried: 'No bank has tried these presets. Your own bank’s template decides.',
+  format: 'File format',
+  encoding: 'Encoding',
+  sheetName: 'Name of the sheet',
+  byBatch: 'named after the batch',
+  transfersMax: 'Most transfers in a batch',
+  fromNow: 'for lists made from now on',
+  titleRows: (text) => `The rows above the headings stay as they are: ${text}`,
+  heading: 'The bank’s column',
+  content: 'Content',
+  text: 'Fixed text',
+  empty: 'empty',
+  sameBank: 'Same bank',
+  otherBank: 'Other bank',
+  noReference:
+    'No column has the payment reference, so results can be found only by account, name and amount. Choose “Purpose” for the bank’s remark.',
+};

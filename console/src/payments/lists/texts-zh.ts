@@ -35,3 +35,67 @@ export const paymentList = {
   otherName: (name: string) => `合作方填报：${name}`,
   otherNames: (count: string) => `只看合作方填报的户主姓名不同的 ${count} 张账单`,
 };
+
+export const batches = {
+  title: '银行文件',
+  about:
+    '每批一个文件，直接上传网银，不要用 Excel 另存。同一农户的各账期合为一笔转账。每个文件只能提交银行一次。',
+  batch: '批次',
+  batchNo: (no: number) => `第 ${no} 批`,
+  account: '付款账户',
+  transfers: '转账笔数',
+  noTemplate: '请先设置银行模板',
+  notDownloaded: '尚未下载',
+  downloaded: (person: string, time: string, count: number) =>
+    `${person} 于 ${time} 下载${count > 1 ? `，共下载 ${count} 次` : ''}`,
+  withdrawn: (person: string, reason: string) => `${person} 已撤回：${reason}`,
+  released: (person: string) => `${person} 已释放账单，请用新的付款单支付`,
+  needsOther: '须由其他人释放账单',
+  download: '下载银行文件',
+  downloadAll: '下载全部（ZIP）',
+  againTitle: '可能重复付款',
+  again: '仍要下载',
+  onlyForChecking: '请用下方的银行文件付款。付款清单按账期列出同样的款项，仅供核对。',
+  summary: (count: string, amount: string, person: string, time: string) =>
+    `${count} 张账单，共 ${amount}。${person} 于 ${time} 生成。`,
+  rewrite: {
+    label: '按新模板重新生成',
+    about:
+      '仅在银行因格式问题拒收整个文件时使用。参考号、收款人和金额不变；如果银行已受理原文件，再提交新文件会重复付款。',
+  },
+  withdraw: {
+    label: '撤回本批',
+    about:
+      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤回后不能恢复，须由您以外的人释放账单。其他批次不受影响。',
+  },
+  release: {
+    label: '释放账单',
+    about: '本批中没有结果的账单将退出付款单，可以再次付款。请确认银行确实没有支付。',
+  },
+  which: '文件中有些行没有付款参考号。这是哪一批的结果？文件含有多批时，请每批上传一次。',
+};
+
+export const bankTemplate = {
+  title: '银行模板',
+  save: '保存模板',
+  saved: '模板已保存',
+  about: '从网银下载批量转账的空白模板，上传后确认每一列的内容。每个付款账户只需设置一次。',
+  upload: '上传银行的空白模板',
+  orPreset: '或使用预设：',
+  presets: { CCB: '建设银行', ICBC: '工商银行', ABC: '农业银行' },
+  untried: '预设未经任何银行实际验证，请以您的银行提供的模板为准。',
+  format: '文件格式',
+  encoding: '编码',
+  sheetName: '工作表名称',
+  byBatch: '按批次命名',
+  transfersMax: '每批最多笔数',
+  fromNow: '对此后生成的清单有效',
+  titleRows: (text: string) => `列标题上方的内容原样保留：${text}`,
+  heading: '银行的列',
+  content: '填入内容',
+  text: '固定内容',
+  empty: '留空',
+  sameBank: '本行填',
+  otherBank: '他行填',
+  noReference: '没有任何一列带付款参考号，银行的结果只能凭账号、户名和金额查找。建议为附言列选择“用途”。',
+};

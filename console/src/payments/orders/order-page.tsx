@@ -44,7 +44,7 @@ import {
   useAccountFilter,
 } from '../accounts/kept-accounts.tsx';
 import { DifferingNotice, useDifferingFilter } from '../differing-bills.tsx';
-import { PaymentListCard } from '../lists/payment-list.tsx';
+import { PaymentListCards } from '../lists/payment-list.tsx';
 import { AuditResult, PaymentResults } from '../results/order-results.tsx';
 import { ApprovedNotice, useApprovedFilter } from './approved-bills.tsx';
 import { AuditorNotice } from './auditor-notice.tsx';
@@ -124,7 +124,7 @@ function Order({ order }: { order: PaymentOrderDetail }) {
         ]}
       />
       {published === undefined ? null : (
-        <PaymentListCard order={order} versionId={published.paymentOrderVersionId} />
+        <PaymentListCards order={order} versionId={published.paymentOrderVersionId} />
       )}
       {order.versions.length < 2 ? null : (
         <Select
@@ -185,11 +185,20 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
   });
   const { failureCode, failureMessage, paymentOrderVersionId: versionId } = version;
   const resultProps = { order, versionId, bills: ticked, onSaved: () => setTicked([]) };
-  const tick = (bill: PaymentOrderBill, isTicked: boolean) =>
+  // A result is usually that of the whole transfer, so its other months are ticked too.
+  const withTransfer = (bill: PaymentOrderBill) =>
+    bill.reference === null
+      ? [bill]
+      : query
+          .data!.pages.flatMap(({ items }) => items)
+          .filter((one) => one.reference === bill.reference && isLiveLockStatus(one.lockStatus));
+  const tick = (bill: PaymentOrderBill, isTicked: boolean) => {
+    const changed = isTicked ? withTransfer(bill) : [bill];
     setTicked((before) => [
-      ...before.filter(({ orderBillId }) => orderBillId !== bill.orderBillId),
-      ...(isTicked ? [bill] : []),
+      ...before.filter(({ orderBillId }) => changed.every((one) => one.orderBillId !== orderBillId)),
+      ...(isTicked ? changed : []),
     ]);
+  };
   const referenceColumn = {
     title: paymentList.reference,
     render: (_: unknown, bill: PaymentOrderBill) =>

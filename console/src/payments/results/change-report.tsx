@@ -1,5 +1,5 @@
 /** The dialogs for a report that does not wait: take its booking back, book it as a second payment, or reopen it. */
-import { App, Flex } from 'antd';
+import { Alert, App, Flex } from 'antd';
 import { decideUnmatchedResults, type PaymentReport } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
@@ -34,6 +34,7 @@ export function ChangeReport({ report }: { report: PaymentReport }) {
         <Flex vertical gap={8}>
           <strong>{facts.filter((fact) => fact !== null).join(' · ')}</strong>
           {about}
+          {report.wholeAmount === null ? null : <Alert type="info" showIcon title={words.partOfTransfer} />}
           {isSecondPayment ? <AddedPayments results={[report]} takesAll={false} /> : null}
         </Flex>
       }

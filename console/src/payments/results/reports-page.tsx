@@ -3,12 +3,13 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
+import { maskedAccount } from '../../../../src/domain/masked.ts';
 import { REPORT_STATUSES } from '../../../../src/domain/payments/results/unmatched-result.ts';
 import { listPaymentReportsInfiniteOptions, type PaymentReport } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
-import { orderPath } from '../../links.ts';
+import { orderPath, roofPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
@@ -18,6 +19,7 @@ import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
+import { AssignReport } from './assign-report.tsx';
 import { ChangeReport } from './change-report.tsx';
 import { DecideButtons, type Decided, DecidedNotice } from './decide-results.tsx';
 
@@ -33,6 +35,7 @@ const ALL = 'ALL';
 
 export function ReportsPage() {
   const { unmatched: words, reports, filters: labels, reportStatuses } = useTexts();
+  const formats = useFormats();
   const [chosen, change] = useFilters([
     'status',
     'partnerOrgId',
@@ -133,7 +136,18 @@ export function ReportsPage() {
             ),
           },
           { title: words.reported, render: (_, report) => <Reported report={report} /> },
-          { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+          {
+            title: words.amount,
+            align: 'right',
+            render: (_, { amount, wholeAmount }) => (
+              <>
+                <Amount value={amount} />
+                {wholeAmount === null ? null : (
+                  <div className="soft">{reports.whole(formats.money(wholeAmount))}</div>
+                )}
+              </>
+            ),
+          },
           {
             title: words.books,
             align: 'right',
@@ -156,12 +170,26 @@ export function ReportsPage() {
 }
 
 function Household({ report }: { report: PaymentReport }) {
-  const { reports: words } = useTexts();
-  const { billYearMonth, namedAs, holder } = report;
+  const { reports: words, unknownPayment } = useTexts();
+  const { billYearMonth, namedAs, holder, accountLastFour, status, fittingStations } = report;
   return (
     <>
       {billYearMonth === null ? (namedAs ?? '–') : <StationCell {...report} month={billYearMonth} />}
-      {holder === null ? null : <div className="soft marks">{words.holder(holder)}</div>}
+      {holder === null ? null : (
+        <div className="soft marks">
+          {words.holder(holder)} {accountLastFour && maskedAccount(accountLastFour)}
+        </div>
+      )}
+      {status === 'OPEN' && fittingStations.length > 0 ? (
+        <div className="marks">
+          {unknownPayment.holds}
+          {fittingStations.map(({ platformStationId: id, platformStationNo }) => (
+            <div key={id}>
+              <Link to={roofPath(id)}>{platformStationNo ?? id}</Link>
+            </div>
+          ))}
+        </div>
+      ) : null}
     </>
   );
 }
@@ -213,6 +241,9 @@ function Status({ report }: { report: PaymentReport }) {
       )}
       <div>
         <ChangeReport report={report} />
+        {status === 'OPEN' && report.namedAs !== null && report.outcome !== 'UNCLEAR' ? (
+          <AssignReport report={report} />
+        ) : null}
       </div>
     </div>
   );

@@ -1,8 +1,10 @@
 /** The dialogs that take a payment back: the bank has returned it, or it was recorded by mistake (RES-6, RES-7). */
+
+import { useQuery } from '@tanstack/react-query';
 import { Checkbox, DatePicker, Flex, Input } from 'antd';
 import { useState } from 'react';
 import { BANK_REASON_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
-import { type StationMonth, takePaymentResults } from '../../api/client.ts';
+import { type Roof, type StationMonth, showRoofOptions, takePaymentResults } from '../../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../../events/partner-reason-field.tsx';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
@@ -13,10 +15,27 @@ import { newEventId } from './order-results.tsx';
 
 interface PaymentProps {
   readonly payment: StationMonth['payments'][number];
+  /** The transfer that has paid it, if that has other months too. */
+  readonly transfer?: Roof['transfers'][number] | undefined;
 }
 
 /** Shows nothing for a payment that was taken back already. */
-export function TakeBackPayment({ payment, month }: PaymentProps & { readonly month: StationMonth }) {
+export function TakeBackPayment({
+  payment,
+  month,
+  platformStationId,
+}: PaymentProps & { readonly month: StationMonth; readonly platformStationId: string | null }) {
+  const roof = useQuery({
+    ...showRoofOptions({ path: { id: platformStationId ?? '' } }),
+    enabled: payment.payeeId !== null && platformStationId !== null,
+  });
+  const transfer = roof.data?.transfers.findLast(
+    ({ kind, paymentOrderId, months }) =>
+      kind === 'PAYMENT' &&
+      paymentOrderId === payment.paymentOrderId &&
+      months.length > 1 &&
+      months.includes(month.month),
+  );
   const { takeBack: words } = useTexts();
   if (payment.reversedEventId !== null) {
     const returned = month.failedPayments.find(({ eventId }) => eventId === payment.eventId);
@@ -25,13 +44,14 @@ export function TakeBackPayment({ payment, month }: PaymentProps & { readonly mo
   if (month.payments.some(({ reversedEventId }) => reversedEventId === payment.eventId)) return null;
   return (
     <>
-      <ReturnButton payment={payment} /> <ReverseButton payment={payment} />
+      <ReturnButton payment={payment} transfer={transfer} />{' '}
+      <ReverseButton payment={payment} transfer={transfer} />
     </>
   );
 }
 
-function ReturnButton({ payment }: PaymentProps) {
-  const { takeBack: words, paying } = useTexts();
+function ReturnButton({ payment, transfer }: PaymentProps) {
+  const { takeBack: words, paying, reports } = useTexts();
   const formats = useFormats();
   const [eventId, setEventId] = useState('');
   const [date, setDate] = useState(nowInShanghai());
@@ -39,11 +59,16 @@ function ReturnButton({ payment }: PaymentProps) {
   const [partnerReason, setPartnerReason] = useState('');
   const [blamesAccount, setBlamesAccount] = useState(false);
   const { paymentOrderId, paymentOrderVersionId, orderBillId, amount } = payment;
+  const [isWhole, setWhole] = useState(true);
+  const returned =
+    transfer !== undefined && isWhole
+      ? { reference: transfer.reference!, amount: transfer.amount }
+      : { orderBillId, amount };
   return (
     <ActionButton
       role="clerk"
       label={words.return}
-      title={words.returnTitle(formats.money(amount))}
+      title={words.returnTitle(formats.money(returned.amount))}
       reason="none"
       ready={reason.trim() !== ''}
       button={{ size: 'small' }}
@@ -53,11 +78,12 @@ function ReturnButton({ payment }: PaymentProps) {
         setReason('');
         setPartnerReason('');
         setBlamesAccount(false);
+        setWhole(true);
       }}
       run={() => {
         // A bank's notice has only the day, so its later report of the same return counts as a repeat.
         const returnedTime = instantOf(date.startOf('day'));
-        const result = { eventId, outcome: 'RETURNED', orderBillId, amount, reason, returnedTime } as const;
+        const result = { eventId, outcome: 'RETURNED', ...returned, reason, returnedTime } as const;
         const body = {
           paymentOrderVersionId,
           results: [
@@ -73,6 +99,11 @@ function ReturnButton({ payment }: PaymentProps) {
       about={
         <Flex vertical gap={12}>
           {words.returnAbout}
+          {transfer === undefined ? null : (
+            <Checkbox checked={isWhole} onChange={({ target }) => setWhole(target.checked)}>
+              {reports.wholeReturned(transfer.months.join(' '), formats.money(transfer.amount))}
+            </Checkbox>
+          )}
           <Field label={words.returnDate}>
             {(attributes) => (
               <DatePicker
@@ -107,8 +138,8 @@ function ReturnButton({ payment }: PaymentProps) {
   );
 }
 
-function ReverseButton({ payment }: PaymentProps) {
-  const { takeBack: words } = useTexts();
+function ReverseButton({ payment, transfer }: PaymentProps) {
+  const { takeBack: words, reports } = useTexts();
   const formats = useFormats();
   const [event, setEvent] = useState({ eventId: '', paidTime: '' });
   const { paymentOrderId, paymentOrderVersionId, eventId: reversedEventId } = payment;
@@ -117,7 +148,11 @@ function ReverseButton({ payment }: PaymentProps) {
       role="clerk"
       label={words.reverse}
       title={words.reverseTitle(formats.money(payment.amount))}
-      about={words.reverseAbout}
+      about={
+        <>
+          {words.reverseAbout} {transfer && <strong>{reports.partOfTransfer}</strong>}
+        </>
+      }
       reason="required"
       danger
       button={{ size: 'small' }}

@@ -13,6 +13,10 @@ export const reports: typeof zh.reports = {
   fileRow: (row) => `row ${row}`,
   serialNo: (serialNo) => `Serial number ${serialNo}`,
   holder: (name) => `Name in the report: ${name}`,
+  whole: (amount) => `of ${amount}`,
+  wholeReturned: (months, amount) => `The whole transfer came back: ${months}, ${amount}`,
+  partOfTransfer:
+    'The transfer has other months too, and this changes only one. If it concerns the whole transfer, do the same for each.',
   repeats: (id) => `Repeats report ${id}`,
   takeBackPayment: {
     label: 'Take back',
@@ -106,4 +110,16 @@ export const takeBack: typeof zh.takeBack = {
   reverseAbout:
     'Only for a payment that was recorded by mistake: the bank did not pay it. Afterwards the bill can be paid again, and the audit of a later order shows the reversal.',
   reversal: 'Reversal',
+};
+
+export const unknownPayment: typeof zh.unknownPayment = {
+  assign: 'Book to months',
+  about:
+    'Check the bank’s statement, then choose the station and the months that this money was for. A month that was on no payment list gets it as an earlier payment.',
+  station: 'Station',
+  search: 'Type a household or a station number',
+  books: (payable, paid) => `payable ${payable}, paid ${paid}`,
+  noBills: 'This station has no bills.',
+  sum: (sum, whole) => `${sum} of ${whole} are assigned`,
+  holds: 'Stations that are held:',
 };

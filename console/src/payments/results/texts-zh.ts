@@ -11,6 +11,9 @@ export const reports = {
   fileRow: (row: string) => `第 ${row} 行`,
   serialNo: (serialNo: string) => `流水号 ${serialNo}`,
   holder: (name: string) => `银行所列姓名：${name}`,
+  whole: (amount: string) => `整笔 ${amount}`,
+  wholeReturned: (months: string, amount: string) => `整笔转账都已退回：${months}，共 ${amount}`,
+  partOfTransfer: '这笔转账还包含其他账期，此操作只针对本账期。如果整笔有误，请逐个账期处理。',
   repeats: (id: string) => `与结果 ${id} 重复`,
   takeBackPayment: {
     label: '撤销入账',
@@ -99,4 +102,15 @@ export const takeBack = {
   reverseAbout:
     '仅用于误录的付款：银行并未付出这笔钱。冲销后账单可以再次付款，以后付款单的审核会显示这次冲销。',
   reversal: '冲销',
+};
+
+export const unknownPayment = {
+  assign: '指定账期入账',
+  about: '请先核对银行流水，再选择电站和这笔款项对应的账期。未列入过付款清单的账期记为历史付款。',
+  station: '电站',
+  search: '输入户主姓名或站号',
+  books: (payable: string, paid: string) => `应付 ${payable}，已付 ${paid}`,
+  noBills: '该电站还没有账单。',
+  sum: (sum: string, whole: string) => `已分配 ${sum}，共 ${whole}`,
+  holds: '暂停付款的电站：',
 };

@@ -1,0 +1,136 @@
+/** The batches of an order's payment list, each with its file for the bank (TRF-2 to TRF-6). */
+import { Card, Flex, Table } from 'antd';
+import { maskedAccount } from '../../../../src/domain/masked.ts';
+import { isSamePerson } from '../../../../src/domain/users/user-name.ts';
+import {
+  type PaymentBatch,
+  type PaymentOrderDetail,
+  releaseBatch,
+  rewriteBatch,
+  withdrawBatch,
+} from '../../api/client.ts';
+import { useFormats } from '../../formats.ts';
+import { ActionButton } from '../../parts/action-button.tsx';
+import { Amount } from '../../parts/amount.tsx';
+import { useTexts } from '../../texts/language.ts';
+import { useMe } from '../../use-has-role.ts';
+import { BankTemplateButton } from './bank-template.tsx';
+import { DownloadBankFiles } from './download-bank-files.tsx';
+
+const CHANGES = { rewrite: rewriteBatch, withdraw: withdrawBatch, release: releaseBatch };
+
+export function BatchesCard({
+  order,
+  batches,
+}: {
+  order: PaymentOrderDetail;
+  batches: readonly PaymentBatch[];
+}) {
+  const { batches: words, paymentList, filters } = useTexts();
+  const formats = useFormats();
+  const live = batches.filter(({ withdrawnBy }) => withdrawnBy === null);
+  if (batches.length === 0) return null;
+  return (
+    <Card
+      size="small"
+      title={words.title}
+      extra={
+        live.length > 1 ? (
+          <DownloadBankFiles
+            orderId={order.id}
+            size="small"
+            disabled={live.some((one) => !one.hasTemplate)}
+          />
+        ) : null
+      }
+    >
+      <Flex vertical gap={8}>
+        <span className="soft">{words.about}</span>
+        <Table<PaymentBatch>
+          size="small"
+          rowKey="batchNo"
+          dataSource={batches}
+          scroll={{ x: 760 }}
+          pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+          columns={[
+            { title: words.batch, render: (_, { batchNo }) => words.batchNo(batchNo) },
+            {
+              title: words.account,
+              render: (_, { projectCompanyName, payingAccount }) => (
+                <>
+                  {projectCompanyName}
+                  <div className="soft">
+                    {payingAccount.bankName} {maskedAccount(payingAccount.lastFour)}
+                  </div>
+                </>
+              ),
+            },
+            { title: words.transfers, align: 'right', render: (_, one) => formats.count(one.transferCount) },
+            {
+              title: paymentList.amount,
+              align: 'right',
+              render: (_, { amount }) => <Amount value={amount} />,
+            },
+            { title: filters.state, render: (_, batch) => <State batch={batch} /> },
+            { title: words.title, render: (_, batch) => <Actions order={order} batch={batch} /> },
+          ]}
+        />
+      </Flex>
+    </Card>
+  );
+}
+
+function State({ batch }: { batch: PaymentBatch }) {
+  const { batches: words } = useTexts();
+  const formats = useFormats();
+  const { downloadedBy, downloadTime, downloads, withdrawnBy, withdrawalReason, hasTemplate } = batch;
+  return (
+    <div className="marks">
+      {downloadTime === null
+        ? words[hasTemplate ? 'notDownloaded' : 'noTemplate']
+        : words.downloaded(downloadedBy!, formats.time(downloadTime), downloads)}
+      {withdrawnBy === null ? null : (
+        <div>
+          <strong>{words.withdrawn(withdrawnBy, withdrawalReason!)}</strong>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Actions({ order, batch }: { order: PaymentOrderDetail; batch: PaymentBatch }) {
+  const { batches: words } = useTexts();
+  const me = useMe();
+  const { batchNo, withdrawnBy, releasedBy, hasTemplate } = batch;
+  const hasOpenBills = order.locks.held > 0;
+  const buttonOf = (change: keyof typeof CHANGES) => (
+    <ActionButton
+      {...words[change]}
+      role="clerk"
+      title={`${words.batchNo(batchNo)} · ${words[change].label}`}
+      reason="required"
+      danger
+      button={{ size: 'small' }}
+      run={(reason) =>
+        CHANGES[change]({ path: { id: order.id, batchNo: String(batchNo) }, body: { reason } })
+      }
+    />
+  );
+  if (releasedBy !== null) return words.released(releasedBy);
+  if (withdrawnBy !== null)
+    return isSamePerson(withdrawnBy, me?.name ?? '') ? words.needsOther : buttonOf('release');
+  return (
+    <Flex gap={8} wrap>
+      <DownloadBankFiles
+        orderId={order.id}
+        batchNo={batchNo}
+        size="small"
+        type={batch.downloads === 0 ? 'primary' : 'default'}
+        disabled={!hasTemplate}
+      />
+      <BankTemplateButton account={batch.payingAccount} isNext={!hasTemplate} />
+      {hasOpenBills && batch.hasNewerTemplate ? buttonOf('rewrite') : null}
+      {hasOpenBills ? buttonOf('withdraw') : null}
+    </Flex>
+  );
+}

@@ -1,0 +1,154 @@
+/** The dialog that books the report of an unknown payment to months of a station (RES-12). */
+import { useQuery } from '@tanstack/react-query';
+import { Checkbox, Flex, Input, Select } from 'antd';
+import { useState } from 'react';
+import { AMOUNT_PATTERN, centsText } from '../../../../src/domain/decimal-text.ts';
+import {
+  assignReport,
+  type FoundStation,
+  listPartnerBillsOptions,
+  type PaymentReport,
+  search,
+} from '../../api/client.ts';
+import { useFormats } from '../../formats.ts';
+import { ActionButton } from '../../parts/action-button.tsx';
+import { Field } from '../../parts/field.tsx';
+import { Loaded } from '../../parts/loaded.tsx';
+import { useTexts } from '../../texts/language.ts';
+
+const MONTHS_SHOWN = 60;
+
+type Station = Record<'partnerOrgId' | 'platformStationId', string>;
+/** The amounts of the ticked months, as they were typed. */
+type Shares = Readonly<Record<string, string>>;
+
+function centsOf(text: string): bigint {
+  const [yuan, fen = ''] = AMOUNT_PATTERN.test(text) ? text.split('.') : ['0'];
+  return BigInt(`${yuan}${fen.padEnd(2, '0')}`);
+}
+
+export function AssignReport({ report }: { report: PaymentReport }) {
+  const { unknownPayment: words, resultOutcomes } = useTexts();
+  const formats = useFormats();
+  const [station, setStation] = useState<Station | null>(null);
+  const [shares, setShares] = useState<Shares>({});
+  const choose = (chosen: Station | null) => {
+    setStation(chosen);
+    setShares({});
+  };
+  const whole = report.amount;
+  const sum = centsText(Object.values(shares).reduce((all, one) => all + centsOf(one), 0n));
+  const months = Object.entries(shares).map(([billYearMonth, amount]) => ({
+    billYearMonth,
+    ...(whole && { amount }),
+  }));
+  return (
+    <ActionButton
+      role="clerk"
+      label={words.assign}
+      title={`${report.namedAs} · ${resultOutcomes[report.outcome]} ${whole === null ? '' : formats.money(whole)}`}
+      width={620}
+      reason="required"
+      ready={months.length > 0 && (whole ?? sum) === sum}
+      button={{ size: 'small' }}
+      onOpen={() => choose(null)}
+      run={(reason) => assignReport({ path: { id: report.id }, body: { ...station!, months, reason } })}
+      about={
+        <Flex vertical gap={12}>
+          {words.about}
+          <StationField report={report} onChange={choose} />
+          {station === null ? null : (
+            <Months station={station} hasAmounts={whole !== null} shares={shares} onChange={setShares} />
+          )}
+          {whole === null ? null : <strong>{words.sum(formats.money(sum), formats.money(whole))}</strong>}
+        </Flex>
+      }
+    />
+  );
+}
+
+function StationField({ report, onChange }: { report: PaymentReport; onChange: (station: Station) => void }) {
+  const { unknownPayment: words } = useTexts();
+  const [typed, setTyped] = useState('');
+  const [fitting, second] = report.fittingStations;
+  const text = typed.trim() || (second === undefined && fitting?.platformStationNo) || report.holder || '';
+  const found = useQuery({
+    queryKey: ['stations of a report', text],
+    queryFn: async () => (await search({ body: { text }, throwOnError: true })).data,
+    enabled: text !== '',
+  });
+  const options = (found.data?.stations ?? []).flatMap(
+    ({ partnerOrgId, platformStationId, ...one }: FoundStation) =>
+      platformStationId === null
+        ? []
+        : {
+            value: one.stationId,
+            label: [one.householdName, one.platformStationNo, one.partnerName].filter(Boolean).join(' · '),
+            station: { partnerOrgId, platformStationId },
+          },
+  );
+  return (
+    <Field label={words.station}>
+      {(field) => (
+        <Select
+          {...field}
+          style={{ width: '100%' }}
+          placeholder={words.search}
+          showSearch={{ filterOption: false, onSearch: setTyped }}
+          loading={found.isFetching}
+          options={options}
+          onSelect={(_, option) => onChange(option.station)}
+        />
+      )}
+    </Field>
+  );
+}
+
+interface MonthsProps {
+  readonly station: Station;
+  readonly hasAmounts: boolean;
+  readonly shares: Shares;
+  readonly onChange: (shares: Shares) => void;
+}
+
+function Months({ station, hasAmounts, shares, onChange }: MonthsProps) {
+  const { unknownPayment: words, unmatched } = useTexts();
+  const formats = useFormats();
+  return (
+    <Loaded query={useQuery(listPartnerBillsOptions({ query: { ...station, limit: MONTHS_SHOWN } }))}>
+      {({ items }) => (
+        <Flex vertical gap={8} style={{ maxHeight: 280, overflowY: 'auto' }}>
+          {items.length === 0 ? words.noBills : null}
+          {items.map(({ billYearMonth: month, currentPayable, paidAmount }) => {
+            const { [month]: share, ...others } = shares;
+            const likely = centsOf(currentPayable) > 0n ? currentPayable : paidAmount;
+            return (
+              <Flex key={month} gap={8} justify="space-between" align="center">
+                <Checkbox
+                  checked={share !== undefined}
+                  onChange={({ target }) =>
+                    onChange(target.checked ? { ...others, [month]: likely } : others)
+                  }
+                >
+                  {month}{' '}
+                  <span className="soft">
+                    {words.books(formats.money(currentPayable), formats.money(paidAmount))}
+                  </span>
+                </Checkbox>
+                {hasAmounts && share !== undefined ? (
+                  <Input
+                    size="small"
+                    aria-label={`${month} ${unmatched.amount}`}
+                    style={{ width: 120 }}
+                    value={share}
+                    onChange={({ target }) => onChange({ ...others, [month]: target.value.trim() })}
+                  />
+                ) : null}
+              </Flex>
+            );
+          })}
+        </Flex>
+      )}
+    </Loaded>
+  );
+}
