@@ -23,7 +23,7 @@ describe('growth: rows read for transfers', function () {
   this.timeout(TIMEOUT_MS);
   let office: Treasury;
   before(async () => {
-    office = await openTreasury({ isNew: true, limits: { sliceMs: TIMEOUT_MS } });
+    office = await openTreasury({ isNew: true, combineStages: true, sliceMs: TIMEOUT_MS });
   });
   after(() => office.world.close());
 

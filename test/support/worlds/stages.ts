@@ -82,6 +82,8 @@ export const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'acco
 export interface StagesOptions extends TestStoreOptions {
   /** Whether a transaction continues with the tasks that it has created (ENG-20), and refreshes at once (ACC-17). */
   readonly combineStages?: boolean;
+  /** For data that is too large for the usual turn. */
+  readonly sliceMs?: number;
 }
 
 export async function openStages(options: StagesOptions = {}): Promise<Stages> {
@@ -107,7 +109,7 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
     wake,
     handlers,
     observer: observed.observer,
-    limits: { ...LIMITS, combineStages: options.combineStages === true },
+    limits: { ...LIMITS, sliceMs: options.sliceMs ?? LIMITS.sliceMs, combineStages: options.combineStages === true },
     worker: 'worker-a',
     stopping: new AbortController().signal,
   };

@@ -1,0 +1,164 @@
+/** A quarter is paid with the bank's own template and result file: in Chinese, in a real browser, from an empty database. */
+import { readFile } from 'node:fs/promises';
+import { expect } from 'chai';
+import type { Locator, Page } from 'playwright-core';
+import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { addUser } from '../../support/api/users.ts';
+import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
+import { settle, signIn } from '../../support/browser/console-world.ts';
+import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
+import { ProjectCompanies } from '../../support/database/tables.ts';
+import { insertRow, makeMapping } from '../../support/rows/factory.ts';
+import { givePayees, givePayingAccounts, TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
+import {
+  askControlOrThrow,
+  push,
+  startTestSystem,
+  type TestSystem,
+  until,
+  untilDone,
+} from '../../support/system/rooftally.ts';
+import { masked, QUARTER, resultFile, transfersOf } from './transfers-set-up.ts';
+
+const STEP_TIMEOUT_MS = 60_000;
+
+describe('console: bank files', function () {
+  // The first start on a machine may have to download a browser.
+  this.timeout(10 * 60_000);
+  let system: TestSystem;
+  let page: Page;
+  let partnerOrgId: string;
+  const ask: AskOrThrow = (method, path, body) => askControlOrThrow(system.url, method, path, body);
+
+  before(async () => {
+    system = await startTestSystem({ environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING } });
+    const { store, url } = system;
+    ({ partnerOrgId } = await ask('POST', '/partners', {
+      orgCode: 'JIYANG',
+      name: '季阳能源',
+      paysToPayees: true,
+      paymentFlow: 'ENABLED',
+    }));
+    const { key } = await ask('POST', `/partners/${partnerOrgId}/credentials`, {});
+    await insertRow(store, ProjectCompanies, { id: 1, name: '晴耕一号' });
+    await givePayingAccounts(store, ['1']);
+    for (const holder of ['农户甲', '农户乙']) {
+      const { platformStationId, partnerStationNo, partnerStationId } = await makeMapping(
+        store,
+        partnerOrgId,
+        { household_name: holder, project_company_name: '晴耕一号' },
+      );
+      await givePayees(store, [platformStationId!], { holder });
+      const bills = QUARTER.map((billYearMonth) => ({ billYearMonth, rent: '100.00' }));
+      const { body } = await push(url, key, [{ partnerStationNo, partnerStationId, bills }]);
+      await untilDone(url, key, body.pushId, STEP_TIMEOUT_MS);
+    }
+    const { items } = await ask('GET', '/partner-bills');
+    await ask('POST', '/verifications', {
+      verifications: items.map(({ id, acceptNo }) => ({
+        partnerBillId: id,
+        acceptNo,
+        partnerQueryStatus: 'VERIFIED',
+        reason: '按合同',
+      })),
+    });
+    await addUser(store, '林会计', ['clerk']);
+    const context = await (await getBrowser()).newContext({
+      locale: 'zh-CN',
+      reducedMotion: 'reduce',
+      viewport: { width: 1360, height: 900 },
+      baseURL: url,
+    });
+    context.setDefaultTimeout(STEP_TIMEOUT_MS);
+    page = await context.newPage();
+    await page.goto('/');
+    await signIn(page, '林会计');
+    await page.waitForURL(/\/console\/today/);
+  });
+  after(async () => {
+    await closeContexts();
+    await system?.stop();
+  });
+
+  const button = (name: string, within: Page | Locator = page) =>
+    within.getByRole('button', { name, exact: true });
+  const dialog = () => page.getByRole('dialog');
+  const choose = (text: string) =>
+    page
+      .locator('input[type=file]')
+      .setInputFiles({ name: '银行.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+
+  async function confirm(label: string): Promise<void> {
+    await button(label, dialog()).waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await button(label, dialog()).click();
+    await dialog().waitFor({ state: 'hidden' });
+  }
+
+  async function downloadBy(click: () => Promise<void>): Promise<Buffer> {
+    const [download] = await Promise.all([page.waitForEvent('download'), click()]);
+    expect(download.suggestedFilename()).to.match(/^晴耕一号-RIPO-\d+-第1批-2笔-600\.00元\.xls$/);
+    return readFile(await download.path());
+  }
+
+  it('TRF-1 TRF-3 TRF-4 RES-12 each household gets one transfer, with no step in Excel', async () => {
+    await page.goto(`/console/pay?partnerOrgId=${partnerOrgId}`);
+    await settle(page);
+    for (const name of ['下一步：选择账单', '选择全部 6 张（¥600.00）']) await button(name).click();
+    await page.getByText('已选 6 张账单').waitFor();
+    await button('提交付款').click();
+    await button('提交付款', dialog()).click();
+    const { id } = await until(
+      'the audit to open',
+      STEP_TIMEOUT_MS,
+      async () =>
+        (await ask('GET', '/payment-orders')).items.find(({ auditStatus }) => auditStatus === 'PENDING') ??
+        null,
+    );
+    const { paymentOrderVersionId } = (await ask('GET', `/payment-orders/${id}`)).versions[0]!;
+    await ask('POST', `/payment-orders/${id}/audit-results`, {
+      paymentOrderVersionId,
+      eventId: 'audit',
+      result: 'APPROVED',
+    });
+    await page.goto(`/console/payment-orders/${id}`);
+    await button('生成付款清单').click();
+    await confirm('生成付款清单');
+
+    await button('银行模板').click();
+    await choose('序号,卡号,姓名,金额（元）,是否本行,开户行,币种,附言,备注\n');
+    await dialog().getByLabel('币种 固定内容').fill('人民币');
+    await dialog().getByLabel('文件格式').click();
+    await page.getByTitle('XLS', { exact: true }).click();
+    await confirm('保存模板');
+    const bytes = await downloadBy(() => button('下载银行文件').click());
+    const transfers = transfersOf(bytes);
+    expect(
+      transfers.map(({ holder, amount, purpose }) => `${holder} ${amount} ${purpose.slice(15)}`),
+    ).to.deep.equal(['农户甲 300.00 1-3月租金', '农户乙 300.00 1-3月租金']);
+    await page.getByText(/^林会计 于 .* 下载$/).waitFor();
+    await settle(page);
+    await button('下载银行文件').click();
+    expect(await downloadBy(() => confirm('仍要下载'))).to.deep.equal(bytes);
+
+    await page.getByRole('link', { name: '导入付款结果' }).click();
+    await choose(
+      resultFile([
+        masked({ ...transfers[0]!, purpose: '' }),
+        { ...transfers[1]!, purpose: 'RT0000000000ZZ' },
+      ]),
+    );
+    await button('确认导入').click();
+    await confirm('确认导入');
+    await page.getByText(/^已导入 /).waitFor();
+    await page.goto('/console/unmatched-results');
+    await button('指定账期入账').click();
+    await dialog().getByLabel('电站').click();
+    await page.getByTitle(/^农户乙 · /).click();
+    for (const month of QUARTER) await dialog().getByRole('checkbox', { name: month }).check();
+    await dialog().getByLabel('原因').fill('出纳抄错了参考号');
+    await confirm('指定账期入账');
+    expect((await ask('GET', `/payment-orders/${id}`)).paidAmount).to.equal('600.00');
+  });
+});
