@@ -66,6 +66,7 @@ export const UnmatchedResult = defineEntity({
     wholeAmount: money().nullable(),
     accountLastFour: text(4).nullable(),
     rowDigest: digest().nullable(),
+    isByAccount: flag(),
     doubt: text(32).$type<Mismatch>().nullable(),
     /** The import of an earlier payment. */
     importId: id().nullable(),

@@ -61,6 +61,7 @@ export class Migration20270107Transfers extends ResumableMigration {
       whole_amount: 'decimal(18,2) null',
       account_last_four: 'varchar(4) null',
       row_digest: 'char(64) null',
+      is_by_account: 'tinyint not null default 0',
     });
     await this.addIndex('unmatched_result', 'idx_unmatched_row', 'row_digest');
     await this.addIndex('bank_account', 'idx_bank_account_last_four', 'last_four');

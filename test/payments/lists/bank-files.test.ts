@@ -152,6 +152,7 @@ describe('payment: bank files', () => {
     expect((await order.download()).code).to.equal('MAY_BE_AT_BANK');
     const { name, bytes } = await order.download('batchNo=1&again=true');
     expect([name.slice(-3), transfersOf(bytes)]).to.deep.equal(['csv', before]);
+    expect(name).to.include('重新生成');
     await office.upload([before[0]!]);
     await company.saveTemplate();
     expect(await rewrite()).to.equal('BATCH_ANSWERED');

@@ -8,6 +8,7 @@ import {
   openTreasury,
   QUARTER,
   type Row,
+  resultFile,
   type Treasury,
   today,
   transfersOf,
@@ -193,6 +194,100 @@ describe('payment: results of transfers', () => {
     expect(await office.upload(rows, order)).to.deep.equal(['UNCHANGED']);
     expect([await company.paid(), await waiting()]).to.deep.equal([[PAID, PAID], []]);
     expect((await office.get(order.path)).locks.held).to.equal(0);
+  });
+
+  it('TRF-8 a serial number keeps its transfer for a repeat and a return, but not for a payment of another day', async () => {
+    const [january, february] = [await send(['2026-01']), await send(['2026-02'])];
+    const [first, second] = [
+      { ...january.first, serialNo: '1' },
+      { ...january.second, serialNo: '2' },
+    ];
+    await office.upload([first, { ...second, time: '2026-02-01' }]);
+    await office.upload([bare(first), { ...bare(first), result: '退票' }, bare(second)], february.order);
+    expect([await company.paid(), await waiting()]).to.deep.equal([[UNPAID, [110, 110, 0]], []]);
+    expect((await company.selectable()).map((one) => one.billYearMonth)).to.have.members([
+      '2026-01',
+      '2026-03',
+      '2026-03',
+    ]);
+  });
+
+  it('TRF-8 an old failure or return without a reference does not free a transfer that is at the bank', async () => {
+    const { order, first, second } = await send();
+    const rows = [first, second].map((row) => ({ ...bare(row), result: '失败' }));
+    await office.upload(rows, order);
+    await company.settle();
+    await office.upload([rows[0]!, { ...rows[1]!, result: '退票' }], (await send()).order);
+    expect(new Set(await waiting())).to.deep.equal(new Set(['MAY_BE_OLD null', 'NO_SUCH_PAYMENT 110.00']));
+    expect(await company.selectable()).to.have.length(0);
+  });
+
+  it('TRF-8 a row that fits a transfer in part is no other business', async () => {
+    const { order, first, second } = await send();
+    const rows = [first, { ...bare(second), holder: '刘??' }, { ...bare(second), accountNo: '9999****0000' }];
+    expect(await office.upload(rows, order)).to.deep.equal([
+      'CREATED',
+      'NO_SUCH_TRANSFER',
+      'NO_SUCH_TRANSFER',
+    ]);
+    expect((await office.waiting())[0]!.fittingStations).to.have.length(1);
+  });
+
+  it('RES-2 a dismissed unreadable row does not swallow its readable version', async () => {
+    const file = resultFile([(await send()).first]).replace('交易状态', '回盘结果');
+    await office.upload(file);
+    await office.decide(await office.waiting(), 'DISMISS');
+    await office.upload(file, undefined, { columns: [{ heading: '回盘结果', name: 'paymentResult' }] });
+    expect(await company.paid()).to.deep.equal([PAID, UNPAID]);
+  });
+
+  it('RES-12 an unknown payment that comes again with its reference is not booked twice', async () => {
+    const { first, second } = await send(QUARTER.slice(0, 2));
+    const rows = [
+      { ...first, serialNo: 'U1' },
+      { ...second, serialNo: 'U2' },
+    ];
+    await office.upload(rows.map(bare));
+    await assign((await office.waiting())[0]!.id, ['220']);
+    expect(await office.upload(rows)).to.deep.equal(['BOOKED_TO_MONTHS', 'CREATED']);
+    expect([await company.paid(), await waiting()]).to.deep.equal([
+      [
+        [220, 0, 0],
+        [110, 110, 0],
+      ],
+      ['ASSIGNED 110.00', 'ASSIGNED 110.00'],
+    ]);
+  });
+
+  it('RES-10 one decision takes back the return of a whole transfer', async () => {
+    const { order, first } = await send();
+    await office.upload([first]);
+    await order.report({
+      eventId: 'wrong',
+      outcome: 'RETURNED',
+      reference: first.reference,
+      returnedTime: new Date().toISOString(),
+    });
+    const ids = [(await office.get('/payment-reports')).items[0]!.id];
+    const { body } = await office.post('Lin', '/unmatched-results/decisions', {
+      ids,
+      decision: 'TAKE_BACK',
+      withTransfer: true,
+    });
+    expect([body.decided, await company.paid()]).to.deep.equal([3, [PAID, UNPAID]]);
+  });
+
+  it('SEC-2 reports mask an account that stands as result, serial number or reference', async () => {
+    const { order, first } = await send();
+    const { accountNo } = first;
+    const { id } = await office.imports.run(
+      'kind=results',
+      resultFile([{ ...first, result: `失败${accountNo}`, serialNo: accountNo }]),
+    );
+    await order.report({ eventId: 'card', outcome: 'PAID', reference: accountNo, amount: '1.00', paidTime });
+    expect(JSON.stringify([await office.waiting(), await office.imports.rowsOf(id)])).not.to.include(
+      accountNo,
+    );
   });
 
   it('RES-8 RES-12 an unknown reference holds the station of its payee, and is booked to months once', async () => {

@@ -4,7 +4,7 @@ import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { maskedAccount, maskLongNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
-import { compareAccount, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
+import { amountIn, compareAccount, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
 import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
 import { newReport, type Report } from '../../../domain/payments/results/report.ts';
@@ -36,6 +36,7 @@ import { listResultsOfBills } from '../../../store/payments/results/result-files
 import type { SecretKey } from '../../../store/secret-box.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import type { PublishedOrder } from './published-order.ts';
+import { unknownReference } from './resolve-references.ts';
 import { type RowSource, resolveRows } from './resolve-rows.ts';
 import { findFittingStations } from './unknown-payments.ts';
 
@@ -96,11 +97,18 @@ export async function readRows(
     const hasResult = all.some((one) => one.orderBillId === bill?.orderBillId);
     const reading = readRow(check, row, fileRow, named[at]!, hasResult ? null : (all.at(-1) ?? null));
     const holds = fitting.get(row);
-    if (reading.report === null || (holds ?? row.byAccount) === undefined) return reading;
-    if (row.byAccount !== undefined && holds?.length === 0 && (check.hasReferences || check.order === null))
+    if (reading.report === null || (holds ?? row.referredBillId) === undefined) return reading;
+    if (holds?.length === 0 && isOtherBusiness(check, row))
       return { ...reading, report: null, refusal: why.OTHER_BUSINESS };
-    return { ...reading, holds: holds ?? [], report: { ...reading.report, rowDigest } };
+    const isByAccount = row.byAccount !== undefined;
+    return { ...reading, ...(holds && { holds }), report: { ...reading.report, rowDigest, isByAccount } };
   });
+}
+
+/** For a row that fits no payee. With the amount of a transfer, it may be one that has gone to another account. */
+function isOtherBusiness({ order, hasReferences, batch }: Check, row: ResultRow): boolean {
+  if (row.byAccount === undefined) return false;
+  return order === null || (hasReferences && batch !== null && !batch.transfers.has(amountIn(row)));
 }
 
 export function readRow(
@@ -117,7 +125,9 @@ export function readRow(
   const needsOrder = cells.orderBillId === null && bill !== null && !namesOrder(row, order!);
   const isOfVersion = order !== null && bill?.paymentOrderVersionId === order.versionId;
   const faults = [
-    ...(byAccount === 'FOUND' || byAccount === 'UNDATED' ? naming : [why.ACCOUNT_MISMATCHES[byAccount]]),
+    ...(byAccount === 'FOUND' || row.referredBillId !== undefined
+      ? explainNaming(row, naming)
+      : [why.ACCOUNT_MISMATCHES[byAccount]]),
     ...claim.refusals,
     ...findFutureTime(claim, check.now),
     ...(bill === null ? [] : findWrongAmount(claim, bill.amount)),
@@ -145,7 +155,7 @@ export function readRow(
     isPending: claim.outcome === 'NONE',
     refusal: refusals.length === 0 ? null : why.joinRefusals(refusals),
     needsOrder,
-    needsConfirmation: isOld || byAccount === 'UNDATED',
+    needsConfirmation: isOld || (bill !== null && byAccount !== 'FOUND'),
   };
   if (reading.isPending || barriers.length > 0 || faults.includes(why.ALL_PAID_NOT_STATED))
     return { ...reading, report: null };
@@ -167,6 +177,19 @@ export function readRow(
   return { ...reading, report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }) };
 }
 
+/** A row with an unknown reference in its remark has named a bill, so it must not be asked for one. */
+function explainNaming(
+  { unknownReference: reference, cells }: ResultRow,
+  naming: readonly RowRefusal[],
+): readonly RowRefusal[] {
+  if (reference === undefined || cells.reference !== null) return naming;
+  return naming.map((one) =>
+    one === why.BILL_NOT_NAMED || one === why.NO_SUCH_BILL
+      ? { ...one, message: unknownReference(reference) }
+      : one,
+  );
+}
+
 function namesOf({
   cells,
   faults,
@@ -174,9 +197,10 @@ function namesOf({
   // If the cells have shifted, an account number may stand in any column (SEC-2).
   if (faults.some(({ column }) => column === null)) return {};
   const holder = cells.holder ?? cells.householdName;
+  const isAccount = /^\d{12,}$/.test(cells.serialNo ?? '') && cells.serialNo === cells.payeeAccountNo;
   return {
     accountLastFour: lastFourIn(cells.payeeAccountNo),
-    serialNo: cells.serialNo?.slice(-64).toWellFormed() ?? null,
+    serialNo: isAccount ? null : (cells.serialNo?.slice(-64).toWellFormed() ?? null),
     holder: holder && maskLongNumbers(holder).slice(0, 120).toWellFormed(),
   };
 }
@@ -188,7 +212,7 @@ function findDoubts(
   bill: FoundOrderBill,
   earlier: EarlierResult | null,
 ): (readonly [Mismatch, RowRefusal])[] {
-  const { cells, referredBillId } = row;
+  const { cells, referredBillId, assignedAs, byAccount = 'FOUND' } = row;
   const doubts: (readonly [Mismatch, RowRefusal])[] = [];
   const ours = [bill.holder, bill.householdName].filter((name) => name !== null);
   const fits = (name: string, names: readonly string[]) =>
@@ -207,9 +231,9 @@ function findDoubts(
     for (const refusal of isBookedPart ? [] : findOtherAmount(row, claim, bill.amount))
       doubts.push(['OTHER_AMOUNT', refusal]);
   }
+  if (assignedAs !== undefined) doubts.push(['ASSIGNED', why.bookedToMonths(assignedAs)]);
   if (order === null) return doubts;
-  if (row.byAccount === 'UNDATED' && !isConfirmed)
-    doubts.push(['MAY_BE_OLD', why.ACCOUNT_MISMATCHES.UNDATED]);
+  if (byAccount !== 'FOUND' && !isConfirmed) doubts.push(['MAY_BE_OLD', why.ACCOUNT_MISMATCHES[byAccount]]);
   // A mistyped number may name a bill of any order. A mistyped reference names none.
   if (bill.paymentOrderId !== order.paymentOrderId && referredBillId === undefined)
     doubts.push(['OTHER_ORDER', why.otherOrder(bill.orderNo, order.orderNo)]);

@@ -84,7 +84,8 @@ function divide(
     .flatMap((share, at) => (amount(share).isZero() ? [] : { share, orderBillId: lines[at]!.orderBillId }))
     .map(({ share, orderBillId }, at) => ({
       ...marked,
-      ...(reported === undefined ? {} : { amount: share, wholeAmount: reported }),
+      ...(reported === undefined ? {} : { amount: share }),
+      wholeAmount: reported ?? ordered,
       orderBillId,
       eventId: partEventId(result.eventId, at),
     }));
@@ -93,6 +94,11 @@ function divide(
 /** The sender's id may have the greatest length already, so it cannot be extended. */
 function partEventId(eventId: string, at: number): string {
   return `part-${at + 1}-${sha256Hex(eventId).slice(0, 40)}`;
+}
+
+/** Equal for all parts of one event. */
+export function wholeEventOf(eventId: string): string {
+  return eventId.replace(/^part-\d+-/, '');
 }
 
 /** The number of parts of those events that were divided. */

@@ -8,12 +8,14 @@ import { sharesOf } from '../../../domain/payments/lists/transfer.ts';
 import {
   digestOfRow,
   hasNoBillName,
+  hasSerialOf,
   matchTransfer,
   type NamedBatch,
 } from '../../../domain/payments/results/match-transfer.ts';
 import { orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import { fileRowOf } from '../../../domain/payments/results/report.ts';
 import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import { isReturnWord } from '../../../domain/payments/results/result-words.ts';
 import { isSameRow } from '../../../domain/payments/results/same-report.ts';
 import type { Text } from '../../../domain/text.ts';
 import type { TableLayout, TableRow } from '../../../files/table.ts';
@@ -61,7 +63,8 @@ export async function resolveRows(
     const parts = rowsOfBills(row, own).map((one) =>
       second === undefined ? one : wrong(one, SEVERAL_REFERENCES),
     );
-    return parts.map((part) => ({ fileRow, row: part, rowDigest: null }));
+    const rowDigest = own[0]!.batchNo === null || row.cells.payeeAccountNo === null ? null : digestOfRow(row);
+    return parts.map((part) => ({ fileRow, row: part, rowDigest }));
   });
   return source.mayHaveTransfers ? resolveByAccount(db, source, rows) : rows;
 }
@@ -81,8 +84,8 @@ async function resolveByAccount(
   rows: readonly ResolvedRow[],
 ): Promise<ResolvedRow[]> {
   const nameless = rows.filter(
-    ({ row, rowDigest }) =>
-      rowDigest !== null &&
+    ({ row }) =>
+      row.referredBillId === undefined &&
       row.unknownReference === undefined &&
       hasNoBillName(row) &&
       (row.cells.payeeAccountNo ?? row.cells.holder) !== null,
@@ -90,7 +93,9 @@ async function resolveByAccount(
   const stored = await listReportsBy(
     db,
     'rowDigest',
-    nameless.map(({ rowDigest }) => rowDigest!),
+    [...nameless, ...rows.filter(({ row }) => row.cells.serialNo !== null)].flatMap(
+      ({ rowDigest }) => rowDigest ?? [],
+    ),
   );
   const references = await readTransferReferences(
     db,
@@ -107,15 +112,23 @@ async function resolveByAccount(
   };
   const matchOf = ({ row, rowDigest, fileRow }: ResolvedRow): ReturnType<typeof matchTransfer> => {
     const equal = storedOf.get(rowDigest) ?? [];
-    const same = equal.filter(
-      (one) => row.cells.serialNo !== null || isSameRow(one, { fileDigest, fileRow }),
+    const same = equal.filter((one) => hasSerialOf(row, one) || isSameRow(one, { fileDigest, fileRow }));
+    if (same.some((one) => isAssigned(row, one))) return { match: 'NO_SUCH_TRANSFER' };
+    const settled = soleTransferOf(same.filter((one) => one.status === 'BOOKED' || !one.isByAccount));
+    if (settled !== undefined) return settled;
+    const found = matchTransfer(row, batch);
+    const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
+    if (found.reference === undefined) {
+      const mayRepeat = found.match !== 'SEVERAL_TRANSFERS' && row.cells.paidTime !== null;
+      return (mayRepeat ? soleTransferOf(standing) : undefined) ?? found;
+    }
+    const isSeen = standing.some(
+      (one) =>
+        one.status === 'BOOKED' &&
+        references.get(one.orderBillId) !== found.reference &&
+        one.fileDigest !== fileDigest,
     );
-    if (same.some(({ mismatch }) => mismatch === 'ASSIGNED')) return { match: 'NO_SUCH_TRANSFER' };
-    const found =
-      soleTransferOf(same.filter(({ status }) => status === 'BOOKED')) ?? matchTransfer(row, batch);
-    if (found.reference !== undefined || found.match === 'SEVERAL_TRANSFERS' || row.cells.paidTime === null)
-      return found;
-    return soleTransferOf(equal.filter(({ status }) => status !== 'REPEAT')) ?? found;
+    return isSeen ? { ...found, match: 'SEEN_ELSEWHERE' } : found;
   };
   const matches = new Map(nameless.map((one) => [one, matchOf(one)]));
   const lines = await listLinesByReference(
@@ -124,11 +137,24 @@ async function resolveByAccount(
   );
   return rows.flatMap((one) => {
     const found = matches.get(one);
-    if (found === undefined) return one;
+    if (found === undefined) {
+      const assigned = storedOf
+        .get(one.rowDigest)
+        ?.find((report) => isAssigned(one.row, report) && hasSerialOf(one.row, report));
+      return assigned === undefined ? one : { ...one, row: { ...one.row, assignedAs: assigned.id } };
+    }
     const row = { ...one.row, byAccount: found.match };
     const parts = found.reference === undefined ? [row] : rowsOfBills(row, lines.get(found.reference)!);
     return parts.map((part) => ({ ...one, row: part }));
   });
+}
+
+function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: StoredReport): boolean {
+  return (
+    mismatch === 'ASSIGNED' &&
+    namedAs !== null &&
+    (outcome === 'RETURNED') === isReturnWord(cells.paymentResult)
+  );
 }
 
 /** A row of our own list has the transfer's reference too, but beside the month and the amount of one bill. */

@@ -34,6 +34,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   paymentResult: {
     kind: 'text',
     heading: { en: 'Payment result', zh: '付款结果' },
+    spareHeadings: ['状态'],
     otherHeadings: [
       ...['交易', '支付', '处理', '转账', '代发', '代付', '入账', '发放'].flatMap((word) => [
         `${word}结果`,

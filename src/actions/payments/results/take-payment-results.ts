@@ -5,6 +5,7 @@
  * Each result has an event id. A result that was booked before gets its first answer again, and changes nothing.
  */
 
+import { maskCardNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
 import {
   type PaymentResult,
@@ -197,7 +198,11 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
     if (result.outcome === 'FAILED') return [];
     return {
       orderBillId: null,
-      report: { ...report, namedAs: result.orderBillId.toWellFormed(), doubt: 'UNKNOWN_BILL' },
+      report: {
+        ...report,
+        namedAs: maskCardNumbers(result.orderBillId.toWellFormed()),
+        doubt: 'UNKNOWN_BILL',
+      },
     };
   });
 }

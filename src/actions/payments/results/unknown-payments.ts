@@ -3,7 +3,12 @@ import { compareAccount, holderIn, lastFourIn } from '../../../domain/payments/r
 import type { Report } from '../../../domain/payments/results/report.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import { isSameName } from '../../../domain/payments/results/row-doubts.ts';
-import { hasSameId, isSameMovement, isSameRow } from '../../../domain/payments/results/same-report.ts';
+import {
+  hasSameId,
+  isSameDay,
+  isSameMovement,
+  isSameRow,
+} from '../../../domain/payments/results/same-report.ts';
 import type { Db } from '../../../store/db.ts';
 import { openNumber } from '../../../store/payees/account-numbers.ts';
 import { listPayeesEndingIn } from '../../../store/payments/results/report-holds.ts';
@@ -15,7 +20,7 @@ import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { monthsOf } from './decide-reports.ts';
 import type { Arrival } from './take-reports.ts';
 
-/** By a station number, by a whole account number, or by a masked one unless the holder differs. */
+/** By a station number, or by an account. If a masked one fits several payees, the holder chooses. */
 export async function findFittingStations(
   db: Db,
   keys: readonly SecretKey[],
@@ -29,10 +34,11 @@ export async function findFittingStations(
   const payees = Map.groupBy(await listPayeesEndingIn(db, lastFours), (one): string | null => one.lastFour);
   const stationsOf = (row: ResultRow) => {
     const { platformStationNo, partnerStationNo, payeeAccountNo } = row.cells;
-    const paid = (payees.get(lastFourIn(payeeAccountNo)) ?? []).filter(({ holder, sealedNumber }) => {
-      const fit = compareAccount(payeeAccountNo, openNumber(keys, sealedNumber));
-      return fit === 'SAME' || (fit === 'SAME_IN_PART' && isSameName(holderIn(row) ?? holder, holder));
-    });
+    const fitting = (payees.get(lastFourIn(payeeAccountNo)) ?? []).filter(({ sealedNumber }) =>
+      compareAccount(payeeAccountNo, openNumber(keys, sealedNumber)).startsWith('SAME'),
+    );
+    const named = fitting.filter(({ holder }) => isSameName(holderIn(row) ?? holder, holder));
+    const paid = named.length > 0 ? named : fitting;
     return new Set([
       ...stations.flatMap((one) => (one.stationNo === platformStationNo ? one.id : [])),
       ...mappings.flatMap((one) =>
@@ -44,7 +50,7 @@ export async function findFittingStations(
   return new Map(rows.map((row) => [row, [...stationsOf(row)]]));
 }
 
-/** The stored reports that say the same as those of the arrivals that were found by their accounts. */
+/** The stored reports that say the same as those of the arrivals that have found a transfer. */
 export function listEqualReports(tx: Transaction, arrivals: readonly Arrival[]): Promise<StoredReport[]> {
   const digests = arrivals.flatMap(({ orderBillId, report }) =>
     orderBillId === null ? [] : (report.rowDigest ?? []),
@@ -71,18 +77,26 @@ export async function closeMisplaced(
         : 'others',
     );
     const isSame = (one: Report) =>
-      one.outcome === report.outcome && (isSameRow(one, report) || hasSameId(one, report));
+      one.outcome === report.outcome &&
+      (isSameRow(one, report) || (hasSameId(one, report) && isSameDay(one.time, report.time)));
     // A repeat counts only if its original has stayed with this transfer.
     const here = own.find((one) => isSame(one) && (one.status !== 'REPEAT' || one.mismatch === null));
     if (here === undefined) continue;
     const repeatOfId = here.repeatOfId ?? here.id;
     const waiting = others.filter(
-      (one) => one.status === 'OPEN' && one.doubt !== 'REOPENED' && !closed.has(one),
+      (one) =>
+        one.status === 'OPEN' &&
+        one.doubt !== 'REOPENED' &&
+        (one.isByAccount || one.orderBillId === null) &&
+        !closed.has(one),
     );
     const same = waiting.filter(isSame);
     const whole = { ...report, amount: report.wholeAmount ?? report.amount };
     const mayBeEqual =
-      same.length === 0 && report.time !== null && others.every((one) => one.repeatOfId !== repeatOfId);
+      same.length === 0 &&
+      report.isByAccount &&
+      report.time !== null &&
+      others.every((one) => one.repeatOfId !== repeatOfId);
     const equal = mayBeEqual
       ? waiting.filter((one) => one.orderBillId === null && isSameMovement(one, whole))
       : [];

@@ -11,9 +11,10 @@ import {
 } from '../../../actions/payments/lists/change-batch.ts';
 import { beginBatchDownload, writeBatchFile } from '../../../actions/payments/lists/download-batches.ts';
 import { noSuchBatch, noSuchOrder } from '../../../actions/payments/refusals.ts';
+import { shanghaiTime } from '../../../domain/month.ts';
 import type { Language, Text } from '../../../domain/text.ts';
 import { UNDATED } from '../../../files/write/xlsx.ts';
-import { instantOrNull } from '../../../store/instant.ts';
+import { instantOrNull, isoInstant } from '../../../store/instant.ts';
 import { type Batch, listBatches } from '../../../store/payments/lists/batches.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/transaction.ts';
@@ -109,9 +110,11 @@ interface NamedFile {
 /** Online banking asks for count and total with each upload, so the name has both. */
 async function fileOf(store: Store, orderNo: string, one: Batch): Promise<NamedFile> {
   const start = `${companyInName(one)}-${orderNo}`;
+  const [written, downloaded] = [one.writtenTime!, one.downloadTime!].map(isoInstant) as [string, string];
+  const again = written > downloaded ? shanghaiTime(written).replace(/\D/g, '').slice(4, 12) : '';
   const name = {
-    en: `${start}-batch-${one.batchNo}-count-${one.transferCount}-CNY-${one.amount}`,
-    zh: `${start}-第${one.batchNo}批-${one.transferCount}笔-${one.amount}元`,
+    en: `${start}-batch-${one.batchNo}-count-${one.transferCount}-CNY-${one.amount}${again && `-rewritten-${again}`}`,
+    zh: `${start}-第${one.batchNo}批-${one.transferCount}笔-${one.amount}元${again && `-重新生成${again}`}`,
   };
   return { name, ...(await writeBatchFile(store, orderNo, one)) };
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { assignReport } from '../../../actions/payments/results/assign-report.ts';
 import { decideReports, noSuchReport } from '../../../actions/payments/results/decide-reports.ts';
+import { withOtherMonths } from '../../../actions/payments/results/reports-of-transfer.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import {
   MISMATCHES,
@@ -209,6 +210,10 @@ const decideResults = command('POST /unmatched-results/decisions', {
   role: 'clerk',
   body: z.strictObject({
     ids: z.array(fields.id).min(1).max(DECIDED_MAX),
+    withTransfer: z
+      .boolean()
+      .optional()
+      .meta({ description: 'True: also for the other months of the same row or event.' }),
     decision: z.enum(REPORT_DECISIONS).meta({
       description:
         'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are. TAKE_BACK: undoes the booking of a report. REOPEN: a repeat or a dismissed report waits again.',
@@ -228,7 +233,7 @@ const decideResults = command('POST /unmatched-results/decisions', {
     }),
   ),
   async run({ store }, body, { operator, language }) {
-    const ids = [...new Set(body.ids)];
+    const ids = [...new Set(body.withTransfer ? await withOtherMonths(store, body.ids) : body.ids)];
     const undecided = await decideReports(store, { ...body, ids, requester: operator });
     return {
       decided: ids.length - undecided.length,

@@ -3,10 +3,11 @@ import { plainDigits } from '../../masked.ts';
 import { amount } from '../../money.ts';
 import { sha256Hex } from '../../sha256.ts';
 import type { OpenTransfer } from '../lists/batch-rows.ts';
+import type { Report } from './report.ts';
 import type { ResultRow } from './result-claim.ts';
-import { findResultMeaning } from './result-words.ts';
+import { findResultMeaning, isReturnWord } from './result-words.ts';
 import { isSameName } from './row-doubts.ts';
-import { dayOf } from './same-report.ts';
+import { dayOf, isSameDay } from './same-report.ts';
 import type { AccountMatch } from './unmatched-result.ts';
 
 /** A spreadsheet keeps 15 digits, and may round the last of them. */
@@ -59,11 +60,26 @@ export function hasNoBillName({ cells }: ResultRow): boolean {
 
 /** Equal for the same movement in two files. It has only the last digits of the account, so it is no secret. */
 export function digestOfRow(row: ResultRow): string {
-  const { payeeAccountNo, amount: reported, paidAmount, paymentResult, paidTime, serialNo } = row.cells;
-  const identity = serialNo ?? [lastFourIn(payeeAccountNo), holderIn(row), paidTime && dayOf(paidTime)];
-  return sha256Hex(
-    JSON.stringify([identity, reported ?? paidAmount, findResultMeaning(paymentResult ?? '')]),
-  );
+  const { payeeAccountNo, paymentResult, paidTime, serialNo } = row.cells;
+  const identity = serialNo ?? [
+    holderIn(row),
+    paidTime && dayOf(paidTime),
+    findResultMeaning(paymentResult ?? ''),
+    isReturnWord(paymentResult),
+  ];
+  return sha256Hex(JSON.stringify([identity, lastFourIn(payeeAccountNo), amountIn(row)]));
+}
+
+/** Some banks write a return as a negative amount. */
+export function amountIn({ cells }: ResultRow): string {
+  return (cells.amount ?? cells.paidAmount ?? '').replace('-', '');
+}
+
+/** A bank may use a serial number again on another day. But a return has that of its payment, on any day. */
+export function hasSerialOf({ cells }: ResultRow, stored: Report): boolean {
+  if (cells.serialNo === null) return false;
+  if (stored.outcome === 'PAID' && isReturnWord(cells.paymentResult)) return true;
+  return isSameDay(cells.paidTime, stored.time);
 }
 
 export interface NamedBatch {
@@ -79,12 +95,10 @@ export function matchTransfer(
   batch: NamedBatch | null,
 ): { match: AccountMatch; reference?: string } {
   if (batch === null) return { match: 'BATCH_NOT_NAMED' };
-  const { payeeAccountNo, amount: reported, paidAmount, paidTime } = row.cells;
+  const { payeeAccountNo, paidTime } = row.cells;
   const holder = holderIn(row);
   const lastFour = lastFourIn(payeeAccountNo) ?? '';
-  const [transfer, second] = (
-    batch.transfers.get((reported ?? paidAmount ?? '').replace('-', '')) ?? []
-  ).filter(
+  const [transfer, second] = (batch.transfers.get(amountIn(row)) ?? []).filter(
     (one) =>
       one.accountNo.endsWith(lastFour) &&
       compareAccount(payeeAccountNo, one.accountNo).startsWith('SAME') &&

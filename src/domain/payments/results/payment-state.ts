@@ -42,7 +42,7 @@ const CASES = [
     when: ({ payments, returns, ordered }) =>
       payments.length === 0 &&
       returns.length === 1 &&
-      returns.every((one) => one.source === 'FILE' && isSameAmount(one.amount, ordered)),
+      returns.every((one) => one.source === 'FILE' && !one.isByAccount && isSameAmount(one.amount, ordered)),
     accepts: ({ returns }) => returns,
   },
   { state: 'UNANSWERED', when: ({ payments }) => payments.length === 0, accepts: nothing },

@@ -125,7 +125,7 @@ function findOriginal(places: readonly Place[], report: Report): Place | undefin
     // The bank may really do what was dismissed or reversed as a mistake.
     if (head.status !== 'DISMISSED') return !isReversed(head, heads);
     const isOfSameKind = head.source === report.source || head.source === null;
-    return isOfSameKind && (head.time !== null || report.time === null);
+    return isOfSameKind && head.outcome === report.outcome && (head.time !== null || report.time === null);
   });
   if (same !== undefined || report.outcome !== 'FAILED' || report.doubt === 'OTHER_PERSON') return same;
   // A further failure moves no money, unless a payment stands that it may take back, or may still be reported.

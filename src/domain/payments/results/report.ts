@@ -17,8 +17,10 @@ export interface Report extends ReportedResult {
   readonly accountLastFour: string | null;
   /** The amount as it came, if it was for several bills. `amount` is then the share of one (TRF-7). */
   readonly wholeAmount: string | null;
-  /** For a row that names no bill of ours: the hash of what it says. It finds the row when it comes again (TRF-8). */
+  /** For a row about a transfer or an unknown payment: the hash of what it says. It finds the row when it comes again (TRF-8). */
   readonly rowDigest: string | null;
+  /** The row has no reference, so it may be about an earlier rent of the same amount. */
+  readonly isByAccount: boolean;
   /** How it names a payment that we do not know. */
   readonly namedAs: string | null;
   readonly partnerReason: string | null;
@@ -52,6 +54,7 @@ export function newReport(values: Pick<Report, 'outcome' | 'source'> & Partial<R
     accountLastFour: null,
     wholeAmount: null,
     rowDigest: null,
+    isByAccount: false,
     namedAs: null,
     partnerReason: null,
     doubt: null,

@@ -3,6 +3,7 @@
  * paid unless the row or a person says so.
  */
 import type { RowRefusal } from '../../imports/import.ts';
+import { maskLongNumbers } from '../../masked.ts';
 import { amount, moneyText } from '../../money.ts';
 import type { Text } from '../../text.ts';
 import { cutBankReason } from './payment-result.ts';
@@ -44,6 +45,8 @@ export interface ResultRow {
   readonly whole?: { readonly reported: string | null; readonly ordered: string };
   /** Present if the row names only a payee: whether that has found its transfer (TRF-8). */
   readonly byAccount?: AccountMatch;
+  /** The report under which a person has booked this movement to months, before its reference was known (RES-12). */
+  readonly assignedAs?: string;
   /** A fault without a column concerns the whole row. */
   readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
 }
@@ -117,7 +120,7 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
     return file.hasResultColumn ? ['NONE', why.NO_RESULT] : outcomeWithoutColumn(file);
   }
   const meaning = findResultMeaning(word);
-  if (meaning === null) return ['UNCLEAR', why.resultUnknown(word)];
+  if (meaning === null) return ['UNCLEAR', why.resultUnknown(maskLongNumbers(word))];
   if (meaning === 'PENDING') return ['NONE', why.resultPending(word)];
   if (meaning === 'FAILED') return ['FAILED'];
   // A payment that the bank has made and then taken back often shows this in a further column.

@@ -283,6 +283,13 @@ export const otherAccount = (ours: string) =>
     `该行的收款账号与付款单不符，付款单中为 ${ours}。`,
   );
 
+export const bookedToMonths = (id: string) =>
+  refusal(
+    'BOOKED_TO_MONTHS',
+    `A person has booked this serial number to months already (report ${id}). If those are wrong, take them back and book this row; otherwise dismiss it.`,
+    `该流水号已由人工指定账期入账（结果 ${id}）。如指定有误，请先撤销再将本行入账；否则请忽略本行。`,
+  );
+
 export const OTHER_MONTHS_FIT = refusal(
   'OTHER_MONTHS_FIT',
   'Other months of this transfer fit, and are booked.',
@@ -306,6 +313,11 @@ export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>,
     'RESULT_MAY_BE_OLD',
     'The row has neither a reference nor a date, so it may be an earlier rent of the same amount. Assign the column with the date, or confirm the results.',
     '该行没有付款参考号，也没有日期，可能是此前金额相同的租金。请指定日期所在的列，或确认结果属于本付款单。',
+  ),
+  SEEN_ELSEWHERE: refusal(
+    'RESULT_MAY_BE_OLD',
+    'The row has no reference, and an equal one is recorded for another transfer. If it is a new result, confirm the results.',
+    '该行没有付款参考号，且相同的一行已记入另一笔转账。如果确是新的结果，请确认结果属于本付款单。',
   ),
   BATCH_NOT_NAMED: refusal(
     'BATCH_NOT_NAMED',

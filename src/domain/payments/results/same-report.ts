@@ -56,9 +56,14 @@ function isSameContent(one: Report, other: Report): boolean {
 function isSameMoment(one: Report, other: Report): boolean {
   if (one.time === null || other.time === null) return true;
   if (one.source !== other.source)
-    return [one.source, other.source].includes('HAND') || dayOf(one.time) === dayOf(other.time);
+    return [one.source, other.source].includes('HAND') || isSameDay(one.time, other.time);
   const apartMs = Math.abs(Date.parse(one.time) - Date.parse(other.time));
   return apartMs < SAME_MINUTE_MS || isSameTime(one.time, other.time);
+}
+
+/** A missing time agrees with any. */
+export function isSameDay(one: string | null, other: string | null): boolean {
+  return one === null || other === null || dayOf(one) === dayOf(other);
 }
 
 export function dayOf(time: string): string {

@@ -44,10 +44,11 @@ export const MISMATCHES = [
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 
-/** The result of looking for a transfer by its account (TRF-8). `UNDATED` has found its transfer too. */
+/** The result of looking for a transfer by its account (TRF-8). The first three have found one. */
 export type AccountMatch =
   | 'FOUND'
   | 'UNDATED'
+  | 'SEEN_ELSEWHERE'
   | 'BATCH_NOT_NAMED'
   | 'NO_SUCH_TRANSFER'
   | 'SEVERAL_TRANSFERS'

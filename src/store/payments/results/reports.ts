@@ -32,7 +32,7 @@ async function read(db: Db, index: Statement, condition: Statement): Promise<Sto
     sql`SELECT ${pick(report, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
                ${pick(report, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
                ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
-               ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest')},
+               ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount')},
                ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
           FROM ${report} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${report.id}`,
   );
@@ -40,6 +40,7 @@ async function read(db: Db, index: Statement, condition: Statement): Promise<Sto
     ...row,
     // An earlier release has told its sender that a person decides.
     doubt: doubt ?? (row.source === null && row.status === 'OPEN' ? 'REFUSED_WITH_OTHERS' : null),
+    isByAccount: row.isByAccount === 1,
     time: instantOrNull(resultTime),
     createTime: isoInstant(createTime),
   }));
@@ -101,6 +102,7 @@ function rowOf(one: NewReport, receivedFrom: string) {
     wholeAmount: one.wholeAmount,
     accountLastFour: one.accountLastFour,
     rowDigest: one.rowDigest,
+    isByAccount: Number(one.isByAccount),
     importId: one.importId ?? null,
     receivedFrom,
     ...placeOf(one),
