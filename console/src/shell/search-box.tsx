@@ -3,34 +3,23 @@
  * it is sent in the request's body and never in an address.
  */
 import { SearchOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
 import { AutoComplete, Flex, Input, type InputRef } from 'antd';
-import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
-import { type Found, search } from '../api/client.ts';
+import type { Found } from '../api/client.ts';
 import { findMonth } from '../find-month.ts';
 import { useFormats } from '../formats.ts';
 import { orderPath, partnerPath, pushPath, stationPath } from '../links.ts';
 import { usePushStateText } from '../pushes/push-state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
-
-const SEARCH_LENGTH_MIN = 1;
-const DEBOUNCE_MS = 200;
+import { useSearch } from './use-search.ts';
 
 export function SearchBox() {
   const { search: words } = useTexts();
   const [typed, setTyped] = useState('');
   const input = useRef<InputRef>(null);
   const navigate = useNavigate();
-  const searchText = useDebounced(useDeferredValue(typed.trim()));
-  const query = useQuery({
-    queryKey: ['search', searchText],
-    queryFn: async ({ signal }) =>
-      (await search({ body: { text: searchText }, signal, throwOnError: true })).data,
-    enabled: searchText.length >= SEARCH_LENGTH_MIN,
-    // Results are not kept after their search.
-    gcTime: 0,
-  });
+  const { searchText, query } = useSearch(typed);
   useSlashKey(() => input.current?.focus());
   const options = useOptions(query.data, searchText);
   // The value of an option is the address of its page. When one is chosen, it must not become the text of the box.
@@ -138,16 +127,6 @@ function OptionLabel({ main, side }: { main: string; side: string }) {
       <span className="soft">{side}</span>
     </Flex>
   );
-}
-
-/** Returns the value once it has not changed for `DEBOUNCE_MS`, so that not every key press starts a search. */
-function useDebounced(value: string): string {
-  const [debounced, setDebounced] = useState(value);
-  useEffect(() => {
-    const timer = setTimeout(() => setDebounced(value), DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return debounced;
 }
 
 /** The "/" key moves the focus to the search box, unless the user is typing in another field. */

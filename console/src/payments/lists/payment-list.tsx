@@ -41,7 +41,7 @@ export function PaymentListCards({ order, versionId }: Props) {
   const batches = query.data?.batches.filter((one) => one.paymentOrderVersionId === versionId) ?? [];
   return (
     <>
-      <ListCard order={order} versionId={versionId} batches={batches} />
+      {enabled && query.isPending ? null : <ListCard order={order} versionId={versionId} batches={batches} />}
       {enabled ? (
         <Loaded query={query}>{() => <BatchesCard order={order} batches={batches} />}</Loaded>
       ) : null}
@@ -81,6 +81,9 @@ function ListCard({ order, versionId, batches }: Props & { readonly batches: rea
               </Button>
               <Button href={addressOf(order, 'format=csv')}>{words.csv}</Button>
             </>
+          ) : null}
+          {batches.some(({ withdrawnBy }) => withdrawnBy !== null) ? (
+            <span className="soft">{words.hasWithdrawnBatch}</span>
           ) : null}
           {list !== null && hasOpenBills ? (
             <ActionButton
@@ -164,11 +167,13 @@ function Summary({ order, list, hasOpenBills, hasBatches }: SummaryProps) {
       {isSent && list.hasAccounts ? (
         <div className="soft">{isClerk ? paying.wholeNumbers : paying.maskedNumbers}</div>
       ) : null}
-      {isSent && hasBatches ? <div>{batches.onlyForChecking}</div> : null}
+      {isSent && hasBatches && hasOpenBills ? <div>{batches.onlyForChecking}</div> : null}
       {isSent && leftOut > 0 ? (
         <Alert type="warning" showIcon title={words.leftOut(formats.count(leftOut))} />
       ) : null}
-      {isSent && !hasBatches && hasResults ? <Alert type="info" showIcon title={words.hasResults} /> : null}
+      {isSent && hasResults ? (
+        <Alert type="info" showIcon title={(hasBatches ? batches : words).hasResults} />
+      ) : null}
       {list.withdrawals.map(({ statedBy, createTime, reason }) => (
         <div key={statedBy}>{words.stated(statedBy, formats.time(createTime), reason)}</div>
       ))}

@@ -18,6 +18,7 @@ export const paymentList: typeof zh.paymentList = {
   atBank: 'The order cannot be revised or voided, unless another person states that the bank has not paid.',
   hasResults: 'Results were recorded. The list still has all its lines, so do not send it to the bank again.',
   download: 'Download the payment list',
+  hasWithdrawnBatch: 'The list contains a withdrawn batch, so it cannot be downloaded.',
   csv: 'Download as CSV',
   downloadOf: (company) => `Download the payment list of ${company}`,
   downloadPart: 'Download',
@@ -52,12 +53,14 @@ export const batches: typeof zh.batches = {
   downloaded: (person, time, count) =>
     `Downloaded by ${person} at ${time}${count > 1 ? `, ${count} times in all` : ''}`,
   withdrawn: (person, reason) => `Withdrawn by ${person}: ${reason}`,
-  released: (person) => `${person} has released its bills. Pay them with a new order`,
+  released: (person) => `${person} has released its bills. This order no longer pays them`,
   needsOther: 'Another person must release its bills',
   download: 'Download the bank file',
   downloadAll: 'Download all (ZIP)',
   againTitle: 'This may pay twice',
   again: 'Download anyway',
+  hasResults:
+    'Bills have results, or were released. The bank files still have all their transfers, so give none to the bank again.',
   onlyForChecking:
     'Pay with the bank files below. The payment list shows the same money month by month, for checking.',
   summary: (count, amount, person, time) =>
@@ -70,7 +73,7 @@ export const batches: typeof zh.batches = {
   withdraw: {
     label: 'Withdraw this batch',
     about:
-      'Check with the bank first that it has not paid the transfers without a result, and will not. This cannot be undone. Somebody other than you then releases the bills. Other batches stay as they are.',
+      'Check with the bank first that it has not paid the transfers without a result, and will not. This cannot be undone. Then ask another clerk to release the bills on this page. Other batches stay as they are.',
   },
   release: {
     label: 'Release the bills',

@@ -16,6 +16,7 @@ export const paymentList = {
   atBank: '付款单不能修改或作废，除非其他人确认银行未付款。',
   hasResults: '已录入付款结果。清单仍包含全部原有各行，请勿再次提交银行。',
   download: '下载付款清单',
+  hasWithdrawnBatch: '清单含有已撤回的批次，不能再下载。',
   csv: '下载 CSV',
   downloadOf: (company: string) => `下载${company}的付款清单`,
   downloadPart: '下载',
@@ -49,12 +50,13 @@ export const batches = {
   downloaded: (person: string, time: string, count: number) =>
     `${person} 于 ${time} 下载${count > 1 ? `，共下载 ${count} 次` : ''}`,
   withdrawn: (person: string, reason: string) => `${person} 已撤回：${reason}`,
-  released: (person: string) => `${person} 已释放账单，请用新的付款单支付`,
+  released: (person: string) => `${person} 已释放账单，本付款单不再支付`,
   needsOther: '须由其他人释放账单',
   download: '下载银行文件',
   downloadAll: '下载全部（ZIP）',
   againTitle: '可能重复付款',
   again: '仍要下载',
+  hasResults: '已有账单录入了结果或已释放。银行文件仍包含全部原有转账，提交过的文件请勿再次提交银行。',
   onlyForChecking: '请用下方的银行文件付款。付款清单按账期列出同样的款项，仅供核对。',
   summary: (count: string, amount: string, person: string, time: string) =>
     `${count} 张账单，共 ${amount}。${person} 于 ${time} 生成。`,
@@ -66,7 +68,7 @@ export const batches = {
   withdraw: {
     label: '撤回本批',
     about:
-      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤回后不能恢复，须由您以外的人释放账单。其他批次不受影响。',
+      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤回后不能恢复，请通知另一名财务人员在本页释放账单。其他批次不受影响。',
   },
   release: {
     label: '释放账单',

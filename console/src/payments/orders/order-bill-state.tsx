@@ -14,7 +14,9 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
     <>
       <StateTag tone={tone}>{name}</StateTag> <span className="soft">{detail}</span>
       {bill.lockStatus === 'RELEASED' ? (
-        <LockReleasesButton lock={{ orderBillId: bill.orderBillId }} />
+        <div>
+          <LockReleasesButton lock={{ orderBillId: bill.orderBillId }} />
+        </div>
       ) : null}
     </>
   );

@@ -8,12 +8,12 @@ import {
   type FoundStation,
   listPartnerBillsOptions,
   type PaymentReport,
-  search,
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
+import { useSearch } from '../../shell/use-search.ts';
 import { useTexts } from '../../texts/language.ts';
 
 const MONTHS_SHOWN = 60;
@@ -72,11 +72,7 @@ function StationField({ report, onChange }: { report: PaymentReport; onChange: (
   const [typed, setTyped] = useState('');
   const [fitting, second] = report.fittingStations;
   const text = typed.trim() || (second === undefined && fitting?.platformStationNo) || report.holder || '';
-  const found = useQuery({
-    queryKey: ['stations of a report', text],
-    queryFn: async () => (await search({ body: { text }, throwOnError: true })).data,
-    enabled: text !== '',
-  });
+  const { query: found } = useSearch(text);
   const options = (found.data?.stations ?? []).flatMap(
     ({ partnerOrgId, platformStationId, ...one }: FoundStation) =>
       platformStationId === null

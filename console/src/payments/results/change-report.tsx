@@ -1,5 +1,6 @@
 /** The dialogs for a report that does not wait: take its booking back, book it as a second payment, or reopen it. */
-import { Alert, App, Flex } from 'antd';
+import { App, Checkbox, Flex } from 'antd';
+import { useState } from 'react';
 import { decideUnmatchedResults, type PaymentReport } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
@@ -12,6 +13,7 @@ export function ChangeReport({ report }: { report: PaymentReport }) {
   const { reports: words, resultOutcomes } = useTexts();
   const formats = useFormats();
   const { message } = App.useApp();
+  const [withTransfer, setWithTransfer] = useState(true);
   const { id, status, outcome, amount } = report;
   if (status === 'OPEN') return null;
   const isTakeBack = status === 'BOOKED';
@@ -34,7 +36,11 @@ export function ChangeReport({ report }: { report: PaymentReport }) {
         <Flex vertical gap={8}>
           <strong>{facts.filter((fact) => fact !== null).join(' · ')}</strong>
           {about}
-          {report.wholeAmount === null ? null : <Alert type="info" showIcon title={words.partOfTransfer} />}
+          {report.wholeAmount === null || report.orderBillId === null ? null : (
+            <Checkbox checked={withTransfer} onChange={({ target }) => setWithTransfer(target.checked)}>
+              {words.withTransfer(formats.money(report.wholeAmount))}
+            </Checkbox>
+          )}
           {isSecondPayment ? <AddedPayments results={[report]} takesAll={false} /> : null}
         </Flex>
       }
@@ -43,7 +49,7 @@ export function ChangeReport({ report }: { report: PaymentReport }) {
       button={{ size: 'small' }}
       run={async (reason) => {
         const findRefusal = async (decision: 'TAKE_BACK' | 'REOPEN' | 'BOOK') => {
-          const body = { ids: [id], decision, reason };
+          const body = { ids: [id], decision, reason, withTransfer };
           return (await decideUnmatchedResults({ body, throwOnError: true })).data.refused[0]?.message;
         };
         const refusal = await findRefusal(isTakeBack ? 'TAKE_BACK' : 'REOPEN');

@@ -15,8 +15,9 @@ export const reports: typeof zh.reports = {
   holder: (name) => `Name in the report: ${name}`,
   whole: (amount) => `of ${amount}`,
   wholeReturned: (months, amount) => `The whole transfer came back: ${months}, ${amount}`,
+  withTransfer: (amount) => `Also for the transfer’s other months (${amount} in all)`,
   partOfTransfer:
-    'The transfer has other months too, and this changes only one. If it concerns the whole transfer, do the same for each.',
+    'The transfer has other months too, and this changes only one. If it concerns the whole transfer, take it back under “Bank reports”.',
   repeats: (id) => `Repeats report ${id}`,
   takeBackPayment: {
     label: 'Take back',
@@ -85,7 +86,7 @@ export const unmatched: typeof zh.unmatched = {
   openOfOrder: 'This payment order has open unmatched results.',
   handle: 'Decide them',
   keptRows: (rows) =>
-    `Rows that do not fit the books: ${rows}. When you confirm, they are kept under “Bank reports”.`,
+    `Rows that do not fit the books: ${rows}. When you confirm, they are kept under “Bank reports”. Read their reasons below first: naming a column or the batch may be enough.`,
   rowsKept: (rows) => `Rows that do not fit the books: ${rows}. They are kept under “Bank reports”.`,
   doubtful: {
     title: 'These bills may have been paid before',

@@ -13,7 +13,8 @@ export const reports = {
   holder: (name: string) => `银行所列姓名：${name}`,
   whole: (amount: string) => `整笔 ${amount}`,
   wholeReturned: (months: string, amount: string) => `整笔转账都已退回：${months}，共 ${amount}`,
-  partOfTransfer: '这笔转账还包含其他账期，此操作只针对本账期。如果整笔有误，请逐个账期处理。',
+  withTransfer: (amount: string) => `同一笔转账的其他账期一并处理（整笔 ${amount}）`,
+  partOfTransfer: '这笔转账还包含其他账期，此操作只针对本账期。如果整笔有误，请在“银行结果”中撤销入账。',
   repeats: (id: string) => `与结果 ${id} 重复`,
   takeBackPayment: {
     label: '撤销入账',
@@ -78,7 +79,8 @@ export const unmatched = {
     `本付款单中的账期在付款单 ${orderNo} 中有待处理的付款结果。请先处理，否则可能重复付款。`,
   openOfOrder: '这张付款单有不符的付款结果待处理。',
   handle: '去处理',
-  keptRows: (rows: string) => `有 ${rows} 行与账面不符，确认导入后保留在“银行结果”中，等待处理。`,
+  keptRows: (rows: string) =>
+    `有 ${rows} 行与账面不符，确认导入后保留在“银行结果”中，等待处理。请先看下方各行的原因：可能只需指定某一列或批次。`,
   rowsKept: (rows: string) => `有 ${rows} 行与账面不符，已保留在“银行结果”中，等待处理。`,
   doubtful: {
     title: '这些账单可能已经付过',
