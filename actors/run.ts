@@ -68,7 +68,14 @@ async function pingWorkers(workers: readonly Worker<WakeJob>[]): Promise<void> {
 async function stopWorker(worker: Worker<WakeJob>, turns: ReadonlySet<Promise<unknown>>): Promise<void> {
   // `true` in `pause` and `close`: BullMQ does not wait for running jobs.
   await worker.pause(true);
-  if (await isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS)) return worker.close();
+  const isResponding = await isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS);
+  // If BullMQ is waiting for this connection to come back, it answers the close by opening it again, for good.
+  worker.backend.blockingClient
+    ?.then((client) => {
+      client.connect = async () => {};
+    })
+    .catch(() => undefined);
+  if (isResponding) return worker.close();
   await Promise.allSettled(turns);
   await worker.close(true);
 }
