@@ -11,7 +11,7 @@ const TABLES = {
     key idx_bank_template_account (paying_account_id, id)`,
   payment_batch: `
     payment_order_id bigint unsigned not null,
-    batch_no int not null,
+    batch_no int unsigned not null,
     payment_order_version_id bigint unsigned not null,
     project_company_id bigint unsigned not null,
     paying_account_id bigint unsigned not null,
@@ -28,8 +28,8 @@ const TABLES = {
     primary key (payment_order_id, batch_no)`,
   payment_transfer: `
     payment_order_id bigint unsigned not null,
-    batch_no int not null,
-    line_no int not null,
+    batch_no int unsigned not null,
+    line_no int unsigned not null,
     reference varchar(20) not null,
     payee_id bigint unsigned not null,
     amount decimal(30,2) not null,
