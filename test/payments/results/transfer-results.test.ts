@@ -222,6 +222,20 @@ describe('payment: results of transfers', () => {
     expect(await company.selectable()).to.have.length(0);
   });
 
+  it('TRF-8 a row in doubt keeps waiting, once, when its file comes for another batch', async () => {
+    const january = await send(['2026-01']);
+    await office.upload([bare(january.first)], january.order);
+    const { order, first, second } = await send(['2026-02'], 1);
+    for (const batchNo of [1, 2]) await office.upload([first, second].map(bare), order, { batchNo });
+    expect([await company.paid(), await waiting()]).to.deep.equal([
+      [
+        [110, 0, 0],
+        [0, 110, 0],
+      ],
+      ['MAY_BE_OLD 110.00'],
+    ]);
+  });
+
   it('TRF-8 a row that fits a transfer in part is no other business', async () => {
     const { order, first, second } = await send();
     const rows = [first, { ...bare(second), holder: '刘??' }, { ...bare(second), accountNo: '9999****0000' }];

@@ -119,8 +119,14 @@ async function resolveByAccount(
     const found = matchTransfer(row, batch);
     const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
     if (found.reference === undefined) {
+      // A repeat that has waited is one whose row has moved on to another transfer.
+      const own = same.filter(
+        (one) => one.orderBillId !== null && (one.status !== 'REPEAT' || one.mismatch === null),
+      );
       const mayRepeat = found.match !== 'SEVERAL_TRANSFERS' && row.cells.paidTime !== null;
-      return (mayRepeat ? soleTransferOf(standing) : undefined) ?? found;
+      const before = soleTransferOf(own.slice(-1)) ?? (mayRepeat ? soleTransferOf(standing) : undefined);
+      // Coming again with another batch does not remove a row's doubt.
+      return before === undefined ? found : { ...before, match: 'SEEN_ELSEWHERE' };
     }
     const isSeen = standing.some(
       (one) =>
