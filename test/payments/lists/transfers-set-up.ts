@@ -93,6 +93,7 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
   async function addCompany(stationCount = 2) {
     const roofs = await makePayableRoofs(world, {
       stations: stationCount,
+      withoutOurBills: true,
       months: QUARTER,
       partner: { pays_to_payees: 1 },
     });

@@ -35,6 +35,7 @@ import {
   type Columns,
   type MadeMapping,
   makeMapping,
+  makeMappings,
   makePlatformAccount,
   makePlatformBill,
 } from '../rows/factory.ts';
@@ -147,6 +148,8 @@ export interface PushedBill {
 
 export interface PayableRoofsOptions {
   readonly stations?: number;
+  /** For many stations, which are then made in bulk. */
+  readonly withoutOurBills?: true;
   /** Roofs of another partner to which this partner's stations are also mapped. Default: new roofs. */
   readonly platformStationIds?: readonly string[];
   readonly months?: readonly string[];
@@ -172,7 +175,11 @@ export async function makePayableRoofs(
   const { partnerOrgId } = await makeStagedPartner(store, options.partner);
   const mappings: MadeMapping[] = [];
   const shared = options.platformStationIds;
-  for (let index = 0; index < (shared?.length ?? options.stations ?? 2); index++) {
+  while (options.withoutOurBills && mappings.length < options.stations!)
+    mappings.push(
+      ...(await makeMappings(store, partnerOrgId, Math.min(AT_ONCE, options.stations! - mappings.length))),
+    );
+  for (let index = mappings.length; index < (shared?.length ?? options.stations ?? 2); index++) {
     const roof =
       shared === undefined
         ? {}
@@ -199,7 +206,13 @@ export async function makePayableRoofs(
   await stages.turnsUpTo('bill-snapshot', partnerOrgId);
   const bills = await listPushedBills(store, partnerOrgId);
   if (options.verified !== false)
-    for (let at = 0; at < bills.length; at += AT_ONCE) await verify(world, bills.slice(at, at + AT_ONCE));
+    for (let at = 0; at < bills.length; at += AT_ONCE)
+      await verify(
+        world,
+        bills.slice(at, at + AT_ONCE),
+        'VERIFIED',
+        options.withoutOurBills ? 'as agreed' : null,
+      );
   return { partnerOrgId, mappings, months, bills };
 }
 
@@ -218,8 +231,8 @@ export async function verify(
   world: Payments,
   bills: readonly PushedBill[],
   partnerQueryStatus = 'VERIFIED',
+  reason = partnerQueryStatus === 'VERIFIED' ? null : 'not as agreed',
 ): Promise<void> {
-  const reason = partnerQueryStatus === 'VERIFIED' ? null : 'not as agreed';
   const verifications = bills.map(({ partnerBillId, acceptNo }) => ({
     partnerBillId,
     acceptNo,
