@@ -56,3 +56,28 @@ describe('payments: the state of a payment', () => {
       expect(placesOf(reports)).to.equal('PAID BOOKED, PAID OPEN, PAID REPEAT');
   });
 });
+
+describe('payments: a result of the API beside a waiting one', () => {
+  it('RES-2 a refused event with a new id is its repeat only at the same time', () => {
+    const paid = (eventId: string, time: string) =>
+      newReport({ outcome: 'PAID', source: 'API', amount: '120.00', eventId, contentDigest: eventId, time });
+    const refused = {
+      id: '1',
+      status: 'OPEN',
+      mismatch: 'REFUSED_WITH_OTHERS',
+      doubt: 'REFUSED_WITH_OTHERS',
+      repeatOfId: null,
+      bookedEventId: null,
+    } as const;
+    const times = ['2026-03-12T08:00:00.000Z', '2026-03-10T08:00:00.000Z'];
+    const payment = {
+      amount: '120.00',
+      closedBecause: null,
+      history: { payments: [], failures: [] },
+      reports: [{ ...paid('a', times[0]!), ...refused }],
+    };
+    expect(
+      times.map((time) => placeReports(payment, [paid('b', time)], true).places[0]!.status),
+    ).to.deep.equal(['REPEAT', 'OPEN']);
+  });
+});

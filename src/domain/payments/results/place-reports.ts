@@ -93,10 +93,10 @@ function admit(places: Place[], report: Report): Place {
 
 function promise(places: Place[], report: Report): Place {
   const waiting = places.filter((one) => one.status === 'OPEN' && !isForPerson(one));
-  // The sender may have given a refused event a new id.
+  // The sender may have given a refused event a new id. Then their times must agree.
   const same =
     waiting.find((one) => isSameArrival(report, one)) ??
-    waiting.find((one) => isSameMovement({ ...report, eventId: one.eventId }, one));
+    waiting.find((one) => isSameMovement(report, one) || isSameMovement({ ...report, eventId: null }, one));
   const place = same !== undefined && isSameArrival(report, same) ? same : placeOf(report, null);
   if (place !== same) places.push(place);
   if (same !== undefined && place !== same) makeRepeat(places, same, place);
