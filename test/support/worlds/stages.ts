@@ -109,7 +109,11 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
     wake,
     handlers,
     observer: observed.observer,
-    limits: { ...LIMITS, sliceMs: options.sliceMs ?? LIMITS.sliceMs, combineStages: options.combineStages === true },
+    limits: {
+      ...LIMITS,
+      sliceMs: options.sliceMs ?? LIMITS.sliceMs,
+      combineStages: options.combineStages === true,
+    },
     worker: 'worker-a',
     stopping: new AbortController().signal,
   };
