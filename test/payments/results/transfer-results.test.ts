@@ -273,6 +273,23 @@ describe('payment: results of transfers', () => {
     ]);
   });
 
+  it('RES-7 the bank’s confirmation of an entry by hand waits when that entry is reversed', async () => {
+    const { order, first } = await send(['2026-01']);
+    const enter = (result: object) =>
+      office.post('Lin', `${order.path}/payment-results`, {
+        ...order.version,
+        reason: undefined,
+        results: [{ paidTime, ...result }],
+      });
+    await enter({ eventId: 'hand', outcome: 'PAID', reference: first.reference, amount: '110.00' });
+    expect(await office.upload([first])).to.deep.equal(['UNCHANGED']);
+    await enter({ eventId: 'hand-back', outcome: 'REVERSED', reversedEventId: 'hand', reason: 'Wrong row' });
+    expect([await company.paid(), await waiting()]).to.deep.equal([
+      [UNPAID, UNPAID],
+      ['PAID_AFTER_FAILURE 110.00'],
+    ]);
+  });
+
   it('RES-10 one decision takes back the return of a whole transfer', async () => {
     const { order, first } = await send();
     await office.upload([first]);

@@ -54,6 +54,8 @@ export function placeReports(payment: Payment, arrivals: readonly Report[], isPr
     if (place.repeatOfId !== null) place.original = places.find(({ id }) => id === place.repeatOfId) ?? null;
   const ofArrivals = arrivals.map((report) => (isPromised ? promise : admit)(places, report));
   if (arrivals.length > 0) settle(payment, places);
+  for (const place of places)
+    if (place.outcome === 'REVERSED' && place.toBook !== null) reopenWitness(places, place);
   return { places, ofArrivals };
 }
 
@@ -143,6 +145,23 @@ function findOriginal(places: readonly Place[], report: Report): Place | undefin
   if (isAllBack && takenBack.every((one) => PAID.every(({ amount }) => isSameAmount(amount, one.amount))))
     return ended[0];
   return report.time === null ? undefined : takenBack.find((one) => isSameTime(one.time, report.time));
+}
+
+/** A reversal takes back a clerk's entry, but not the bank's own report that has confirmed it (RES-7). */
+function reopenWitness(places: readonly Place[], { reversedEventId }: Place): void {
+  const [witness, ...others] = places.filter(
+    ({ original, source }) =>
+      original?.source === 'HAND' && original.bookedEventId === reversedEventId && source !== 'HAND',
+  );
+  if (witness === undefined) return;
+  Object.assign(witness, {
+    status: 'OPEN',
+    mismatch: 'PAID_AFTER_FAILURE',
+    doubt: 'REOPENED',
+    original: null,
+    repeatOfId: null,
+  });
+  for (const other of others) other.original = witness;
 }
 
 function isReversed({ outcome, bookedEventId }: Place, heads: readonly Place[]): boolean {
