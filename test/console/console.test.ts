@@ -187,6 +187,7 @@ describe('console', () => {
       it('CON-7 CON-3 "Send me all differences over 100 yuan as Excel": the right rows, numbers of stations as text', async () => {
         await openFromMenu(words.differences);
         await page.getByText(words.hundred, { exact: true }).click();
+        await page.locator('a[href*="diffAtLeast=100"][href*="format=xlsx"]').waitFor();
         const download = page.waitForEvent('download');
         await page.getByRole('link', { name: words.excel }).click();
         const [sheet] = await readXlsx(await (await download).path());
