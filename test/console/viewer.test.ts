@@ -119,7 +119,10 @@ describe('console: a viewer', () => {
       const path = `/admin/api/v1${template.replace('{partnerOrgId}', '860101').replaceAll(/\{\w+\}/g, '1')}`;
       const answer = await page.evaluate(
         async ([httpMethod, url]) => {
-          const response = await fetch(url!, { method: httpMethod!, body: '{"reason":"because"}' });
+          const response = await fetch(url!, {
+            method: httpMethod!,
+            body: httpMethod === 'GET' ? null : '{"reason":"because"}',
+          });
           return { status: response.status, ...((await response.json()) as { code: string }) };
         },
         [method, path],
