@@ -14,6 +14,7 @@ import { ProjectCompanies } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import { insertRow } from '../support/rows/factory.ts';
 import { type LargeWorld, makeLargeWorld } from '../support/rows/large-world.ts';
+import { givePayingAccounts } from '../support/rows/payees.ts';
 import { noteFigure } from '../support/run/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 
@@ -96,6 +97,7 @@ describe('control: lists of a large company', function () {
     testStore = await openTestStore({}, { isNew: true });
     world = await makeLargeWorld(testStore.store, BILLS);
     await insertRow(testStore.store, ProjectCompanies, { id: 1, name: 'Project company 1' });
+    await givePayingAccounts(testStore.store, ['1']);
     const inspectByHand = () => inspect(testStore.store, [], { trigger: 'HAND' });
     await inspectByHand();
     plane = await startControlPlane({
@@ -153,7 +155,8 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
     // Leases are in Redis, and the test data contains no bulk actions, imports or payment lists.
     if (get === undefined || under === '/leases') return [];
     if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
-    if (under.endsWith('/payment-list')) return [];
+    // `test/growth/transfers.test.ts` counts the rows of bank files.
+    if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];
     const value = IN_PATHS[under] ?? '1';
     return [[under.replace(/\{\w+\}/, encodeURIComponent(value)), get.parameters ?? []]];
   });
