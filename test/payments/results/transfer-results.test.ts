@@ -290,6 +290,13 @@ describe('payment: results of transfers', () => {
     ]);
   });
 
+  it('RES-2 a late failure does not make the repeat of a return a second return', async () => {
+    const { first } = await send(['2026-01']);
+    for (const results of [['成功', '退票'], ['失败'], ['退票']])
+      await office.upload(results.map((result) => ({ ...first, result })));
+    expect([await company.paid(), await waiting()]).to.deep.equal([[UNPAID, UNPAID], []]);
+  });
+
   it('RES-10 one decision takes back the return of a whole transfer', async () => {
     const { order, first } = await send();
     await office.upload([first]);

@@ -115,7 +115,9 @@ function findOriginal(places: readonly Place[], report: Report): Place | undefin
   const heads = places.filter(
     (one) => one.status !== 'REPEAT' || (one.namedAs !== null && one.original === null),
   );
-  const witnessesOf = (head: Place) => places.filter((one) => headOf(one) === head);
+  // A further failure may repeat a return, but says nothing about which return that is.
+  const witnessesOf = (head: Place) =>
+    places.filter((one) => headOf(one) === head && (one.outcome !== 'FAILED' || head.outcome === 'FAILED'));
   const byId = places.find((one) => hasSameId(one, report) && isSameMovement(one, report));
   if (byId !== undefined) return headOf(byId);
   const same = heads.find((head) => {
