@@ -27,7 +27,7 @@ export async function openStore(
   hooks: StoreHooks = {},
   { retryForMs = 0 }: OpenOptions = {},
 ): Promise<Store> {
-  const store = new Store(await MikroORM.init({ ...ormOptions, logger: () => {} }), hooks);
+  const store = new Store(await openOrm(ormOptions), hooks);
   try {
     await waitUntilReachable(store, retryForMs);
   } catch (error) {
@@ -35,6 +35,30 @@ export async function openStore(
     throw error;
   }
   return store;
+}
+
+/**
+ * MikroORM makes a pool for each statement that finds none: for each of several first ones, and for one after `close`.
+ * Nobody would end such a pool, and its timer keeps the process alive. This ORM has one pool, and stays closed.
+ */
+export async function openOrm(options: Options): Promise<MikroORM> {
+  const orm = await MikroORM.init({ ...options, logger: () => {} });
+  const connection = orm.em.getConnection();
+  const [create, close] = [connection.createKysely.bind(connection), orm.close.bind(orm)];
+  let creating: Promise<void> | null = null;
+  let isClosed = false;
+  connection.createKysely = () => {
+    if (isClosed) throw new Error('The store is closed');
+    creating ??= Promise.resolve(create()).finally(() => {
+      creating = null;
+    });
+    return creating;
+  };
+  orm.close = (force) => {
+    isClosed = true;
+    return close(force);
+  };
+  return orm;
 }
 
 async function waitUntilReachable(store: Store, retryForMs: number): Promise<void> {

@@ -11,10 +11,11 @@
  * same slot cannot block.
  */
 
-import { MikroORM } from '@mikro-orm/mysql';
+import type { MikroORM } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
+import { openOrm } from '../../src/store/open-store.ts';
 import { sql } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
@@ -139,9 +140,8 @@ describe('queues: while Redis or the database is unavailable', () => {
   it('ENG-11 ENG-13 if the database becomes unavailable during a turn, neither an attempt nor a crash is counted, and nothing is done twice', async () => {
     proxy = await startTcpProxy(testStore.databaseUrl);
     bull = await openBull();
-    proxiedOrm = await MikroORM.init({
+    proxiedOrm = await openOrm({
       ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 8 }),
-      logger: () => {},
     });
     const proxiedStore = new Store(proxiedOrm);
     const testEngine = makeEngine(proxiedStore, { wake: bull.waker });
@@ -205,10 +205,9 @@ describe('queues: while Redis or the database is unavailable', () => {
   it('ENG-11 ENG-13 if the database stops answering during a turn, neither an attempt nor a crash is counted', async () => {
     proxy = await startTcpProxy(testStore.databaseUrl);
     bull = await openBull();
-    proxiedOrm = await MikroORM.init({
+    proxiedOrm = await openOrm({
       // The client gives up a statement after 500 ms of silence. The server ends a silent session after one second.
       ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 4, silenceMaxMs: 500, waitTimeoutS: 1 }),
-      logger: () => {},
     });
     const silentProxy = proxy;
     const testEngine = makeEngine(new Store(proxiedOrm), { wake: bull.waker });

@@ -4,7 +4,7 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { SqlRunner } from '../../src/store/db.ts';
-import { closeStore, openStore } from '../../src/store/open-store.ts';
+import { closeStore, openOrm, openStore } from '../../src/store/open-store.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -73,6 +73,16 @@ describe('store: connecting', () => {
       query.mock.restore();
       expect(found, String(errno)).to.deep.equal([isOutage, 1, 1]);
     }
+  });
+
+  it('several first statements share one pool, and a late one opens no other', async () => {
+    const orm = await openOrm(mikroOrmOptions({ databaseUrl: given().href, poolMax: 1, entities: [] }));
+    const connection = orm.em.getConnection();
+    const pools = mock.method(connection, 'createKyselyDialect');
+    await Promise.all([1, 2].map(() => connection.execute('SELECT 1')));
+    await orm.close(true);
+    expect(await connection.execute('SELECT 1').catch(String)).to.include('closed');
+    expect(pools.mock.callCount()).to.equal(1);
   });
 
   it('statements that find the pool full count as waiting', async () => {

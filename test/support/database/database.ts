@@ -2,9 +2,10 @@
  * Gives a test a database of its own, which is as the migrations leave it. So no test file sees data of another.
  */
 
-import { MikroORM } from '@mikro-orm/mysql';
+import type { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../../config/mikro-orm.config.ts';
 import { claimInstallation } from '../../../src/store/installation/claim-installation.ts';
+import { openOrm } from '../../../src/store/open-store.ts';
 import { Store, type StoreHooks, type Transaction } from '../../../src/store/transaction.ts';
 import { getStack } from '../run/servers.ts';
 import { createDatabase, onServer, returnDatabase, takeDatabase } from './kept-databases.ts';
@@ -91,9 +92,9 @@ async function migrate(databaseUrl: string): Promise<void> {
   }
 }
 
-/** Connects as in production, but the migrator prints nothing. */
+/** Connects as in production. */
 function connect(databaseUrl: string, poolMax: number, options: TestStoreOptions = {}): Promise<MikroORM> {
-  return MikroORM.init({ ...mikroOrmOptions({ databaseUrl, poolMax, ...options }), logger: () => {} });
+  return openOrm(mikroOrmOptions({ databaseUrl, poolMax, ...options }));
 }
 
 function withDatabase(serverUrl: string, name: string): string {
