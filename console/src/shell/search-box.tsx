@@ -12,14 +12,14 @@ import { useFormats } from '../formats.ts';
 import { orderPath, partnerPath, pushPath, stationPath } from '../links.ts';
 import { usePushStateText } from '../pushes/push-state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
-import { useSearch } from './use-search.ts';
+import { useFound } from './use-found.ts';
 
 export function SearchBox() {
   const { search: words } = useTexts();
   const [typed, setTyped] = useState('');
   const input = useRef<InputRef>(null);
   const navigate = useNavigate();
-  const { searchText, query } = useSearch(typed);
+  const { searchText, query } = useFound(typed);
   useSlashKey(() => input.current?.focus());
   const options = useOptions(query.data, searchText);
   // The value of an option is the address of its page. When one is chosen, it must not become the text of the box.

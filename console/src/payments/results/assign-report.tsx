@@ -13,7 +13,7 @@ import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
-import { useSearch } from '../../shell/use-search.ts';
+import { useFound } from '../../shell/use-found.ts';
 import { useTexts } from '../../texts/language.ts';
 
 const MONTHS_SHOWN = 60;
@@ -72,7 +72,7 @@ function StationField({ report, onChange }: { report: PaymentReport; onChange: (
   const [typed, setTyped] = useState('');
   const [fitting, second] = report.fittingStations;
   const text = typed.trim() || (second === undefined && fitting?.platformStationNo) || report.holder || '';
-  const { query: found } = useSearch(text);
+  const { query: found } = useFound(text);
   const options = (found.data?.stations ?? []).flatMap(
     ({ partnerOrgId, platformStationId, ...one }: FoundStation) =>
       platformStationId === null

@@ -54,6 +54,6 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   NOT_SAVED: { en: 'Booking it failed', zh: '入账时出错' },
   TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已撤销' },
   OTHER_AMOUNT: { en: 'Not the amount of the transfer', zh: '金额与转账金额不符' },
-  ASSIGNED: { en: 'A person has named its months', zh: '已由人工指定账期' },
+  ASSIGNED: { en: 'Its months were named by a person', zh: '已由人工指定账期' },
   REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
 };

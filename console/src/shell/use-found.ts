@@ -6,7 +6,7 @@ import { type Found, search } from '../api/client.ts';
 export const SEARCH_LENGTH_MIN = 1;
 const DEBOUNCE_MS = 200;
 
-export function useSearch(typed: string): { searchText: string; query: UseQueryResult<Found> } {
+export function useFound(typed: string): { searchText: string; query: UseQueryResult<Found> } {
   const searchText = useDebounced(useDeferredValue(typed.trim()));
   const query = useQuery({
     queryKey: ['search', searchText],
