@@ -247,6 +247,13 @@ describe('payment: results of transfers', () => {
     expect((await office.waiting())[0]!.fittingStations).to.have.length(1);
   });
 
+  it('RES-8 an unreadable row for a payee holds its station, although it fits no transfer', async () => {
+    const row = { ...company.payees[0]!, amount: '1l0.00', reference: '', purpose: '租金' };
+    await office.upload([row, { ...row, accountNo: '11001234567890', holder: '供电公司' }]);
+    expect(await waiting()).to.deep.equal(['UNKNOWN_BILL null']);
+    expect(await company.selectable()).to.have.length(QUARTER.length);
+  });
+
   it('RES-2 a dismissed unreadable row does not swallow its readable version', async () => {
     const file = resultFile([(await send()).first]).replace('交易状态', '回盘结果');
     await office.upload(file);

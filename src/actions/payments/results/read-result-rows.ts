@@ -4,7 +4,7 @@ import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { maskedAccount, maskLongNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
-import { amountIn, compareAccount, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
+import { amountIn, compareAccount, holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
 import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
 import { newReport, type Report } from '../../../domain/payments/results/report.ts';
@@ -98,9 +98,10 @@ export async function readRows(
     const reading = readRow(check, row, fileRow, named[at]!, hasResult ? null : (all.at(-1) ?? null));
     const holds = fitting.get(row);
     if (reading.report === null || (holds ?? row.referredBillId) === undefined) return reading;
+    const isByAccount = row.byAccount !== undefined;
+    if (holds?.length === 0 && isByAccount && reading.report.outcome === 'UNCLEAR') return { ...reading, report: null };
     if (holds?.length === 0 && isOtherBusiness(check, row))
       return { ...reading, report: null, refusal: why.OTHER_BUSINESS };
-    const isByAccount = row.byAccount !== undefined;
     return { ...reading, ...(holds && { holds }), report: { ...reading.report, rowDigest, isByAccount } };
   });
 }
@@ -190,13 +191,11 @@ function explainNaming(
   );
 }
 
-function namesOf({
-  cells,
-  faults,
-}: ResultRow): Partial<Pick<Report, 'serialNo' | 'holder' | 'accountLastFour'>> {
+function namesOf(row: ResultRow): Partial<Pick<Report, 'serialNo' | 'holder' | 'accountLastFour'>> {
+  const { cells, faults } = row;
   // If the cells have shifted, an account number may stand in any column (SEC-2).
   if (faults.some(({ column }) => column === null)) return {};
-  const holder = cells.holder ?? cells.householdName;
+  const holder = holderIn(row);
   const isAccount = /^\d{12,}$/.test(cells.serialNo ?? '') && cells.serialNo === cells.payeeAccountNo;
   return {
     accountLastFour: lastFourIn(cells.payeeAccountNo),
@@ -242,7 +241,7 @@ function findDoubts(
   return doubts;
 }
 
-/** Any row with a reference of our form is a report. Without one, only a clear result for a payee is, or a clear payment in a file of this order (RES-8). */
+/** Any row with a reference of our form is a report. Without one, only a result for a payee is, or a clear payment in a file of this order (RES-8). */
 function readUnknown(check: Check, row: ResultRow, claim: ResultClaim, naming: readonly RowRefusal[]) {
   const isSound =
     findFutureTime(claim, check.now).length + findMissingAmount(row, claim, check.file).length === 0;
@@ -250,7 +249,7 @@ function readUnknown(check: Check, row: ResultRow, claim: ResultClaim, naming: r
     const { accountLastFour, holder } = namesOf(row);
     const read = isSound && claim.refusals.length === 0 ? reportOfRow(row, claim) : null;
     const namedAs = `${holder ?? ''} ${maskedAccount(accountLastFour ?? '')}`.trim();
-    return read === null ? null : { ...read, namedAs };
+    return { ...(read ?? { outcome: 'UNCLEAR' as const }), namedAs };
   }
   const namedAs = isSound ? unknownNameOf(row, claim, naming) : null;
   const clear = namedAs === null ? null : reportOfRow(row, claim);
