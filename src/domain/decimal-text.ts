@@ -28,8 +28,14 @@ export function toCents(text: string): bigint {
   return BigInt(text.slice(0, -3) + text.slice(-2));
 }
 
-/** @param cents must not be negative */
 export function centsText(cents: bigint): string {
+  if (cents < 0n) return `-${centsText(-cents)}`;
   const digits = cents.toString().padStart(3, '0');
   return `${digits.slice(0, -2)}.${digits.slice(-2)}`;
+}
+
+/** A missing amount, or a text that is none, counts as 0. */
+export function centsOf(text: string | null): bigint {
+  if (text === null || !AMOUNT_PATTERN.test(text.replace(/^-/, ''))) return 0n;
+  return toCents(toDecimals(text, 2));
 }

@@ -83,7 +83,7 @@ export class ControlTotals {
         continue;
       }
       const place = placeOf(rowNo);
-      const [stated, summed] = [money(cents), money(this.#likelySum(total))];
+      const [stated, summed] = [centsText(cents), centsText(this.#likelySum(total))];
       const difference = {
         en: `The total of “${heading.en}” in ${place.en} is ${stated}, but the rows add up to ${summed}.`,
         zh: `${place.zh}“${heading.zh}”的合计为 ${stated}，但各行相加为 ${summed}。`,
@@ -110,8 +110,8 @@ export class ControlTotals {
     const place = placeOf(rowNo);
     return [
       {
-        en: `The total of “${heading.en}” in ${place.en} agrees with the rows: ${money(cents)}.`,
-        zh: `${place.zh}“${heading.zh}”的合计与各行相符：${money(cents)}。`,
+        en: `The total of “${heading.en}” in ${place.en} agrees with the rows: ${centsText(cents)}.`,
+        zh: `${place.zh}“${heading.zh}”的合计与各行相符：${centsText(cents)}。`,
       },
     ];
   }
@@ -128,8 +128,4 @@ export class ControlTotals {
     if (above === ZERO) return this.cents;
     return above === since ? above.cents : above.cents - since.cents;
   }
-}
-
-function money(cents: bigint): string {
-  return cents < 0n ? `-${centsText(-cents)}` : centsText(cents);
 }

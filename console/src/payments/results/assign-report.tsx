@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Checkbox, Flex, Input, Select } from 'antd';
 import { useState } from 'react';
-import { AMOUNT_PATTERN, centsText } from '../../../../src/domain/decimal-text.ts';
+import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
 import {
   assignReport,
   type FoundStation,
@@ -21,11 +21,6 @@ const MONTHS_SHOWN = 60;
 type Station = Record<'partnerOrgId' | 'platformStationId', string>;
 /** The amounts of the ticked months, as they were typed. */
 type Shares = Readonly<Record<string, string>>;
-
-function centsOf(text: string): bigint {
-  const [yuan, fen = ''] = AMOUNT_PATTERN.test(text) ? text.split('.') : ['0'];
-  return BigInt(`${yuan}${fen.padEnd(2, '0')}`);
-}
 
 export function AssignReport({ report }: { report: PaymentReport }) {
   const { unknownPayment: words, resultOutcomes } = useTexts();

@@ -1,6 +1,6 @@
 /** The dialogs that book or dismiss unmatched results, and the notice that says what became of them. */
 import { Alert, Flex } from 'antd';
-import { centsText } from '../../../../src/domain/decimal-text.ts';
+import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
 import {
   decideUnmatchedResults,
   type ListPaymentReportsData,
@@ -65,8 +65,6 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
     );
   });
 }
-
-const centsOf = (amount: string | null) => BigInt(amount?.replace('.', '') ?? 0);
 
 /** A booked payment corrects no earlier one, so each bill with more than one is shown with the total that will result. */
 export function AddedPayments({

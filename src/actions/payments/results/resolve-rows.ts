@@ -9,14 +9,13 @@ import {
   digestOfRow,
   hasNoBillName,
   hasSerialOf,
-  matchTransfer,
+  isAssigned,
+  matchRow,
   type NamedBatch,
 } from '../../../domain/payments/results/match-transfer.ts';
 import { orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import { fileRowOf } from '../../../domain/payments/results/report.ts';
 import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
-import { isReturnWord } from '../../../domain/payments/results/result-words.ts';
-import { isSameRow } from '../../../domain/payments/results/same-report.ts';
 import type { Text } from '../../../domain/text.ts';
 import type { TableLayout, TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
@@ -25,7 +24,7 @@ import {
   listLinesByReference,
   readTransferReferences,
 } from '../../../store/payments/lists/payment-list-lines.ts';
-import { listReportsBy, type StoredReport } from '../../../store/payments/results/reports.ts';
+import { listReportsBy } from '../../../store/payments/results/reports.ts';
 import { ofOtherBill, unknownReference } from './resolve-references.ts';
 import { resultRowOf } from './result-columns.ts';
 
@@ -77,7 +76,6 @@ function withUnknownReference(row: ResultRow): ResultRow {
   return reference === null ? marked : wrong(marked, unknownReference(reference));
 }
 
-/** A file with several batches is uploaded once for each. So a row that has found its transfer before keeps it. */
 async function resolveByAccount(
   db: Db,
   { batch, fileDigest }: RowSource,
@@ -102,41 +100,15 @@ async function resolveByAccount(
     stored.flatMap(({ orderBillId }) => orderBillId ?? []),
   );
   const storedOf = Map.groupBy(stored, ({ rowDigest }) => rowDigest);
-  const soleTransferOf = (reports: readonly StoredReport[]) => {
-    const [reference, second] = new Set(
-      reports.flatMap(({ orderBillId }) => references.get(orderBillId) ?? []),
-    );
-    return reference === undefined || second !== undefined
-      ? undefined
-      : { match: 'FOUND' as const, reference };
-  };
-  const matchOf = ({ row, rowDigest, fileRow }: ResolvedRow): ReturnType<typeof matchTransfer> => {
-    const equal = storedOf.get(rowDigest) ?? [];
-    const same = equal.filter((one) => hasSerialOf(row, one) || isSameRow(one, { fileDigest, fileRow }));
-    if (same.some((one) => isAssigned(row, one))) return { match: 'NO_SUCH_TRANSFER' };
-    const settled = soleTransferOf(same.filter((one) => one.status === 'BOOKED' || !one.isByAccount));
-    if (settled !== undefined) return settled;
-    const found = matchTransfer(row, batch);
-    const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
-    if (found.reference === undefined) {
-      // A repeat that has waited is one whose row has moved on to another transfer.
-      const own = same.filter(
-        (one) => one.orderBillId !== null && (one.status !== 'REPEAT' || one.mismatch === null),
-      );
-      const mayRepeat = found.match !== 'SEVERAL_TRANSFERS' && row.cells.paidTime !== null;
-      const before = soleTransferOf(own.slice(-1)) ?? (mayRepeat ? soleTransferOf(standing) : undefined);
-      // Coming again with another batch does not remove a row's doubt.
-      return before === undefined ? found : { ...before, match: 'SEEN_ELSEWHERE' };
-    }
-    const isSeen = standing.some(
-      (one) =>
-        one.status === 'BOOKED' &&
-        references.get(one.orderBillId) !== found.reference &&
-        one.fileDigest !== fileDigest,
-    );
-    return isSeen ? { ...found, match: 'SEEN_ELSEWHERE' } : found;
-  };
-  const matches = new Map(nameless.map((one) => [one, matchOf(one)]));
+  const matches = new Map(
+    nameless.map((one) => {
+      const equal = (storedOf.get(one.rowDigest) ?? []).map((report) => ({
+        ...report,
+        reference: references.get(report.orderBillId),
+      }));
+      return [one, matchRow(one.row, { fileDigest, fileRow: one.fileRow }, batch, equal)];
+    }),
+  );
   const lines = await listLinesByReference(
     db,
     [...matches.values()].flatMap(({ reference }) => reference ?? []),
@@ -153,14 +125,6 @@ async function resolveByAccount(
     const parts = found.reference === undefined ? [row] : rowsOfBills(row, lines.get(found.reference)!);
     return parts.map((part) => ({ ...one, row: part }));
   });
-}
-
-function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: StoredReport): boolean {
-  return (
-    mismatch === 'ASSIGNED' &&
-    namedAs !== null &&
-    (outcome === 'RETURNED') === isReturnWord(cells.paymentResult)
-  );
 }
 
 /** A row of our own list has the transfer's reference too, but beside the month and the amount of one bill. */

@@ -1,6 +1,6 @@
 /** Finds the stations that a row of an unknown payment fits, and ends its wait when the row has found its transfer (RES-8, TRF-8). */
 import { compareAccount, holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
-import type { Report } from '../../../domain/payments/results/report.ts';
+import { hasMovedOn, type Report } from '../../../domain/payments/results/report.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import { isSameName } from '../../../domain/payments/results/row-doubts.ts';
 import {
@@ -79,8 +79,7 @@ export async function closeMisplaced(
     const isSame = (one: Report) =>
       one.outcome === report.outcome &&
       (isSameRow(one, report) || (hasSameId(one, report) && isSameDay(one.time, report.time)));
-    // A repeat counts only if its original has stayed with this transfer.
-    const here = own.find((one) => isSame(one) && (one.status !== 'REPEAT' || one.mismatch === null));
+    const here = own.find((one) => isSame(one) && !hasMovedOn(one));
     if (here === undefined) continue;
     const repeatOfId = here.repeatOfId ?? here.id;
     const waiting = others.filter(

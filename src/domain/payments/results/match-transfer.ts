@@ -3,11 +3,11 @@ import { plainDigits } from '../../masked.ts';
 import { amount } from '../../money.ts';
 import { sha256Hex } from '../../sha256.ts';
 import type { OpenTransfer } from '../lists/batch-rows.ts';
-import type { Report } from './report.ts';
+import { hasMovedOn, type PlacedReport, type Report } from './report.ts';
 import type { ResultRow } from './result-claim.ts';
 import { findResultMeaning, isReturnWord } from './result-words.ts';
 import { isSameName } from './row-doubts.ts';
-import { dayOf, isSameDay } from './same-report.ts';
+import { dayOf, isSameDay, isSameRow } from './same-report.ts';
 import type { AccountMatch } from './unmatched-result.ts';
 
 /** A spreadsheet keeps 15 digits, and may round the last of them. */
@@ -89,11 +89,57 @@ export interface NamedBatch {
   readonly transfers: ReadonlyMap<string, readonly OpenTransfer[]>;
 }
 
-/** Rents are often equal each month. So only the batch and the day tell this month's transfer from the last one's. */
-export function matchTransfer(
+interface TransferMatch {
+  readonly match: AccountMatch;
+  readonly reference?: string;
+}
+
+/** A stored report with the row's digest, and its transfer if it has one. */
+type EqualReport = PlacedReport & { readonly reference: string | undefined };
+
+/** A file with several batches is uploaded once for each. So a row that has found its transfer before keeps it. */
+export function matchRow(
   row: ResultRow,
+  origin: Pick<Report, 'fileDigest' | 'fileRow'>,
   batch: NamedBatch | null,
-): { match: AccountMatch; reference?: string } {
+  equal: readonly EqualReport[],
+): TransferMatch {
+  const same = equal.filter((one) => hasSerialOf(row, one) || isSameRow(one, origin));
+  if (same.some((one) => isAssigned(row, one))) return { match: 'NO_SUCH_TRANSFER' };
+  const settled = soleTransferOf(same.filter((one) => one.status === 'BOOKED' || !one.isByAccount));
+  if (settled !== undefined) return { match: 'FOUND', reference: settled };
+  const found = matchTransfer(row, batch);
+  const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
+  if (found.reference !== undefined) {
+    const isSeen = standing.some(
+      (one) =>
+        one.status === 'BOOKED' && one.reference !== found.reference && one.fileDigest !== origin.fileDigest,
+    );
+    return isSeen ? { ...found, match: 'SEEN_ELSEWHERE' } : found;
+  }
+  const own = same.filter((one) => one.reference !== undefined && !hasMovedOn(one));
+  const mayRepeat = found.match !== 'SEVERAL_TRANSFERS' && row.cells.paidTime !== null;
+  const before = own.at(-1)?.reference ?? (mayRepeat ? soleTransferOf(standing) : undefined);
+  // Coming again with another batch does not remove a row's doubt.
+  return before === undefined ? found : { match: 'SEEN_ELSEWHERE', reference: before };
+}
+
+function soleTransferOf(reports: readonly EqualReport[]): string | undefined {
+  const [first, second] = new Set(reports.flatMap(({ reference }) => reference ?? []));
+  return second === undefined ? first : undefined;
+}
+
+/** Whether a person has booked the row's movement to months (RES-12). */
+export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: PlacedReport): boolean {
+  return (
+    mismatch === 'ASSIGNED' &&
+    namedAs !== null &&
+    (outcome === 'RETURNED') === isReturnWord(cells.paymentResult)
+  );
+}
+
+/** Rents are often equal each month. So only the batch and the day tell this month's transfer from the last one's. */
+function matchTransfer(row: ResultRow, batch: NamedBatch | null): TransferMatch {
   if (batch === null) return { match: 'BATCH_NOT_NAMED' };
   const { payeeAccountNo, paidTime } = row.cells;
   const holder = holderIn(row);

@@ -39,6 +39,11 @@ export interface PlacedReport extends Report {
   readonly bookedEventId: string | null;
 }
 
+/** A repeat that has waited is one whose row has since found another transfer (TRF-8). */
+export function hasMovedOn({ status, mismatch }: PlacedReport): boolean {
+  return status === 'REPEAT' && mismatch !== null;
+}
+
 export function newReport(values: Pick<Report, 'outcome' | 'source'> & Partial<Report>): Report {
   return {
     amount: null,
