@@ -297,6 +297,52 @@ describe('payment: results of transfers', () => {
     ]);
   });
 
+  async function enterAndReverse({ order, first: { reference } }: Awaited<ReturnType<typeof send>>) {
+    for (const result of [
+      { eventId: `hand-${reference}`, outcome: 'PAID', reference, amount: '110.00' },
+      {
+        eventId: `back-${reference}`,
+        outcome: 'REVERSED',
+        reversedEventId: `hand-${reference}`,
+        reason: 'Wrong row',
+      },
+    ]) {
+      const body = { ...order.version, reason: undefined, results: [{ ...result, paidTime }] };
+      expect(codeOf(await office.post('Lin', `${order.path}/payment-results`, body))).to.equal(200);
+    }
+  }
+
+  it('RES-7 a mistaken entry leaves the bank’s waiting failure and return as they were', async () => {
+    const sent = await send(['2026-01']);
+    await office.upload(
+      ['失败', '成功', '退票'].map((result, at) => ({ ...sent.first, result, time: `2026-04-1${at}` })),
+    );
+    await enterAndReverse(sent);
+    expect((await office.waiting()).map(({ outcome, amount }) => `${outcome} ${amount}`)).to.have.members([
+      'FAILED null',
+      'PAID 110.00',
+      'RETURNED 110.00',
+    ]);
+  });
+
+  it('RES-7 a report that waits after a mistaken entry counts once when it is sent again', async () => {
+    const sent = await send(['2026-01']);
+    const { order, first } = sent;
+    const paid = {
+      eventId: first.reference,
+      outcome: 'PAID',
+      reference: first.reference,
+      amount: '110.00',
+      paidTime,
+    };
+    const results = [paid, { eventId: 'other', outcome: 'FAILED', reference: 'RT0000000000XX' }];
+    await office.world.plane.ask('POST', `${order.path}/payment-results`, { ...order.version, results });
+    await enterAndReverse(sent);
+    expect(await waiting()).to.have.length(1);
+    await order.report(paid);
+    expect([await waiting(), (await company.paid())[0]]).to.deep.equal([[], [110, 0, 0]]);
+  });
+
   it('RES-2 a late failure does not make the repeat of a return a second return', async () => {
     const { first } = await send(['2026-01']);
     for (const results of [['成功', '退票'], ['失败'], ['退票']])

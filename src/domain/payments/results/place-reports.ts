@@ -53,9 +53,14 @@ export function placeReports(payment: Payment, arrivals: readonly Report[], isPr
   for (const place of places)
     if (place.repeatOfId !== null) place.original = places.find(({ id }) => id === place.repeatOfId) ?? null;
   const ofArrivals = arrivals.map((report) => (isPromised ? promise : admit)(places, report));
-  if (arrivals.length > 0) settle(payment, places);
   for (const place of places)
     if (place.outcome === 'REVERSED' && place.toBook !== null) reopenWitness(places, place);
+  if (arrivals.length > 0)
+    settle(
+      payment,
+      places,
+      arrivals.every(({ source }) => source === 'HAND'),
+    );
   return { places, ofArrivals };
 }
 
@@ -94,7 +99,9 @@ function admit(places: Place[], report: Report): Place {
 }
 
 function promise(places: Place[], report: Report): Place {
-  const waiting = places.filter((one) => one.status === 'OPEN' && !isForPerson(one));
+  const waiting = places.filter(
+    (one) => one.status === 'OPEN' && (one.doubt === 'REOPENED' || !isForPerson(one)),
+  );
   // The sender may have given a refused event a new id. Then their times must agree.
   const same =
     waiting.find((one) => isSameArrival(report, one)) ??
@@ -175,7 +182,8 @@ function isReversed({ outcome, bookedEventId }: Place, heads: readonly Place[]):
   );
 }
 
-function settle(payment: Payment, places: readonly Place[]): void {
+/** @param isByHand such an entry may be a mistake, which could not be reversed if a waiting return took it back */
+function settle(payment: Payment, places: readonly Place[], isByHand: boolean): void {
   const { history } = payment;
   const live = places.filter(({ status }) => status === 'BOOKED' || status === 'OPEN');
   const clear = live.filter((one) => one.status === 'BOOKED' || one.doubt === null);
@@ -206,29 +214,41 @@ function settle(payment: Payment, places: readonly Place[]): void {
     if (its !== undefined)
       Object.assign(returned, { status: 'OPEN', doubt: null, amount: returned.amount ?? its.amount });
   }
-  takeBackPayments(history, live, book);
+  const remaining = takeBackPayments(
+    history,
+    live.filter(({ status }) => !isByHand || status === 'BOOKED'),
+    book,
+  );
 
   const standing = [...standingPayments(history), ...payments.filter((one) => one.toBook !== null)];
-  const last = [...standing, ...payments.filter(({ status }) => status === 'OPEN')].at(-1);
+  const waiting = payments.filter(({ status, source }) => status === 'OPEN' && source !== 'HAND');
   for (const place of live.filter(({ status }) => status === 'OPEN')) {
-    // A failure from before the payment was an earlier attempt, and has brought nothing back.
-    const bringsBack =
-      place.outcome === 'RETURNED' ||
-      (place.outcome === 'FAILED' && !isEarlier(place.time, last?.time ?? null));
-    if (bringsBack && place.doubt !== 'TAKEN_BACK') place.amount ??= last?.amount ?? null;
-    if (place.before?.status === 'OPEN') continue;
+    if (place.doubt !== 'TAKEN_BACK') place.amount = amountOfWaiting(place, [...remaining, ...waiting]);
+    if (place.before?.status === 'OPEN' || place.doubt === 'REOPENED') continue;
     place.mismatch = mismatchOf(place, payment, { isPaid: standing.length > 0, hasResult });
     // A return that was refused only because it came first is booked when its payment comes.
     if (place.mismatch === 'NO_SUCH_PAYMENT') place.doubt = null;
   }
 }
 
-/** A return or reversal of a whole booked payment needs no open order. A part that comes back needs a person. */
+/** A failure has no amount of its own. It brings back a payment from before it, as long as there is one. */
+function amountOfWaiting(
+  { outcome, amount, time }: Place,
+  payments: readonly Pick<Report, 'amount' | 'time'>[],
+): string | null {
+  if (outcome === 'FAILED') return payments.findLast((one) => !isEarlier(time, one.time))?.amount ?? null;
+  return outcome === 'RETURNED' ? (amount ?? payments.at(-1)?.amount ?? null) : amount;
+}
+
+/**
+ * A return or reversal of a whole booked payment needs no open order. A part that comes back needs a person.
+ * @returns the booked payments that still stand
+ */
 function takeBackPayments(
   history: ResultHistory,
   live: readonly Place[],
   book: (place: Place) => void,
-): void {
+): Pick<Report, 'amount' | 'time'>[] {
   const toBook = live.flatMap((one) => (one.toBook === null ? [] : { ...one, eventId: one.toBook.eventId }));
   const standing = [...standingPayments(history), ...toBook.filter(({ outcome }) => outcome === 'PAID')];
   const takesOne = (back: Report) => {
@@ -243,6 +263,7 @@ function takeBackPayments(
   for (const promised of toBook) takesOne(promised);
   for (const place of live.filter(({ status, doubt }) => status === 'OPEN' && doubt === null).sort(byTime))
     if (takesOne(place)) book(place);
+  return standing;
 }
 
 /** The most telling reason comes first. */
