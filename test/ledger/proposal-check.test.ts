@@ -230,6 +230,22 @@ describe('the check of proposals', () => {
     expect(await next.states(), 'and a third was older rent').to.deep.equal([100, 100]);
   });
 
+  it('AMT-4 months that the mapping has given up cover no proposal', async () => {
+    await home.changeTerms({ paymentCycle: 'QUARTER_AHEAD' });
+    await home.setOurRents({ 8: 100, 9: 100 });
+    await home.receive({ 7: [100, 300] });
+    expect(await home.states()).to.deep.equal([300]);
+    const {
+      partnerOrgId,
+      mapping: { partnerStationNo },
+    } = home;
+    const activeToMonth = (await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body
+      .items[0]!.billYearMonth;
+    await ask(world, '/station-mappings', { partnerOrgId, partnerStationNo, activeToMonth });
+    await home.settle();
+    expect(await home.states()).to.deep.equal([HELD]);
+  });
+
   it('AMT-4 INV-1 the inspection finds a result that no longer follows from the books', async () => {
     await home.receive({ 8: [100, 100] });
     await withRollback(world.store, async (tx) => {

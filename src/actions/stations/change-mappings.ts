@@ -252,7 +252,7 @@ async function audit(
 }
 
 /**
- * A new cycle or opening balance can hold or free the station's bills at once (AMT-8). A mapping that gets its platform
+ * A new cycle, opening balance or end can hold or free the station's bills at once (AMT-8). A mapping that gets its platform
  * station needs no check here: its bills have no differences yet, and are checked when they are compared.
  */
 async function followTerms(
@@ -264,7 +264,12 @@ async function followTerms(
   if (written.some(({ before, after }) => after.paymentCycle !== null && before?.paymentCycle == null))
     await beginCycles(tx, partnerOrgId, shanghaiMonth(await readMonthTimeMs(tx)));
   const stationIds = written.flatMap(({ before, after }) =>
-    before !== null && changesTerms(before, after) ? (after.platformStationId ?? []) : [],
+    before !== null &&
+    (changesTerms(before, after) ||
+      before.activeToMonth !== after.activeToMonth ||
+      (before.absentMonths ?? null) !== (after.absentMonths ?? null))
+      ? (after.platformStationId ?? [])
+      : [],
   );
   await recheck(
     tx,

@@ -9,6 +9,7 @@ import type { CheckedBill, StationBooks } from '../../domain/ledger/earned-sums.
 import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import { worthOf } from '../../domain/ledger/worth.ts';
 import { amount, lesserOf, moneyText, sumOf } from '../../domain/money.ts';
+import { isActive } from '../../domain/stations/mapping-period.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -55,8 +56,13 @@ export async function readStationBooks(
   const others = byStation(await listOtherBooks(db, ofOthers));
   const histories = await readStationHistories(db, partnerOrgId, mappings);
   return new Map(
-    mappings.map(({ stationId, paymentCycle, openingBalance }) => {
-      const rents = ourRents.get(stationId) ?? [];
+    mappings.map(({ stationId, paymentCycle, openingBalance, ...period }) => {
+      // A month that the mapping has given up is paid by the next partner, so it covers no proposal of this one.
+      const isOwn = ({ month }: { readonly month: string }) =>
+        month < period.activeFromMonth ||
+        isActive(period, month) ||
+        bills.get(stationId)?.some((one) => one.month === month && one.partnerQueryStatus !== 'UNQUALIFIED');
+      const rents = (ourRents.get(stationId) ?? []).filter(isOwn);
       const own = withPayments(
         partnerOrgId,
         bills.get(stationId) ?? [],
@@ -158,7 +164,8 @@ const isMappingOf = (partnerOrgId: string, stationIds: readonly string[]) =>
 
 function listMappings(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
   return db.many(
-    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance', 'projectCompanyId', 'activeFromMonth')}
+    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance', 'projectCompanyId')},
+               ${pick(mapping, 'activeFromMonth', 'activeToMonth', 'absentMonths')}
           FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform) WHERE ${isMappingOf(partnerOrgId, stationIds)}`,
   );
 }
