@@ -30,10 +30,14 @@ export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[], comp
 async function bookBills(tx: Transaction, diffIds: readonly string[], companies?: Companies): Promise<void> {
   const bills = await listBillFacts(tx, diffIds);
   if (bills.length === 0) return;
-  // The booking counts a write-off only up to the excess. The rest is taken back for good, or it would return (OVP-5).
+  // The booking counts a write-off only up to the excess. A verified bill takes the rest back for good (OVP-5).
   await reduceWriteOffsOfBills(
     tx,
-    bills.flatMap(({ partnerBillId, writtenOff }) => (amount(writtenOff).isZero() ? [] : partnerBillId)),
+    bills.flatMap(({ partnerBillId, writtenOff, partnerQueryStatus, paymentStatus }) =>
+      amount(writtenOff).isZero() || (partnerQueryStatus !== 'VERIFIED' && paymentStatus !== 'NOT_APPLICABLE')
+        ? []
+        : partnerBillId,
+    ),
   );
   const entries = await listEntriesOfBills(tx, diffIds);
   const entriesOf = Map.groupBy(entries, ({ diffId }) => diffId);

@@ -239,6 +239,14 @@ describe('overpayments', () => {
     await assertNoFindings(world.store, ['OVERPAID']);
   });
 
+  it('OVP-5 a correction upwards that is rejected leaves the write-off as it was', async () => {
+    await settle('WRITTEN_OFF', '5000.00');
+    await pushUnverified({ [JANUARY]: '1132.20' });
+    await judge([JANUARY], 'UNQUALIFIED');
+    await push({ [JANUARY]: '132.20' });
+    expect([await overpaid(), await findings()]).to.deep.equal([[], []]);
+  });
+
   it('ROF-4 after an offset and a refund, a month names what the bank has transferred', async () => {
     const months = async () => {
       const { items } = await get(`/partner-bills?partnerOrgId=${roofs.partnerOrgId}`);
