@@ -4,7 +4,12 @@ import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { maskedAccount, maskLongNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
-import { amountIn, compareAccount, holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
+import {
+  amountIn,
+  compareAccount,
+  holderIn,
+  lastFourIn,
+} from '../../../domain/payments/results/match-transfer.ts';
 import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
 import { newReport, type Report } from '../../../domain/payments/results/report.ts';
@@ -99,7 +104,8 @@ export async function readRows(
     const holds = fitting.get(row);
     if (reading.report === null || (holds ?? row.referredBillId) === undefined) return reading;
     const isByAccount = row.byAccount !== undefined;
-    if (holds?.length === 0 && isByAccount && reading.report.outcome === 'UNCLEAR') return { ...reading, report: null };
+    if (holds?.length === 0 && isByAccount && reading.report.outcome === 'UNCLEAR')
+      return { ...reading, report: null };
     if (holds?.length === 0 && isOtherBusiness(check, row))
       return { ...reading, report: null, refusal: why.OTHER_BUSINESS };
     return { ...reading, ...(holds && { holds }), report: { ...reading.report, rowDigest, isByAccount } };
