@@ -78,3 +78,16 @@ export function eventMonth(candidatesMs: readonly (string | number | null | unde
   }
   return null;
 }
+
+/** `YYYY-MM-DD` in Asia/Shanghai. */
+export function dayOf(instant: string): string {
+  return shanghaiTime(instant).slice(0, 10);
+}
+
+export function addDays(day: string, days: number): string {
+  return new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10);
+}
+
+export function daysOf(month: string): { firstDay: string; lastDay: string } {
+  return { firstDay: `${month}-01`, lastDay: addDays(`${addMonths(month, 1)}-01`, -1) };
+}

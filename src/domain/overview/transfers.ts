@@ -5,9 +5,8 @@
  * an offset moves no money.
  */
 import { amount, moneyText, sumOf } from '../money.ts';
-import { shanghaiMonth } from '../month.ts';
+import { dayOf, shanghaiMonth } from '../month.ts';
 import { isRestEvent } from '../payments/results/payment-result.ts';
-import { dayOf } from '../payments/results/same-report.ts';
 import { type Owner, ownerIn } from './roof-periods.ts';
 
 /** `RETURN`: the bank has sent a payment back. `REFUND`: the household has. */

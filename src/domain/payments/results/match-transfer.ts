@@ -1,13 +1,14 @@
 /** Finds the transfer of a row that has no reference, by its account, holder and amount (TRF-8). */
 import { plainDigits } from '../../masked.ts';
 import { amount } from '../../money.ts';
+import { dayOf } from '../../month.ts';
 import { sha256Hex } from '../../sha256.ts';
 import type { OpenTransfer } from '../lists/batch-rows.ts';
 import { hasMovedOn, type PlacedReport, type Report } from './report.ts';
 import type { ResultRow } from './result-claim.ts';
 import { findResultMeaning, isReturnWord } from './result-words.ts';
 import { isSameName } from './row-doubts.ts';
-import { dayOf, isSameDay, isSameRow } from './same-report.ts';
+import { isSameDay, isSameRow } from './same-report.ts';
 import type { AccountMatch } from './unmatched-result.ts';
 
 /** A spreadsheet keeps 15 digits, and may round the last of them. */

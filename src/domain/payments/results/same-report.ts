@@ -1,5 +1,5 @@
 /** Decides whether two reports of a payment tell of the same movement of money (RES-2). */
-import { shanghaiTime } from '../../month.ts';
+import { dayOf } from '../../month.ts';
 import type { Report } from './report.ts';
 import { isSameAmount, isSameTime } from './result-history.ts';
 
@@ -64,8 +64,4 @@ function isSameMoment(one: Report, other: Report): boolean {
 /** A missing time agrees with any. */
 export function isSameDay(one: string | null, other: string | null): boolean {
   return one === null || other === null || dayOf(one) === dayOf(other);
-}
-
-export function dayOf(time: string): string {
-  return shanghaiTime(time).slice(0, 10);
 }
