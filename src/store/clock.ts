@@ -1,5 +1,6 @@
 /** Compares the database's clock with this process's, and finds leases that a wrong clock made too long (ENG-19). */
 import { CLOCKS_APART_MAX_MS, clocksAgree, LEASE_MAX_MS, monthTimeMs } from '../domain/clocks.ts';
+import { dayOf } from '../domain/month.ts';
 import type { Db } from './db.ts';
 import { AS, type Column, sql } from './statement.ts';
 
@@ -41,4 +42,8 @@ export async function readClock(db: Db): Promise<ClockReading> {
 export async function readMonthTimeMs(db: Db): Promise<number> {
   const row = await db.one(sql`SELECT ROUND(UNIX_TIMESTAMP(NOW(3)) * 1000) ${AS.text('ms')}`);
   return monthTimeMs(Number(row.ms));
+}
+
+export async function readToday(db: Db): Promise<string> {
+  return dayOf(new Date(await readMonthTimeMs(db)).toISOString());
 }

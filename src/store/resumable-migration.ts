@@ -14,6 +14,14 @@ export abstract class ResumableMigration extends Migration {
     return found.length > 0;
   }
 
+  /** @param tables their columns and keys by their names */
+  protected addTables(tables: Readonly<Record<string, string>>): void {
+    for (const [name, columns] of Object.entries(tables))
+      this.addSql(
+        `create table if not exists ${name} (${columns}) default character set utf8mb4 collate utf8mb4_bin engine = InnoDB`,
+      );
+  }
+
   /** Adds all columns in one statement. @param columns their types by their names */
   protected async addColumns(table: string, columns: Readonly<Record<string, string>>): Promise<void> {
     if (await this.has('columns', table, `column_name = '${Object.keys(columns)[0]}'`)) return;

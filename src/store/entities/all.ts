@@ -2,6 +2,7 @@
 
 import { EntitySchema } from '@mikro-orm/core';
 import * as approvedOrderBill from './approved-order-bill.ts';
+import * as bank from './bank.ts';
 import * as bankAccount from './bank-account.ts';
 import * as bulk from './bulk.ts';
 import * as console from './console.ts';
@@ -41,6 +42,7 @@ export const entities = [
   ...Object.values(numberChange),
   ...Object.values(stationHistory),
   ...Object.values(bankAccount),
+  ...Object.values(bank),
   ...Object.values(push),
   ...Object.values(income),
   ...Object.values(difference),

@@ -5,7 +5,7 @@ import type {
   SettlementKind,
   SettlementStatus,
 } from '../../domain/payments/overpayments/overpayment.ts';
-import { createdAt, id, instant, json, money, month, text } from './columns.ts';
+import { createdAt, flag, id, instant, json, money, month, text } from './columns.ts';
 
 /** A clerk's request and a second person's decision. Only its entries count in amounts. */
 export const OverpaymentSettlement = defineEntity({
@@ -44,7 +44,10 @@ export const OverpaymentSettlement = defineEntity({
 export const SettlementEntry = defineEntity({
   name: 'SettlementEntry',
   tableName: 'settlement_entry',
-  indexes: [{ name: 'idx_settlement_entry_month', properties: ['platformStationId', 'billYearMonth'] }],
+  indexes: [
+    { name: 'idx_settlement_entry_journaled', properties: ['journaled', 'kind'] },
+    { name: 'idx_settlement_entry_month', properties: ['platformStationId', 'billYearMonth'] },
+  ],
   properties: {
     id: id().primary(),
     /** Null: a reversal or a correction has reduced a write-off (OVP-5). */
@@ -56,6 +59,8 @@ export const SettlementEntry = defineEntity({
     partnerBillId: id(),
     paidChange: money(),
     writtenOffChange: money(),
+    /** 1: the payment journal has it. */
+    journaled: flag(),
     createTime: createdAt(),
   },
 });

@@ -78,6 +78,7 @@ export const PaymentListLine = defineEntity({
   uniques: [{ name: 'uk_list_line_reference', properties: ['reference'] }],
   indexes: [
     { name: 'idx_list_line_transfer', properties: ['transferReference'] },
+    { name: 'idx_list_line_household', properties: ['paymentOrderVersionId', 'householdName'] },
     { name: 'idx_list_line_company', properties: ['paymentOrderVersionId', 'projectCompanyId'] },
   ],
   properties: {

@@ -10,6 +10,7 @@ export const PaymentFact = defineEntity({
   uniques: [{ name: 'uk_payment_event', properties: ['eventId'] }],
   indexes: [
     { name: 'idx_payment_partner_bill', properties: ['partnerBillId'] },
+    { name: 'idx_payment_journaled', properties: ['journaled'] },
     { name: 'idx_payment_order', properties: ['paymentOrderId', 'id'] },
   ],
   properties: {
@@ -24,6 +25,8 @@ export const PaymentFact = defineEntity({
     reversedEventId: text(64).nullable(),
     paidTime: instant(),
     detail: json().nullable(),
+    /** 1: the payment journal has it. */
+    journaled: flag(),
     createTime: createdAt(),
   },
 });
@@ -34,6 +37,7 @@ export const EarlierPayment = defineEntity({
   tableName: 'earlier_payment',
   uniques: [{ name: 'uk_earlier_payment', properties: ['platformStationId', 'billYearMonth', 'live'] }],
   indexes: [
+    { name: 'idx_earlier_payment_journaled', properties: ['journaled', 'live'] },
     { name: 'idx_earlier_payment_list', properties: ['id', 'partnerOrgId', 'billYearMonth', 'live'] },
   ],
   properties: {
@@ -54,6 +58,8 @@ export const EarlierPayment = defineEntity({
     reversalReason: text(500).nullable(),
     /** The month's owner, kept when a name of the station first changed. Null until then (HIS-3). */
     householdName: text(64).nullable(),
+    /** 1: the payment journal has it. 2: also its reversal. */
+    journaled: p.tinyint().default(0),
   },
 });
 
@@ -63,6 +69,7 @@ export const PaymentFailure = defineEntity({
   tableName: 'fi_resident_income_payment_failure',
   indexes: [
     { name: 'idx_payment_failure_bill', properties: ['partnerBillId'] },
+    { name: 'idx_payment_failure_order', properties: ['paymentOrderId'] },
     { name: 'idx_payment_failure_month', properties: ['billYearMonth', 'partnerBillId'] },
   ],
   properties: {

@@ -47,10 +47,7 @@ export class Migration20270107Transfers extends ResumableMigration {
   override name = '20270107-transfers';
 
   override async up(): Promise<void> {
-    for (const [name, columns] of Object.entries(TABLES))
-      this.addSql(
-        `create table if not exists ${name} (${columns}) default character set utf8mb4 collate utf8mb4_bin engine = InnoDB`,
-      );
+    this.addTables(TABLES);
     await this.addColumns('payment_list', { file_version: 'tinyint not null default 1' });
     await this.addColumns('payment_list_line', {
       transfer_reference: 'varchar(20) null',

@@ -13,10 +13,10 @@ const station = alias(PropStation, 's');
 export async function listPayeesEndingIn(
   db: Db,
   lastFours: readonly string[],
-): Promise<Picked<typeof payee, 'subjectId' | 'holder' | 'lastFour' | 'sealedNumber'>[]> {
+): Promise<Picked<typeof payee, 'id' | 'subjectId' | 'holder' | 'lastFour' | 'sealedNumber'>[]> {
   if (lastFours.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(payee, 'subjectId', 'holder', 'lastFour', 'sealedNumber')} FROM ${payee} FORCE INDEX (idx_bank_account_last_four)
+    sql`SELECT ${pick(payee, 'id', 'subjectId', 'holder', 'lastFour', 'sealedNumber')} FROM ${payee} FORCE INDEX (idx_bank_account_last_four)
          WHERE ${payee.lastFour} IN (${lastFours}) AND ${payee.kind} = 'PAYEE' AND ${payee.status} <> 'REJECTED'`,
   );
 }

@@ -1,0 +1,107 @@
+/** The paying accounts as the bank knows them, with their rules and sign-offs. */
+
+import type { ReopenCause } from '../../domain/bank/bank-words.ts';
+import type { Db } from '../db.ts';
+import { BankRule, BankSignOff, ReconciliationLock } from '../entities/bank.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { openNumber } from '../payees/account-numbers.ts';
+import { alias, insertInto, type Picked, pick, type RowOf, sql } from '../statement.ts';
+import type { Store } from '../transaction.ts';
+
+const version = alias(BankAccount, 'v');
+const lock = alias(ReconciliationLock);
+const rule = alias(BankRule);
+const signOff = alias(BankSignOff);
+
+export async function lockReconciliation(db: Db): Promise<void> {
+  await db.change(
+    sql`${insertInto(ReconciliationLock, { id: 1 })} ON DUPLICATE KEY UPDATE ${lock.id} = ${lock.id}`,
+  );
+}
+
+/** All versions that have one number. `id` is the first of them, and the names are those of the last. */
+export interface Account
+  extends Picked<typeof version, 'id' | 'holder' | 'bankName' | 'lastFour' | 'sealedNumber'> {
+  readonly versionIds: readonly string[];
+  readonly companyIds: readonly string[];
+  /** The companies that pay from it now. */
+  readonly presentCompanyIds: readonly string[];
+}
+
+export async function listAccounts(db: Db & Pick<Store, 'secretKeys'>): Promise<Account[]> {
+  const versions = await db.many(
+    sql`SELECT ${pick(version, 'id', 'subjectId', 'holder', 'bankName', 'lastFour', 'sealedNumber', 'fingerprint', 'status')}
+          FROM ${version} FORCE INDEX (idx_bank_account_subject) WHERE ${version.kind} = 'PAYING' ORDER BY ${version.id}`,
+  );
+  // While one key replaces another, equal numbers may have different fingerprints.
+  const byNumber = Map.groupBy(versions, (one) =>
+    db.secretKeys.length > 1 ? openNumber(db.secretKeys, one.sealedNumber) : one.fingerprint,
+  );
+  return [...byNumber.values()].flatMap((all) => {
+    const approved = all.filter(({ status }) => status !== 'WAITING' && status !== 'REJECTED');
+    if (approved.length === 0) return [];
+    return {
+      ...approved.at(-1)!,
+      id: all[0]!.id,
+      versionIds: all.map(({ id }) => id),
+      companyIds: approved.map(({ subjectId }) => subjectId),
+      presentCompanyIds: approved.flatMap(({ status, subjectId }) =>
+        status === 'REPLACED' ? [] : subjectId,
+      ),
+    };
+  });
+}
+
+const RULE = pick(rule, 'id', 'accountId', 'field', 'phrase', 'createdBy');
+
+export function listRules(db: Db): Promise<RowOf<typeof RULE>[]> {
+  return db.many(sql`SELECT ${RULE} FROM ${rule} ORDER BY ${rule.id}`);
+}
+
+export function insertRule(db: Db, values: Omit<RowOf<typeof RULE>, 'id'>): Promise<string> {
+  return db.insert(insertInto(BankRule, values));
+}
+
+export function deleteRule(db: Db, id: string): Promise<void> {
+  return db.changeExactly(1, 'removing a rule', sql`DELETE FROM ${rule} WHERE ${rule.id} = ${id}`);
+}
+
+const SIGN_OFF = pick(
+  signOff,
+  'accountId',
+  'month',
+  'upToDay',
+  'signedBy',
+  'signedTime',
+  'reason',
+  'reopenedBecause',
+);
+export type SignOff = RowOf<typeof SIGN_OFF>;
+
+export function listSignOffs(db: Db, accountIds: readonly string[]): Promise<SignOff[]> {
+  return db.many(sql`SELECT ${SIGN_OFF} FROM ${signOff} WHERE ${signOff.accountId} IN (${accountIds})`);
+}
+
+export async function saveSignOff(
+  db: Db,
+  values: Omit<SignOff, 'signedTime' | 'reopenedBecause'>,
+): Promise<void> {
+  await db.change(
+    sql`DELETE FROM ${signOff} WHERE ${signOff.accountId} = ${values.accountId} AND ${signOff.month} = ${values.month}`,
+  );
+  await db.changeExactly(1, 'signing a month off', insertInto(BankSignOff, values));
+}
+
+/** Reopens the months of these days (REC-9). The first cause stays. */
+export async function reopenMonths(
+  db: Db,
+  days: readonly { readonly accountId: string; readonly day: string }[],
+  cause: ReopenCause,
+): Promise<void> {
+  for (const [accountId, own] of Map.groupBy(days, (one) => one.accountId))
+    await db.change(
+      sql`UPDATE ${signOff} SET ${signOff.reopenedBecause} = ${cause}
+           WHERE ${signOff.accountId} = ${accountId} AND ${signOff.reopenedBecause} IS NULL
+             AND ${signOff.month} IN (${[...new Set(own.map(({ day }) => day.slice(0, 7)))]})`,
+    );
+}

@@ -1,0 +1,162 @@
+/** Reads the bookings that the payment journal lacks, and writes its lines (JRN-1). */
+
+import type { Db } from '../db.ts';
+import { BankLine, JournalLine } from '../entities/bank.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { OperationAudit } from '../entities/engine.ts';
+import { OverpaymentSettlement, SettlementEntry } from '../entities/overpayment.ts';
+import { OrderBill } from '../entities/payment.ts';
+import { PaymentListLine } from '../entities/payment-list.ts';
+import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
+import { itsCompanyIn, itsHouseholdIn, joinByPlatformStation } from '../lists/names.ts';
+import { referenceOf } from '../payments/lists/payment-list-lines.ts';
+import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
+import {
+  AS,
+  alias,
+  type Columns,
+  insertInto,
+  joined,
+  outerAlias,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../statement.ts';
+import { bookedCompanyIdOf } from '../stations/periods.ts';
+import { type Account, lockReconciliation, reopenMonths } from './accounts.ts';
+import type { StoredEntry } from './journal.ts';
+
+const fact = alias(PaymentFact, 'f');
+const earlier = alias(EarlierPayment, 'e');
+const refund = alias(SettlementEntry, 's');
+const settlement = alias(OverpaymentSettlement, 'request');
+const bill = alias(OrderBill, 'o');
+const listed = outerAlias(PaymentListLine, 'listed');
+const failure = outerAlias(PaymentFailure, 'x');
+const payee = outerAlias(BankAccount, 'payee');
+const report = alias(UnmatchedResult, 'u');
+const entry = alias(JournalLine, 'j');
+const audit = alias(OperationAudit, 'a');
+const bankLine = alias(BankLine, 'l');
+
+const NEW_FACTS = sql`${fact} FORCE INDEX (idx_payment_journaled)`;
+const NEW_EARLIER = sql`${earlier} FORCE INDEX (idx_earlier_payment_journaled)`;
+const NEW_REFUNDS = sql`${refund} FORCE INDEX (idx_settlement_entry_journaled)`;
+const IS_NEW_EARLIER = sql`(${earlier.journaled} = 0 OR (${earlier.journaled} = 1 AND ${earlier.live} IS NULL))`;
+const IS_NEW_REFUND = sql`${refund.journaled} = 0 AND ${refund.kind} = 'REFUNDED'`;
+
+const subjectOf = (
+  of: Columns<'platformStationId' | 'billYearMonth'>,
+  holder: Statement = sql`NULL`,
+  companyId: Statement = sql`NULL`,
+) => sql`
+  ${of.platformStationId} ${AS.text('platformStationId')}, ${of.billYearMonth} ${AS.text('billYearMonth')},
+  COALESCE(${holder}, ${itsHouseholdIn(of.billYearMonth)}, '') ${AS.text('holder')},
+  COALESCE(${companyId}, ${itsCompanyIn(of.billYearMonth, bookedCompanyIdOf).id}, 0) ${AS.text('projectCompanyId')}`;
+
+const FACT = sql`${pick(fact, 'id', 'eventId', 'amount', 'paidTime', 'createTime', 'paymentOrderId', 'paymentOrderVersionId', 'orderBillId')},
+  ${subjectOf(bill, sql`${payee.holder}, ${keptNames.householdName}`, sql`${listed.projectCompanyId}, ${keptNames.projectCompanyId}`)},
+  ${referenceOf(listed)} ${AS.textOrNull('reference')}, ${pick(listed, 'batchNo')}, ${pick(keptNames, 'payingAccountId')}, ${pick(failure, 'returned')}`;
+export type NewFact = RowOf<typeof FACT>;
+
+export function listNewFacts(db: Db, limit: number): Promise<NewFact[]> {
+  return db.many(
+    sql`SELECT ${FACT} FROM ${NEW_FACTS} STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${fact.orderBillId}
+          LEFT JOIN ${listed} FORCE INDEX (PRIMARY) ON ${listed.orderBillId} = ${bill.id} ${joinKeptNames(bill.id)}
+          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId}
+          LEFT JOIN ${failure} FORCE INDEX (PRIMARY) ON ${failure.eventId} = ${fact.eventId}
+          ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+         WHERE ${fact.journaled} = 0 ORDER BY ${fact.id} LIMIT ${limit}`,
+  );
+}
+
+const ORIGIN = sql`${pick(report, 'bookedEventId', 'serialNo', 'fileRow')}, COALESCE(${report.decidedBy}, ${report.receivedFrom}) ${AS.text('recordedBy')}`;
+
+export function listOriginsOfFacts(db: Db, facts: readonly NewFact[]): Promise<RowOf<typeof ORIGIN>[]> {
+  return db.many(
+    sql`SELECT ${ORIGIN} FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
+         WHERE ${report.orderBillId} IN (${facts.map((one) => one.orderBillId)}) AND ${report.bookedEventId} IS NOT NULL`,
+  );
+}
+
+const EARLIER = sql`${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'recordedBy', 'reversedBy', 'reversedTime', 'journaled')},
+  ${subjectOf(earlier, earlier.householdName)},
+  (SELECT MAX(${report.fileRow}) FROM ${report} FORCE INDEX (idx_unmatched_month)
+    WHERE ${report.platformStationId} = ${earlier.platformStationId} AND ${report.billYearMonth} = ${earlier.billYearMonth}
+      AND ${report.status} = 'BOOKED' AND ${report.source} = 'EARLIER') ${AS.textOrNull('fileRow')}`;
+
+export function listNewEarlierPayments(db: Db, limit: number): Promise<RowOf<typeof EARLIER>[]> {
+  return db.many(
+    sql`SELECT ${EARLIER} FROM ${NEW_EARLIER} ${joinByPlatformStation(earlier.partnerOrgId, earlier.platformStationId)}
+         WHERE ${IS_NEW_EARLIER} LIMIT ${limit}`,
+  );
+}
+
+const REFUND = sql`${pick(refund, 'id', 'createTime')}, ${refund.paidChange.as('amount')}, ${subjectOf(refund)},
+  (SELECT ${settlement.requestedBy} FROM ${settlement} WHERE ${settlement.id} = ${refund.settlementId}) ${AS.textOrNull('recordedBy')}`;
+
+export function listNewRefunds(db: Db, limit: number): Promise<RowOf<typeof REFUND>[]> {
+  return db.many(
+    sql`SELECT ${REFUND} FROM ${NEW_REFUNDS} ${joinByPlatformStation(refund.partnerOrgId, refund.platformStationId)}
+         WHERE ${IS_NEW_REFUND} LIMIT ${limit}`,
+  );
+}
+
+export async function markJournaled(
+  db: Db,
+  source: 'fact' | 'earlier' | 'refund',
+  rows: readonly { readonly id: string }[],
+): Promise<void> {
+  if (rows.length === 0) return;
+  const table = { fact, earlier, refund }[source];
+  await db.changeExactly(
+    rows.length,
+    'marking bookings as journaled',
+    sql`UPDATE ${table} FORCE INDEX (PRIMARY) SET ${table.journaled} = ${table.journaled} + 1 WHERE ${table.id} IN (${rows.map(({ id }) => id)})`,
+  );
+}
+
+export async function isJournalComplete(db: Db): Promise<boolean> {
+  const { isBehind } = await db.one(
+    sql`SELECT (EXISTS (SELECT 1 FROM ${NEW_FACTS} WHERE ${fact.journaled} = 0) OR EXISTS (SELECT 1 FROM ${NEW_EARLIER} WHERE ${IS_NEW_EARLIER})
+            OR EXISTS (SELECT 1 FROM ${NEW_REFUNDS} WHERE ${IS_NEW_REFUND})) ${AS.numeric('isBehind')}`,
+  );
+  return Number(isBehind) === 0;
+}
+
+/** Changes whenever an open line may have to be judged again. Decisions, withdrawals and new payees are all audited. */
+export async function readChangeMark(db: Db): Promise<string> {
+  const lastIds = [audit, report, entry, bankLine].map((one) => sql`(SELECT MAX(${one.id}) FROM ${one})`);
+  return (await db.one(sql`SELECT CONCAT_WS(' ', ${joined(lastIds, ', ')}) ${AS.text('mark')}`)).mark;
+}
+
+export async function insertJournalLines(db: Db, lines: readonly Omit<StoredEntry, 'id'>[]): Promise<void> {
+  if (lines.length === 0) return;
+  await db.changeExactly(lines.length, 'writing the journal', insertInto(JournalLine, lines));
+  await reopenMonths(db, lines, 'BOOKED');
+}
+
+/** Gives the account some lines from the time when their company had none. @returns whether more may be left */
+export async function adoptJournalLines(
+  db: Db,
+  { id: accountId, presentCompanyIds }: Account,
+  limit: number,
+): Promise<boolean> {
+  const found = await db.many(
+    sql`SELECT ${pick(entry, 'id', 'day')} FROM ${entry} FORCE INDEX (idx_journal_company)
+         WHERE ${entry.projectCompanyId} IN (${presentCompanyIds}) AND ${entry.accountId} = 0 LIMIT ${limit}`,
+  );
+  if (found.length === 0) return false;
+  await lockReconciliation(db);
+  await db.change(
+    sql`UPDATE ${entry} FORCE INDEX (PRIMARY) SET ${entry.accountId} = ${accountId} WHERE ${entry.id} IN (${found.map(({ id }) => id)}) AND ${entry.accountId} = 0`,
+  );
+  await reopenMonths(
+    db,
+    found.map(({ day }) => ({ accountId, day })),
+    'BOOKED',
+  );
+  return true;
+}

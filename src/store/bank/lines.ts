@@ -1,0 +1,147 @@
+/** Reads the lines of account statements, and the payees that they name. */
+
+import type { LineIssue, LineState } from '../../domain/bank/bank-words.ts';
+import type { Line } from '../../domain/bank/candidate.ts';
+import { toCents } from '../../domain/decimal-text.ts';
+import { isSameName } from '../../domain/payments/results/row-doubts.ts';
+import type { Db } from '../db.ts';
+import { BankLine } from '../entities/bank.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { listPayeesEndingIn } from '../payments/results/report-holds.ts';
+import {
+  AS,
+  alias,
+  type Columns,
+  type Picked,
+  pick,
+  type RowOf,
+  type SqlValue,
+  type Statement,
+  sql,
+  where,
+} from '../statement.ts';
+
+const line = alias(BankLine, 'l');
+const payee = alias(BankAccount, 'payee');
+const named = alias(BankAccount, 'named');
+
+const LINE = sql`${pick(line, 'id', 'accountId', 'importId', 'day', 'amount', 'balance', 'serialNo', 'counterparty', 'lastFour', 'payeeId')},
+  ${pick(line, 'remark', 'reference', 'state', 'issue', 'subject', 'countsFor', 'matchId', 'ruleId', 'decidedBy', 'reason', 'isReported', 'hasReports')}`;
+export type StoredLine = RowOf<typeof LINE>;
+
+/** Lines of the bank and of the journal are read by their days, and within a day by their ids. */
+export interface DayPage {
+  readonly after: { readonly day: string; readonly id: string } | null;
+  readonly limit: number;
+}
+
+export function isAfter({ day, id }: Columns<'day' | 'id'>, { after }: DayPage): Statement | null {
+  return after && sql`(${day} > ${after.day} OR (${day} = ${after.day} AND ${id} > ${after.id}))`;
+}
+
+export function isInMonth(day: Statement, month: string): Statement {
+  return sql`${day} BETWEEN ${`${month}-01`} AND ${`${month}-31`}`;
+}
+
+export function equalIfGiven(column: Statement, value: SqlValue | undefined): Statement | null {
+  return value == null ? null : sql`${column} = ${value}`;
+}
+
+export interface LineFilter {
+  readonly accountId?: string | null;
+  readonly month?: string | null;
+  readonly state?: LineState | null;
+  readonly issue?: LineIssue | null;
+  readonly direction?: 'IN' | 'OUT' | null;
+  readonly matchId?: string | null;
+  /** Only matched lines whose match has a line in another month. */
+  readonly acrossMonths?: boolean | null;
+  readonly isReported?: 1;
+}
+
+const other = alias(BankLine, 'other');
+const IS_ACROSS_MONTHS = sql`EXISTS (SELECT 1 FROM ${other} FORCE INDEX (idx_bank_line_match)
+  WHERE ${other.matchId} = ${line.matchId} AND LEFT(${other.day}, 7) <> LEFT(${line.day}, 7))`;
+
+export function listBankLines(db: Db, given: LineFilter, page: DayPage): Promise<StoredLine[]> {
+  const conditions = [
+    ...(['accountId', 'state', 'issue', 'matchId', 'isReported'] as const).map((name) =>
+      equalIfGiven(line[name], given[name]),
+    ),
+    given.month ? isInMonth(line.day, given.month) : null,
+    given.direction ? sql`(${line.amount} < 0) = ${given.direction === 'OUT'}` : null,
+    equalIfGiven(IS_ACROSS_MONTHS, given.acrossMonths),
+    isAfter(line, page),
+  ];
+  return db.many(
+    sql`SELECT ${LINE} FROM ${line} FORCE INDEX (${indexFor(given)}) ${where(conditions)}
+         ORDER BY ${line.day}, ${line.id} LIMIT ${page.limit}`,
+  );
+}
+
+function indexFor({ matchId, isReported, state }: LineFilter): Statement {
+  if (matchId) return sql`idx_bank_line_match`;
+  if (isReported) return sql`idx_bank_line_reported`;
+  return state ? sql`idx_bank_line_state` : sql`idx_bank_line_day`;
+}
+
+const INDEXES = {
+  id: sql`PRIMARY`,
+  importId: sql`idx_bank_line_import`,
+  ruleId: sql`idx_bank_line_rule`,
+  matchId: sql`idx_bank_line_match`,
+  countsFor: sql`idx_bank_line_counts`,
+};
+
+export async function listLinesBy(
+  db: Db,
+  column: keyof typeof INDEXES,
+  values: readonly string[],
+  limit?: number,
+): Promise<StoredLine[]> {
+  if (values.length === 0) return [];
+  return db.many(
+    sql`SELECT ${LINE} FROM ${line} FORCE INDEX (${INDEXES[column]}) WHERE ${line[column]} IN (${values})
+        ${limit === undefined ? sql`` : sql`LIMIT ${limit}`}`,
+  );
+}
+
+export function sumBankLines(
+  db: Db,
+  accountId: string,
+  month: string,
+): Promise<(Picked<typeof line, 'state' | 'issue' | 'amount'> & { lineCount: string })[]> {
+  return db.many(
+    sql`SELECT ${pick(line, 'state', 'issue')}, COUNT(*) ${AS.text('lineCount')}, SUM(${line.amount}) ${AS.text('amount')}
+          FROM ${line} FORCE INDEX (idx_bank_line_day)
+         WHERE ${line.accountId} = ${accountId} AND ${isInMonth(line.day, month)} GROUP BY ${line.state}, ${line.issue}`,
+  );
+}
+
+/** By fingerprint: a version of a payee that has it. */
+export async function findPayeeIds(db: Db, fingerprints: readonly string[]): Promise<Map<string, string>> {
+  const found = await db.many(
+    sql`SELECT ${pick(payee, 'id', 'fingerprint')} FROM ${payee} FORCE INDEX (idx_bank_account_fingerprint)
+         WHERE ${payee.fingerprint} IN (${fingerprints}) AND ${payee.kind} = 'PAYEE'`,
+  );
+  return new Map(found.map(({ id, fingerprint }) => [fingerprint, id]));
+}
+
+/** A masked account, or that of a payee who was entered after the import, needs the holder's name too. */
+export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<(StoredLine & Line)[]> {
+  const same = await db.many(
+    sql`SELECT ${named.id.as('namedId')}, ${pick(payee, 'id', 'subjectId')} FROM ${named} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${payee} FORCE INDEX (idx_bank_account_fingerprint) ON ${payee.fingerprint} = ${named.fingerprint}
+         WHERE ${named.id} IN (${lines.flatMap((one) => one.payeeId ?? [])}) AND ${payee.kind} = 'PAYEE'`,
+  );
+  const byNumber = Map.groupBy(same, (one): string | null => one.namedId);
+  const ends = lines.flatMap((one) => (one.payeeId === null ? (one.lastFour ?? []) : []));
+  const byEnd = Map.groupBy(await listPayeesEndingIn(db, ends), (one): string | null => one.lastFour);
+  return lines.map((one) => ({
+    ...one,
+    cents: toCents(one.amount),
+    payees:
+      byNumber.get(one.payeeId) ??
+      (byEnd.get(one.lastFour) ?? []).filter(({ holder }) => isSameName(one.counterparty ?? '', holder)),
+  }));
+}

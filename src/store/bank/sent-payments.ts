@@ -1,0 +1,153 @@
+/** Reads what the payment lists have asked the bank to pay: their sums, and their bills with their results. */
+
+import { SUM_KEY, sumKeyOf } from '../../domain/bank/candidate.ts';
+import type { Db } from '../db.ts';
+import { JournalLine } from '../entities/bank.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { OrderBill, PaymentOrderTable } from '../entities/payment.ts';
+import { PaymentBatch, PaymentTransfer } from '../entities/payment-batch.ts';
+import {
+  PaymentList,
+  PaymentListCompany,
+  PaymentListLine,
+  PaymentListWithdrawal,
+} from '../entities/payment-list.ts';
+import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
+import { referenceOf } from '../payments/lists/payment-list-lines.ts';
+import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
+import { AS, alias, matches, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import type { Account } from './accounts.ts';
+import { isOpenPayment } from './matches.ts';
+
+const list = alias(PaymentList, 'pl');
+const company = alias(PaymentListCompany, 'c');
+const batch = outerAlias(PaymentBatch, 'b');
+const withdrawal = alias(PaymentListWithdrawal, 'w');
+const order = alias(PaymentOrderTable, 'po');
+const line = alias(PaymentListLine, 'line');
+const bill = alias(OrderBill, 'o');
+const payee = outerAlias(BankAccount, 'payee');
+const failure = alias(PaymentFailure, 'x');
+const fact = alias(PaymentFact, 'f');
+const entry = alias(JournalLine, 'j');
+
+const SENT = sql`${pick(company, 'paymentOrderVersionId', 'projectCompanyId')}, ${pick(list, 'paymentOrderId', 'createTime')},
+  ${pick(order, 'orderNo')}, ${pick(batch, 'batchNo', 'payingAccountId')},
+  COALESCE(${batch.amount}, ${company.amount}) ${AS.text('amount')}, COALESCE(${batch.transferCount}, ${company.billCount}) ${AS.numeric('count')},
+  (${batch.withdrawnBy} IS NOT NULL OR EXISTS (SELECT 1 FROM ${withdrawal}
+    WHERE ${withdrawal.paymentOrderVersionId} = ${list.paymentOrderVersionId})) ${AS.numeric('isWithdrawn')}`;
+export type SentSum = RowOf<typeof SENT>;
+
+function listSums(db: Db, condition: Statement): Promise<SentSum[]> {
+  return db.many(
+    sql`SELECT ${SENT} FROM ${list} STRAIGHT_JOIN ${company} ON ${company.paymentOrderVersionId} = ${list.paymentOrderVersionId}
+          STRAIGHT_JOIN ${order} ON ${order.id} = ${list.paymentOrderId}
+          LEFT JOIN ${batch} ON ${batch.paymentOrderId} = ${list.paymentOrderId}
+           AND ${batch.paymentOrderVersionId} = ${list.paymentOrderVersionId} AND ${batch.projectCompanyId} = ${company.projectCompanyId}
+         WHERE ${condition}`,
+  );
+}
+
+export function listSumsSince(db: Db, { companyIds, versionIds }: Account, day: string): Promise<SentSum[]> {
+  return listSums(
+    db,
+    sql`${list.createTime} >= ${day} AND ${company.projectCompanyId} IN (${companyIds})
+        AND (${batch.batchNo} IS NULL OR ${batch.payingAccountId} IN (${versionIds}))`,
+  );
+}
+
+/** By key; also the other sums of the same lists. */
+export async function findSentSums(db: Db, keys: readonly string[]): Promise<Map<string, SentSum>> {
+  const versionIds = [...new Set(keys.flatMap((key) => SUM_KEY.exec(key)?.[1] ?? []))];
+  const found = await listSums(db, sql`${list.paymentOrderVersionId} IN (${versionIds})`);
+  return new Map(found.map((one) => [sumKeyOf(one), one]));
+}
+
+const PAID = sql`${pick(entry, 'sumKey')}, SUM(${entry.amount}) ${AS.text('booked')}, MAX(${entry.day}) ${AS.text('day')},
+  SUM(IF(${isOpenPayment(entry)}, ${entry.amount}, 0)) ${AS.text('unmatched')}, COALESCE(MAX(${entry.matchId}), 0) ${AS.text('lastMatchId')}`;
+
+export function sumPaymentsOf(db: Db, keys: readonly string[]): Promise<RowOf<typeof PAID>[]> {
+  return db.many(
+    sql`SELECT ${PAID} FROM ${entry} FORCE INDEX (idx_journal_sum)
+         WHERE ${entry.sumKey} IN (${keys}) AND ${entry.kind} = 'PAID' GROUP BY ${entry.sumKey}`,
+  );
+}
+
+const LISTED = sql`${pick(line, 'orderBillId', 'paymentOrderVersionId', 'projectCompanyId', 'batchNo', 'amount')}, ${referenceOf(line)} ${AS.text('reference')}`;
+const FAILED = sql`${LISTED}, ${pick(failure, 'returned')}`;
+
+/** The bills that have failed, or have come back without a booked payment. */
+export function listFailedBills(db: Db, sums: readonly SentSum[]): Promise<RowOf<typeof FAILED>[]> {
+  return db.many(
+    sql`SELECT DISTINCT ${FAILED} FROM ${failure} FORCE INDEX (idx_payment_failure_order)
+          STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${failure.orderBillId}
+         WHERE ${failure.paymentOrderId} IN (${sums.map((one) => one.paymentOrderId)})
+           AND (SELECT COUNT(*) FROM ${fact} FORCE INDEX (uk_payment_event) WHERE ${fact.eventId} = ${failure.eventId}) = 0`,
+  );
+}
+
+const BILL = sql`${LISTED}, ${pick(bill, 'partnerOrgId', 'paymentOrderId', 'platformStationId', 'billYearMonth')},
+  ${pick(keptNames, 'payeeId')}, ${pick(payee, 'lastFour')}, COALESCE(${payee.holder}, ${line.householdName}) ${AS.textOrNull('holder')},
+  (SELECT MAX(${failure.failedTime}) FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+    WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}) ${AS.textOrNull('failedTime')}`;
+export type SentBill = RowOf<typeof BILL>;
+
+function listBills(db: Db, index: Statement, condition: Statement): Promise<SentBill[]> {
+  return db.many(
+    sql`SELECT ${BILL} FROM ${line} FORCE INDEX (${index})
+          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId} ${joinKeptNames(bill.id)}
+          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId} WHERE ${condition}`,
+  );
+}
+
+export async function listSentBills(db: Db, references: readonly string[]): Promise<SentBill[]> {
+  if (references.length === 0) return [];
+  return [
+    ...(await listBills(
+      db,
+      sql`idx_list_line_transfer`,
+      sql`${line.transferReference} IN (${references}) ORDER BY ${line.billYearMonth}`,
+    )),
+    ...(await listBills(
+      db,
+      sql`uk_list_line_reference`,
+      sql`${line.reference} IN (${references}) AND ${line.batchNo} IS NULL`,
+    )),
+  ];
+}
+
+const transfer = alias(PaymentTransfer, 't');
+
+export async function listReferencesOfSum(
+  db: Db,
+  { paymentOrderId, paymentOrderVersionId, projectCompanyId, batchNo }: SentSum,
+): Promise<string[]> {
+  const rows = await db.many(
+    batchNo === null
+      ? sql`SELECT ${pick(line, 'reference')} FROM ${line} WHERE ${matches(line, { paymentOrderVersionId, projectCompanyId })}`
+      : sql`SELECT ${pick(transfer, 'reference')} FROM ${transfer} WHERE ${matches(transfer, { paymentOrderId, batchNo })}`,
+  );
+  return rows.map(({ reference }) => reference);
+}
+
+/** The references of these stations or households in the lists of these sums. */
+export async function listReferencesOfPeople(
+  db: Db,
+  sums: readonly SentSum[],
+  stationIds: readonly string[],
+  names: readonly string[],
+): Promise<string[]> {
+  const found: string[] = [];
+  // One list at a time, because the product of two long lists of values would exceed the optimizer's memory for ranges.
+  for (const versionId of new Set(sums.map((one) => one.paymentOrderVersionId))) {
+    const rows = await db.many(
+      sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${bill} FORCE INDEX (uk_order_bill)
+            STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${bill.id}
+           WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})
+          UNION ALL SELECT ${referenceOf(line)} FROM ${line} FORCE INDEX (idx_list_line_household)
+           WHERE ${line.paymentOrderVersionId} = ${versionId} AND ${line.householdName} IN (${names})`,
+    );
+    found.push(...rows.map(({ reference }) => reference));
+  }
+  return found;
+}
