@@ -70,6 +70,7 @@ const actionsMayUse = {
   ledger: ['events', 'statements'],
   payments: ['ledger', 'stations', 'events', 'payees'],
   stations: ['ledger', 'statements', 'payees'],
+  bank: ['payments', 'ledger', 'events'],
   bulk: ['ledger'],
   partners: ['ledger'],
   imports: ['ledger'],

@@ -21,6 +21,7 @@ import type { Config } from '../config/config.ts';
 import { mikroOrmOptions, SERVER_SILENCE_TIMEOUT_MS } from '../config/mikro-orm.config.ts';
 import { routeOf } from '../queues/route.ts';
 import { Waker } from '../queues/wake.ts';
+import { reconcileRegularly } from './actions/bank/reconcile.ts';
 import { announceCompletion } from './actions/events/announce.ts';
 import { forgetEvents } from './actions/events/jobs/forget-events.ts';
 import { publishEvents } from './actions/events/jobs/publish-events.ts';
@@ -424,6 +425,7 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
     askPreRentChecks(),
     closeStatementMonths(),
     countMonths(),
+    reconcileRegularly(),
     inspection,
     ...(config.retention.enabled ? [retention, forgetEvents()] : []),
     ...(hasWebhooks ? [messages, forgetMessages()] : []),

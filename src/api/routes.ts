@@ -1,6 +1,9 @@
 /** All routes of the operators' API, in the order of the OpenAPI document. */
 
 import { listAudit } from './audit/operations.ts';
+import { BANK_LINE_ROUTES } from './bank/bank-lines.ts';
+import { JOURNAL_ROUTES } from './bank/journal.ts';
+import { RECONCILIATION_ROUTES } from './bank/reconciliation.ts';
 import { BULK_ACTION_ROUTES } from './bulk/bulk-actions.ts';
 import { BULK_COMMAND_ROUTES } from './bulk/bulk-commands.ts';
 import { CALLBACK_ROUTES } from './events/callbacks.ts';
@@ -92,6 +95,9 @@ const DECLARED = [
   ...EARLIER_PAYMENT_ROUTES,
   ...OVERPAYMENT_ROUTES,
   ...STATEMENT_ROUTES,
+  ...RECONCILIATION_ROUTES,
+  ...BANK_LINE_ROUTES,
+  ...JOURNAL_ROUTES,
   ...OWN_STATION_ROUTES,
   ...HISTORY_ROUTES,
   ...COMPANY_ROUTES,

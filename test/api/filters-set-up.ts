@@ -18,7 +18,8 @@ import { ItemState } from '../../src/domain/bulk/bulk-action.ts';
 import { shanghaiMonth } from '../../src/domain/month.ts';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { NO_FIGURES } from '../../src/domain/statements/figures.ts';
-import { sql } from '../../src/store/statement.ts';
+import { BankLine, JournalLine } from '../../src/store/entities/bank.ts';
+import { insertInto, sql } from '../../src/store/statement.ts';
 import { saveEntries } from '../../src/store/statements/entries.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
@@ -77,6 +78,7 @@ export function setUpLists(): void {
     await makeMapping(test.store, rows.partnerOrgId);
     await makeMapping(test.store, other.partnerOrgId, { platform_station_id: rows.platformStationId });
     await makePaidToOther(test.store, rows, other);
+    await makeBankAndJournal(test.store);
     const entry = {
       bookedMonth: shanghaiMonth(Date.now()),
       projectCompanyId: '1',
@@ -160,4 +162,26 @@ async function makePaidToOther(store: Store, rows: RelatedRows, other: RelatedRo
     order_bill_id: orderBillId,
     paid_time: '2026-11-01',
   });
+}
+
+/** The journal's sums are those of the current year. */
+async function makeBankAndJournal(store: Store): Promise<void> {
+  await insertRow(store, ProjectCompanies, { id: 2, name: 'Paying company' });
+  const accountId = (await givePayingAccounts(store, ['2']))[0]!.id;
+  const bookedMonth = shanghaiMonth(Date.now());
+  const shared = { accountId, day: `${bookedMonth}-01`, amount: '1.00' };
+  const entry = { ...shared, bookedMonth, resultDay: shared.day, kind: 'PAID', months: '2026-10' };
+  for (const no of [1, 2]) {
+    await store.insert(
+      insertInto(BankLine, { ...shared, importId: 1, lineKey: no, state: 'OPEN', issue: 'UNKNOWN' }),
+    );
+    await store.insert(
+      insertInto(JournalLine, {
+        ...entry,
+        projectCompanyId: no,
+        platformStationId: no,
+        holder: `Holder ${no}`,
+      }),
+    );
+  }
 }

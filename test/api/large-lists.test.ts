@@ -36,19 +36,23 @@ const SOME_TIME = '2026-12-01T00:00:00Z';
 
 /** Values for the filters whose values the API's description does not list: an old one and a common one. */
 const VALUES: Readonly<Record<string, readonly string[]>> = {
+  accountId: ['1'],
   actor: ['Chen', 'Lin'],
   action: ['PARTNER_CREATE', 'BILL_VERIFICATION'],
   billYearMonth: ['2020-01', '2026-10'],
+  bookedMonth: ['2026-10'],
   businessKey: ['key-1'],
   callbackId: ['1'],
   code: ['PSB:1:S0'],
   diffAtLeast: ['100'],
   differenceId: ['1'],
   fromMonth: ['2026-10'],
+  holder: ['Lin'],
   idempotencyKey: ['key-1'],
   importId: ['1'],
   including: ['2020-01'],
   inMonthsOfOrder: ['1'],
+  matchId: ['1'],
   month: ['2020-01', '2026-10'],
   monthFrom: ['2026-06'],
   monthTo: ['2020-12'],

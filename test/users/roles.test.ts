@@ -75,6 +75,7 @@ describe('control: roles', () => {
       ],
       [/ \/(bank-accounts\/.*|imports\/.*\/payees)\/reject$/, 'clerk', 'operator'],
       [/\/(bank-accounts|payees|paying-accounts)\b/, 'clerk'],
+      [/ \/(reconciliation|bank-lines|bank-rules|bank-statements)\b/, 'clerk'],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
       [/ \/(own-stations|station-numbers|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],

@@ -71,7 +71,7 @@ interface KindBase<Name extends string, Request> {
   readonly name: ImportKindName;
   readonly role: UserRole;
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead, and with `order` their references. */
-  readonly needs: 'partner' | 'partner-or-column' | 'order';
+  readonly needs: 'partner' | 'partner-or-column' | 'order' | 'account';
   readonly columns: TableColumns<Name>;
   /** Whether a file with these optional columns is refused, and not stored, unless there is a key to encrypt it. */
   needsKey?(columns: readonly FileColumn[]): boolean;

@@ -1,5 +1,6 @@
 /** The kinds of import. Each stands with its subject. */
 import type { ImportKindName } from '../../domain/imports/import.ts';
+import { bankLinesKind } from '../bank/import-bank-lines.ts';
 import { earlierPaymentsKind } from '../payments/results/earlier-payments-import.ts';
 import { resultsImport } from '../payments/results/results-import.ts';
 import { billsImport } from '../pushes/import-bills.ts';
@@ -17,4 +18,5 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   'earlier-payments': earlierPaymentsKind,
   results: resultsImport,
   payees: payeesKind,
+  'bank-lines': bankLinesKind,
 };

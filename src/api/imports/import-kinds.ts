@@ -33,7 +33,7 @@ const importKind = namedSchema(
   z.strictObject({
     name: importKindName,
     role: z.enum(USER_ROLES),
-    needs: z.enum(['partner', 'partner-or-column', 'order']).meta({
+    needs: z.enum(['partner', 'partner-or-column', 'order', 'account']).meta({
       description:
         'What must be named with the file. With partner-or-column, the rows may name their partners. Rows with a payment reference need no order.',
     }),

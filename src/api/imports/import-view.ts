@@ -6,6 +6,7 @@ import { maskText, showColumns } from '../../actions/imports/samples.ts';
 import { NO_PARTNER } from '../../domain/ids.ts';
 import {
   IMPORT_KINDS,
+  type ImportStatements,
   type RowGroup,
   type RowOutcome,
   WRITING_OUTCOMES,
@@ -22,6 +23,7 @@ import { count, id, instant, money, namedSchema, partnerName, text } from '../fi
 import { paymentBasis } from '../ledger/fields.ts';
 import { readPathId } from '../refusals.ts';
 import type { Answer, Call } from '../route.ts';
+import { message } from '../schema-texts.ts';
 
 export const importKindName = namedSchema('ImportKindName', z.enum(IMPORT_KINDS));
 
@@ -39,6 +41,32 @@ export const sharedFields = {
   startTime: instant.nullable(),
   reason: text.nullable(),
 };
+
+export const accountName = z
+  .string()
+  .refine(
+    (value) => /^\d{1,19}$/.test(value) && maskCardNumbers(value) === value,
+    message({ en: 'as an id, or as the last four digits', zh: '编号或账号后四位' }),
+  )
+  .meta({ description: 'For an account statement: the id or the last four digits of the paying account.' });
+
+export const bankStatement = z
+  .strictObject({
+    account: accountName,
+    firstDay: z.iso.date(),
+    lastDay: z.iso.date(),
+    closingBalance: z.string().regex(/^-?\d{1,15}(\.\d{1,2})?$/),
+  })
+  .partial();
+
+export function statedValues({
+  account,
+  firstDay,
+  lastDay,
+  closingBalance,
+}: ImportStatements): z.output<typeof bankStatement> {
+  return { account, firstDay, lastDay, closingBalance };
+}
 
 export const fileImport = namedSchema(
   'Import',
@@ -82,6 +110,7 @@ export const fileImport = namedSchema(
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
     batchNo: count.nullable(),
+    bankStatement,
     ...sharedFields,
     amount: money.nullable().meta({ description: 'Of the new and changed rows. Null: they have no money.' }),
     proposedAmount: money
@@ -143,6 +172,7 @@ export function importView(
     paymentBasis: layout?.basis ?? null,
     warnings: (layout?.warnings ?? []).map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
+    bankStatement: statedValues(one.choices?.statements ?? {}),
     batchNo: one.choices?.statements.batchNo ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),

@@ -19,7 +19,14 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { command, list, show, upload } from '../route.ts';
-import { fileImport, getImport, importView } from './import-view.ts';
+import {
+  accountName,
+  bankStatement,
+  fileImport,
+  getImport,
+  importView,
+  statedValues,
+} from './import-view.ts';
 
 /** The kind of the import decides which of the two is needed. */
 const BY_KIND = { role: 'clerk', orRole: 'operator' } as const;
@@ -35,10 +42,11 @@ const uploadImport = upload('POST /imports', {
     order: filter.text(
       'For the bank’s results: the number or id of the payment order. Rows with a reference need none.',
     ),
+    account: accountName,
     fileName: filter.text('The name under which the file is shown.'),
   },
   answer: fileImport,
-  async run({ store }, { kind: name, ...named }, call) {
+  async run({ store }, { kind: name, account, ...named }, call) {
     const { request, operator } = call;
     if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const kind = KINDS[name];
@@ -49,7 +57,7 @@ const uploadImport = upload('POST /imports', {
       importer: operator,
       content: fileOf(request),
     });
-    await requestCheck(store, importId);
+    await requestCheck(store, importId, account === null ? {} : { statements: { account } });
     return importView(store, await getImport(store, importId), call);
   },
 });
@@ -96,12 +104,17 @@ const checkImport = command('POST /imports/{id}/checks', {
       .min(1)
       .optional()
       .meta({ description: 'The batch of the order that rows without a reference answer.' }),
+    bankStatement: bankStatement.optional().meta({ description: 'Replaces all four values.' }),
     resultsConfirmedBecause: reasonForAudit.nullable().optional().meta({
       description: 'Why the results belong to this order, although its bills had results in an earlier one.',
     }),
   }),
   answer: fileImport,
-  async run({ store }, { columns, allPaid, batchNo, resultsConfirmedBecause: because }, call) {
+  async run(
+    { store },
+    { columns, allPaid, batchNo, bankStatement: stated, resultsConfirmedBecause: because },
+    call,
+  ) {
     const stored = await getImport(store, call.path.id);
     const { id, kind } = stored;
     checkRole(call.request, KINDS[kind].role);
@@ -111,6 +124,7 @@ const checkImport = command('POST /imports/{id}/checks', {
       assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
       statements: {
         ...(allPaid === undefined ? {} : { allPaid }),
+        ...(stated && statedValues(stated)),
         ...(batchNo === undefined ? {} : { batchNo }),
         ...(because === undefined ? {} : { resultsConfirmedBecause: because ?? undefined }),
       },

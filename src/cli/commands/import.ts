@@ -36,6 +36,10 @@ interface ImportOptions extends AdminOptions {
   readonly allPaid?: boolean;
   readonly confirmResults?: string;
   readonly batch?: string;
+  readonly account?: string;
+  readonly from?: string;
+  readonly to?: string;
+  readonly closingBalance?: string;
 }
 
 export function importCommand(): Command {
@@ -80,6 +84,19 @@ export function importCommand(): Command {
       '--batch <number>',
       say({ en: 'the batch that rows without a reference answer', zh: '没有付款参考号的行所对应的批次' }),
     )
+    .option(
+      '--account <id>',
+      say({
+        en: 'for bank-lines: the paying account, or its last four digits',
+        zh: '银行流水所属的付款账户：编号或账号后四位',
+      }),
+    )
+    .option('--from <day>', say({ en: 'the first day of the statement', zh: '流水的起始日期' }))
+    .option('--to <day>', say({ en: 'the last day of the statement', zh: '流水的截止日期' }))
+    .option(
+      '--closing-balance <amount>',
+      say({ en: 'for a statement without balances', zh: '期末余额，用于没有余额列的流水' }),
+    )
     .action(importFile);
 }
 
@@ -103,8 +120,10 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
   if (report.rows.REFUSED > 0 || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
 }
 
-function choicesOf({ column = [], allPaid, confirmResults, batch }: ImportOptions): object | null {
-  if (column.length === 0 && (allPaid ?? confirmResults ?? batch) === undefined) return null;
+function choicesOf(options: ImportOptions): object | null {
+  const { column = [], allPaid, confirmResults, batch, account, from, to, closingBalance } = options;
+  const bankStatement = account && { account, firstDay: from, lastDay: to, closingBalance };
+  if (column.length === 0 && (allPaid ?? confirmResults ?? batch ?? account) === undefined) return null;
   const columns = column.map((given) => {
     const at = given.lastIndexOf('=');
     if (at > 0) return { heading: given.slice(0, at), name: given.slice(at + 1) || null };
@@ -113,7 +132,13 @@ function choicesOf({ column = [], allPaid, confirmResults, batch }: ImportOption
       zh: '--column 的格式为 标题=列名，例如 --column "应付=rent"',
     });
   });
-  return { columns, allPaid, resultsConfirmedBecause: confirmResults, batchNo: batch && Number(batch) };
+  return {
+    columns,
+    allPaid,
+    bankStatement,
+    resultsConfirmedBecause: confirmResults,
+    batchNo: batch && Number(batch),
+  };
 }
 
 async function upload(

@@ -29,6 +29,7 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['PROJECT_COMPANY_', 'COMPANY'],
   ['PAYEE_', 'OWN_STATION'],
   ['PAYING_ACCOUNT_', 'COMPANY'],
+  ['BANK_', 'COMPANY'],
   ['BILL_VERIFICATION', 'BILL'],
   ['DEDUCTION_APPROVE', 'BILL'],
   ['PROPOSAL_', 'BILL'],

@@ -3,6 +3,13 @@
 import type { Words } from '../words.ts';
 
 const WORDS = {
+  BANK_LINES_MATCH: { en: 'Match lines of a statement', zh: '勾对银行流水' },
+  BANK_LINES_OTHER: { en: 'Mark lines as other business', zh: '将流水标为其他业务' },
+  BANK_LINES_UNDO: { en: 'Undo a match or mark', zh: '撤销流水的勾对或标记' },
+  BANK_MONTH_SIGN_OFF: { en: 'Sign off a reconciliation', zh: '确认银行对账' },
+  BANK_RULE_ADD: { en: 'Add a rule for other business', zh: '新增其他业务规则' },
+  BANK_RULE_REMOVE: { en: 'Remove a rule for other business', zh: '删除其他业务规则' },
+  BANK_STATEMENT_REMOVE: { en: 'Remove an account statement', zh: '删除银行流水' },
   BILL_VERIFICATION: { en: 'Verify a bill', zh: '校核账单' },
   BULK_RETRY: { en: 'Retry failed work in bulk', zh: '批量重试' },
   BULK_VERIFY: { en: 'Verify bills in bulk', zh: '批量校核账单' },

@@ -11,6 +11,7 @@ export const IMPORT_KIND_WORDS: Words<ImportKindName> = {
   'earlier-payments': { en: 'Earlier payments', zh: '历史付款' },
   results: { en: 'Bank’s results', zh: '付款结果' },
   payees: { en: 'Payees', zh: '收款账户' },
+  'bank-lines': { en: 'Account statement', zh: '银行流水' },
 };
 
 export const ROW_OUTCOME_WORDS: Words<RowOutcome> = {

@@ -9,6 +9,7 @@ export const IMPORT_KINDS = [
   'earlier-payments',
   'results',
   'payees',
+  'bank-lines',
 ] as const;
 export type ImportKindName = (typeof IMPORT_KINDS)[number];
 
@@ -35,6 +36,12 @@ export interface ImportStatements {
   readonly resultsConfirmedBecause?: string | undefined;
   /** `BATCH_NOT_NAMED`: the batch of the order that rows without a reference answer. */
   readonly batchNo?: number | undefined;
+  /** `ACCOUNT_NOT_NAMED`: the paying account of an account statement, by its id or its last four digits. */
+  readonly account?: string | undefined;
+  /** `PERIOD_NOT_STATED`: the days that it covers, and its last balance. */
+  readonly firstDay?: string | undefined;
+  readonly lastDay?: string | undefined;
+  readonly closingBalance?: string | undefined;
 }
 
 /** A person's choices for one check. */

@@ -49,7 +49,10 @@ export interface Placement {
 
 /** @param isPromised the arrivals have passed the checks of the API, and are booked like a person's decision */
 export function placeReports(payment: Payment, arrivals: readonly Report[], isPromised = false): Placement {
-  const places = payment.reports.map((report) => placeOf(report, report));
+  // Until it is booked, the report of a statement's line is compared with results by the reconciliation (REC-6).
+  const places = payment.reports
+    .filter(({ source, status }) => source !== 'BANK' || status === 'BOOKED')
+    .map((report) => placeOf(report, report));
   for (const place of places)
     if (place.repeatOfId !== null) place.original = places.find(({ id }) => id === place.repeatOfId) ?? null;
   const ofArrivals = arrivals.map((report) => (isPromised ? promise : admit)(places, report));

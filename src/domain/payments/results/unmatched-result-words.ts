@@ -32,6 +32,7 @@ export const REPORT_SOURCE_WORDS: Words<ReportSource> = {
   API: { en: 'Program (API)', zh: '接口' },
   HAND: { en: 'Entered by hand', zh: '手工录入' },
   EARLIER: { en: 'Earlier payment', zh: '历史付款' },
+  BANK: { en: 'Account statement', zh: '银行流水' },
 };
 
 export const MISMATCH_WORDS: Words<Mismatch> = {
@@ -55,5 +56,6 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已撤销' },
   OTHER_AMOUNT: { en: 'Not the amount of the transfer', zh: '金额与转账金额不符' },
   ASSIGNED: { en: 'Its months were named by a person', zh: '已由人工指定账期' },
+  IN_STATEMENT: { en: 'The account statement differs from the books', zh: '银行流水与账上不符' },
   REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
 };

@@ -11,8 +11,8 @@ export type UnmatchedStatus = (typeof UNMATCHED_STATUSES)[number];
 export const REPORT_STATUSES = ['OPEN', 'BOOKED', 'REPEAT', 'DISMISSED'] as const;
 export type ReportStatus = (typeof REPORT_STATUSES)[number];
 
-/** HAND: entered by a person who is signed in. EARLIER: a row in a file of earlier payments (PAY-13). */
-export const REPORT_SOURCES = ['FILE', 'API', 'HAND', 'EARLIER'] as const;
+/** HAND: entered by a person who is signed in. EARLIER: a row in a file of earlier payments (PAY-13). BANK: a line of an account statement (REC-6). */
+export const REPORT_SOURCES = ['FILE', 'API', 'HAND', 'EARLIER', 'BANK'] as const;
 export type ReportSource = (typeof REPORT_SOURCES)[number];
 
 export const REPORT_DECISIONS = ['BOOK', 'DISMISS', 'TAKE_BACK', 'REOPEN'] as const;
@@ -41,6 +41,7 @@ export const MISMATCHES = [
   'REOPENED',
   'OTHER_AMOUNT',
   'ASSIGNED',
+  'IN_STATEMENT',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 

@@ -1,0 +1,153 @@
+/**
+ * Brings the journal up to date, and judges each open line of the bank again (REC-4 to REC-6). It books nothing. Each
+ * step is a transaction, and a run that was interrupted is simply repeated.
+ *
+ * Protected by: the lock of the reconciliation.
+ */
+import { REPORTED_ISSUES, SEARCHED_DAYS, type Sum, total } from '../../domain/bank/candidate.ts';
+import { matchLines } from '../../domain/bank/match-lines.ts';
+import { toCents } from '../../domain/decimal-text.ts';
+import { addDays } from '../../domain/month.ts';
+import { inBackground } from '../../engine/scheduler/in-background.ts';
+import type { BackgroundJob } from '../../engine/scheduler/scheduler.ts';
+import { type Account, listAccounts, lockReconciliation } from '../../store/bank/accounts.ts';
+import { listEntriesBy } from '../../store/bank/journal.ts';
+import { isJournalComplete, readChangeMark } from '../../store/bank/journal-sources.ts';
+import {
+  type LineFilter,
+  listBankLines,
+  listLinesBy,
+  type StoredLine,
+  withPayees,
+} from '../../store/bank/lines.ts';
+import { changeLines, saveMatches } from '../../store/bank/matches.ts';
+import { listSumsSince } from '../../store/bank/sent-payments.ts';
+import { listBankStatements } from '../../store/bank/statements.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import { entryFrom, type RecentLists, readBooks, readSums } from './read-books.ts';
+import { reportLines } from './report-lines.ts';
+import { writeJournal } from './write-journal.ts';
+
+const STEP_SIZE = 500;
+const RUN_EVERY_MS = 2_000;
+/** Ids may be committed out of their order, and so leave the mark as it was. */
+const REST_MAX_MS = 5 * 60_000;
+
+export function reconcileRegularly(): BackgroundJob {
+  let last = { mark: '', endMs: 0 };
+  return inBackground('reconcile', RUN_EVERY_MS, async ({ store, stopping }) => {
+    const mark = await readChangeMark(store);
+    if (
+      mark === last.mark &&
+      performance.now() - last.endMs < REST_MAX_MS &&
+      (await isJournalComplete(store))
+    )
+      return;
+    if (await reconcile(store, stopping)) last = { mark, endMs: performance.now() };
+  });
+}
+
+/** @returns false if an account had to wait for the import or removal of a statement */
+export async function reconcile(store: Store, stopping?: AbortSignal): Promise<boolean> {
+  const accounts = await listAccounts(store);
+  await writeJournal(store, accounts, stopping);
+  const statements = Map.groupBy(
+    await listBankStatements(
+      store,
+      accounts.map(({ id }) => id),
+    ),
+    (one) => one.accountId,
+  );
+  const ready = accounts.filter(({ id }) => statements.get(id)?.every(({ isComplete }) => isComplete === 1));
+  for (const account of ready) await reconcileAccount(store, account, stopping);
+  return ready.length === statements.size;
+}
+
+async function reconcileAccount(store: Store, account: Account, stopping?: AbortSignal): Promise<void> {
+  const accountId = account.id;
+  const forPages = async (given: LineFilter, work: (lines: StoredLine[]) => Promise<void>) => {
+    for (let after: StoredLine | null = null; !stopping?.aborted; ) {
+      const lines = await listBankLines(store, { ...given, accountId }, { after, limit: STEP_SIZE });
+      if (lines.length > 0) await work(lines);
+      if (lines.length < STEP_SIZE) return;
+      after = lines.at(-1)!;
+    }
+  };
+  const locked = (work: (tx: Transaction, lines: StoredLine[]) => Promise<void>) => (seen: StoredLine[]) =>
+    store.transaction('match bank lines', async (tx) => {
+      await lockReconciliation(tx);
+      const now = new Map(
+        (
+          await listLinesBy(
+            tx,
+            'id',
+            seen.map(({ id }) => id),
+          )
+        ).map((one) => [one.id, one]),
+      );
+      const lines = seen
+        .flatMap(({ id }) => now.get(id) ?? [])
+        .filter(({ state, issue }) => state === 'OPEN' && issue !== 'UNDONE');
+      if (lines.length > 0) await work(tx, lines);
+    });
+
+  const [oldest] = await listBankLines(store, { accountId, state: 'OPEN' }, { after: null, limit: 1 });
+  if (oldest !== undefined) {
+    const sent = await listSumsSince(store, account, addDays(oldest.day, -SEARCHED_DAYS));
+    let sums: Promise<Sum[]> | undefined;
+    await forPages({ isReported: 1 }, locked(matchBookedReports));
+    for (const direction of ['OUT', 'IN'] as const)
+      await forPages(
+        { state: 'OPEN', direction },
+        locked((tx, lines) => judge(tx, account, { sent, sums: () => (sums ??= readSums(tx, sent)) }, lines)),
+      );
+  }
+  await forPages({ isReported: 1 }, (lines) => reportLines(store, lines));
+}
+
+/** A person who books the reports of a line has said what the line is. */
+async function matchBookedReports(tx: Transaction, lines: StoredLine[]): Promise<void> {
+  const booked = Map.groupBy(
+    await listEntriesBy(
+      tx,
+      'bankLineId',
+      lines.map(({ id }) => id),
+      'open',
+    ),
+    (one) => one.bankLineId,
+  );
+  const matches = lines.map((one) => ({
+    lines: [{ ...one, cents: toCents(one.amount) }],
+    entries: booked.get(one.id)?.map(entryFrom) ?? [],
+  }));
+  await saveMatches(
+    tx,
+    lines[0]!.accountId,
+    matches.filter((one) => total(one.lines) === total(one.entries)),
+  );
+}
+
+async function judge(
+  tx: Transaction,
+  account: Account,
+  recent: RecentLists,
+  stored: StoredLine[],
+): Promise<void> {
+  const lines = await withPayees(tx, stored);
+  const { verdicts, matches } = matchLines(lines, await readBooks(tx, account, recent, lines));
+  const matched = new Set(matches.flatMap((one) => one.lines.map(({ id }) => id)));
+  const verdictOf = new Map(verdicts.map(({ id, ...verdict }) => [id, verdict]));
+  await changeLines(
+    tx,
+    stored.filter(({ id }) => !matched.has(id)),
+    ({ id, isReported }) => {
+      const verdict = verdictOf.get(id)!;
+      return {
+        ...verdict,
+        state: verdict.ruleId === null ? 'OPEN' : 'OTHER',
+        isReported: REPORTED_ISSUES.includes(verdict.issue) ? 1 : isReported,
+      };
+    },
+  );
+  await saveMatches(tx, account.id, matches);
+}

@@ -1,0 +1,317 @@
+/**
+ * Keeps a waiting report for each line with which the bank has moved a household's money unknown to the books (REC-6).
+ * The reports hold their months. They end when a person decides them, or when their line is explained.
+ *
+ * Protected by: the lock of the reconciliation, then versions, orders and guards.
+ */
+import { LINE_ROW, type Line, REPORTED_ISSUES, SUM_KEY } from '../../domain/bank/candidate.ts';
+import { toCents } from '../../domain/decimal-text.ts';
+import { inSteps } from '../../domain/in-steps.ts';
+import { maskedAccount } from '../../domain/masked.ts';
+import { moneyText, sumOf } from '../../domain/money.ts';
+import { sharesOf } from '../../domain/payments/lists/transfer.ts';
+import { newReport } from '../../domain/payments/results/report.ts';
+import { sha256Hex } from '../../domain/sha256.ts';
+import { lockReconciliation } from '../../store/bank/accounts.ts';
+import { listEntriesBy } from '../../store/bank/journal.ts';
+import { listLinesBy, type StoredLine, withPayees } from '../../store/bank/lines.ts';
+import { changeLines } from '../../store/bank/matches.ts';
+import {
+  findSentSums,
+  listReferencesOfSum,
+  listSentBills,
+  type SentBill,
+} from '../../store/bank/sent-payments.ts';
+import type { Db } from '../../store/db.ts';
+import { insertHolds } from '../../store/payments/results/report-holds.ts';
+import {
+  insertReport,
+  insertReports,
+  listReportsBy,
+  moveReport,
+  type NewReport,
+  type StoredReport,
+} from '../../store/payments/results/reports.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
+import { announceUnmatchedResults } from '../events/announce.ts';
+import { recheckStations } from '../ledger/recheck-stations.ts';
+import { decideReports, monthsOf } from '../payments/results/decide-reports.ts';
+import { lockPayments, type OrderPayments } from '../payments/results/read-payments.ts';
+import { subjectOf } from '../payments/results/take-reports.ts';
+
+const STEP_SIZE = 500;
+const SYSTEM = 'system';
+const EXPLAINED = '银行流水已勾对 / The statement’s line is matched';
+
+type Wanted = NewReport & { readonly holds: readonly string[] };
+
+function digestOf({ id }: StoredLine): string {
+  return sha256Hex(LINE_ROW + id);
+}
+
+export async function reportLines(store: Store, lines: readonly StoredLine[]): Promise<void> {
+  const closed = lines.filter(({ state }) => state !== 'OPEN');
+  for (const own of Map.groupBy(closed, (one) => `${one.decidedBy} ${one.reason}`).values())
+    await dismissReportsOf(store, own, own[0]!.decidedBy ?? SYSTEM, own[0]!.reason ?? EXPLAINED);
+  const open = lines.filter(({ issue }) => REPORTED_ISSUES.includes(issue));
+  const stored = await listReportsBy(store, 'rowDigest', open.map(digestOf));
+  const storedOf = Map.groupBy(stored, (one) => one.rowDigest);
+  const due = await withPayees(
+    store,
+    open.filter(({ hasReports, subject }) => hasReports === 0 || SUM_KEY.test(subject ?? '')),
+  );
+  const billsOf = Map.groupBy(
+    await listSentBills(
+      store,
+      due.flatMap(({ subject }) => subject ?? []),
+    ),
+    (one): string | null => one.reference,
+  );
+  const wanted: Wanted[][] = [];
+  for (const line of due) {
+    const all = SUM_KEY.test(line.subject ?? '')
+      ? await reportsOfSum(store, line)
+      : reportsOf(line, billsOf.get(line.subject), line.amount.replace('-', ''));
+    const own = (storedOf.get(digestOf(line)) ?? []).filter(
+      ({ status }) => line.hasReports === 1 || status !== 'DISMISSED',
+    );
+    const [needed, made] = [all, own].map((some) => new Set(some.map(({ orderBillId }) => orderBillId)));
+    await dismiss(
+      store,
+      own.filter(({ orderBillId }) => !needed!.has(orderBillId)),
+      SYSTEM,
+      EXPLAINED,
+    );
+    wanted.push(all.filter(({ orderBillId }) => !made!.has(orderBillId)));
+  }
+  for (const some of inSteps(wanted.flat(), STEP_SIZE))
+    await store.transaction('report bank lines', (tx) => storeReports(tx, some));
+  await store.transaction('mark reported lines', async (tx) => {
+    await lockReconciliation(tx);
+    const again = (some: readonly StoredLine[]) =>
+      listLinesBy(
+        tx,
+        'id',
+        some.map(({ id }) => id),
+      );
+    await changeLines(tx, await again(closed), () => ({ isReported: 0, hasReports: 0 }));
+    await changeLines(tx, await again(due), () => ({ hasReports: 1 }));
+  });
+  for (const some of inSteps(
+    stored.filter(({ status }) => status === 'OPEN'),
+    STEP_SIZE,
+  ))
+    await closeRepeats(store, some);
+}
+
+export async function dismissReportsOf(
+  store: Store,
+  lines: readonly StoredLine[],
+  name: string,
+  reason: string,
+): Promise<void> {
+  await dismiss(store, await listReportsBy(store, 'rowDigest', lines.map(digestOf)), name, reason);
+}
+
+async function dismiss(
+  store: Store,
+  reports: readonly StoredReport[],
+  name: string,
+  reason: string,
+): Promise<void> {
+  for (const ids of inSteps(
+    reports.flatMap(({ id, status }) => (status === 'OPEN' ? id : [])),
+    STEP_SIZE,
+  ))
+    await decideReports(store, {
+      ids,
+      decision: 'DISMISS',
+      reason,
+      requester: { name, isAdminToken: false },
+    });
+}
+
+/** @param bills those of one transfer; none if the payment is unknown */
+function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefined, moved: string): Wanted[] {
+  const mismatch =
+    line.issue === 'SECOND_DEBIT'
+      ? 'SECOND_PAYMENT'
+      : line.issue === 'OTHER_PAYEE'
+        ? 'OTHER_PERSON'
+        : 'IN_STATEMENT';
+  const report = {
+    ...newReport({
+      outcome: line.cents < 0n ? 'PAID' : 'RETURNED',
+      source: 'BANK',
+      amount: moved,
+      time: new Date(`${line.day}T00:00:00+08:00`).toISOString(),
+      serialNo: line.serialNo,
+      holder: line.counterparty,
+      accountLastFour: line.lastFour,
+      fileRow: LINE_ROW + line.id,
+      rowDigest: digestOf(line),
+      doubt: 'IN_STATEMENT',
+    }),
+    ...({ status: 'OPEN', mismatch, repeatOfId: null, bookedEventId: null } as const),
+  };
+  if (bills === undefined) {
+    const namedAs =
+      line.reference ?? `${line.counterparty ?? ''} ${maskedAccount(line.lastFour ?? '')}`.trim();
+    return [
+      {
+        ...report,
+        ...subjectOf(null, null),
+        mismatch: 'UNKNOWN_BILL',
+        namedAs,
+        holds: [...new Set(line.payees.map(({ subjectId }) => subjectId))],
+      },
+    ];
+  }
+  const shares = sharesOf(
+    moved,
+    bills.map((one) => one.amount),
+  );
+  return bills.flatMap((bill, at) =>
+    toCents(shares[at]!) === 0n
+      ? []
+      : { ...bill, ...report, amount: shares[at]!, wholeAmount: bills.length > 1 ? moved : null, holds: [] },
+  );
+}
+
+/** The transfers that the debit contains, and that have not come back. Those that are paid count only in a second debit. */
+async function reportsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> {
+  const key = line.subject!;
+  const sum = (await findSentSums(db, [key])).get(key)!;
+  const isWhole = line.cents === -toCents(sum.amount);
+  const credited = new Set((await listLinesBy(db, 'countsFor', [key])).map(({ subject }) => subject));
+  const wanted: Wanted[] = [];
+  for (const references of inSteps(await listReferencesOfSum(db, sum), STEP_SIZE)) {
+    const entries = await listEntriesBy(db, 'reference', references, 'all');
+    const paid = new Set(
+      entries.flatMap(({ kind, matchId, reference }) =>
+        kind === 'PAID' && matchId !== '0' ? [reference] : [],
+      ),
+    );
+    for (const [reference, bills] of Map.groupBy(
+      await listSentBills(db, references),
+      (one) => one.reference,
+    )) {
+      const isLeftOut =
+        !paid.has(reference) && (credited.has(reference) || (!isWhole && bills[0]!.failedTime !== null));
+      if (isLeftOut || (paid.has(reference) && line.issue !== 'SECOND_DEBIT')) continue;
+      wanted.push(
+        ...reportsOf(
+          { ...line, counterparty: null, lastFour: null },
+          bills,
+          moneyText(sumOf(bills.map((one) => one.amount))),
+        ),
+      );
+    }
+  }
+  return wanted;
+}
+
+async function storeReports(tx: Transaction, wanted: readonly Wanted[]): Promise<void> {
+  const payments = await lockReports(
+    tx,
+    wanted,
+    wanted.flatMap(({ holds }) => holds),
+  );
+  const beside = await listBeside(tx, wanted);
+  const fresh = wanted.filter(
+    (one) => !beside(one).some((other) => other.fileRow === one.fileRow && other.status !== 'DISMISSED'),
+  );
+  const originals = findOriginals(fresh, beside);
+  const rows = fresh.map(
+    (one): Wanted =>
+      originals.has(one) ? { ...one, status: 'REPEAT', repeatOfId: originals.get(one)! } : one,
+  );
+  await insertReports(
+    tx,
+    rows.filter(({ holds }) => holds.length === 0),
+    SYSTEM,
+  );
+  for (const row of rows)
+    if (row.holds.length > 0) await insertHolds(tx, await insertReport(tx, row, SYSTEM), row.holds);
+  const waiting = rows.flatMap(
+    ({ status, orderBillId }) => (status === 'OPEN' && payments.get(orderBillId ?? '')) || [],
+  );
+  for (const own of Map.groupBy(waiting, ({ order }) => order.id).values())
+    await announceUnmatchedResults(tx, own[0]!.order, own.length);
+  await recheckStations(
+    tx,
+    waiting.map(({ bill }) => bill),
+  );
+}
+
+/** A result that came after the statement, and waits too, takes over. Otherwise the money would wait twice. */
+async function closeRepeats(store: Store, seen: readonly StoredReport[]): Promise<void> {
+  const repeats = [...findOriginals(seen, await listBeside(store, seen)).keys()];
+  if (repeats.length === 0) return;
+  await store.transaction('close repeated reports', async (tx) => {
+    await lockReports(tx, repeats, []);
+    const open = (
+      await listReportsBy(
+        tx,
+        'id',
+        repeats.map(({ id }) => id),
+      )
+    ).filter(({ status }) => status === 'OPEN');
+    for (const [report, repeatOfId] of findOriginals(open, await listBeside(tx, open)))
+      await moveReport(tx, report, { status: 'REPEAT', repeatOfId }, { actor: SYSTEM, reason: null });
+    await recheckStations(tx, monthsOf(open));
+  });
+}
+
+async function lockReports(
+  tx: Transaction,
+  reports: readonly NewReport[],
+  stationIds: readonly string[],
+): Promise<OrderPayments> {
+  await lockReconciliation(tx);
+  return lockPayments(
+    tx,
+    reports.flatMap(({ orderBillId }) => orderBillId ?? []),
+    [],
+    stationIds.map((platformStationId) => ({ platformStationId })),
+  );
+}
+
+/** Gives the stored reports of the same bill, or with the same name. */
+type Beside = (report: NewReport) => readonly StoredReport[];
+
+async function listBeside(db: Db, reports: readonly NewReport[]): Promise<Beside> {
+  const read = async (name: 'orderBillId' | 'namedAs') =>
+    Map.groupBy(
+      await listReportsBy(
+        db,
+        name,
+        reports.flatMap((one) => one[name] ?? []),
+      ),
+      (one) => one[name],
+    );
+  const [ofBills, ofNames] = [await read('orderBillId'), await read('namedAs')];
+  return ({ orderBillId, namedAs }) => ofBills.get(orderBillId) ?? ofNames.get(namedAs) ?? [];
+}
+
+/** A waiting result stands for only one line. */
+function findOriginals<One extends NewReport>(reports: readonly One[], beside: Beside): Map<One, string> {
+  const taken = new Set(
+    reports.flatMap(beside).map(({ source, repeatOfId }) => source === 'BANK' && repeatOfId),
+  );
+  const originals = new Map<One, string>();
+  for (const report of reports.filter(({ doubt }) => doubt !== 'REOPENED')) {
+    const original = beside(report).find(
+      (one) =>
+        one.status === 'OPEN' &&
+        one.source !== 'BANK' &&
+        !taken.has(one.id) &&
+        one.amount === report.amount &&
+        (one.outcome === 'PAID') === (report.outcome === 'PAID'),
+    );
+    if (original === undefined) continue;
+    taken.add(original.id);
+    originals.set(report, original.id);
+  }
+  return originals;
+}

@@ -1,0 +1,132 @@
+/** The columns of the banks' account statements, and what one row says (REC-1). */
+import { centsOf } from '../../domain/decimal-text.ts';
+import type { Text } from '../../domain/text.ts';
+import type { TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+
+export const BANK_LINE_COLUMNS = {
+  time: {
+    kind: 'time',
+    heading: { en: 'Transaction date', zh: '交易日期' },
+    otherHeadings: ['交易日'],
+    spareHeadings: ['交易时间', '记账日期', '入账日期', '日期', 'date'],
+    required: true,
+  },
+  debit: {
+    kind: 'amount',
+    heading: { en: 'Money out', zh: '支出金额' },
+    otherHeadings: ['借方发生额（支取）', '借方发生额', '借方金额', '转出金额', '支出'],
+  },
+  credit: {
+    kind: 'amount',
+    heading: { en: 'Money in', zh: '收入金额' },
+    otherHeadings: ['贷方发生额（收入）', '贷方发生额', '贷方金额', '转入金额', '收入'],
+  },
+  amount: {
+    kind: 'amount',
+    heading: { en: 'Trade amount', zh: '交易金额' },
+    otherHeadings: ['发生额', '金额', 'Transaction amount'],
+  },
+  direction: {
+    kind: 'text',
+    heading: { en: 'Direction', zh: '借贷标志' },
+    otherHeadings: ['借贷', '借贷方向', '收支', '来往账标识'],
+    spareHeadings: ['交易类型', '交易类型(transactiontype)'],
+  },
+  // A totals row may repeat the closing balance, so this is no amount that adds up.
+  balance: {
+    kind: 'decimal',
+    heading: { en: 'Balance', zh: '余额' },
+    otherHeadings: ['账户余额', '交易后余额', 'After-transaction balance'],
+  },
+  counterparty: {
+    kind: 'text',
+    heading: { en: 'Counterparty', zh: '对方户名' },
+    otherHeadings: ['对方单位', '对方名称', '收(付)方名称', '收/付方名称'],
+    quotesAccounts: true,
+  },
+  counterAccountNo: {
+    kind: 'code',
+    heading: { en: 'Counterparty’s account', zh: '对方账号' },
+    otherHeadings: ['收(付)方账号', '收/付方账号'],
+    isSecret: true,
+  },
+  serialNo: {
+    kind: 'code',
+    heading: { en: 'Serial number', zh: '流水号' },
+    otherHeadings: ['交易流水号', '账户明细编号-交易流水号', 'Transaction reference number'],
+  },
+  summary: {
+    kind: 'text',
+    heading: { en: 'Summary', zh: '摘要' },
+    otherHeadings: ['Reference'],
+    quotesAccounts: true,
+  },
+  purpose: {
+    kind: 'text',
+    heading: { en: 'Purpose', zh: '用途' },
+    otherHeadings: ['交易用途'],
+    spareHeadings: ['附言', '交易附言', '备注'],
+    quotesAccounts: true,
+  },
+  ownAccountNo: {
+    kind: 'code',
+    heading: { en: 'Our account', zh: '本方账号' },
+    spareHeadings: ['账号'],
+    isSecret: true,
+  },
+  payerName: { kind: 'text', heading: { en: 'Payer’s name', zh: '付款人名称' }, quotesAccounts: true },
+  payerAccountNo: {
+    kind: 'code',
+    heading: { en: 'Payer’s account number', zh: '付款人账号' },
+    otherHeadings: ['Debit account no.'],
+    isSecret: true,
+  },
+  payeeName: { kind: 'text', heading: { en: 'Payee’s name', zh: '收款人名称' }, quotesAccounts: true },
+  payeeAccountNo: {
+    kind: 'code',
+    heading: { en: 'Payee’s account number', zh: '收款人账号' },
+    isSecret: true,
+  },
+} as const satisfies TableColumns;
+export type BankColumn = keyof typeof BANK_LINE_COLUMNS;
+export type BankRow = TableRow<BankColumn>;
+
+const OUT = /^(借方?|往账|支出?|转出|出账|d|debit)$/i;
+const IN = /^(贷方?|来账|收入?|转入|入账|c|credit)$/i;
+
+export function directionOf({ cells }: BankRow): 1n | -1n | null {
+  if (OUT.test(cells.direction ?? '')) return -1n;
+  return IN.test(cells.direction ?? '') ? 1n : null;
+}
+
+/** The money in and out, with the signs that the file has written. */
+export function sidesOf(row: BankRow): { credit: bigint; debit: bigint } {
+  const { debit, credit, amount: signed } = row.cells;
+  if ((debit ?? credit) !== null) return { credit: centsOf(credit), debit: centsOf(debit) };
+  return directionOf(row) === -1n
+    ? { credit: 0n, debit: centsOf(signed) }
+    : { credit: centsOf(signed), debit: 0n };
+}
+
+/** Banks write a dash in the one of the two columns that has no amount. */
+export function findFault({ faults, written }: BankRow, { columns }: TableLayout): Text | undefined {
+  const isDash = (name: string | null) =>
+    (name === 'debit' || name === 'credit') &&
+    /^[-—–－]+$/.test(written[columns.findIndex((one) => one.name === name)] ?? '');
+  return faults.find(({ column }) => !isDash(column))?.message;
+}
+
+export function partiesOf(
+  { cells }: BankRow,
+  cents: bigint,
+): Record<'name' | 'accountNo' | 'ownAccountNo', string | null> {
+  const [name, accountNo, own] =
+    cents < 0n
+      ? [cells.payeeName, cells.payeeAccountNo, cells.payerAccountNo]
+      : [cells.payerName, cells.payerAccountNo, cells.payeeAccountNo];
+  return {
+    name: cells.counterparty ?? name,
+    accountNo: cells.counterAccountNo ?? accountNo,
+    ownAccountNo: cells.ownAccountNo ?? own,
+  };
+}

@@ -1,0 +1,211 @@
+/** The payment journal: its lines, its sums, and its comparison with the monthly statements (JRN). */
+
+import { z } from 'zod';
+import { openStatementMonth } from '../../actions/statements/read-statements.ts';
+import { JOURNAL_KIND_WORDS } from '../../domain/bank/bank-words.ts';
+import { maskedAccount } from '../../domain/masked.ts';
+import { moneyText, sumOf } from '../../domain/money.ts';
+import { addFigures, minus, plus } from '../../domain/statements/figures.ts';
+import { listJournal, sumJournal, sumJournalDays, sumJournalHolders } from '../../store/bank/journal.ts';
+import { isJournalComplete } from '../../store/bank/journal-sources.ts';
+import { readToday } from '../../store/clock.ts';
+import { sumEntries } from '../../store/statements/statement-lists.ts';
+import { count, id, money, month, namedSchema, text } from '../fields.ts';
+import { filter } from '../filters.ts';
+import { column } from '../headings.ts';
+import { pageOf, readIdCursor } from '../list-parameters.ts';
+import { list, show } from '../route.ts';
+import { ACCOUNT_AND_MONTH, BANK_COLUMNS, codesOf, day, dayCursor, dayPage } from './fields.ts';
+
+const isComplete = z.boolean().meta({ description: 'False while the journal lacks the newest bookings.' });
+/** A file travels without its page, and must not look whole while it is not. */
+const COMPLETE_COLUMN = column('isComplete', 'Journal is up to date', '日记账已更新');
+const COUNT_COLUMN = column('lineCount', 'Lines', '笔数');
+const SCOPE = {
+  ...ACCOUNT_AND_MONTH,
+  projectCompanyId: filter.projectCompanyId,
+  stationSelection: filter.stationSelection,
+};
+const holderFilter = filter.text('Only of the holder with exactly this name.');
+const company = { projectCompanyId: id, projectCompanyName: text.nullable() };
+const payee = { holder: text, platformStationId: id, platformStationNo: text.nullable() };
+const sums = { lineCount: count, amount: money, isComplete };
+
+const listLines = list('GET /payment-journal', {
+  id: 'listJournal',
+  summary: 'List payments, returns and refunds by the bank’s date',
+  filters: {
+    ...SCOPE,
+    holder: holderFilter,
+    kind: filter.oneOf(codesOf(JOURNAL_KIND_WORDS), 'Only lines of this kind.'),
+    bookedMonth: filter.month('Only what was booked in this month.'),
+    acrossMonths: filter.flag('Whether it was booked in another month than that of the bank’s date.'),
+    isOpen: filter.flag('Whether it still lacks its line in an account statement.'),
+    matchId: filter.id('Only the lines of this match.'),
+  },
+  item: namedSchema(
+    'JournalLine',
+    z.strictObject({
+      id,
+      day,
+      bookedMonth: month,
+      kind: z.enum(codesOf(JOURNAL_KIND_WORDS)),
+      amount: money.meta({ description: 'Money that came back is negative.' }),
+      ...company,
+      accountId: id.nullable(),
+      accountNo: text.nullable(),
+      ...payee,
+      months: z.array(month),
+      paymentOrderId: id.nullable(),
+      orderNo: text.nullable(),
+      batchNo: count.nullable(),
+      sumKey: text
+        .nullable()
+        .meta({ description: 'Equal within a batch, or within a company’s part of an order.' }),
+      reference: text.nullable(),
+      serialNo: text.nullable(),
+      recordedBy: text.nullable(),
+      matchId: id.nullable(),
+      isOpen: z.boolean(),
+      isComplete,
+    }),
+  ),
+  pageName: 'JournalLines',
+  file: {
+    name: { en: 'payment-journal', zh: '付款日记账' },
+    columns: [
+      BANK_COLUMNS.day,
+      'kind',
+      'projectCompanyName',
+      BANK_COLUMNS.accountNo,
+      BANK_COLUMNS.holder,
+      'platformStationNo',
+      column('months', 'Months', '账期'),
+      'amount',
+      'orderNo',
+      column('batchNo', 'Batch', '批次'),
+      BANK_COLUMNS.reference,
+      BANK_COLUMNS.serialNo,
+      column('bookedMonth', 'Booked in', '记账月份'),
+      column('isOpen', 'Not in a statement', '未见银行流水'),
+      COMPLETE_COLUMN,
+    ],
+    words: { kind: JOURNAL_KIND_WORDS },
+  },
+  async read({ store }, given, page) {
+    const state = { isComplete: await isJournalComplete(store) };
+    return pageOf(
+      await listJournal(store, given, dayPage(page)),
+      page.limit,
+      dayCursor,
+      ({ resultDay: _resultDay, bankLineId: _bankLineId, lastFour, lineSerialNo, ...line }) => ({
+        ...line,
+        ...state,
+        accountId: lastFour && line.accountId,
+        accountNo: lastFour && maskedAccount(lastFour),
+        months: line.months.split(' '),
+        serialNo: line.serialNo ?? lineSerialNo,
+        matchId: line.matchId === '0' ? null : line.matchId,
+        isOpen: line.matchId === null,
+      }),
+    );
+  },
+});
+
+const listDays = list('GET /payment-journal/days', {
+  id: 'listJournalDays',
+  summary: 'Add up the journal by project company and day',
+  filters: SCOPE,
+  item: namedSchema('JournalDay', z.strictObject({ day, ...company, ...sums })),
+  pageName: 'JournalDays',
+  file: {
+    name: { en: 'payments-by-day', zh: '付款按日汇总' },
+    columns: [BANK_COLUMNS.day, 'projectCompanyName', COUNT_COLUMN, 'amount', COMPLETE_COLUMN],
+  },
+  async read({ store }, given, page) {
+    const state = { isComplete: await isJournalComplete(store) };
+    return pageOf(
+      await sumJournalDays(store, given, dayPage(page)),
+      page.limit,
+      (last) => dayCursor({ ...last, id: last.projectCompanyId }),
+      (row) => ({ ...row, ...state, lineCount: Number(row.lineCount) }),
+    );
+  },
+});
+
+const listHolders = list('GET /payment-journal/holders', {
+  id: 'listJournalHolders',
+  summary: 'Add up a year of the journal by holder and station',
+  filters: {
+    month: filter.month('Any month of the year. Default: the current one.'),
+    projectCompanyId: filter.projectCompanyId,
+    stationSelection: filter.stationSelection,
+    holder: holderFilter,
+  },
+  item: namedSchema('JournalHolder', z.strictObject({ id, year: text, ...payee, ...sums })),
+  pageName: 'JournalHolders',
+  file: {
+    name: { en: 'payments-by-holder', zh: '付款按户年度汇总' },
+    columns: [
+      column('year', 'Year', '年度'),
+      BANK_COLUMNS.holder,
+      'platformStationNo',
+      COUNT_COLUMN,
+      'amount',
+      COMPLETE_COLUMN,
+    ],
+  },
+  async read({ store }, { month: named, ...given }, { cursor, limit }) {
+    const state = {
+      year: (named ?? (await readToday(store))).slice(0, 4),
+      isComplete: await isJournalComplete(store),
+    };
+    const rows = await sumJournalHolders(store, state.year, given, readIdCursor(cursor), limit + 1);
+    return pageOf(
+      rows,
+      limit,
+      (last) => last.id,
+      (row) => ({ ...row, ...state, lineCount: Number(row.lineCount) }),
+    );
+  },
+});
+
+const showTotals = show('GET /payment-journal/totals', {
+  id: 'showJournalTotals',
+  summary: 'Compare a month of the journal with the monthly statements',
+  filters: { month: filter.month('Default: the current month.'), projectCompanyId: filter.projectCompanyId },
+  answer: namedSchema(
+    'JournalTotals',
+    z.strictObject({
+      month,
+      byBankDay: money,
+      bookedElsewhere: money.meta({ description: 'Of these, booked in another month.' }),
+      ofOtherMonths: money.meta({ description: 'Booked in this month, with a bank’s date in another.' }),
+      inStatements: money
+        .nullable()
+        .meta({ description: 'Paid and earlier payments, less returns and refunds.' }),
+      difference: money.nullable(),
+      isComplete,
+    }),
+  ),
+  async read({ store }, _call, { month: asked, projectCompanyId }) {
+    const { month: own, hasStatement } = await openStatementMonth(store, asked);
+    const state = { month: own, isComplete: await isJournalComplete(store) };
+    const byDay = await sumJournal(store, { month: own, projectCompanyId });
+    const booked = await sumJournal(store, { bookedMonth: own, projectCompanyId });
+    const sum = (rows: typeof booked) => moneyText(sumOf(rows.map((one) => one.amount)));
+    const entries = await sumEntries(store, { month: own, partnerOrgId: null, projectCompanyId });
+    const { paid, earlierPayments, returned, refunded } = addFigures(entries.map(({ figures }) => figures));
+    const inStatements = hasStatement ? minus(plus(paid, earlierPayments), plus(returned, refunded)) : null;
+    return {
+      ...state,
+      byBankDay: sum(byDay),
+      bookedElsewhere: sum(byDay.filter(({ bookedMonth }) => bookedMonth !== own)),
+      ofOtherMonths: sum(booked.filter((one) => !one.day.startsWith(own))),
+      inStatements,
+      difference: inStatements && minus(sum(booked), inStatements),
+    };
+  },
+});
+
+export const JOURNAL_ROUTES = [listLines, listDays, listHolders, showTotals] as const;

@@ -1,0 +1,241 @@
+/** How lines are matched, how differences end, and what the journal and the sign-off say. */
+import { expect } from 'chai';
+import { sql } from '../../src/store/statement.ts';
+import { masked, openTreasury, QUARTER, rowsOf, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { Mappings, Partners } from '../support/database/tables.ts';
+import { type Books, creditOf, debitOf, FEE, openBooks, PAY_DAY } from './bank-set-up.ts';
+import { type Moved, withBalances } from './statement-files.ts';
+
+const JANUARY = ['2026-01'];
+const bare = (one: Moved): Moved => ({ ...one, text: '租金' });
+const sumLine = (yuan: number, day = PAY_DAY): Moved => ({ day, fen: yuan * 100, text: '代发' });
+
+describe('bank: the reconciliation', () => {
+  let office: Treasury;
+  let books: Books;
+  before(async () => {
+    office = await openTreasury();
+  });
+  after(() => office.world.close());
+  beforeEach(async () => {
+    await office.decide(await office.waiting(), 'DISMISS');
+    books = await openBooks(office);
+  });
+  afterEach(() => office.expectSoundBooks());
+
+  const waiting = async () =>
+    (await office.waiting()).map(({ source, outcome, amount }) => `${source} ${outcome} ${amount}`);
+  const expectOpen = async (items: string[], reports: string[] = []) =>
+    expect([await books.open(), await waiting()]).to.deep.equal([items, reports]);
+  async function bookAll() {
+    await office.decide(await office.waiting(), 'BOOK');
+    await books.work();
+  }
+  async function sendPaid(months = JANUARY, transfersMax = 1_000) {
+    const sent = await books.send(months, transfersMax);
+    await books.answer(sent.all);
+    return { ...sent, debits: sent.all.map((one) => debitOf(one)) };
+  }
+
+  it('REC-5 JRN-1 a debit without a result books nothing, closes with the result, and gives it the bank’s day', async () => {
+    const { first } = await books.send();
+    await books.statement([debitOf(first)]);
+    await expectOpen(['RESULT_MISSING -330.00']);
+    expect((await books.company.paid())[0]).to.deep.equal([0, 0, 0]);
+    await books.answer([first], '成功', '2026-05-02');
+    await expectOpen([]);
+    expect((await books.journal())[0]).to.deep.include({
+      day: PAY_DAY,
+      months: QUARTER,
+      holder: first.holder,
+      reference: first.reference,
+      serialNo: 'S0',
+      batchNo: 1,
+    });
+  });
+
+  it('REC-6 a second debit waits once, whichever of statement and results comes first', async () => {
+    const { first } = await books.send(JANUARY);
+    await books.statement([debitOf(first), debitOf(first)]);
+    await office.upload([{ ...first, time: PAY_DAY, serialNo: 'A' }]);
+    await books.work();
+    await expectOpen(['SECOND_DEBIT -110.00'], ['BANK PAID 110.00']);
+    await office.upload([{ ...first, time: PAY_DAY, serialNo: 'B' }]);
+    await books.work();
+    await expectOpen(['SECOND_DEBIT -110.00'], ['FILE PAID 110.00']);
+    await bookAll();
+    await expectOpen([]);
+    expect((await books.company.paid())[0]![0]).to.equal(220);
+  });
+
+  it('REC-6 REC-8 a failure that the bank has not credited holds its month, until the next month’s statement does', async () => {
+    const { first, second } = await books.send(JANUARY);
+    await books.answer([first]);
+    await books.answer([second], '失败');
+    await books.statement([sumLine(-220)]);
+    await expectOpen(['NOT_BOOKED -220.00', 'PAID 110.00'], ['BANK PAID 110.00']);
+    expect(await books.company.selectable()).to.have.length(4);
+    await books.statement([sumLine(-220), sumLine(110, '2026-05-02')], {});
+    await expectOpen([]);
+    expect(await books.company.selectable()).to.have.length(5);
+    expect([
+      (await books.month()).figures.timing,
+      (await books.month('2026-05')).figures.timing,
+    ]).to.deep.equal(['-110.00', '110.00']);
+  });
+
+  it('REC-6 a return’s report ends when the result file brings the return', async () => {
+    const { first, debits } = await sendPaid();
+    await books.statement([...debits, creditOf(first)]);
+    await expectOpen(['RETURN_NOT_BOOKED 110.00'], ['BANK RETURNED 110.00']);
+    await books.answer([first], '退票', '2026-04-13');
+    await expectOpen([]);
+  });
+
+  it('REC-6 REC-7 no rule hides a payment outside any order; it holds its station until it is booked to months', async () => {
+    const { accountNo, holder: name } = books.company.payees[0]!;
+    await books.addRule('remark', '手续费');
+    await books.statement([FEE, { ...FEE, fen: -22_000, accountNo, name }]);
+    await expectOpen(['OUTSIDE_ORDER -220.00'], ['BANK PAID 220.00']);
+    expect(await books.company.selectable()).to.have.length(3);
+    const { partnerOrgId, stations } = books.company;
+    const months = QUARTER.slice(1).map((billYearMonth) => ({ billYearMonth, amount: '110' }));
+    await office.post('Lin', `/payment-reports/${(await office.waiting())[0]!.id}/months`, {
+      partnerOrgId,
+      platformStationId: stations[0],
+      months,
+    });
+    await books.work();
+    await expectOpen([]);
+    await office.world.plane.ask('DELETE', `/bank-rules/${(await books.month()).rules[0]!.id}`);
+    await books.work();
+    await expectOpen(['UNKNOWN -1.50']);
+  });
+
+  it('REC-5 a reference does not match another account or amount', async () => {
+    const { debits } = await sendPaid();
+    await books.statement([
+      { ...debits[0]!, accountNo: '6217000000009999' },
+      { ...debits[1]!, fen: -11_001 },
+    ]);
+    expect(await books.open()).to.deep.equal([
+      'OTHER_PAYEE -110.00',
+      'OTHER_AMOUNT -110.01',
+      'PAID 110.00',
+      'PAID 110.00',
+    ]);
+  });
+
+  it('REC-4 equal rents without a reference find their own months', async () => {
+    const { debits } = await sendPaid();
+    const { all } = await books.send(['2026-02']);
+    await books.statement([...debits, ...all.map((one) => debitOf(masked(one), '2026-04-28'))].map(bare));
+    await expectOpen(['RESULT_MISSING -110.00', 'RESULT_MISSING -110.00']);
+  });
+
+  it('REC-4 a list without payees is matched by its sum, and by the household’s name', async () => {
+    const { partnerOrgId, stations } = books.company;
+    const { store } = office.world;
+    await store.change(
+      sql`UPDATE ${Partners} SET ${Partners.paysToPayees} = 0 WHERE ${Partners.partnerOrgId} = ${partnerOrgId}`,
+    );
+    await store.change(
+      sql`UPDATE ${Mappings} SET ${Mappings.householdName} = '农户甲' WHERE ${Mappings.platformStationId} = ${stations[0]!}`,
+    );
+    const order = await books.company.approveOrder(JANUARY);
+    await order.makeList();
+    await books.backdate(order.id);
+    const references = (await office.download(`${order.path}/payment-list?format=csv`)).bytes
+      .toString()
+      .match(/RT\w{12}/g)!;
+    await office.upload(
+      ['付款参考号,金额,付款结果,付款时间', ...references.map((one) => `${one},110,成功,${PAY_DAY}`)].join(
+        '\n',
+      ),
+    );
+    await books.statement([sumLine(-220), { ...sumLine(110), name: '农户甲' }]);
+    await expectOpen(['RETURN_NOT_BOOKED 110.00'], ['BANK RETURNED 110.00']);
+  });
+
+  it('REC-4 REC-7 a person chooses between equal batches, and undoes a match', async () => {
+    await sendPaid(JANUARY, 1);
+    await books.statement([sumLine(-110), sumLine(-110)]);
+    const [lines, journal] = [await books.lines('issue=SEVERAL'), await books.journal()];
+    const one = { journalIds: [journal[0]!.id] };
+    expect(await books.decide('MATCH', lines, one)).to.equal('SUM_DIFFERS');
+    expect(await books.decide('MATCH', lines, { ...one, sumKeys: [journal[1]!.sumKey] })).to.equal(200);
+    await expectOpen([]);
+    await books.decide('UNDO', lines.slice(1));
+    expect(await books.open()).to.have.length(4);
+    await books.decide('MATCH', lines.slice(1), one);
+    await books.decide('UNDO', lines.slice(0, 1));
+    await expectOpen(['UNDONE -110.00', 'PAID 110.00']);
+    await books.decide('UNDO', lines.slice(0, 1));
+    await expectOpen([]);
+  });
+
+  it('REC-6 JRN-1 a reversal cancels a mistake, but a payment that the statement proves waits again', async () => {
+    const { order, debits } = await sendPaid();
+    await books.statement(debits.slice(1));
+    await office.decide((await office.get(`/payment-reports?paymentOrderId=${order.id}`)).items, 'TAKE_BACK');
+    await books.work();
+    await expectOpen(['NOT_BOOKED -110.00'], ['BANK PAID 110.00']);
+  });
+
+  it('REC-8 REC-9 a month is signed off as it was seen, and a later booking reopens it', async () => {
+    const { first, debits } = await sendPaid();
+    await books.statement([...debits, FEE]);
+    const sheet = rowsOf(
+      (await office.download(`/reconciliation?accountId=${books.accountId}&month=2026-04&format=xlsx`)).bytes,
+    );
+    expect(sheet.at(-1)).to.include.members([-1.5, FEE.day, '没有相符的付款']);
+    const { version } = await books.month();
+    expect(await books.signOff()).to.equal('REASON_MISSING');
+    await books.decide('OTHER', await books.lines());
+    expect([await books.signOff({ version }), await books.signOff()]).to.deep.equal(['FIGURES_CHANGED', 200]);
+    const isDue = async () =>
+      (await office.get(`/bank-months?accountId=${books.accountId}&month=2026-04`)).items[0]!.isDue;
+    expect(await books.month()).to.include({ state: 'SIGNED', signedBy: 'Lin', results: 2, ownResults: 0 });
+    expect(await isDue()).to.equal(false);
+    await books.answer([first], '退票', '2026-04-13');
+    expect(await books.month()).to.include({ state: 'REOPENED', reopenedBecause: 'BOOKED' });
+    expect(await isDue()).to.equal(true);
+  });
+
+  it('JRN-1 JRN-2 returns and refunds are lines of their own, and the totals are those of the monthly statement', async () => {
+    const { first, second, debits } = await sendPaid();
+    await books.statement([...debits, debitOf(first), { ...creditOf(second), fen: 4_000 }]);
+    await bookAll();
+    const { id: companyId, partnerOrgId } = books.company;
+    const { partnerBillId } = (await office.get(`/overpayments?partnerOrgId=${partnerOrgId}`)).items[0]!;
+    const { body } = await office.post('Lin', '/overpayment-settlements', {
+      partnerBillId,
+      kind: 'REFUNDED',
+      amount: '30.00',
+    });
+    await office.post('Wang', `/overpayment-settlements/${body.id}/approve`, { reason: undefined });
+    await books.work();
+    const journal = await books.journal();
+    expect(journal.map((one) => `${one.kind} ${one.amount}`)).to.deep.equal([
+      ...Array(3).fill('PAID 110.00'),
+      'RETURNED -40.00',
+      'REFUNDED -30.00',
+    ]);
+    await books.importFile(withBalances([bare({ ...creditOf(first, journal.at(-1)!.day), fen: 3_000 })]), {});
+    await expectOpen([]);
+    const query = `projectCompanyId=${companyId}`;
+    expect(await office.get(`/payment-journal/totals?${query}`)).to.include({
+      byBankDay: '-30.00',
+      ofOtherMonths: '290.00',
+      inStatements: '260.00',
+      difference: '0.00',
+    });
+    expect((await office.get(`/payment-journal/days?${query}`)).items.map((one) => one.amount)).to.deep.equal(
+      ['330.00', '-40.00', '-30.00'],
+    );
+    expect((await office.get(`/payment-journal/holders?${query}&month=2026-04`)).items[1]).to.include({
+      amount: '70.00',
+      lineCount: 2,
+    });
+  });
+});

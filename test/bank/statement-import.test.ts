@@ -1,0 +1,120 @@
+/** Reading, joining and removing account statements. */
+import { expect } from 'chai';
+import { codeOf, openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { yuanOf } from '../payments/results/bank-model.ts';
+import { APRIL, type Books, debitOf, FEE, openBooks } from './bank-set-up.ts';
+import { type Bank, LAYOUTS, type Moved, OPENING, statementFile, withBalances } from './statement-files.ts';
+
+const on = (day: number, fen = -150): Moved => ({ ...FEE, day: `2026-04-${day}`, fen });
+const LINES = withBalances([on(10, 5_000), on(11), on(11), on(15, -700), on(20)]);
+const closingBalance = LINES.at(-1)!.balance;
+
+describe('bank: the import of statements', () => {
+  let office: Treasury;
+  let books: Books;
+  before(async () => {
+    office = await openTreasury();
+  });
+  after(() => office.world.close());
+  beforeEach(async () => {
+    books = await openBooks(office, 1);
+  });
+
+  for (const bank of Object.keys(LAYOUTS) as Bank[])
+    it(`REC-1 REC-2 ${bank}: overlapping files in either order of rows add no line twice, and equal lines stay two`, async () => {
+      await books.importFile(
+        LINES.slice(0, 2),
+        { ...APRIL, lastDay: '2026-04-11', closingBalance: LINES[1]!.balance },
+        bank,
+      );
+      const { rows, refusal } = await books.importFile(
+        LINES.slice(1).reverse(),
+        { ...APRIL, firstDay: '2026-04-11', closingBalance },
+        bank,
+      );
+      expect(rows.CREATED, refusal?.message).to.equal(3);
+      const { figures, gaps } = await books.month();
+      expect(figures).to.include({
+        opening: yuanOf(OPENING),
+        credits: '50.00',
+        debits: '-11.50',
+        closing: closingBalance,
+      });
+      expect(gaps).to.deep.equal([]);
+      expect(new Set((await books.lines()).map((one) => one.counterparty))).to.have.keys(FEE.name!);
+    });
+
+  it('REC-1 a file that cannot be the whole statement is refused, and stores nothing', async () => {
+    const ended = [
+      await books.importFile(LINES.toSpliced(3, 1)),
+      await books.importFile(LINES, APRIL, 'ICBC'),
+      await books.importFile(LINES, { firstDay: '2026-04-11' }),
+      await books.importFile(LINES, { closingBalance: '1' }),
+      await books.importFile(LINES, { account: '99999999' }),
+      await books.importFile(statementFile('CCB', LINES, '11001234567890')),
+      await books.importFile(LINES.with(4, { ...LINES[4]!, out: '1.5O' })),
+      await books.importFile('交易日期,金额\n2026-04-10,5.00'),
+    ];
+    expect(ended.map(({ refusal }) => refusal?.code)).to.deep.equal([
+      'BALANCE_BROKEN',
+      'PERIOD_NOT_STATED',
+      'WRONG_PERIOD',
+      'OTHER_BALANCE',
+      'ACCOUNT_NOT_NAMED',
+      'OTHER_ACCOUNT',
+      'LINE_UNREADABLE',
+      'DIRECTION_NOT_READ',
+    ]);
+    expect(await books.lines('')).to.deep.equal([]);
+  });
+
+  it('REC-2 the same days in another layout are refused, but the rest of a day is not', async () => {
+    await books.importFile(LINES.slice(0, 2), { account: books.company.paying.accountNo.slice(-4) });
+    expect((await books.importFile(LINES, {}, 'ABC')).refusal?.code).to.equal('STATEMENTS_DISAGREE');
+    await books.importFile(LINES.slice(2), {});
+    expect((await books.month()).figures).to.include({ closing: closingBalance, gaps: '0.00' });
+  });
+
+  it('REC-3 gaps are named and prevent the sign-off, until files or their periods cover them', async () => {
+    await books.importFile(LINES.slice(0, 3), {});
+    await books.importFile(LINES.slice(4), {});
+    expect((await books.month()).gaps.map((gap) => Object.values(gap).join(' '))).to.deep.equal([
+      '2026-04-01 2026-04-09 0.00',
+      '2026-04-12 2026-04-19 -7.00',
+      '2026-04-21 2026-04-30 0.00',
+    ]);
+    expect(await books.signOff()).to.equal('STATEMENT_MISSING');
+    await books.importFile(LINES.slice(3, 4), {});
+    await books.importFile(LINES);
+    expect((await books.month()).gaps).to.deep.equal([]);
+  });
+
+  it('REC-1 SEC-2 lines and receipts have only the last digits of accounts', async () => {
+    const { accountNo } = books.company.payees[0]!;
+    const { id } = await books.statement([
+      { ...FEE, fen: 1, accountNo, name: `户 ${accountNo}`, text: `卡 ${accountNo}` },
+    ]);
+    const shown = JSON.stringify([
+      await books.lines(),
+      await office.imports.rowsOf(id),
+      await office.imports.show(id),
+    ]);
+    for (const secret of [accountNo, books.company.paying.accountNo]) expect(shown).not.to.include(secret);
+  });
+
+  it('REC-7 a wrong file is removed with its matches and reports, after the files that share its days', async () => {
+    const { first } = await books.send();
+    await books.answer([first]);
+    const twice = [debitOf(first), debitOf(first)];
+    const [older, newer] = [await books.statement(twice), await books.statement([...twice, FEE])];
+    const codes = [];
+    for (const { id } of [older, newer, older])
+      codes.push(codeOf(await office.post('Lin', `/bank-statements/${id}/removal`)));
+    expect(codes).to.deep.equal(['STATEMENT_OVERLAPPED', 200, 200]);
+    expect([await books.open(), await office.waiting(), (await books.month()).state]).to.deep.equal([
+      ['PAID 330.00'],
+      [],
+      'NO_STATEMENT',
+    ]);
+  });
+});
