@@ -31,14 +31,25 @@ export const reportsPath = (filters: Readonly<Record<string, string | null>>) =>
   withQuery('/unmatched-results', { status: 'ALL', ...filters });
 
 /** The partner or the payment order that a file is for, as far as it is known. */
+export const reconciliationPath = (
+  { accountId, month }: Readonly<Record<'accountId' | 'month', string>>,
+  shown: Record<string, string> = {},
+) => withQuery('/bank/reconciliation', { accountId, month, ...shown });
+
 export interface ImportTarget {
+  readonly account?: string | undefined;
   readonly partnerOrgId?: string | null | undefined;
   readonly paymentOrderId?: string | null | undefined;
 }
 
 /** The page on which a file is uploaded. */
 export const newImportPath = (kind: ImportKindName | undefined, target: ImportTarget = {}) =>
-  withQuery('/imports/new', { kind, partner: target.partnerOrgId, order: target.paymentOrderId });
+  withQuery('/imports/new', {
+    kind,
+    partner: target.partnerOrgId,
+    order: target.paymentOrderId,
+    account: target.account,
+  });
 
 /** Most pages have the same name as the API's list that they show. These differ. */
 const PAGES: Partial<Record<ListLink['list'], string>> = {

@@ -114,6 +114,20 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'bank',
+          lazy: async () => ({ Component: (await import('./bank/months-page.tsx')).BankMonthsPage }),
+        },
+        {
+          path: 'bank/reconciliation',
+          lazy: async () => ({
+            Component: (await import('./bank/reconciliation-page.tsx')).ReconciliationPage,
+          }),
+        },
+        {
+          path: 'bank/journal',
+          lazy: async () => ({ Component: (await import('./bank/journal-page.tsx')).JournalPage }),
+        },
+        {
           path: 'statements',
           lazy: async () => ({ Component: (await import('./statements/statement-page.tsx')).StatementPage }),
         },

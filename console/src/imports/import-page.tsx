@@ -1,8 +1,9 @@
 /** One import: what was read, what will happen or has happened to each row, and the button that confirms it. */
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { useParams } from 'react-router';
 import { type Import, type ImportKind, showImportOptions } from '../api/client.ts';
+import { StatementPeriod } from '../bank/statement-fields.tsx';
 import { useFormats } from '../formats.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { useMayDo } from '../parts/missing-roles.tsx';
@@ -81,6 +82,7 @@ function useForgetOtherPages(hasStarted: boolean): void {
 function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const { imports: words } = useTexts();
   const check = useCheckAgain(one.id);
+  const [isEdited, setEdited] = useState(false);
   const hasRole = useMayDo(kind.role, words.kinds[kind.name].action);
   const isOpen = one.startedBy === null && one.fileBytes !== null;
   const mayCheck = hasRole && isOpen && one.state !== 'CHECKING' && !check.isPending;
@@ -94,7 +96,10 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
-      <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending} />
+      {one.kind === 'bank-lines' && isOpen ? (
+        <StatementPeriod one={one} mayCheck={mayCheck} check={check} onEdit={setEdited} />
+      ) : null}
+      <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending || isEdited} />
       <ImportedPayees one={one} />
       <Warnings one={one} />
       <Refusal error={check.error} />

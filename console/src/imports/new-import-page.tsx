@@ -13,6 +13,7 @@ import {
   showPartnerOptions,
   uploadImport,
 } from '../api/client.ts';
+import { PayingAccountField } from '../bank/statement-fields.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
@@ -55,9 +56,14 @@ type Basis = Import['paymentBasis'] | undefined;
 
 function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
   const { imports: words } = useTexts();
-  const [{ kind: name, partner, order }, change] = useFilters(['kind', 'partner', 'order']);
+  const [{ kind: name, partner, order, account }, change] = useFilters([
+    'kind',
+    'partner',
+    'order',
+    'account',
+  ]);
   const kind = kinds.items.find((one) => one.name === name);
-  const subject = kind?.needs === 'order' ? { order } : { partner };
+  const subject = kind?.needs === 'order' ? { order } : kind?.needs === 'account' ? { account } : { partner };
   return (
     <>
       <PauseNotice partnerOrgId={partner} stages={['import']} />
@@ -76,6 +82,8 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
               <Flex gap={12} align="center" wrap>
                 {kind.needs === 'order' ? (
                   <OrderField partnerOrgId={partner} value={order} onChange={(id) => change({ order: id })} />
+                ) : kind.needs === 'account' ? (
+                  <PayingAccountField value={account} onChange={(id) => change({ account: id })} />
                 ) : (
                   <PartnerField value={partner} onChange={(id) => change({ partner: id })} />
                 )}
@@ -136,7 +144,7 @@ function OrderField({ partnerOrgId, value, onChange }: OrderFieldProps) {
 
 interface FileDropProps {
   readonly kind: ImportKind;
-  readonly subject: { readonly partner?: string | undefined; readonly order?: string | undefined };
+  readonly subject: Readonly<Partial<Record<'partner' | 'order' | 'account', string | undefined>>>;
   readonly limits: Pick<ImportKinds, 'rowsMax' | 'bytesMax'>;
 }
 

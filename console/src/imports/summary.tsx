@@ -265,6 +265,8 @@ function resultPathOf({ id, kind, partnerOrgId, paymentOrderId, pushId }: Import
       return pushId === null ? null : pushPath(pushId);
     case 'earlier-payments':
       return withQuery('/earlier-payments', { partnerOrgId });
+    case 'bank-lines':
+      return '/bank';
     case 'payees':
       return withQuery('/bank-accounts', { importId: id });
     case 'results':

@@ -62,6 +62,13 @@ export const imports: typeof zh.imports = {
       see: 'Show the payees',
       amount: 'Total',
     },
+    'bank-lines': {
+      action: 'Import an account statement',
+      about:
+        'The lines of a paying account as the bank gives them, without a filter or changes. The import books nothing.',
+      see: 'Show the reconciliation',
+      amount: 'Movement',
+    },
     results: {
       action: 'Import the bank’s results',
       about:
@@ -72,6 +79,7 @@ export const imports: typeof zh.imports = {
   },
   whichKind: 'What is in the file?',
   needs: {
+    account: 'The paying account of the statement.',
     partner: 'The partner to which the file belongs.',
     'partner-or-column':
       'The partner to which the file belongs. Not needed if the file has a column “Partner”.',

@@ -55,6 +55,12 @@ export const imports = {
       see: '查看收款账户',
       amount: '合计',
     },
+    'bank-lines': {
+      action: '导入银行流水',
+      about: '从网上银行下载的付款账户明细，不要筛选或修改。导入不会入账。',
+      see: '查看银行对账',
+      amount: '收支净额',
+    },
     results: {
       action: '导入付款结果',
       about: '银行返回的付款结果，每张账单一行。也可以导出付款单的账单，填写“付款结果”和“付款时间”后上传。',
@@ -64,6 +70,7 @@ export const imports = {
   },
   whichKind: '文件里是什么？',
   needs: {
+    account: '流水属于哪个付款账户。',
     partner: '文件属于哪个合作方。',
     'partner-or-column': '文件属于哪个合作方。如果文件中有“合作方”一列，可以不选。',
     order: '文件是哪张付款单的结果。如果各行带有付款参考号，可以不选。',

@@ -5,6 +5,7 @@ import { Button, Card, Col, Empty, Flex, Row, Statistic, Table, Typography } fro
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { showTodayOptions, type Today } from '../api/client.ts';
+import { UnreconciledMonths, useUnreconciledMonths } from '../bank/unreconciled-months.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { listPath } from '../links.ts';
@@ -184,13 +185,14 @@ function Attention({ answer }: { answer: Today }) {
   const { today } = useTexts();
   const formats = useFormats();
   const [showsAll, setShowsAll] = useState(false);
+  const unreconciled = useUnreconciledMonths();
   const { attention: items, otherMonths, uncountedMonths } = answer;
   // A failed payment is never behind the click.
   const shown = otherMonths.filter(
     ({ attention }, at) =>
       showsAll || at < OTHER_MONTHS_SHOWN || attention.some(({ code }) => code === 'PAYMENTS_FAILED'),
   );
-  if (items.length + otherMonths.length + uncountedMonths.length === 0) {
+  if (unreconciled.length + items.length + otherMonths.length + uncountedMonths.length === 0) {
     return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={today.allDone} />;
   }
   const isOfMonth = ({ code }: AttentionItem) => !OF_ALL_MONTHS.includes(code);
@@ -198,6 +200,7 @@ function Attention({ answer }: { answer: Today }) {
     <Flex vertical gap={16}>
       <AttentionList title={formats.month(answer.month)} items={items.filter(isOfMonth)} />
       <AttentionList title={today.allMonths} items={items.filter((item) => !isOfMonth(item))} />
+      <UnreconciledMonths months={unreconciled} />
       {shown.map(({ month, attention }) => (
         <AttentionList key={month} title={formats.month(month)} items={attention} />
       ))}

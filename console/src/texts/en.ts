@@ -1,5 +1,6 @@
 /** All English texts of the console; the entries are those of `zh.ts`. */
 import * as audit from '../audit/texts-en.ts';
+import * as bank from '../bank/texts-en.ts';
 import * as bulk from '../bulk/texts-en.ts';
 import * as events from '../events/texts-en.ts';
 import * as imports from '../imports/texts-en.ts';
@@ -31,6 +32,7 @@ export const en: Texts = {
     orders: 'Payment orders',
     companyMonths: 'Companies',
     statements: 'Statements',
+    bank: 'Bank',
     audit: 'Audit',
     users: 'Users',
     operations: 'Operations',
@@ -132,6 +134,7 @@ export const en: Texts = {
   ...results,
   ...pushes,
   ...statements,
+  ...bank,
   ...stations,
   ...tasks,
   ...users,

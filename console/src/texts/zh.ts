@@ -3,6 +3,7 @@
  * docs/glossary.md. The Chinese texts define the entries and their types, which the English ones must match.
  */
 import * as audit from '../audit/texts-zh.ts';
+import * as bank from '../bank/texts-zh.ts';
 import * as bulk from '../bulk/texts-zh.ts';
 import * as events from '../events/texts-zh.ts';
 import * as imports from '../imports/texts-zh.ts';
@@ -33,6 +34,7 @@ export const zh = {
     orders: '付款单',
     companyMonths: '项目公司汇总',
     statements: '月度对账',
+    bank: '银行对账',
     audit: '操作记录',
     users: '用户',
     operations: '运行状况',
@@ -133,6 +135,7 @@ export const zh = {
   ...results,
   ...pushes,
   ...statements,
+  ...bank,
   ...stations,
   ...tasks,
   ...users,

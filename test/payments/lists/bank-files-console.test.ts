@@ -1,7 +1,9 @@
-/** A quarter is paid with the bank's own template and result file: in Chinese, in a real browser, from an empty database. */
+/** A quarter is paid with the bank's own template and result file, and reconciled: in Chinese, in a real browser, from an empty database. */
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
+import { creditOf, FEE } from '../../bank/bank-set-up.ts';
+import { statementFile, withBalances } from '../../bank/statement-files.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
@@ -18,7 +20,7 @@ import {
   until,
   untilDone,
 } from '../../support/system/rooftally.ts';
-import { masked, QUARTER, resultFile, transfersOf } from './transfers-set-up.ts';
+import { masked, QUARTER, resultFile, type Transfer, today, transfersOf } from './transfers-set-up.ts';
 
 const STEP_TIMEOUT_MS = 60_000;
 
@@ -28,6 +30,7 @@ describe('console: bank files', function () {
   let system: TestSystem;
   let page: Page;
   let partnerOrgId: string;
+  let transfers: Transfer[];
   const ask: AskOrThrow = (method, path, body) => askControlOrThrow(system.url, method, path, body);
 
   before(async () => {
@@ -133,7 +136,7 @@ describe('console: bank files', function () {
     await page.getByTitle('XLS', { exact: true }).click();
     await confirm('保存模板');
     const bytes = await downloadBy(() => button('下载银行文件').click());
-    const transfers = transfersOf(bytes);
+    transfers = transfersOf(bytes);
     expect(
       transfers.map(({ holder, amount, purpose }) => `${holder} ${amount} ${purpose.slice(15)}`),
     ).to.deep.equal(['农户甲 300.00 1-3月租金', '农户乙 300.00 1-3月租金']);
@@ -160,5 +163,51 @@ describe('console: bank files', function () {
     await dialog().getByLabel('原因').fill('出纳抄错了参考号');
     await confirm('指定账期入账');
     expect((await ask('GET', `/payment-orders/${id}`)).paidAmount).to.equal('600.00');
+  });
+
+  it('REC-1 REC-6 REC-7 REC-9 JRN-2 the bank’s statement shows a return, and the month is signed off', async () => {
+    const day = today();
+    const posted = withBalances([
+      { day, fen: -60_000, name: '代发过渡户' },
+      creditOf(transfers[0]!, day),
+      { ...FEE, day },
+    ]);
+    const link = (name: string | RegExp) => page.getByRole('link', { name });
+    await page.goto('/console/bank');
+    await link('导入银行流水').click();
+    await page.getByRole('combobox', { name: '付款账户' }).click();
+    await page.getByTitle(/\*{4}/).click();
+    await page.getByRole('main').getByTitle(/\*{4}/).waitFor();
+    await choose(statementFile('ICBC', posted, ''));
+    await page.getByText(/文件中没有余额/).waitFor();
+    await page.getByLabel('起始日期').fill(`${day.slice(0, 7)}-01`);
+    await page.getByLabel('截止日期').fill(day);
+    await page.getByLabel('期末余额').fill('9,698.50');
+    await button('保存并重新检查').click();
+    await button('确认导入').click();
+    await confirm('确认导入');
+    await link('查看银行对账').waitFor();
+    await page.goto('/console/today');
+    await link(/待确认$/).click();
+    await page.getByText('银行已退票，账上未登记').waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await page.getByLabel(`选择 ${day} -1.50`).check();
+    await button('标为其他业务').click();
+    await dialog().getByLabel('原因').fill('手续费');
+    await confirm('标为其他业务');
+    await page.getByText('有 1 个未达项。').waitFor();
+    const { items } = await ask('GET', '/payment-reports?status=OPEN');
+    await ask('POST', '/unmatched-results/decisions', {
+      ids: items.map(({ id }) => id),
+      decision: 'BOOK',
+      reason: '见流水',
+    });
+    await page.getByText(/账上与银行一致/).waitFor();
+    await button('确认对账').click();
+    await confirm('确认对账');
+    await page.getByText('本月 3 笔结果中，有 2 笔由林会计录入。').waitFor();
+    await page.goto('/console/bank/journal');
+    await page.getByRole('row', { name: /退票.*农户甲.*已勾对/ }).waitFor();
   });
 });

@@ -1,0 +1,93 @@
+/** The imported statements of a month, and the account's rules for other business. */
+
+import { Card, Flex, Input, Radio } from 'antd';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import type { RuleField } from '../../../src/domain/bank/bank-words.ts';
+import { addBankRule, type Reconciliation, removeBankRule, removeBankStatement } from '../api/client.ts';
+import { importPath } from '../links.ts';
+import { ActionButton } from '../parts/action-button.tsx';
+import { Field } from '../parts/field.tsx';
+import { useTexts } from '../texts/language.ts';
+
+export function FilesAndRules({ one }: { one: Reconciliation }) {
+  const { reconciliation: words } = useTexts();
+  const removal = { role: 'clerk', label: words.remove, danger: true, button: { size: 'small' } } as const;
+  return (
+    <Flex gap={12} wrap>
+      <Card size="small" title={words.files} style={{ flex: '1 1 320px' }}>
+        {one.statements.length === 0 ? <span className="soft">{words.noStatement}</span> : null}
+        {one.statements.map(({ importId: id, firstDay, lastDay }) => (
+          <Flex key={id} justify="space-between" style={{ paddingBlock: 3 }}>
+            <Link to={importPath(id)}>{`${firstDay} – ${lastDay}`}</Link>
+            <ActionButton
+              {...removal}
+              title={`${firstDay} – ${lastDay}`}
+              about={words.removeFileAbout}
+              reason="required"
+              run={(reason) => removeBankStatement({ path: { id }, body: { reason }, throwOnError: true })}
+            />
+          </Flex>
+        ))}
+      </Card>
+      <Card
+        size="small"
+        title={words.rules}
+        extra={<AddRule accountId={one.accountId} />}
+        style={{ flex: '1 1 320px' }}
+      >
+        {one.rules.length === 0 ? <span className="soft">{words.ruleAbout}</span> : null}
+        {one.rules.map(({ id, field, phrase, createdBy }) => (
+          <Flex key={id} justify="space-between" style={{ paddingBlock: 3 }}>
+            {`${words.fields[field]} “${phrase}” · ${createdBy}`}
+            <ActionButton
+              {...removal}
+              title={phrase}
+              about={words.removeRuleAbout}
+              reason="none"
+              run={() => removeBankRule({ path: { id }, body: {}, throwOnError: true })}
+            />
+          </Flex>
+        ))}
+      </Card>
+    </Flex>
+  );
+}
+
+function AddRule({ accountId }: { accountId: string }) {
+  const { reconciliation: words } = useTexts();
+  const [field, setField] = useState<RuleField>('remark');
+  const [phrase, setPhrase] = useState('');
+  return (
+    <ActionButton
+      role="clerk"
+      label={words.addRule}
+      title={words.rules}
+      reason="none"
+      button={{ size: 'small' }}
+      ready={phrase.trim() !== ''}
+      onOpen={() => setPhrase('')}
+      about={
+        <Flex vertical gap={12}>
+          {words.ruleAbout}
+          <Radio.Group
+            value={field}
+            onChange={({ target }) => setField(target.value)}
+            options={Object.entries(words.fields).map(([value, label]) => ({ value, label }))}
+          />
+          <Field label={words.phrase}>
+            {(own) => (
+              <Input
+                {...own}
+                maxLength={120}
+                value={phrase}
+                onChange={({ target }) => setPhrase(target.value)}
+              />
+            )}
+          </Field>
+        </Flex>
+      }
+      run={() => addBankRule({ body: { accountId, field, phrase: phrase.trim() }, throwOnError: true })}
+    />
+  );
+}

@@ -1,0 +1,55 @@
+/** The months of all paying accounts, and whether they are reconciled. */
+
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { Link } from 'react-router';
+import { type BankMonth, listBankMonthsInfiniteOptions } from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
+import { useFormats } from '../formats.ts';
+import { ImportButton } from '../imports/import-button.tsx';
+import { reconciliationPath } from '../links.ts';
+import { LinkButton } from '../parts/link-button.tsx';
+import { Page } from '../parts/page.tsx';
+import { RecordTable } from '../parts/record-table.tsx';
+import { StateTag } from '../parts/state-tag.tsx';
+import { useTexts } from '../texts/language.ts';
+
+export function BankMonthsPage() {
+  const { reconciliation: words } = useTexts();
+  const formats = useFormats();
+  const query = useInfiniteQuery({ ...listBankMonthsInfiniteOptions(), ...PAGED });
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={
+        <>
+          <ImportButton kind="bank-lines" />
+          <LinkButton to="/bank/journal">{words.journal}</LinkButton>
+        </>
+      }
+    >
+      <RecordTable<BankMonth>
+        query={query}
+        label={words.title}
+        emptyText={words.noAccounts}
+        rowKey={(one) => reconciliationPath(one)}
+        columns={[
+          {
+            title: words.month,
+            render: (_, one) => <Link to={reconciliationPath(one)}>{formats.month(one.month)}</Link>,
+          },
+          { title: words.account, render: (_, one) => `${one.holder} · ${one.bankName} ${one.accountNo}` },
+          {
+            title: words.state,
+            render: (_, { state, isDue }) => (
+              <StateTag tone={state === 'SIGNED' ? 'good' : isDue ? 'warn' : 'neutral'}>
+                {words.states[state]}
+              </StateTag>
+            ),
+          },
+          { title: words.signedBy, dataIndex: 'signedBy' },
+        ]}
+      />
+    </Page>
+  );
+}

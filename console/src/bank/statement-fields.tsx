@@ -1,0 +1,78 @@
+/** The paying account, the period and the closing balance of an account statement that is being imported. */
+
+import { useQuery } from '@tanstack/react-query';
+import { Button, Card, Flex, Input, Select } from 'antd';
+import { useState } from 'react';
+import { type Import, listBankMonthsOptions } from '../api/client.ts';
+import type { CheckAgain } from '../imports/use-check-again.ts';
+import { Field } from '../parts/field.tsx';
+import type { FieldProps } from '../parts/filter-fields.tsx';
+import { useTexts } from '../texts/language.ts';
+
+export function PayingAccountField({ value, onChange }: FieldProps) {
+  const { reconciliation: words } = useTexts();
+  const { data, isPending } = useQuery(listBankMonthsOptions({ query: { limit: 1_000 } }));
+  const names = new Map(
+    data?.items.map(({ accountId, holder, bankName, accountNo }) => [
+      accountId,
+      `${holder} · ${bankName} ${accountNo}`,
+    ]),
+  );
+  return (
+    <Select
+      showSearch={{ optionFilterProp: 'label' }}
+      aria-label={words.account}
+      placeholder={words.account}
+      loading={isPending}
+      notFoundContent={words.noAccounts}
+      value={value ?? null}
+      onChange={onChange}
+      options={[...names].map(([id, label]) => ({ value: id, label }))}
+      style={{ width: 420, maxWidth: '100%' }}
+    />
+  );
+}
+
+interface PeriodProps {
+  readonly one: Import;
+  readonly mayCheck: boolean;
+  readonly check: CheckAgain;
+  /** The import must not be confirmed while the fields have values that it does not know. */
+  readonly onEdit: (isEdited: boolean) => void;
+}
+
+export function StatementPeriod({ one, mayCheck, check, onEdit }: PeriodProps) {
+  const { reconciliation: words } = useTexts();
+  const [stated, setStated] = useState(one.bankStatement);
+  const set = (name: keyof typeof stated, value: string | null) => {
+    setStated({ ...stated, [name]: value?.replace(/[,，\s]/g, '') || undefined });
+    onEdit(true);
+  };
+  return (
+    <Card size="small">
+      <p>{words.periodAbout}</p>
+      <Flex gap={12} align="end" wrap>
+        <PayingAccountField value={stated.account} onChange={(value) => set('account', value)} />
+        {(['firstDay', 'lastDay', 'closingBalance'] as const).map((name) => (
+          <Field key={name} label={words[name]}>
+            {(field) => (
+              <Input
+                {...field}
+                type={name === 'closingBalance' ? 'text' : 'date'}
+                value={stated[name] ?? ''}
+                onChange={({ target }) => set(name, target.value)}
+                style={{ display: 'block', width: 150 }}
+              />
+            )}
+          </Field>
+        ))}
+        <Button
+          disabled={!mayCheck}
+          onClick={() => check.mutate({ bankStatement: stated }, { onSuccess: () => onEdit(false) })}
+        >
+          {words.checkAgain}
+        </Button>
+      </Flex>
+    </Card>
+  );
+}
