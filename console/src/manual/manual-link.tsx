@@ -14,6 +14,7 @@ const EXPLAINS: Readonly<Record<string, readonly string[]>> = {
   returns: ['unmatched-results'],
   overpayments: ['overpayments', 'overpayment-settlements'],
   statement: ['statements'],
+  reconcile: ['bank'],
   rent: ['stations', 'household-accounts'],
   files: ['imports'],
 };
