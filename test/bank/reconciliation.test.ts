@@ -1,7 +1,16 @@
 /** How lines are matched, how differences end, and what the journal and the sign-off say. */
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
-import { masked, openTreasury, QUARTER, rowsOf, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import {
+  codeOf,
+  masked,
+  openTreasury,
+  QUARTER,
+  rowsOf,
+  type Treasury,
+  today,
+  transfersOf,
+} from '../payments/lists/transfers-set-up.ts';
 import { Mappings, Partners } from '../support/database/tables.ts';
 import { type Books, creditOf, debitOf, FEE, openBooks, PAY_DAY } from './bank-set-up.ts';
 import { type Moved, withBalances } from './statement-files.ts';
@@ -182,6 +191,60 @@ describe('bank: the reconciliation', () => {
     await expectOpen(['NOT_BOOKED -110.00'], ['BANK PAID 110.00']);
   });
 
+  it('REC-4 a stranger’s line does not pass as a batch, nor another card as the payee’s', async () => {
+    const { first } = await sendPaid();
+    await books.statement([
+      { ...sumLine(-220), name: '供货商', text: '货款' },
+      debitOf({ ...first, accountNo: `9${first.accountNo.slice(1)}` }),
+    ]);
+    expect(await books.open()).to.deep.equal([
+      'UNKNOWN -220.00',
+      'OTHER_PAYEE -110.00',
+      'PAID 110.00',
+      'PAID 110.00',
+    ]);
+  });
+
+  it('REC-4 REC-6 a debit stops a batch that was not downloaded, and is not given to a later list', async () => {
+    await books.company.saveTemplate();
+    const order = await books.company.approveOrder(JANUARY);
+    await order.makeList();
+    await books.statement([sumLine(-220, today())], {});
+    expect((await order.download()).code).not.to.equal(200);
+    const next = await books.company.approveOrder(['2026-02']);
+    await next.makeList();
+    await books.answer(transfersOf((await next.download()).bytes), '成功', today());
+    expect(await waiting()).to.deep.equal(['BANK PAID 110.00', 'BANK PAID 110.00']);
+  });
+
+  it('REC-6 a debit that fits several failed batches holds them all', async () => {
+    await books.answer((await books.send(JANUARY, 1)).all, '失败');
+    await books.statement([sumLine(-110)]);
+    await expectOpen(['SEVERAL_UNPAID -110.00'], ['BANK PAID 110.00']);
+    expect(await books.company.selectable()).to.deep.equal([]);
+  });
+
+  it('REC-6 REC-7 the usual rent without a reference holds the unpaid months, also after an undo', async () => {
+    const { first, second, debits } = await sendPaid();
+    await books.statement([...debits, bare(debitOf(first)), bare(debitOf(second, '2026-04-28'))]);
+    await books.decide('UNDO', (await books.lines('state=MATCHED')).slice(0, 1));
+    expect((await books.lines()).map(({ issue }) => issue)).to.deep.equal([
+      'UNDONE',
+      'SECOND_DEBIT',
+      'OUTSIDE_ORDER',
+    ]);
+    expect(await books.company.selectable()).to.deep.equal([]);
+  });
+
+  it('REC-6 REC-7 a rule waits for the results of a batch, and a failure’s nameless credit is not reported as paid', async () => {
+    const { first, second } = await books.send(JANUARY);
+    await books.addRule('remark', '代发');
+    await books.statement([-220, 110, -220, 110].map((yuan) => sumLine(yuan)));
+    await books.answer([second], '失败');
+    await books.answer([first]);
+    await expectOpen(['SECOND_DEBIT -220.00', 'DEBIT_OPEN 110.00'], ['BANK PAID 110.00']);
+  });
+
   it('REC-8 REC-9 a month is signed off as it was seen, and a later booking reopens it', async () => {
     const { first, debits } = await sendPaid();
     await books.statement([...debits, FEE]);
@@ -213,7 +276,10 @@ describe('bank: the reconciliation', () => {
       kind: 'REFUNDED',
       amount: '30.00',
     });
-    await office.post('Wang', `/overpayment-settlements/${body.id}/approve`, { reason: undefined });
+    expect(
+      codeOf(await office.post('Wang', `/overpayment-settlements/${body.id}/approve`)),
+      body.code,
+    ).to.equal(200);
     await books.work();
     const journal = await books.journal();
     expect(journal.map((one) => `${one.kind} ${one.amount}`)).to.deep.equal([

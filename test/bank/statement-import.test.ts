@@ -75,6 +75,23 @@ describe('bank: the import of statements', () => {
     expect((await books.month()).figures).to.include({ closing: closingBalance, gaps: '0.00' });
   });
 
+  it('REC-1 a day whose balances fit both orders of rows needs its closing balance', async () => {
+    const lines = withBalances([on(10, 500), on(10, -500)]).reverse();
+    expect((await books.importFile(lines)).refusal?.code).to.equal('ORDER_UNCLEAR');
+    await books.importFile(lines, { closingBalance: yuanOf(OPENING) });
+    expect((await books.month()).figures.opening).to.equal(yuanOf(OPENING));
+  });
+
+  it('REC-3 a line that looks like a stored one shows in the stated balance', async () => {
+    for (const line of LINES.slice(1, 3))
+      await books.importFile(
+        [line],
+        { firstDay: line.day, lastDay: line.day, closingBalance: line.balance },
+        'ICBC',
+      );
+    expect((await books.month()).figures.gaps).to.equal('-1.50');
+  });
+
   it('REC-3 gaps are named and prevent the sign-off, until files or their periods cover them', async () => {
     await books.importFile(LINES.slice(0, 3), {});
     await books.importFile(LINES.slice(4), {});

@@ -6,7 +6,7 @@
 
 import type { OperationAction } from '../../domain/audit/operation-words.ts';
 import { type Match, type Rule, SUM_KEY, total } from '../../domain/bank/candidate.ts';
-import { centsOf, centsText, toCents } from '../../domain/decimal-text.ts';
+import { centsOf, centsText } from '../../domain/decimal-text.ts';
 import { compareIds } from '../../domain/ids.ts';
 import { inSteps } from '../../domain/in-steps.ts';
 import { maskedAccount } from '../../domain/masked.ts';
@@ -23,7 +23,7 @@ import {
   reopenMonths,
 } from '../../store/bank/accounts.ts';
 import { listEntriesBy } from '../../store/bank/journal.ts';
-import { listLinesBy, type StoredLine } from '../../store/bank/lines.ts';
+import { listLinesBy, movementOf, type StoredLine } from '../../store/bank/lines.ts';
 import { changeLines, saveMatches, UNJUDGED, undoMatches } from '../../store/bank/matches.ts';
 import { sumPaymentsOf } from '../../store/bank/sent-payments.ts';
 import {
@@ -126,7 +126,7 @@ async function readMatch(
   const ownKeys = sumKeys.filter((key) => account.companyIds.includes(SUM_KEY.exec(key)![2]!));
   const sums = (await sumPaymentsOf(tx, ownKeys)).filter(({ unmatched }) => centsOf(unmatched) > 0n);
   if (singles.length + sums.length !== new Set([...journalIds, ...sumKeys]).size) throw linesChanged();
-  const lines = stored.map((one) => ({ ...one, cents: toCents(one.amount) }));
+  const lines = stored.map(movementOf);
   const entries = [
     ...singles.filter(({ kind, sumKey }) => kind !== 'PAID' || !sumKeys.includes(sumKey!)).map(entryFrom),
     ...sums.map(({ sumKey, day, unmatched }) => ({ id: sumKey!, day, cents: -centsOf(unmatched) })),

@@ -1,6 +1,7 @@
 /** The import of a paying account's statement (REC-1, REC-2). It only stores lines; `reconcile.ts` matches them. */
 
 import type { BankStatement } from '../../domain/bank/coverage.ts';
+import { goesOn } from '../../domain/bank/coverage.ts';
 import { centsText } from '../../domain/decimal-text.ts';
 import { inSteps } from '../../domain/in-steps.ts';
 import { maskLongNumbers, plainDigits } from '../../domain/masked.ts';
@@ -148,13 +149,8 @@ async function findNewLines(
       else fresh.push(line);
     }
   }
-  for (const other of stored)
-    for (const [before, after] of [
-      [other, statement],
-      [statement, other],
-    ] as const)
-      if (before.lastDay === after.firstDay && before.closing === after.opening)
-        unseen.delete(after.firstDay);
+  if (stored.some((other) => goesOn(other, statement))) unseen.delete(statement.firstDay);
+  if (stored.some((other) => goesOn(statement, other))) unseen.delete(statement.lastDay);
   const clash = fresh.find(({ day }) => unseen.has(day));
   if (clash !== undefined) throw disagrees(clash.day);
   return fresh;
@@ -205,7 +201,9 @@ async function readDetails(
             : (one.cells.serialNo?.slice(-64).toWellFormed() ?? null),
         counterparty: cut(one.name, 120),
         lastFour: lastFourIn(one.accountNo),
-        payeeId: one.fingerprints.flatMap((print) => payeeIds.get(print) ?? [])[0] ?? null,
+        payeeId:
+          one.fingerprints.flatMap((print) => payeeIds.get(print) ?? [])[0] ??
+          (/^\d{8,}$/.test(plainDigits(one.accountNo ?? '')) ? '0' : null),
         remark: cut([...new Set([one.cells.summary, one.cells.purpose])].join(' ').trim(), 255),
         reference: one.reference ?? one.possible.find((reference) => known.has(reference)) ?? null,
       },

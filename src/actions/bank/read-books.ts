@@ -15,7 +15,7 @@ import { moneyText, sumOf } from '../../domain/money.ts';
 import { addDays, dayOf } from '../../domain/month.ts';
 import { type Account, listRules } from '../../store/bank/accounts.ts';
 import { listEntriesBy, type StoredEntry } from '../../store/bank/journal.ts';
-import { listLinesBy } from '../../store/bank/lines.ts';
+import { listLinesBy, movementOf } from '../../store/bank/lines.ts';
 import {
   findSentSums,
   listFailedBills,
@@ -44,10 +44,11 @@ export async function readSums(db: Db, sent: readonly SentSum[]): Promise<Sum[]>
     const { booked = null, unmatched = null, day = null, lastMatchId = '0' } = paidOf.get(key) ?? {};
     const failed = failedOf.get(key) ?? [];
     const [ordered, cents] = [-toCents(one.amount), -centsOf(unmatched)];
-    const isAwaited = Number(one.isWithdrawn) === 0 && centsOf(booked) + centsOfAll(failed) < -ordered;
+    const isAwaited = Number(one.isAtBank) === 1 && centsOf(booked) + centsOfAll(failed) < -ordered;
     return {
       ...{ key, ordered, isAwaited, resultDay: day, lines: [] },
       sentDay: dayOf(isoInstant(one.createTime)),
+      createTime: one.createTime,
       count: Number(one.count),
       isProven: String(lastMatchId) !== '0',
       entries: cents === 0n ? [] : [{ id: key, day: day!, kind: 'PAID', cents }],
@@ -79,10 +80,8 @@ export async function readBooks(
   const impersonal = lines.filter(
     (one) => one.payees.length === 0 && payments.get(one.reference ?? '')?.ordered !== one.cents,
   );
-  const fitting =
-    impersonal.length === 0
-      ? []
-      : (await recent.sums()).filter((sum) => impersonal.some((line) => fitsSum(line, sum)));
+  const searched = impersonal.length === 0 ? [] : await recent.sums();
+  const fitting = searched.filter((sum) => impersonal.some((line) => fitsSum(line, sum)));
   const wanted = [...sent].filter(([key]) => earlier.has(key) || fitting.some((one) => one.key === key));
   const sums = new Map(
     (
@@ -93,7 +92,12 @@ export async function readBooks(
     ).map((one) => [one.key, one]),
   );
   for (const one of [...payments.values(), ...sums.values()]) one.lines = earlier.get(one.key) ?? [];
-  return { payments, sums, rules: (await listRules(db)).filter(({ accountId }) => accountId === account.id) };
+  return {
+    payments,
+    sums,
+    awaited: searched.filter(({ isAwaited }) => isAwaited),
+    rules: (await listRules(db)).filter(({ accountId }) => accountId === account.id),
+  };
 }
 
 /** The open lines that were judged before this one, by what they count for. */
@@ -110,9 +114,7 @@ async function readEarlierLines(
   const open = (await listLinesBy(db, 'countsFor', keys)).filter(
     (one) => one.state === 'OPEN' && one.accountId === account.id,
   );
-  const earlier = open
-    .map((one) => ({ ...one, cents: toCents(one.amount) }))
-    .filter((one) => inTurn(one, first) < 0);
+  const earlier = open.map((one) => ({ ...one, ...movementOf(one) })).filter((one) => inTurn(one, first) < 0);
   return Map.groupBy(earlier.sort(inTurn), (one) => one.countsFor);
 }
 
@@ -169,10 +171,11 @@ function paymentOf(
   return {
     ...{ key, holder, payeeId, lastFour, platformStationId, lines: [] },
     sumKey: sumKeyOf(sum),
+    createTime: sum.createTime,
     sentDay: dayOf(isoInstant(sum.createTime)),
     resultDay: paid.at(-1)?.day ?? (failedTime && dayOf(isoInstant(failedTime))),
     ordered: -centsOfAll(bills),
-    isAwaited: Number(sum.isWithdrawn) === 0 && !bills.every(isAnswered),
+    isAwaited: Number(sum.isAtBank) === 1 && !bills.every(isAnswered),
     isProven: paid.some(({ matchId }) => (matchId ?? '0') !== '0'),
     isPaid: centsOfAll(entries) > 0n,
     isOfAccount:
@@ -189,6 +192,7 @@ function unlistedPaymentOf({ companyIds }: Account, entry: StoredEntry): Payment
   return {
     ...{ key: `journal-${id}`, holder, platformStationId, resultDay: day, ordered: 0n, lines: [] },
     ...{ sumKey: null, payeeId: null, lastFour: null, isAwaited: false, isProven: false, isPaid: false },
+    createTime: '',
     sentDay: addDays(day, -SEARCHED_DAYS),
     isOfAccount: companyIds.includes(projectCompanyId),
     entries: [entryFrom(entry)],

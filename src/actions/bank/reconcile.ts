@@ -6,7 +6,6 @@
  */
 import { REPORTED_ISSUES, SEARCHED_DAYS, type Sum, total } from '../../domain/bank/candidate.ts';
 import { matchLines } from '../../domain/bank/match-lines.ts';
-import { toCents } from '../../domain/decimal-text.ts';
 import { addDays } from '../../domain/month.ts';
 import { inBackground } from '../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../engine/scheduler/scheduler.ts';
@@ -17,6 +16,7 @@ import {
   type LineFilter,
   listBankLines,
   listLinesBy,
+  movementOf,
   type StoredLine,
   withPayees,
 } from '../../store/bank/lines.ts';
@@ -85,9 +85,7 @@ async function reconcileAccount(store: Store, account: Account, stopping?: Abort
           )
         ).map((one) => [one.id, one]),
       );
-      const lines = seen
-        .flatMap(({ id }) => now.get(id) ?? [])
-        .filter(({ state, issue }) => state === 'OPEN' && issue !== 'UNDONE');
+      const lines = seen.flatMap(({ id }) => now.get(id) ?? []).filter(({ state }) => state === 'OPEN');
       if (lines.length > 0) await work(tx, lines);
     });
 
@@ -102,7 +100,7 @@ async function reconcileAccount(store: Store, account: Account, stopping?: Abort
         locked((tx, lines) => judge(tx, account, { sent, sums: () => (sums ??= readSums(tx, sent)) }, lines)),
       );
   }
-  await forPages({ isReported: 1 }, (lines) => reportLines(store, lines));
+  await forPages({ isReported: 1 }, (lines) => reportLines(store, account, lines));
 }
 
 /** A person who books the reports of a line has said what the line is. */
@@ -116,10 +114,12 @@ async function matchBookedReports(tx: Transaction, lines: StoredLine[]): Promise
     ),
     (one) => one.bankLineId,
   );
-  const matches = lines.map((one) => ({
-    lines: [{ ...one, cents: toCents(one.amount) }],
-    entries: booked.get(one.id)?.map(entryFrom) ?? [],
-  }));
+  const matches = lines
+    .filter(({ issue }) => issue !== 'UNDONE')
+    .map((one) => ({
+      lines: [movementOf(one)],
+      entries: booked.get(one.id)?.map(entryFrom) ?? [],
+    }));
   await saveMatches(
     tx,
     lines[0]!.accountId,

@@ -104,3 +104,9 @@ export const openItemsUnexplained = (): RefusedError =>
     en: 'The month has open items. Say why it is signed off nevertheless.',
     zh: '本月还有未达项。请说明仍要确认的原因。',
   });
+
+export const orderUnclear = (): RefusedError =>
+  new RefusedError('invalid', 'ORDER_UNCLEAR', {
+    en: 'The file does not show which line is the last. Enter its closing balance.',
+    zh: '无法判断哪一行是最后一笔。请填写期末余额。',
+  });

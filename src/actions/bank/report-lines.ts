@@ -4,24 +4,12 @@
  *
  * Protected by: the lock of the reconciliation, then versions, orders and guards.
  */
-import { LINE_ROW, type Line, REPORTED_ISSUES, SUM_KEY } from '../../domain/bank/candidate.ts';
-import { toCents } from '../../domain/decimal-text.ts';
+import { REPORTED_ISSUES, SUM_KEY } from '../../domain/bank/candidate.ts';
 import { inSteps } from '../../domain/in-steps.ts';
-import { maskedAccount } from '../../domain/masked.ts';
-import { moneyText, sumOf } from '../../domain/money.ts';
-import { sharesOf } from '../../domain/payments/lists/transfer.ts';
-import { newReport } from '../../domain/payments/results/report.ts';
-import { sha256Hex } from '../../domain/sha256.ts';
-import { lockReconciliation } from '../../store/bank/accounts.ts';
-import { listEntriesBy } from '../../store/bank/journal.ts';
+import { type Account, lockReconciliation } from '../../store/bank/accounts.ts';
 import { listLinesBy, type StoredLine, withPayees } from '../../store/bank/lines.ts';
 import { changeLines } from '../../store/bank/matches.ts';
-import {
-  findSentSums,
-  listReferencesOfSum,
-  listSentBills,
-  type SentBill,
-} from '../../store/bank/sent-payments.ts';
+import { listSentBills } from '../../store/bank/sent-payments.ts';
 import type { Db } from '../../store/db.ts';
 import { insertHolds } from '../../store/payments/results/report-holds.ts';
 import {
@@ -37,19 +25,17 @@ import { announceUnmatchedResults } from '../events/announce.ts';
 import { recheckStations } from '../ledger/recheck-stations.ts';
 import { decideReports, monthsOf } from '../payments/results/decide-reports.ts';
 import { lockPayments, type OrderPayments } from '../payments/results/read-payments.ts';
-import { subjectOf } from '../payments/results/take-reports.ts';
+import { digestOf, reportsOfLine, type Wanted } from './line-reports.ts';
 
 const STEP_SIZE = 500;
 const SYSTEM = 'system';
 const EXPLAINED = '银行流水已勾对 / The statement’s line is matched';
 
-type Wanted = NewReport & { readonly holds: readonly string[] };
-
-function digestOf({ id }: StoredLine): string {
-  return sha256Hex(LINE_ROW + id);
-}
-
-export async function reportLines(store: Store, lines: readonly StoredLine[]): Promise<void> {
+export async function reportLines(
+  store: Store,
+  account: Account,
+  lines: readonly StoredLine[],
+): Promise<void> {
   const closed = lines.filter(({ state }) => state !== 'OPEN');
   for (const own of Map.groupBy(closed, (one) => `${one.decidedBy} ${one.reason}`).values())
     await dismissReportsOf(store, own, own[0]!.decidedBy ?? SYSTEM, own[0]!.reason ?? EXPLAINED);
@@ -69,9 +55,7 @@ export async function reportLines(store: Store, lines: readonly StoredLine[]): P
   );
   const wanted: Wanted[][] = [];
   for (const line of due) {
-    const all = SUM_KEY.test(line.subject ?? '')
-      ? await reportsOfSum(store, line)
-      : reportsOf(line, billsOf.get(line.subject), line.amount.replace('-', ''));
+    const all = await reportsOfLine(store, account, line, billsOf.get(line.subject));
     const own = (storedOf.get(digestOf(line)) ?? []).filter(
       ({ status }) => line.hasReports === 1 || status !== 'DISMISSED',
     );
@@ -129,86 +113,6 @@ async function dismiss(
       reason,
       requester: { name, isAdminToken: false },
     });
-}
-
-/** @param bills those of one transfer; none if the payment is unknown */
-function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefined, moved: string): Wanted[] {
-  const mismatch =
-    line.issue === 'SECOND_DEBIT'
-      ? 'SECOND_PAYMENT'
-      : line.issue === 'OTHER_PAYEE'
-        ? 'OTHER_PERSON'
-        : 'IN_STATEMENT';
-  const report = {
-    ...newReport({
-      outcome: line.cents < 0n ? 'PAID' : 'RETURNED',
-      source: 'BANK',
-      amount: moved,
-      time: new Date(`${line.day}T00:00:00+08:00`).toISOString(),
-      serialNo: line.serialNo,
-      holder: line.counterparty,
-      accountLastFour: line.lastFour,
-      fileRow: LINE_ROW + line.id,
-      rowDigest: digestOf(line),
-      doubt: 'IN_STATEMENT',
-    }),
-    ...({ status: 'OPEN', mismatch, repeatOfId: null, bookedEventId: null } as const),
-  };
-  if (bills === undefined) {
-    const namedAs =
-      line.reference ?? `${line.counterparty ?? ''} ${maskedAccount(line.lastFour ?? '')}`.trim();
-    return [
-      {
-        ...report,
-        ...subjectOf(null, null),
-        mismatch: 'UNKNOWN_BILL',
-        namedAs,
-        holds: [...new Set(line.payees.map(({ subjectId }) => subjectId))],
-      },
-    ];
-  }
-  const shares = sharesOf(
-    moved,
-    bills.map((one) => one.amount),
-  );
-  return bills.flatMap((bill, at) =>
-    toCents(shares[at]!) === 0n
-      ? []
-      : { ...bill, ...report, amount: shares[at]!, wholeAmount: bills.length > 1 ? moved : null, holds: [] },
-  );
-}
-
-/** The transfers that the debit contains, and that have not come back. Those that are paid count only in a second debit. */
-async function reportsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> {
-  const key = line.subject!;
-  const sum = (await findSentSums(db, [key])).get(key)!;
-  const isWhole = line.cents === -toCents(sum.amount);
-  const credited = new Set((await listLinesBy(db, 'countsFor', [key])).map(({ subject }) => subject));
-  const wanted: Wanted[] = [];
-  for (const references of inSteps(await listReferencesOfSum(db, sum), STEP_SIZE)) {
-    const entries = await listEntriesBy(db, 'reference', references, 'all');
-    const paid = new Set(
-      entries.flatMap(({ kind, matchId, reference }) =>
-        kind === 'PAID' && matchId !== '0' ? [reference] : [],
-      ),
-    );
-    for (const [reference, bills] of Map.groupBy(
-      await listSentBills(db, references),
-      (one) => one.reference,
-    )) {
-      const isLeftOut =
-        !paid.has(reference) && (credited.has(reference) || (!isWhole && bills[0]!.failedTime !== null));
-      if (isLeftOut || (paid.has(reference) && line.issue !== 'SECOND_DEBIT')) continue;
-      wanted.push(
-        ...reportsOf(
-          { ...line, counterparty: null, lastFour: null },
-          bills,
-          moneyText(sumOf(bills.map((one) => one.amount))),
-        ),
-      );
-    }
-  }
-  return wanted;
 }
 
 async function storeReports(tx: Transaction, wanted: readonly Wanted[]): Promise<void> {

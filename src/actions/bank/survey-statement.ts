@@ -14,6 +14,7 @@ import {
   brokenBalance,
   noDirection,
   ofOtherAccount,
+  orderUnclear,
   otherClosing,
   periodNotStated,
   unreadableLine,
@@ -26,6 +27,7 @@ interface SurveyedLine {
   readonly at: number;
   readonly rowNo: number;
   readonly day: string;
+  readonly time: string;
   readonly cents: bigint;
   readonly balance: bigint | null;
   readonly lineKey: string;
@@ -48,7 +50,7 @@ export async function surveyStatement(
   const days = [...new Set(lines.map(({ day }) => day))].sort();
   const { firstDay = days[0]!, lastDay = days.at(-1)!, closingBalance } = stated;
   const isPeriodStated = Number(stated.firstDay !== undefined && stated.lastDay !== undefined);
-  const ofFile = findClosing(lines);
+  const ofFile = findClosing(lines, closingBalance);
   if (ofFile === null && (!isPeriodStated || closingBalance === undefined)) throw periodNotStated();
   if (firstDay > days[0]! || lastDay < days.at(-1)! || lastDay > today)
     throw wrongPeriod(days[0]!, days.at(-1)!);
@@ -81,7 +83,8 @@ async function findSignOfDebits(table: Table<BankColumn>): Promise<bigint> {
 }
 
 /** A block of counts and totals may stand below the lines. */
-const FOOTER = /笔数|合计|总计|总额|余额|总金额/;
+const FOOTER = /笔数|合计|总计|总额|余额|总金额|期初|结转/;
+const NO_AMOUNT = { en: 'It has no amount.', zh: '没有金额。' };
 
 async function readLines(
   table: Table<BankColumn>,
@@ -100,14 +103,15 @@ async function readLines(
       if (fault !== undefined) throw unreadableLine(rowNo, fault);
       const { credit, debit } = sidesOf(row);
       const cents = credit + signOfDebits * debit;
+      if ((cells.debit ?? cells.credit ?? cells.amount) === null && !FOOTER.test(written.join()))
+        throw unreadableLine(rowNo, NO_AMOUNT);
       if (cents === 0n) continue;
       const parties = partiesOf(row, cents);
       if (compareAccount(parties.ownAccountNo, accountNo) === 'OTHER')
         throw ofOtherAccount(rowNo, lastFourOf(accountNo));
       const balance = cells.balance === null ? null : centsOf(cells.balance);
-      // A spreadsheet drops the seconds when it saves a CSV file.
       const same = sha256Hex(
-        [cells.time!.slice(0, 16), cents, balance, cells.serialNo, lastFourIn(parties.accountNo)].join(),
+        [cells.time, cents, balance, cells.serialNo, lastFourIn(parties.accountNo)].join(),
       );
       const count = counts.get(same) ?? 0;
       counts.set(same, count + 1);
@@ -115,6 +119,7 @@ async function readLines(
         at,
         rowNo,
         day: dayOf(cells.time!),
+        time: cells.time!,
         cents,
         balance,
         lineKey: count === 0 ? same : sha256Hex(`${same}${count}`),
@@ -125,18 +130,17 @@ async function readLines(
 }
 
 /** The oldest or the newest line may stand first. @returns null if no line has a balance */
-function findClosing(lines: readonly SurveyedLine[]): bigint | null {
+function findClosing(lines: readonly SurveyedLine[], stated: string | undefined): bigint | null {
   const byDay = (some: readonly SurveyedLine[]) =>
     some.toSorted((one, other) => Number(one.day > other.day) - Number(one.day < other.day));
-  const orders =
-    lines[0]!.day > lines.at(-1)!.day ? [lines.toReversed(), lines] : [lines, lines.toReversed()];
-  const refusals: RefusedError[] = [];
-  for (const order of orders) {
-    const end = followBalance(byDay(order));
-    if (!(end instanceof RefusedError)) return end;
-    refusals.push(end);
-  }
-  throw refusals[0];
+  const [first, last] = [lines[0]!.time, lines.at(-1)!.time];
+  const orders = first > last ? [lines.toReversed(), lines] : [lines, lines.toReversed()];
+  const ends = orders.map((order) => followBalance(byDay(order)));
+  const [closing, other = closing] = ends.flatMap((end) => (end instanceof RefusedError ? [] : [end]));
+  if (closing === undefined) throw ends[0];
+  if (closing === other || first !== last) return closing;
+  if (stated === undefined) throw orderUnclear();
+  return centsOf(stated) === other ? other : closing;
 }
 
 function followBalance(lines: readonly SurveyedLine[]): bigint | null | RefusedError {

@@ -79,6 +79,7 @@ export async function readLinePage(
     dayCursor,
     ({
       importId: _importId,
+      createTime: _createTime,
       payeeId: _payeeId,
       countsFor: _countsFor,
       isReported: _isReported,

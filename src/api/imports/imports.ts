@@ -104,7 +104,9 @@ const checkImport = command('POST /imports/{id}/checks', {
       .min(1)
       .optional()
       .meta({ description: 'The batch of the order that rows without a reference answer.' }),
-    bankStatement: bankStatement.optional().meta({ description: 'Replaces all four values.' }),
+    bankStatement: bankStatement
+      .optional()
+      .meta({ description: 'Replaces the period and the closing balance.' }),
     resultsConfirmedBecause: reasonForAudit.nullable().optional().meta({
       description: 'Why the results belong to this order, although its bills had results in an earlier one.',
     }),
@@ -124,7 +126,7 @@ const checkImport = command('POST /imports/{id}/checks', {
       assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
       statements: {
         ...(allPaid === undefined ? {} : { allPaid }),
-        ...(stated && statedValues(stated)),
+        ...(stated && statedValues({ account: stored.choices?.statements.account, ...stated })),
         ...(batchNo === undefined ? {} : { batchNo }),
         ...(because === undefined ? {} : { resultsConfirmedBecause: because ?? undefined }),
       },

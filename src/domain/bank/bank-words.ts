@@ -25,6 +25,10 @@ export const LINE_ISSUE_WORDS = {
     zh: '失败退回，对应的扣款缺失或未勾对',
   },
   SEVERAL: { en: 'Several payments fit', zh: '有多笔付款相符，请选择' },
+  SEVERAL_UNPAID: {
+    en: 'Several fit, and not all are paid in the books',
+    zh: '有多笔相符，其中有账上未付的',
+  },
   UNDONE: { en: 'Undone by a person', zh: '已由人工撤销' },
   UNKNOWN: { en: 'No payment fits', zh: '没有相符的付款' },
 } satisfies Words;

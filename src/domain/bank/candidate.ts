@@ -5,6 +5,8 @@ export interface Movement {
   readonly id: string;
   readonly day: string;
   readonly cents: bigint;
+  /** A person has undone its match or mark, so only a person makes another. */
+  readonly isUndone?: boolean;
 }
 
 export interface Line extends Movement {
@@ -12,6 +14,10 @@ export interface Line extends Movement {
   readonly counterparty: string | null;
   readonly lastFour: string | null;
   readonly remark: string | null;
+  /** When it was imported. It cannot be about a list that was made later. */
+  readonly createTime: string;
+  /** Null without a whole account number; 0 if no payee had it. */
+  readonly payeeId: string | null;
   /** The versions of payees that have the counterparty's account. */
   readonly payees: readonly { readonly id: string; readonly subjectId: string }[];
 }
@@ -25,9 +31,10 @@ export interface Entry extends Movement {
 interface Open {
   readonly key: string;
   readonly sentDay: string;
+  readonly createTime: string;
   readonly resultDay: string | null;
   readonly ordered: bigint;
-  /** A result is missing, and the list was not withdrawn. */
+  /** A result is missing, and the file was downloaded and not withdrawn. */
   readonly isAwaited: boolean;
   /** A payment of it is matched. */
   isProven: boolean;
@@ -73,6 +80,7 @@ export interface Match {
 export const REPORTED_ISSUES: readonly (LineIssue | null)[] = [
   'SECOND_DEBIT',
   'NOT_BOOKED',
+  'SEVERAL_UNPAID',
   'OTHER_AMOUNT',
   'OTHER_PAYEE',
   'OTHER_ACCOUNT',

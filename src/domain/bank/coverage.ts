@@ -25,6 +25,11 @@ export interface Coverage {
   readonly upToDay: string;
 }
 
+/** Whether the second file begins in the middle of a day, where the first one ends. */
+export function goesOn(before: BankStatement, after: BankStatement): boolean {
+  return before !== after && before.lastDay === after.firstDay && before.closing === after.opening;
+}
+
 /**
  * @param statements all of the account, by their first days
  * @param days the sum of the stored lines of each day
@@ -54,10 +59,7 @@ export function coverageOf(
   let latest = first;
   for (const [at, one] of statements.entries()) {
     const isWithinDay =
-      one.firstDay === one.lastDay &&
-      statements.some(
-        (other) => other !== one && other.lastDay === one.firstDay && other.closing === one.opening,
-      );
+      statements.some((other) => goesOn(other, one)) && statements.some((other) => goesOn(one, other));
     const cents = isWithinDay || basesOf(one).includes(base) ? 0n : baseAt(at) - base;
     const between = { firstDay: addDays(latest.lastDay, 1), lastDay: addDays(one.firstDay, -1), cents };
     if (between.firstDay > between.lastDay) {

@@ -10,6 +10,7 @@ import {
   type Line,
   type Match,
   type Payment,
+  REPORTED_ISSUES,
   type Rule,
   SEARCHED_DAYS,
   type Sum,
@@ -18,11 +19,15 @@ import {
 
 /** A debit may follow its result by this many days, as over a holiday. A later one is another payment. */
 const DEBIT_DELAY_DAYS = 9;
+const BATCH_WORDS = /代发|代付|批量|过渡|内部户|清算|batch/i;
+const RETURN_WORDS = /退票|退汇|退回|失败|冲正/;
 
 export interface Books {
   /** By their keys. */
   readonly payments: ReadonlyMap<string, Payment>;
   readonly sums: ReadonlyMap<string, Sum>;
+  /** All recent sums that lack results. */
+  readonly awaited: readonly Sum[];
   readonly rules: readonly Rule[];
 }
 
@@ -42,26 +47,55 @@ export function matchLines(lines: readonly Line[], given: Books): { verdicts: Ve
   const books = structuredClone(given);
   const matches: Match[] = [];
   const verdicts = lines.map((line): Verdict => {
-    const plain = { id: line.id, issue: null, subject: null, countsFor: null, ruleId: null };
-    const found = identify(line, books);
-    if (typeof found === 'string') {
-      const rule =
-        found === 'UNKNOWN'
-          ? books.rules.find(({ field, phrase }) => line[field]?.includes(phrase))
-          : undefined;
-      return rule === undefined ? { ...plain, issue: found } : { ...plain, ruleId: rule.id };
-    }
-    const doubt = 'holder' in found ? findDoubt(line, found) : null;
-    if (doubt !== null) return { ...plain, subject: found.key, issue: doubt };
-    const target =
-      (line.cents > 0n && findMatch(line, found) === undefined && debitedSumOf(found, books)) || found;
-    const match = findMatch(line, target);
-    const issue = match === undefined ? issueOf(line, found, books) : null;
-    if (match === undefined) target.lines.push(line);
-    else matches.push(take(match, target, books));
-    return { ...plain, issue, subject: found.key, countsFor: target.key };
+    const verdict = {
+      id: line.id,
+      issue: null,
+      subject: null,
+      countsFor: null,
+      ruleId: null,
+      ...judge(line, books, matches),
+    };
+    return line.isUndone && !REPORTED_ISSUES.includes(verdict.issue)
+      ? { ...verdict, issue: 'UNDONE', ruleId: null }
+      : verdict;
   });
   return { verdicts, matches };
+}
+
+function judge(line: Line, books: Books, matches: Match[]): Partial<Verdict> {
+  const found = identify(line, books);
+  if (typeof found === 'string') {
+    const rule = books.rules.find(({ field, phrase }) => line[field]?.includes(phrase));
+    return rule === undefined || found !== 'UNKNOWN' || mayBeOurs(line, books)
+      ? { issue: found }
+      : { ruleId: rule.id };
+  }
+  const doubt = 'holder' in found ? findDoubt(line, found) : null;
+  if (doubt !== null) return { subject: found.key, issue: doubt };
+  const target =
+    (line.cents > 0n && findMatch(line, found) === undefined && debitedSumOf(found, books)) || found;
+  const about = { subject: found.key, countsFor: target.key };
+  const match = findMatch(line, target);
+  if (match === undefined) {
+    const issue = issueOf(line, found, books);
+    target.lines.push(line);
+    return { ...about, issue };
+  }
+  // An undone match still takes its payment. Otherwise a second debit would pass as the first.
+  take(match, target, books);
+  if (match.lines.some(({ isUndone }) => isUndone))
+    return { ...about, issue: line.isUndone ? 'UNDONE' : 'DEBIT_OPEN' };
+  matches.push(match);
+  return about;
+}
+
+/** No rule hides a household's name, a return, or what may turn out to be a part of a batch once its results come. */
+function mayBeOurs(line: Line, { payments, awaited }: Books): boolean {
+  if ([...payments.values()].some((one) => isPersonOf(line, one))) return true;
+  if (line.cents > 0n && RETURN_WORDS.test(line.remark ?? '')) return true;
+  return awaited.some(
+    (sum) => mayBeOfSum(line, sum) && sum.ordered <= line.cents && line.cents <= -sum.ordered,
+  );
 }
 
 /** By the reference, else by the person, else as a sum. */
@@ -77,7 +111,7 @@ function identify(line: Line, books: Books): Candidate | LineIssue {
       : payment;
   }
   const own = [...books.payments.values()].filter(
-    (one) => isPersonOf(line, one) && one.isOfAccount && one.sentDay <= line.day,
+    (one) => isPersonOf(line, one) && one.isOfAccount && wasSentBefore(line, one),
   );
   const choose = isDebit ? chooseDebited : chooseCredited;
   const payment = choose(
@@ -104,14 +138,26 @@ function isPersonOf({ payees, lastFour, counterparty }: Line, payment: Payment):
   );
 }
 
-export function fitsSum({ cents, day, lastFour }: Line, sum: Sum): boolean {
-  // A single transfer that has gone to a stranger must not pass as the sum of its batch.
-  if (sum.count === 1 && lastFour !== null) return false;
+function wasSentBefore(line: Line, { sentDay, createTime }: Candidate): boolean {
+  return sentDay <= line.day && createTime <= line.createTime;
+}
+
+/** A sum has no counterparty, or one of the bank's own accounts. A stranger's line may have its amount by chance. */
+function mayBeOfSum(line: Line, sum: Sum): boolean {
+  const text = `${line.counterparty} ${line.remark}`;
+  const isOfBank =
+    (line.counterparty ?? line.lastFour) === null || BATCH_WORDS.test(text) || RETURN_WORDS.test(text);
+  const isSingleTransfer = sum.count === 1 && line.lastFour !== null;
   return (
-    (cents < 0n ? sum.debits : sum.credits).includes(cents) &&
-    sum.sentDay <= day &&
-    day <= addDays(sum.sentDay, SEARCHED_DAYS)
+    isOfBank &&
+    !isSingleTransfer &&
+    wasSentBefore(line, sum) &&
+    line.day <= addDays(sum.sentDay, SEARCHED_DAYS)
   );
+}
+
+export function fitsSum(line: Line, sum: Sum): boolean {
+  return (line.cents < 0n ? sum.debits : sum.credits).includes(line.cents) && mayBeOfSum(line, sum);
 }
 
 /** The candidates of a case, and the issue if there are several. */
@@ -139,12 +185,16 @@ function chooseDebited(
   const isFree = (one: Candidate) => !isDebited(one, books) && isRecent(one);
   const isPaid = (one: Candidate) =>
     one.entries.length > 0 && (isFree(one) || (isRecent(one) && hasEntry(line, one)));
+  const several = candidates.some((one) => isFree(one) && !one.isAwaited && !hasEntry(line, one))
+    ? 'SEVERAL_UNPAID'
+    : 'SEVERAL';
   return firstCase(candidates, [
-    [(one) => isPaid(one) && one.resultDay === line.day, 'SEVERAL'],
-    [(one) => isPaid(one) || (isFree(one) && one.isAwaited), 'SEVERAL'],
-    [isFree, 'SEVERAL'],
+    [(one) => isPaid(one) && one.resultDay === line.day, several],
+    [(one) => isPaid(one) || (isFree(one) && one.isAwaited), several],
+    [isFree, several],
     [isRecent, 'SECOND_DEBIT'],
-    [(one) => isDebited(one, books), 'SECOND_DEBIT'],
+    // Weeks later, the usual rent to a payee is rather another month's.
+    [(one) => isDebited(one, books) && line.payees.length === 0, 'SECOND_DEBIT'],
   ]);
 }
 
@@ -181,9 +231,15 @@ function debitedSumOf(one: Candidate, books: Books): Sum | undefined {
 }
 
 /** Money that comes back often names an account of the bank itself, so only debits are compared. */
-function findDoubt({ cents, lastFour, counterparty, reference }: Line, payment: Payment): LineIssue | null {
+function findDoubt(
+  { cents, lastFour, counterparty, reference, payeeId, payees }: Line,
+  payment: Payment,
+): LineIssue | null {
   if (!payment.isOfAccount) return 'OTHER_ACCOUNT';
-  if (cents > 0n || reference === null) return null;
+  if (cents > 0n) return null;
+  const isPayee = payeeId !== '0' && payees.some(({ id }) => id === payment.payeeId);
+  if (payeeId !== null && payment.payeeId !== null && !isPayee) return 'OTHER_PAYEE';
+  if (reference === null) return null;
   const isOtherNumber = lastFour !== null && payment.lastFour !== null && lastFour !== payment.lastFour;
   const isOtherName =
     counterparty !== null && payment.holder !== null && !isSameName(counterparty, payment.holder);
@@ -205,11 +261,11 @@ function findMatch(line: Line, { entries, lines, isAwaited }: Candidate): Match 
 }
 
 /** A payment's entries are also a part of its sum's, and must be matched only once. */
-function take(match: Match, target: Candidate, books: Books): Match {
+function take(match: Match, target: Candidate, books: Books): void {
   const paid = total(target.entries.filter((one) => one.kind === 'PAID' && match.entries.includes(one)));
   target.lines = target.lines.filter((one) => !match.lines.includes(one));
   target.entries = target.entries.filter((one) => !match.entries.includes(one));
-  if (paid === 0n) return match;
+  if (paid === 0n) return;
   target.isProven = true;
   const sum = sumOf(target, books);
   if (sum !== undefined)
@@ -224,7 +280,6 @@ function take(match: Match, target: Candidate, books: Books): Match {
           isProven: one.isPaid,
           entries: one.entries.filter(({ kind }) => kind !== 'PAID'),
         });
-  return match;
 }
 
 function issueOf({ cents }: Line, one: Candidate, books: Books): LineIssue {
@@ -234,5 +289,6 @@ function issueOf({ cents }: Line, one: Candidate, books: Books): LineIssue {
   }
   if ('holder' in one && cents !== one.ordered) return 'OTHER_AMOUNT';
   if (isDebited(one, books)) return 'SECOND_DEBIT';
-  return one.isAwaited ? 'RESULT_MISSING' : 'NOT_BOOKED';
+  const hasFailures = 'credits' in one && cents === one.ordered && one.credits.some((credit) => credit > 0n);
+  return one.isAwaited && !hasFailures ? 'RESULT_MISSING' : 'NOT_BOOKED';
 }

@@ -1,7 +1,7 @@
 /** Reads the lines of account statements, and the payees that they name. */
 
 import type { LineIssue, LineState } from '../../domain/bank/bank-words.ts';
-import type { Line } from '../../domain/bank/candidate.ts';
+import type { Line, Movement } from '../../domain/bank/candidate.ts';
 import { toCents } from '../../domain/decimal-text.ts';
 import { isSameName } from '../../domain/payments/results/row-doubts.ts';
 import type { Db } from '../db.ts';
@@ -26,7 +26,7 @@ const payee = alias(BankAccount, 'payee');
 const named = alias(BankAccount, 'named');
 
 const LINE = sql`${pick(line, 'id', 'accountId', 'importId', 'day', 'amount', 'balance', 'serialNo', 'counterparty', 'lastFour', 'payeeId')},
-  ${pick(line, 'remark', 'reference', 'state', 'issue', 'subject', 'countsFor', 'matchId', 'ruleId', 'decidedBy', 'reason', 'isReported', 'hasReports')}`;
+  ${pick(line, 'remark', 'reference', 'state', 'issue', 'subject', 'countsFor', 'matchId', 'ruleId', 'decidedBy', 'reason', 'isReported', 'hasReports', 'createTime')}`;
 export type StoredLine = RowOf<typeof LINE>;
 
 /** Lines of the bank and of the journal are read by their days, and within a day by their ids. */
@@ -127,6 +127,10 @@ export async function findPayeeIds(db: Db, fingerprints: readonly string[]): Pro
   return new Map(found.map(({ id, fingerprint }) => [fingerprint, id]));
 }
 
+export function movementOf({ id, day, amount, decidedBy }: StoredLine): Movement {
+  return { id, day, cents: toCents(amount), isUndone: decidedBy !== null };
+}
+
 /** A masked account, or that of a payee who was entered after the import, needs the holder's name too. */
 export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<(StoredLine & Line)[]> {
   const same = await db.many(
@@ -135,11 +139,11 @@ export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<
          WHERE ${named.id} IN (${lines.flatMap((one) => one.payeeId ?? [])}) AND ${payee.kind} = 'PAYEE'`,
   );
   const byNumber = Map.groupBy(same, (one): string | null => one.namedId);
-  const ends = lines.flatMap((one) => (one.payeeId === null ? (one.lastFour ?? []) : []));
+  const ends = lines.flatMap((one) => (byNumber.has(one.payeeId) ? [] : (one.lastFour ?? [])));
   const byEnd = Map.groupBy(await listPayeesEndingIn(db, ends), (one): string | null => one.lastFour);
   return lines.map((one) => ({
     ...one,
-    cents: toCents(one.amount),
+    ...movementOf(one),
     payees:
       byNumber.get(one.payeeId) ??
       (byEnd.get(one.lastFour) ?? []).filter(({ holder }) => isSameName(one.counterparty ?? '', holder)),

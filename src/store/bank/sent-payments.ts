@@ -34,8 +34,8 @@ const entry = alias(JournalLine, 'j');
 const SENT = sql`${pick(company, 'paymentOrderVersionId', 'projectCompanyId')}, ${pick(list, 'paymentOrderId', 'createTime')},
   ${pick(order, 'orderNo')}, ${pick(batch, 'batchNo', 'payingAccountId')},
   COALESCE(${batch.amount}, ${company.amount}) ${AS.text('amount')}, COALESCE(${batch.transferCount}, ${company.billCount}) ${AS.numeric('count')},
-  (${batch.withdrawnBy} IS NOT NULL OR EXISTS (SELECT 1 FROM ${withdrawal}
-    WHERE ${withdrawal.paymentOrderVersionId} = ${list.paymentOrderVersionId})) ${AS.numeric('isWithdrawn')}`;
+  (${batch.withdrawnBy} IS NULL AND COALESCE(${batch.downloads}, 1) > 0 AND NOT EXISTS (SELECT 1 FROM ${withdrawal}
+    WHERE ${withdrawal.paymentOrderVersionId} = ${list.paymentOrderVersionId})) ${AS.numeric('isAtBank')}`;
 export type SentSum = RowOf<typeof SENT>;
 
 function listSums(db: Db, condition: Statement): Promise<SentSum[]> {

@@ -55,7 +55,7 @@ export const BankLine = defineEntity({
     serialNo: text(64).nullable(),
     counterparty: text(120).nullable(),
     lastFour: text(4).nullable(),
-    /** A version of a payee that has the counterparty's whole number. */
+    /** A version of a payee that has the counterparty's whole number; 0 if none has. Null without a whole number. */
     payeeId: id().nullable(),
     remark: text(255).nullable(),
     reference: text(20).nullable(),
@@ -73,6 +73,7 @@ export const BankLine = defineEntity({
     isReported: flag(),
     /** 1: they were made. They are not made again after a person has dismissed them. */
     hasReports: flag(),
+    createTime: createdAt(),
   },
 });
 

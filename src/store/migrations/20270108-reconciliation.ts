@@ -37,6 +37,7 @@ const TABLES = {
     reason varchar(500) null,
     is_reported tinyint not null default 0,
     has_reports tinyint not null default 0,
+    create_time datetime(3) not null default current_timestamp(3),
     primary key (id),
     unique key uk_bank_line_key (account_id, line_key),
     key idx_bank_line_state (account_id, state, day),

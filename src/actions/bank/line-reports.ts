@@ -1,0 +1,167 @@
+/** Works out which reports a line of a statement needs, and which stations they hold (REC-6). It writes nothing. */
+
+import { LINE_ROW, type Line, SEARCHED_DAYS, SUM_KEY } from '../../domain/bank/candidate.ts';
+import { toCents } from '../../domain/decimal-text.ts';
+import { inSteps } from '../../domain/in-steps.ts';
+import { maskedAccount } from '../../domain/masked.ts';
+import { moneyText, sumOf } from '../../domain/money.ts';
+import { addDays } from '../../domain/month.ts';
+import { sharesOf } from '../../domain/payments/lists/transfer.ts';
+import { newReport } from '../../domain/payments/results/report.ts';
+import { sha256Hex } from '../../domain/sha256.ts';
+import type { Account } from '../../store/bank/accounts.ts';
+import { listEntriesBy } from '../../store/bank/journal.ts';
+import { listLinesBy, type StoredLine } from '../../store/bank/lines.ts';
+import {
+  findSentSums,
+  listReferencesOfSum,
+  listSentBills,
+  listSumsSince,
+  type SentBill,
+  type SentSum,
+} from '../../store/bank/sent-payments.ts';
+import type { Db } from '../../store/db.ts';
+import type { NewReport } from '../../store/payments/results/reports.ts';
+import { subjectOf } from '../payments/results/take-reports.ts';
+
+const STEP_SIZE = 500;
+
+export type Wanted = NewReport & { readonly holds: readonly string[] };
+
+export function digestOf({ id }: StoredLine): string {
+  return sha256Hex(LINE_ROW + id);
+}
+
+/** @param bills those of the transfer that the line is about */
+export async function reportsOfLine(
+  db: Db,
+  account: Account,
+  line: StoredLine & Line,
+  bills: readonly SentBill[] | undefined,
+): Promise<Wanted[]> {
+  if (SUM_KEY.test(line.subject ?? '')) return reportsOfSum(db, line);
+  const stationIds = new Set(line.payees.map(({ subjectId }) => subjectId));
+  if (line.issue === 'SEVERAL_UNPAID' && stationIds.size === 0)
+    for (const sum of await listSumsSince(db, account, addDays(line.day, -SEARCHED_DAYS)))
+      for (const {
+        bills: [first],
+        isUnpaid,
+      } of line.cents === -toCents(sum.amount) ? await listTransfersOf(db, sum) : [])
+        if (isUnpaid) stationIds.add(first!.platformStationId);
+  // A debit without a reference may be meant for any month of its payee.
+  const holds = bills === undefined || (line.reference === null && line.cents < 0n) ? [...stationIds] : [];
+  return reportsOf(line, bills, line.amount.replace('-', '')).map((one) => ({ ...one, holds }));
+}
+
+/** @param bills those of one transfer; none if the payment is unknown */
+function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefined, moved: string): Wanted[] {
+  const mismatch =
+    line.issue === 'SECOND_DEBIT'
+      ? 'SECOND_PAYMENT'
+      : line.issue === 'OTHER_PAYEE'
+        ? 'OTHER_PERSON'
+        : 'IN_STATEMENT';
+  const report = {
+    ...newReport({
+      outcome: line.cents < 0n ? 'PAID' : 'RETURNED',
+      source: 'BANK',
+      amount: moved,
+      time: new Date(`${line.day}T00:00:00+08:00`).toISOString(),
+      serialNo: line.serialNo,
+      holder: line.counterparty,
+      accountLastFour: line.lastFour,
+      fileRow: LINE_ROW + line.id,
+      rowDigest: digestOf(line),
+      doubt: 'IN_STATEMENT',
+    }),
+    ...({ status: 'OPEN', mismatch, repeatOfId: null, bookedEventId: null } as const),
+  };
+  if (bills === undefined) {
+    const namedAs =
+      line.reference ?? `${line.counterparty ?? ''} ${maskedAccount(line.lastFour ?? '')}`.trim();
+    return [
+      {
+        ...report,
+        ...subjectOf(null, null),
+        mismatch: 'UNKNOWN_BILL',
+        namedAs,
+        holds: [],
+      },
+    ];
+  }
+  const shares = sharesOf(
+    moved,
+    bills.map((one) => one.amount),
+  );
+  return bills.flatMap((bill, at) =>
+    toCents(shares[at]!) === 0n
+      ? []
+      : { ...bill, ...report, amount: shares[at]!, wholeAmount: bills.length > 1 ? moved : null, holds: [] },
+  );
+}
+
+interface SentTransfer extends Pick<SentBill, 'reference' | 'amount'> {
+  readonly bills: readonly SentBill[];
+  readonly isPaid: boolean;
+  readonly isFailed: boolean;
+  /** Neither paid, nor waiting for the bank's result. */
+  readonly isUnpaid: boolean;
+}
+
+async function listTransfersOf(db: Db, sum: SentSum): Promise<SentTransfer[]> {
+  const transfers: SentTransfer[] = [];
+  for (const references of inSteps(await listReferencesOfSum(db, sum), STEP_SIZE)) {
+    const entries = Map.groupBy(
+      await listEntriesBy(db, 'reference', references, 'all'),
+      (one) => one.reference,
+    );
+    for (const [reference, bills] of Map.groupBy(
+      await listSentBills(db, references),
+      (one) => one.reference,
+    )) {
+      const isPaid =
+        entries.get(reference)?.some(({ kind, matchId }) => kind === 'PAID' && matchId !== '0') ?? false;
+      const isFailed = !isPaid && bills[0]!.failedTime !== null;
+      const isUnpaid = !isPaid && (isFailed || entries.has(reference) || Number(sum.isAtBank) === 0);
+      transfers.push({
+        reference,
+        bills,
+        isPaid,
+        isFailed,
+        isUnpaid,
+        amount: moneyText(sumOf(bills.map((one) => one.amount))),
+      });
+    }
+  }
+  return transfers;
+}
+
+/** The transfers that the debit contains, and that have not come back. Unless it is a second debit, only the unpaid ones. */
+async function reportsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> {
+  const key = line.subject!;
+  const sum = (await findSentSums(db, [key])).get(key)!;
+  const credits = (await listLinesBy(db, 'countsFor', [key])).filter(
+    (one) => one.state === 'OPEN' && toCents(one.amount) > 0n,
+  );
+  const named = new Set(credits.map(({ subject }) => subject));
+  const transfers = (await listTransfersOf(db, sum)).filter(({ reference }) => !named.has(reference));
+  const [failed, nameless] = [
+    transfers.filter(({ isFailed }) => isFailed),
+    credits.filter(({ subject }) => subject === key),
+  ];
+  const areAllBack =
+    line.cents !== -toCents(sum.amount) ||
+    sumOf(nameless.map((one) => one.amount)).equals(sumOf(failed.map((one) => one.amount)));
+  const [failedBy, namelessBy] = [
+    Map.groupBy(failed, (one) => one.amount),
+    Map.groupBy(nameless, (one) => one.amount),
+  ];
+  // Of two equal failures with one credit, either may have been paid, so both are held.
+  const isBack = ({ isFailed, amount }: SentTransfer) =>
+    isFailed && (areAllBack || failedBy.get(amount)!.length <= (namelessBy.get(amount)?.length ?? 0));
+  return transfers
+    .filter((one) => !isBack(one) && (one.isUnpaid || line.issue === 'SECOND_DEBIT'))
+    .flatMap(({ bills, amount }) =>
+      reportsOf({ ...line, counterparty: null, lastFour: null }, bills, amount),
+    );
+}
