@@ -11,7 +11,7 @@ import {
   today,
   transfersOf,
 } from '../payments/lists/transfers-set-up.ts';
-import { Mappings, Partners } from '../support/database/tables.ts';
+import { Differences, Mappings, Partners } from '../support/database/tables.ts';
 import { type Books, creditOf, debitOf, FEE, openBooks, PAY_DAY } from './bank-set-up.ts';
 import { type Moved, withBalances } from './statement-files.ts';
 
@@ -189,6 +189,15 @@ describe('bank: the reconciliation', () => {
     await office.decide((await office.get(`/payment-reports?paymentOrderId=${order.id}`)).items, 'TAKE_BACK');
     await books.work();
     await expectOpen(['NOT_BOOKED -110.00'], ['BANK PAID 110.00']);
+    expect((await books.month()).figures).to.include({ journal: '0.00', timing: '0.00' });
+  });
+
+  it('REC-6 a second debit that came back waits again when that return is booked against the first', async () => {
+    const { first, debits } = await sendPaid();
+    await books.statement([...debits, debitOf(first), creditOf(first)]);
+    await expectOpen([]);
+    await books.answer([first], '退票', '2026-04-12');
+    await expectOpen(['SECOND_DEBIT -110.00'], ['BANK PAID 110.00']);
   });
 
   it('REC-4 a stranger’s line does not pass as a batch, nor another card as the payee’s', async () => {
@@ -266,10 +275,14 @@ describe('bank: the reconciliation', () => {
   });
 
   it('JRN-1 JRN-2 returns and refunds are lines of their own, and the totals are those of the monthly statement', async () => {
+    const { id: companyId, partnerOrgId } = books.company;
+    // The set-up gives the company to the mappings only after their bills were compared.
+    await office.world.store.change(
+      sql`UPDATE ${Differences} SET ${Differences.projectCompanyId} = ${companyId} WHERE ${Differences.partnerOrgId} = ${partnerOrgId}`,
+    );
     const { first, second, debits } = await sendPaid();
     await books.statement([...debits, debitOf(first), { ...creditOf(second), fen: 4_000 }]);
     await bookAll();
-    const { id: companyId, partnerOrgId } = books.company;
     const { partnerBillId } = (await office.get(`/overpayments?partnerOrgId=${partnerOrgId}`)).items[0]!;
     const { body } = await office.post('Lin', '/overpayment-settlements', {
       partnerBillId,

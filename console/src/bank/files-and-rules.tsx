@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { Link } from 'react-router';
 import type { RuleField } from '../../../src/domain/bank/bank-words.ts';
 import { addBankRule, type Reconciliation, removeBankRule, removeBankStatement } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
@@ -12,17 +13,18 @@ import { useTexts } from '../texts/language.ts';
 
 export function FilesAndRules({ one }: { one: Reconciliation }) {
   const { reconciliation: words } = useTexts();
+  const formats = useFormats();
   const removal = { role: 'clerk', label: words.remove, danger: true, button: { size: 'small' } } as const;
   return (
     <Flex gap={12} wrap>
       <Card size="small" title={words.files} style={{ flex: '1 1 320px' }}>
         {one.statements.length === 0 ? <span className="soft">{words.noStatement}</span> : null}
-        {one.statements.map(({ importId: id, firstDay, lastDay }) => (
+        {one.statements.map(({ importId: id, firstDay, lastDay, closing }) => (
           <Flex key={id} justify="space-between" style={{ paddingBlock: 3 }}>
-            <Link to={importPath(id)}>{`${firstDay} – ${lastDay}`}</Link>
+            <Link to={importPath(id)}>{words.file(id, firstDay, lastDay, formats.money(closing))}</Link>
             <ActionButton
               {...removal}
-              title={`${firstDay} – ${lastDay}`}
+              title={words.file(id, firstDay, lastDay, formats.money(closing))}
               about={words.removeFileAbout}
               reason="required"
               run={(reason) => removeBankStatement({ path: { id }, body: { reason }, throwOnError: true })}

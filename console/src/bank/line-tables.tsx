@@ -14,7 +14,7 @@ import {
   listJournalInfiniteOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
-import { orderPath, reconciliationPath, roofPath, unmatchedResultsPath } from '../links.ts';
+import { orderPath, reconciliationPath, reportsPath, roofPath, unmatchedResultsPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
@@ -163,7 +163,19 @@ export function JournalTable({ filters, onChoose }: LinesProps<ListJournalData['
         { title: words.reference, render: (_, one) => twoLines(one.reference, one.serialNo) },
         {
           title: words.state,
-          render: (_, one) => (one.isOpen ? words.notInStatement : <MatchOf one={one} />),
+          render: (_, one) =>
+            one.isOpen ? (
+              twoLines(
+                words.notInStatement,
+                onChoose && one.paymentOrderId && (
+                  <Link to={reportsPath({ paymentOrderId: one.paymentOrderId, status: 'BOOKED' })}>
+                    {words.itsResults}
+                  </Link>
+                ),
+              )
+            ) : (
+              <MatchOf one={one} />
+            ),
         },
       ]}
     />

@@ -31,7 +31,7 @@ export const reconciliation: typeof zh.reconciliation = {
   gap: (first, last, amount) =>
     `The statement from ${first} to ${last} is missing (the balance differs by ${amount}).`,
   gapAdvice:
-    'Import these days. If they had no lines, import the neighbouring file again and enter its period.',
+    'Import these days. If they had no lines, import the neighbouring file again and enter its period. If a closing balance was mistyped, remove that statement and import it again.',
   signOff: 'Sign off',
   signOffAbout: 'A later change reopens the month.',
   signed: (name, time) => `Signed off by ${name} on ${time}.`,
@@ -49,6 +49,8 @@ export const reconciliation: typeof zh.reconciliation = {
   noLines: 'There are no such lines.',
   choose: (name) => `Choose ${name}`,
   toReports: 'Decide its reports',
+  itsResults: 'See or take back its result',
+  file: (id, first, last, closing) => `Import ${id}: ${first} to ${last}, balance ${closing}`,
   byRule: 'By a rule',
   match: 'Match',
   matchAbout: (bank, books) =>

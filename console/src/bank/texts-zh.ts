@@ -29,7 +29,8 @@ export const reconciliation = {
   differs: (count: string) => `有 ${count} 个未达项。`,
   gap: (first: string, last: string, amount: string) =>
     `缺少 ${first} 至 ${last} 的流水（余额相差 ${amount}）。`,
-  gapAdvice: '请导入这些日期的流水。如果没有交易，请重新导入相邻的文件，并填写起止日期。',
+  gapAdvice:
+    '请导入这些日期的流水。如果没有交易，请重新导入相邻的文件，并填写起止日期。如果期末余额填错了，请删除那份流水后重新导入。',
   signOff: '确认对账',
   signOffAbout: '此后如有变动，这个月会重新打开。',
   signed: (name: string, time: string) => `${name} 于 ${time} 确认。`,
@@ -47,6 +48,9 @@ export const reconciliation = {
   noLines: '没有这样的记录。',
   choose: (name: string) => `选择 ${name}`,
   toReports: '处理银行结果',
+  itsResults: '查看或撤销结果',
+  file: (id: string, first: string, last: string, closing: string) =>
+    `导入 ${id}：${first} 至 ${last}，余额 ${closing}`,
   byRule: '按规则',
   match: '勾对',
   matchAbout: (bank: string, books: string) =>

@@ -4,7 +4,7 @@
  */
 
 import type { JournalKind } from '../../domain/bank/bank-words.ts';
-import { LINE_ROW, sumKeyOf } from '../../domain/bank/candidate.ts';
+import { LINE_ROW, sumKeyOf, total } from '../../domain/bank/candidate.ts';
 import { toCents } from '../../domain/decimal-text.ts';
 import { compareIds } from '../../domain/ids.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
@@ -25,7 +25,8 @@ import {
   markJournaled,
   type NewFact,
 } from '../../store/bank/journal-sources.ts';
-import { cancelEntries, undoMatches } from '../../store/bank/matches.ts';
+import { listLinesBy, movementOf } from '../../store/bank/lines.ts';
+import { cancelEntry, undoMatches } from '../../store/bank/matches.ts';
 import { isoInstant } from '../../store/instant.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 
@@ -43,6 +44,7 @@ export async function writeJournal(
       const lines = await takeBookings(tx);
       await insertJournalLines(tx, lines);
       await cancelReversals(tx, lines.filter(isReversal));
+      await reopenRoundTrips(tx, lines);
       return lines.length;
     });
   for (const account of accounts)
@@ -179,6 +181,25 @@ function joinTransfers(lines: readonly NewEntry[]): NewEntry[] {
   }));
 }
 
+/** A debit and a credit that have matched only each other may be the payment or return that is booked now. */
+async function reopenRoundTrips(tx: Transaction, entries: readonly NewEntry[]): Promise<void> {
+  const debits = await listLinesBy(
+    tx,
+    'countsFor',
+    entries.flatMap(({ reference }) => reference ?? []),
+  );
+  const lines = await listLinesBy(
+    tx,
+    'matchId',
+    debits.flatMap(({ matchId, decidedBy }) => (decidedBy === null && matchId) || []),
+  );
+  const matches = [...Map.groupBy(lines, ({ matchId }) => matchId!)];
+  await undoMatches(
+    tx,
+    matches.flatMap(([id, own]) => (total(own.map(movementOf)) === 0n ? id : [])),
+  );
+}
+
 /** A mistake and its reversal need no line of the bank. If a line has proven the "mistake", that line is open again. */
 async function cancelReversals(tx: Transaction, reversals: readonly NewEntry[]): Promise<void> {
   const all = await listEntriesBy(
@@ -199,7 +220,7 @@ async function cancelReversals(tx: Transaction, reversals: readonly NewEntry[]):
       const reversed = opposite.findLast(({ matchId }) => matchId === null) ?? opposite.at(-1);
       if (reversed === undefined) continue;
       if (reversed.matchId !== null) await undoMatches(tx, [reversed.matchId]);
-      await cancelEntries(tx, [reversed.id, reversal.id]);
+      await cancelEntry(tx, reversed, reversal.id);
       left.delete(reversed);
       left.delete(reversal);
     }

@@ -72,6 +72,7 @@ const listMonths = list('GET /bank-months', {
       BANK_COLUMNS.accountNo,
       'state',
       BANK_COLUMNS.signedBy,
+      column('signedTime', 'Signed off on', '确认时间'),
     ],
     words: { state: MONTH_STATE_WORDS },
   },
@@ -136,24 +137,28 @@ const sheetRow = namedSchema(
     month: month.optional(),
     state: monthFields.state.optional(),
     signedBy: text.nullish(),
+    signedTime: instant.nullish(),
+    remark: text.nullish(),
   }),
 );
 type Rows = { items: Answer<typeof sheetRow>[]; nextCursor: string | null };
 
-function figureRows({
-  figures,
-  gaps,
-  accountNo,
-  month,
-  state,
-  signedBy,
-  upToDay,
-}: Reconciliation): Rows['items'] {
+/** The row of the closing balance says whose month this is, and who has signed it off. */
+function figureRows(one: Reconciliation): Rows['items'] {
+  const { figures, gaps, holder, month, state, signedBy, signedTime, reason: remark, upToDay } = one;
+  const signed = { holder, state, signedBy, signedTime, remark, day: upToDay! };
+  const accountNo = `${one.bankName} ${one.accountNo}`;
   const known = codesOf(BANK_FIGURE_WORDS).filter(
     (figure) => upToDay !== null || (figure !== 'opening' && figure !== 'closing'),
   );
   return [
-    ...known.map((figure) => ({ figure, total: figures[figure], accountNo, month, state, signedBy })),
+    ...known.map((figure) => ({
+      figure,
+      total: figures[figure],
+      accountNo,
+      month,
+      ...(figure === 'closing' && signed),
+    })),
     ...gaps.map(({ firstDay, lastDay, amount }) => ({
       figure: 'gaps' as const,
       amount,
@@ -166,16 +171,19 @@ async function openLineRows(db: Db, scope: LineFilter, page: PageQuery): Promise
   const { items, nextCursor } = await readLinePage(db, { ...scope, state: 'OPEN' }, page);
   return {
     nextCursor,
-    items: items.map(({ amount, day, issue, counterparty: holder, reference, serialNo, orderNo }) => ({
-      figure: 'openLines',
-      amount,
-      day,
-      issue,
-      holder,
-      reference,
-      serialNo,
-      orderNo,
-    })),
+    items: items.map(
+      ({ amount, day, issue, counterparty: holder, remark, reference, serialNo, orderNo }) => ({
+        figure: 'openLines',
+        remark,
+        amount,
+        day,
+        issue,
+        holder,
+        reference,
+        serialNo,
+        orderNo,
+      }),
+    ),
   };
 }
 
@@ -229,6 +237,7 @@ const showSheet = list('GET /reconciliation', {
       BANK_COLUMNS.day,
       BANK_COLUMNS.issue,
       BANK_COLUMNS.holder,
+      column('remark', 'Text', '摘要'),
       BANK_COLUMNS.reference,
       BANK_COLUMNS.serialNo,
       'orderNo',

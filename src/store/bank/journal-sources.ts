@@ -10,6 +10,7 @@ import { PaymentListLine } from '../entities/payment-list.ts';
 import { EarlierPayment, PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { itsCompanyIn, itsHouseholdIn, joinByPlatformStation } from '../lists/names.ts';
+import { payeeIdOf } from '../payees/in-force.ts';
 import { referenceOf } from '../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import {
@@ -25,6 +26,7 @@ import {
   sql,
 } from '../statement.ts';
 import { bookedCompanyIdOf } from '../stations/periods.ts';
+import { memberText } from '../text-in-sql.ts';
 import { type Account, lockReconciliation, reopenMonths } from './accounts.ts';
 import type { StoredEntry } from './journal.ts';
 
@@ -49,16 +51,20 @@ const IS_NEW_REFUND = sql`${refund.journaled} = 0 AND ${refund.kind} = 'REFUNDED
 
 const subjectOf = (
   of: Columns<'platformStationId' | 'billYearMonth'>,
-  holder: Statement = sql`NULL`,
+  holder: Statement,
   companyId: Statement = sql`NULL`,
 ) => sql`
   ${of.platformStationId} ${AS.text('platformStationId')}, ${of.billYearMonth} ${AS.text('billYearMonth')},
   COALESCE(${holder}, ${itsHouseholdIn(of.billYearMonth)}, '') ${AS.text('holder')},
   COALESCE(${companyId}, ${itsCompanyIn(of.billYearMonth, bookedCompanyIdOf).id}, 0) ${AS.text('projectCompanyId')}`;
 
+const holderOf = (of: Columns<'platformStationId' | 'billYearMonth'>) =>
+  sql`(SELECT ${payee.holder} FROM ${payee} WHERE ${payee.id} = ${payeeIdOf(of.platformStationId, of.billYearMonth)})`;
+
 const FACT = sql`${pick(fact, 'id', 'eventId', 'amount', 'paidTime', 'createTime', 'paymentOrderId', 'paymentOrderVersionId', 'orderBillId')},
   ${subjectOf(bill, sql`${payee.holder}, ${keptNames.householdName}`, sql`${listed.projectCompanyId}, ${keptNames.projectCompanyId}`)},
-  ${referenceOf(listed)} ${AS.textOrNull('reference')}, ${pick(listed, 'batchNo')}, ${pick(keptNames, 'payingAccountId')}, ${pick(failure, 'returned')}`;
+  ${referenceOf(listed)} ${AS.textOrNull('reference')}, ${pick(listed, 'batchNo')}, ${pick(keptNames, 'payingAccountId')}, ${pick(failure, 'returned')},
+  ${memberText(fact.detail, 'actor')} ${AS.textOrNull('recordedBy')}`;
 export type NewFact = RowOf<typeof FACT>;
 
 export function listNewFacts(db: Db, limit: number): Promise<NewFact[]> {
@@ -82,7 +88,7 @@ export function listOriginsOfFacts(db: Db, facts: readonly NewFact[]): Promise<R
 }
 
 const EARLIER = sql`${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'recordedBy', 'reversedBy', 'reversedTime', 'journaled')},
-  ${subjectOf(earlier, earlier.householdName)},
+  ${subjectOf(earlier, sql`IF(${earlier.importId} = 0, ${holderOf(earlier)}, NULL), ${earlier.householdName}`)},
   (SELECT MAX(${report.fileRow}) FROM ${report} FORCE INDEX (idx_unmatched_month)
     WHERE ${report.platformStationId} = ${earlier.platformStationId} AND ${report.billYearMonth} = ${earlier.billYearMonth}
       AND ${report.status} = 'BOOKED' AND ${report.source} = 'EARLIER') ${AS.textOrNull('fileRow')}`;
@@ -94,7 +100,7 @@ export function listNewEarlierPayments(db: Db, limit: number): Promise<RowOf<typ
   );
 }
 
-const REFUND = sql`${pick(refund, 'id', 'createTime')}, ${refund.paidChange.as('amount')}, ${subjectOf(refund)},
+const REFUND = sql`${pick(refund, 'id', 'createTime')}, ${refund.paidChange.as('amount')}, ${subjectOf(refund, holderOf(refund))},
   (SELECT ${settlement.requestedBy} FROM ${settlement} WHERE ${settlement.id} = ${refund.settlementId}) ${AS.textOrNull('recordedBy')}`;
 
 export function listNewRefunds(db: Db, limit: number): Promise<RowOf<typeof REFUND>[]> {

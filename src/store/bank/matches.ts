@@ -6,6 +6,7 @@ import type { Db } from '../db.ts';
 import { BankLine, JournalLine } from '../entities/bank.ts';
 import { alias, assign, type Columns, joined, pick, type Statement, sql, valueById } from '../statement.ts';
 import { reopenMonths } from './accounts.ts';
+import type { StoredEntry } from './journal.ts';
 import { listLinesBy, type StoredLine } from './lines.ts';
 
 const line = alias(BankLine, 'l');
@@ -133,15 +134,19 @@ export async function undoMatches(
   );
 }
 
-/** For open lines of the journal that add up to 0, such as a mistake and its reversal. */
-export async function cancelEntries(db: Db, ids: readonly string[]): Promise<void> {
+/** The reversal gets the day of the mistake, so that no sum has money that the bank never moved. */
+export async function cancelEntry(
+  db: Db,
+  { id, accountId, resultDay: day }: StoredEntry,
+  reversalId: string,
+): Promise<void> {
   const count = await changeEntries(
     db,
     sql`PRIMARY`,
-    sql`${entry.id} IN (${ids}) AND ${entry.matchId} IS NULL`,
-    assign(entry, { matchId: 0 }),
+    sql`${entry.id} IN (${[id, reversalId]}) AND ${entry.matchId} IS NULL`,
+    assign(entry, { matchId: 0, accountId, day }),
   );
-  assert(count === ids.length, 'a line of the journal is cancelled once');
+  assert(count === 2, 'a line of the journal is cancelled once');
 }
 
 async function changeEntries(

@@ -75,7 +75,7 @@ export async function listNamedPartners(db: Db) {
 const ALL_ROWS = sql`18446744073709551615`;
 /** The columns of the subquery `unbilled` with which `joinExpectedRent` finds the bills for its estimate. */
 const UNBILLED = {
-  accountId: sql`unbilled.partnerAccountId`,
+  accountId: sql`unbilled.billingAccount`,
   lastMonth: sql`unbilled.lastMonth`,
   partnerOrgId: unbilled.partnerOrgId,
   platformStationId: unbilled.platformStationId,
@@ -95,7 +95,7 @@ export async function readExpected(
           SELECT ${pick(unbilled, 'partnerOrgId')}, unbilled.unwrittenRent IS NULL ${AS.numeric('isMissing')},
                  COUNT(*) ${AS.text('bills')},
                  SUM(COALESCE(unbilled.unwrittenRent, ${EXPECTED_RENT})) ${AS.textOrNull('amount')}
-            FROM (SELECT ${EXPECTED.partnerOrgId}, ${EXPECTED.platformStationId}, partnerAccountId, lastMonth, unwrittenRent
+            FROM (SELECT ${EXPECTED.partnerOrgId}, ${EXPECTED.platformStationId}, billingAccount, lastMonth, unwrittenRent
                     FROM expected
                    WHERE ${EXPECTED.billId} IS NULL LIMIT ${ALL_ROWS}) unbilled
             ${joinExpectedRent(month, UNBILLED)}

@@ -85,7 +85,7 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
     expected AS (
       SELECT ${mapping.id} stationId, ${pick(mapping, 'partnerOrgId', 'partnerStationNo')},
              ${pick(mapping, 'partnerStationId', 'platformStationId')},
-             ${account.id} partnerAccountId, ${account.lastBillMonth} lastMonth, ${bill.id} billId,
+             ${account.id} billingAccount, ${account.lastBillMonth} lastMonth, ${bill.id} billId,
              unwritten.rent unwrittenRent, COALESCE(${bill.rent}, unwritten.rent) rent
         FROM ${mapping}
         LEFT JOIN ${account}
