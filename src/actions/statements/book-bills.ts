@@ -33,11 +33,7 @@ async function bookBills(tx: Transaction, diffIds: readonly string[], companies?
   // The booking counts a write-off only up to the excess. A verified bill takes the rest back for good (OVP-5).
   await reduceWriteOffsOfBills(
     tx,
-    bills.flatMap(({ partnerBillId, writtenOff, partnerQueryStatus, paymentStatus }) =>
-      amount(writtenOff).isZero() || (partnerQueryStatus !== 'VERIFIED' && paymentStatus !== 'NOT_APPLICABLE')
-        ? []
-        : partnerBillId,
-    ),
+    bills.flatMap(({ partnerBillId, writtenOff }) => (amount(writtenOff).isZero() ? [] : partnerBillId)),
   );
   const entries = await listEntriesOfBills(tx, diffIds);
   const entriesOf = Map.groupBy(entries, ({ diffId }) => diffId);

@@ -62,6 +62,14 @@ function excessOf({ paid, worth }: SettlingBill): Amount {
   return maxOfZeroAnd(amount(paid).minus(amount(worth)));
 }
 
+/** The bills of a partner that pays its households itself cannot be verified. */
+function hasAgreedWorth({ partnerQueryStatus, paymentStatus }: SettlingBill): boolean {
+  return (
+    partnerQueryStatus === 'VERIFIED' ||
+    (paymentStatus === 'NOT_APPLICABLE' && partnerQueryStatus !== 'UNQUALIFIED')
+  );
+}
+
 export function settleableOf(bill: SettlingBill, step: SettlementStep): Amount {
   const pending = step === 'request' ? bill.pending : null;
   return maxOfZeroAnd(excessOf(bill).minus(amount(bill.writtenOff)).minus(amount(pending)));
@@ -88,12 +96,7 @@ export function refuseSettlement(
       `Only ${open} is left to settle for ${month}, not ${asked}.`,
       `${month} 账期只剩 ${open} 可处理，不能处理 ${asked}。`,
     );
-  // The bills of a partner that pays its households itself cannot be verified.
-  const needsVerification = overpaid.paymentStatus !== 'NOT_APPLICABLE';
-  if (
-    overpaid.partnerQueryStatus === 'UNQUALIFIED' ||
-    (needsVerification && overpaid.partnerQueryStatus !== 'VERIFIED')
-  )
+  if (!hasAgreedWorth(overpaid))
     return refusal(
       'BILL_NOT_VERIFIED',
       `The bill for ${month} is rejected or not verified, so its overpayment cannot be settled. Verify the bill first, or have the partner correct it.`,
@@ -197,7 +200,9 @@ export function entriesOf(
 
 /** Money that has come back, or is owed after all, is no loss. Its write-off would hide the month's next overpayment. */
 export function entriesReducingWriteOff(bill: SettlingBill): NewSettlementEntry[] {
-  return writeOffEntries(bill, maxOfZeroAnd(amount(bill.writtenOff).minus(excessOf(bill))).negated());
+  // A correction may still be rejected. Until then, only the paid amount limits the loss.
+  const lossMax = hasAgreedWorth(bill) ? excessOf(bill) : maxOfZeroAnd(amount(bill.paid));
+  return writeOffEntries(bill, maxOfZeroAnd(amount(bill.writtenOff).minus(lossMax)).negated());
 }
 
 function writeOffEntries(bill: SettlingBill, change: Amount): NewSettlementEntry[] {
