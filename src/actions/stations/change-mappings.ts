@@ -7,6 +7,7 @@
 import { isId } from '../../domain/ids.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { type Judgement, judgeMapping, type MappingRefusal } from '../../domain/stations/judge-mapping.ts';
+import { reachesBeyond } from '../../domain/stations/mapping-period.ts';
 import {
   changedFields,
   changesTerms,
@@ -252,7 +253,7 @@ async function audit(
 }
 
 /**
- * A new cycle, opening balance or end can hold or free the station's bills at once (AMT-8). A mapping that gets its platform
+ * A new cycle, opening balance or period can hold or free the station's bills at once (AMT-8). A mapping that gets its platform
  * station needs no check here: its bills have no differences yet, and are checked when they are compared.
  */
 async function followTerms(
@@ -265,9 +266,7 @@ async function followTerms(
     await beginCycles(tx, partnerOrgId, shanghaiMonth(await readMonthTimeMs(tx)));
   const stationIds = written.flatMap(({ before, after }) =>
     before !== null &&
-    (changesTerms(before, after) ||
-      before.activeToMonth !== after.activeToMonth ||
-      (before.absentMonths ?? null) !== (after.absentMonths ?? null))
+    (changesTerms(before, after) || reachesBeyond(before, after) || reachesBeyond(after, before))
       ? (after.platformStationId ?? [])
       : [],
   );

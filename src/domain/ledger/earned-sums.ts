@@ -1,6 +1,7 @@
 /** The books of a station, and what it has earned by them: by a bill's month, and by today (AMT-4, AMT-7). */
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
+import { isActive, type MappingPeriod } from '../stations/mapping-period.ts';
 import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
 import { lacksProposal, remainderOf, type ValuedBill } from './worth.ts';
 
@@ -166,4 +167,18 @@ export function isUpTo(month: string, last: string | null): boolean {
 
 export function sumWhere(amounts: readonly MonthAmount[], includes: (month: string) => boolean): Amount {
   return sumOf(amounts.filter(({ month }) => includes(month)).map((one) => one.amount));
+}
+
+/** A month that the mapping has given up is paid by the next partner, so its rent covers no proposal of this one. */
+export function coveringRents(
+  ourRents: readonly MonthAmount[],
+  period: MappingPeriod,
+  bills: readonly { readonly month: string; readonly partnerQueryStatus: string | null }[],
+): MonthAmount[] {
+  return ourRents.filter(
+    ({ month }) =>
+      month < period.activeFromMonth ||
+      isActive(period, month) ||
+      bills.some((one) => one.month === month && one.partnerQueryStatus !== 'UNQUALIFIED'),
+  );
 }

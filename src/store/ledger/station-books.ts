@@ -6,10 +6,10 @@
 
 import { countedAsPaid, paidBeyondOwnMonths } from '../../domain/ledger/counted-as-paid.ts';
 import type { CheckedBill, StationBooks } from '../../domain/ledger/earned-sums.ts';
+import { coveringRents } from '../../domain/ledger/earned-sums.ts';
 import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import { worthOf } from '../../domain/ledger/worth.ts';
 import { amount, lesserOf, moneyText, sumOf } from '../../domain/money.ts';
-import { isActive } from '../../domain/stations/mapping-period.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -57,12 +57,7 @@ export async function readStationBooks(
   const histories = await readStationHistories(db, partnerOrgId, mappings);
   return new Map(
     mappings.map(({ stationId, paymentCycle, openingBalance, ...period }) => {
-      // A month that the mapping has given up is paid by the next partner, so it covers no proposal of this one.
-      const isOwn = ({ month }: { readonly month: string }) =>
-        month < period.activeFromMonth ||
-        isActive(period, month) ||
-        bills.get(stationId)?.some((one) => one.month === month && one.partnerQueryStatus !== 'UNQUALIFIED');
-      const rents = (ourRents.get(stationId) ?? []).filter(isOwn);
+      const rents = coveringRents(ourRents.get(stationId) ?? [], period, bills.get(stationId) ?? []);
       const own = withPayments(
         partnerOrgId,
         bills.get(stationId) ?? [],
