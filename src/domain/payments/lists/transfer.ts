@@ -1,3 +1,4 @@
+import { centsOf } from '../../decimal-text.ts';
 import { amount, moneyText } from '../../money.ts';
 import { addMonths } from '../../month.ts';
 
@@ -26,9 +27,8 @@ export function purposeOf(reference: string, months: readonly string[]): string 
  * each bill its own amount (TRF-7).
  */
 export function sharesOf(reported: string, ordered: readonly string[]): string[] {
-  const fenOf = (text: string) => BigInt(amount(text).times(100).toFixed(0));
-  const weights = ordered.map(fenOf);
-  let left = fenOf(reported);
+  const weights = ordered.map(centsOf);
+  let left = centsOf(reported);
   let weightLeft = weights.reduce((sum, one) => sum + one, 0n);
   return weights.map((weight) => {
     const share = (left * weight) / weightLeft;
