@@ -1,0 +1,38 @@
+/** How far a payment order has come, and what a person must do next (ORD-2). */
+import type { Words } from '../../words.ts';
+import { isAmong } from '../audit/approvers.ts';
+
+export const ORDER_STEPS = ['SUBMIT', 'AUDIT', 'BANK', 'DONE', 'VOID'] as const;
+export type OrderStep = (typeof ORDER_STEPS)[number];
+
+export const ORDER_STEP_WORDS: Words<OrderStep> = {
+  SUBMIT: { en: 'Submit', zh: '提交' },
+  AUDIT: { en: 'Audit', zh: '审核' },
+  BANK: { en: 'Bank', zh: '银行' },
+  DONE: { en: 'Done', zh: '完成' },
+  VOID: { en: 'Given up', zh: '已作废' },
+};
+
+/** How much of the approved amount is paid. */
+export const PAID_SHARES = ['NOTHING', 'PART', 'ALL'] as const;
+export type PaidShare = (typeof PAID_SHARES)[number];
+
+export const ORDER_ERRANDS = [
+  'AUDIT',
+  'REVISE',
+  'CONFIRM_WITHDRAWAL',
+  'MAKE_LIST',
+  'RECORD_RESULTS',
+] as const;
+export type OrderErrand = (typeof ORDER_ERRANDS)[number];
+
+export interface NextErrand {
+  readonly errand: OrderErrand;
+  /** Empty: any clerk who is not in `except`. */
+  readonly people: readonly string[];
+  readonly except: readonly string[];
+}
+
+export function isErrandOf({ people, except }: NextErrand, clerk: string): boolean {
+  return (people.length === 0 || isAmong(people, clerk)) && !isAmong(except, clerk);
+}
