@@ -19,6 +19,7 @@ import * as monthCount from './month-count.ts';
 import * as monthlyStatement from './monthly-statement.ts';
 import * as numberChange from './number-change.ts';
 import * as numbers from './numbers.ts';
+import * as orderAudit from './order-audit.ts';
 import * as orderFigures from './order-figures.ts';
 import * as overpayment from './overpayment.ts';
 import * as partner from './partner.ts';
@@ -55,6 +56,7 @@ export const entities = [
   ...Object.values(unmatchedResult),
   ...Object.values(paymentBatch),
   ...Object.values(paymentList),
+  ...Object.values(orderAudit),
   ...Object.values(orderFigures),
   ...Object.values(overpayment),
   ...Object.values(monthlyStatement),

@@ -2,6 +2,13 @@
 import { defineEntity, p } from '@mikro-orm/core';
 import { id, month, sumOfMoney } from './columns.ts';
 
+export interface CompanySum {
+  readonly projectCompanyId: string | null;
+  readonly projectCompanyName: string | null;
+  readonly bills: number;
+  readonly amount: string;
+}
+
 /** Written once, at the end of a submit. A version without this row is counted when it is shown. */
 export const OrderVersionFigures = defineEntity({
   name: 'OrderVersionFigures',
@@ -14,6 +21,8 @@ export const OrderVersionFigures = defineEntity({
     otherNameCount: p.integer(),
     differingCount: p.integer(),
     differingAmount: sumOfMoney(),
+    /** Null if an earlier release has written the row. */
+    companies: p.json<readonly CompanySum[]>().nullable(),
   },
 });
 

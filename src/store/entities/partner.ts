@@ -64,6 +64,8 @@ export const PartnerTable = defineEntity({
     cycleMonth: month().strictNullable(),
     /** 1: a bill needs an approved payee and a paying account to be paid (PYT-1). */
     paysToPayees: flag(),
+    /** The users who must each approve its orders. Null: any second person approves (AUD-4). */
+    approvers: p.json<readonly string[]>().nullable(),
     /** The `accept_no` of the partner's last accepted push (ING-6). */
     acceptSeq: id().defaultRaw('0'),
     paused: flag(),

@@ -9,6 +9,7 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import type { ConcernFigures } from '../../domain/payments/audit/concern.ts';
 import type { LockStatus } from '../../domain/payments/locks/lock-status.ts';
 import {
   type AuditDecision,
@@ -353,6 +354,8 @@ export const AuditPlanTable = defineEntity({
     billCount: p.integer(),
     amount: money(),
     status: text(16).$type<AuditStatus>(),
+    /** Null until its audit, if an earlier release has submitted the version. */
+    concerns: p.json<ConcernFigures>().nullable(),
     createTime: createdAt(),
     updateTime: createdAt(),
     stateVersion: stateVersion(),

@@ -63,6 +63,7 @@ import { Migration20270105SecretUploads } from './20270105-secret-uploads.ts';
 import { Migration20270106Reports } from './20270106-reports.ts';
 import { Migration20270107Transfers } from './20270107-transfers.ts';
 import { Migration20270108Reconciliation } from './20270108-reconciliation.ts';
+import { Migration20270109Audit } from './20270109-audit.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -128,4 +129,5 @@ export const migrations = [
   Migration20270106Reports,
   Migration20270107Transfers,
   Migration20270108Reconciliation,
+  Migration20270109Audit,
 ];

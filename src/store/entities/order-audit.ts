@@ -1,0 +1,89 @@
+/** What an audit must look at, its results, and payment stops (AUD-1 to AUD-5). */
+import { defineEntity, p } from '@mikro-orm/core';
+import type { ConcernCause, ConcernReason, ConcernSum } from '../../domain/payments/audit/concern.ts';
+import type { AuditDecision } from '../../domain/payments/orders/payment-submit.ts';
+import { createdAt, flag, id, month, text } from './columns.ts';
+
+/** A `Concern`. It is added while the order is locked, and never changed or removed. */
+export const OrderConcern = defineEntity({
+  name: 'OrderConcern',
+  tableName: 'order_concern',
+  indexes: [
+    { name: 'idx_order_concern_version', properties: ['paymentOrderVersionId', 'reason', 'orderBillId'] },
+  ],
+  properties: {
+    orderBillId: id().primary(),
+    reason: text(32).$type<ConcernReason>().primary(),
+    cause: text(24).$type<ConcernCause>().primary(),
+    fact: text(64).primary(),
+    paymentOrderVersionId: id(),
+    /** 1: it arose after the audit, and has kept the bill off the payment list. */
+    isLate: flag(),
+    subject: text(255).nullable(),
+    was: text(40).nullable(),
+    now: text(40).nullable(),
+    actor: text(80).nullable(),
+    note: text(500).nullable(),
+  },
+});
+
+export interface Exclusion {
+  readonly orderBillId: string;
+  readonly reason: string;
+  readonly partnerReason?: string | undefined;
+}
+
+/** One person's result for a version. A version that an earlier release has approved has no row. */
+export const OrderAudit = defineEntity({
+  name: 'OrderAudit',
+  tableName: 'order_audit',
+  properties: {
+    paymentOrderVersionId: id().primary(),
+    auditNo: p.integer().primary(),
+    actor: text(80),
+    result: text(16).$type<AuditDecision>(),
+    factCount: p.integer(),
+    reasons: p.json<readonly ConcernSum[]>(),
+    exclusions: p.json<readonly Exclusion[]>(),
+    createTime: createdAt(),
+  },
+});
+
+/** An audit has approved a payment with this version of a bank account, despite this reason. */
+export const ConfirmedAccount = defineEntity({
+  name: 'ConfirmedAccount',
+  tableName: 'confirmed_account',
+  properties: { accountId: id().primary(), reason: text(32).$type<ConcernReason>().primary() },
+});
+
+/** A change of our bill or of a mapping's terms. Unlike the audit log, it is found by station and never expires. */
+export const BookChange = defineEntity({
+  name: 'BookChange',
+  tableName: 'book_change',
+  indexes: [{ name: 'idx_book_change_station', properties: ['platformStationId', 'partnerOrgId'] }],
+  properties: {
+    id: id().primary(),
+    platformStationId: id(),
+    partnerOrgId: id(),
+    /** Null for the terms of a mapping. */
+    billYearMonth: month().nullable(),
+    cause: text(24).$type<ConcernCause>(),
+    was: text(40).nullable(),
+    now: text(40).nullable(),
+    actor: text(80),
+    note: text(500).nullable(),
+    createTime: createdAt(),
+  },
+});
+
+/** Added and removed under the station's guard. The audit log keeps the history. */
+export const PaymentStop = defineEntity({
+  name: 'PaymentStop',
+  tableName: 'payment_stop',
+  properties: {
+    platformStationId: id().primary().autoincrement(false),
+    reason: text(500),
+    stoppedBy: text(80),
+    createTime: createdAt(),
+  },
+});
