@@ -16,12 +16,14 @@ import { MAPPING_IMPORT_ROUTES } from './imports/mapping-imports.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
 import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
+import { showErrands } from './overview/errands.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { listMissingStationsRoute } from './overview/missing-stations.ts';
 import { showRoof } from './overview/roof.ts';
 import { searchRoute } from './overview/search.ts';
 import { showStationMonths } from './overview/station-months.ts';
 import { showToday } from './overview/today.ts';
+import { APPROVER_ROUTES } from './partners/approvers.ts';
 import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
 import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
@@ -35,6 +37,7 @@ import { checkResultFile, importResultFile } from './payments/results/result-fil
 import { UNMATCHED_RESULT_ROUTES } from './payments/results/unmatched-results.ts';
 import { APPROVAL_ROUTES } from './payments/selection/double-payment-approvals.ts';
 import { SESSION_ROUTES } from './payments/selection/payment-sessions.ts';
+import { PAYMENT_STOP_ROUTES } from './payments/selection/payment-stops.ts';
 import { PUSH_ROUTES } from './pushes/pushes.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
@@ -59,6 +62,7 @@ const DECLARED = [
   ...PROGRAM_TOKEN_ROUTES,
   listAudit,
   showToday,
+  showErrands,
   listCompanyMonths,
   searchRoute,
   showStationMonths,
@@ -74,6 +78,7 @@ const DECLARED = [
   ...INSPECTION_ROUTES,
   ...RETENTION_ROUTES,
   ...PARTNER_ROUTES,
+  ...APPROVER_ROUTES,
   ...CREDENTIAL_ROUTES,
   listEvents,
   ...CALLBACK_ROUTES,
@@ -86,6 +91,7 @@ const DECLARED = [
   ...SESSION_ROUTES,
   ...ORDER_ROUTES,
   ...APPROVAL_ROUTES,
+  ...PAYMENT_STOP_ROUTES,
   showFirstSteps,
   checkResultFile,
   importResultFile,

@@ -17,6 +17,7 @@ import {
 } from '../../domain/ledger/difference-request.ts';
 import { effectOf, type PlatformBillEffect } from '../../domain/ledger/platform-bill.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
+import { ADMIN_TOKEN_NAME } from '../../domain/users/user-name.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { listPlatformAccounts } from '../../store/ledger/difference-inputs.ts';
@@ -31,6 +32,7 @@ import {
 } from '../../store/ledger/platform-bills.ts';
 import { KEEP_CURRENT_MONTH, recalculateAccounts } from '../../store/ledger/projections.ts';
 import { findPartner } from '../../store/partners/partners.ts';
+import { insertBookChanges, type NewBookChange } from '../../store/payments/audit/changed-amounts.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { acceptDifferenceRequest } from './accept-difference-request.ts';
@@ -113,6 +115,7 @@ export async function applyPlatformBills(
   const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
   const taskCodes = await requestComparisons(tx, command, written, nowMs);
   await audit(tx, command, state, resetBills, written);
+  await insertBookChanges(tx, changesByPerson(command, state, effective));
   return answerOf(planned, state, ids, resetBills, taskCodes);
 }
 
@@ -261,6 +264,29 @@ async function audit(
     };
   });
   await recordOperations(tx, operations);
+}
+
+/** The audit of an order shows these. A new bill is no change: ours often comes after the partner's (AUD-1). */
+function changesByPerson(
+  { partnerOrgId, actor, reason: note = null }: PlatformBillCommand,
+  state: PlatformBillState,
+  planned: readonly Planned[],
+): NewBookChange[] {
+  return planned.flatMap(({ requested, outcome }) => {
+    if (actor === ADMIN_TOKEN_NAME || (outcome !== 'CHANGED' && outcome !== 'DELETED')) return [];
+    const { platformStationId, billYearMonth, amounts } = requested;
+    const [was, now] = [state.billOf(requested)!.rent, amounts?.rent ?? null];
+    return {
+      platformStationId,
+      partnerOrgId,
+      billYearMonth,
+      cause: `BILL_${outcome}`,
+      was,
+      now,
+      actor,
+      note,
+    };
+  });
 }
 
 function answerOf(

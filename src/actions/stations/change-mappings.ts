@@ -21,6 +21,7 @@ import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { beginCycles } from '../../store/partners/payment-terms.ts';
+import { insertBookChanges, type NewBookChange } from '../../store/payments/audit/changed-amounts.ts';
 import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
 import { findRenumbered } from '../../store/stations/number-changes.ts';
 import { listCompanies } from '../../store/stations/project-companies.ts';
@@ -82,6 +83,10 @@ export async function changeMappings(
   const outcomes = await judgeMappings(tx, partnerOrgId, requests);
   await write(tx, outcomes);
   await audit(tx, requests, outcomes, actor);
+  await insertBookChanges(
+    tx,
+    outcomes.flatMap((one, at) => changesOfTerms(one, actor, requests[at]!.reason ?? null)),
+  );
   await inheritCompanies(
     tx,
     outcomes.flatMap((one) =>
@@ -250,6 +255,20 @@ async function audit(
       };
     }),
   );
+}
+
+/** The audit of an order shows these. The terms of a new mapping count as changes of the defaults (AUD-1). */
+function changesOfTerms(outcome: MappingOutcome, actor: string, note: string | null): NewBookChange[] {
+  if (!('after' in outcome) || outcome.after.platformStationId === null) return [];
+  const { partnerOrgId, platformStationId, openingBalance, paymentCycle } = outcome.after;
+  const before = outcome.before?.platformStationId === platformStationId ? outcome.before : null;
+  const terms = [
+    { cause: 'OPENING_BALANCE', was: before?.openingBalance ?? '0.00', now: openingBalance },
+    { cause: 'CYCLE', was: before?.paymentCycle ?? null, now: paymentCycle },
+  ] as const;
+  return terms
+    .filter(({ was, now }) => was !== now)
+    .map((term) => ({ ...term, partnerOrgId, platformStationId, billYearMonth: null, actor, note }));
 }
 
 /**

@@ -8,7 +8,7 @@
 import type { Request, RequestHandler } from 'express';
 import { sha256Hex } from '../../domain/sha256.ts';
 import { PROGRAM_TOKEN_PREFIX, stateOfToken } from '../../domain/users/program-token.ts';
-import { actorOfToken } from '../../domain/users/user-name.ts';
+import { ADMIN_TOKEN_NAME, actorOfToken } from '../../domain/users/user-name.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { unauthorized } from '../../http/problem.ts';
@@ -23,7 +23,12 @@ import { findSignedIn, type Operator } from './signed-in.ts';
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 /** The token consists of printable ASCII characters without spaces. */
 const BEARER_TOKEN = /^Bearer +([\x21-\x7e]{1,512})$/i;
-export const PROGRAM: Operator = { name: 'admin-token', roles: USER_ROLES, userId: null, isAdminToken: true };
+export const PROGRAM: Operator = {
+  name: ADMIN_TOKEN_NAME,
+  roles: USER_ROLES,
+  userId: null,
+  isAdminToken: true,
+};
 const operatorsByRequest = new WeakMap<object, Operator>();
 
 export interface Authentication {

@@ -76,6 +76,12 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       ...billDetailFields,
       ...noteFields,
       heldBy: holder,
+      paymentFailed: z
+        .boolean()
+        .meta({ description: 'The bill is payable, and its last payment failed or came back.' }),
+      paymentStopped: z
+        .boolean()
+        .meta({ description: 'The bill is payable, but its station has a payment stop.' }),
       accountGap: namedSchema('AccountGap', z.enum(ACCOUNT_GAPS)).nullable().meta({
         description:
           'With the term `paysToPayees`: why a payable bill that is in no order cannot be selected.',
@@ -115,6 +121,8 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
     const items = rows.map((row) => ({
       ...withVerdictMarks(withHolder(withNotes(row))),
       lastPushTime: isoInstant(row.lastPushTime),
+      paymentFailed: Number(row.paymentFailed) === 1,
+      paymentStopped: Number(row.paymentStopped) === 1,
       ...isoTimes(row),
     }));
     return { items: await withBillDetails(store, items), nextCursor: billCursor(next) };

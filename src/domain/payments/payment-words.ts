@@ -95,6 +95,7 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   UNMATCHED_RESULT: { en: 'An unmatched payment result is open', zh: '有不符的付款结果待处理' },
   LOCKED_BY_ORDER: { en: 'In another payment order', zh: '已在其他付款单中' },
   ...ACCOUNT_GAP_WORDS,
+  PAYMENT_STOPPED: { en: 'The station’s payments are stopped', zh: '该电站已止付' },
 };
 
 export const EARLIER_PAYMENT_STATUS_WORDS: Words<EarlierPaymentStatus> = {

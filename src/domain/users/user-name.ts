@@ -2,9 +2,12 @@
 
 export const USER_NAME_LENGTH_MAX = 40;
 
+/** The recorded name of a program that sends the admin token. */
+export const ADMIN_TOKEN_NAME = 'admin-token';
+
 const USER_NAME = /^[\p{L}\p{N}][\p{L}\p{N} ._@-]*$/u;
 /** The audit uses these names for requests with the admin token and for the system's own work. */
-const RESERVED = new Set(['admin-token', 'command-line', 'console', 'scheduler', 'system', 'rooftally']);
+const RESERVED = new Set([ADMIN_TOKEN_NAME, 'command-line', 'console', 'scheduler', 'system', 'rooftally']);
 
 /**
  * A person who signs in with the shared admin token types any name, which is recorded as `console:<name>`. It cannot be

@@ -60,7 +60,7 @@ export function listAccountChanges(
 ) {
   const end = sql`CAST(${until.replace('Z', '')} AS DATETIME(3))`;
   return db.many(
-    sql`SELECT ${pick(a, 'actor', 'action')}, ${a.createTime.as('time')} FROM ${a} FORCE INDEX (idx_audit_target)
+    sql`SELECT ${pick(a, 'id', 'actor', 'action')}, ${a.createTime.as('time')} FROM ${a} FORCE INDEX (idx_audit_target)
       WHERE ${a.target} = ${userName} AND ${a.action} IN ('USER_CREATE', 'USER_PASSWORD')
         AND ${a.createTime} BETWEEN ${end} - INTERVAL ${days} DAY AND ${end} ORDER BY ${a.id}`,
   );

@@ -30,7 +30,7 @@ const orderVersion = alias(PaymentOrderVersionTable, 'v');
 
 export interface Subject {
   readonly kind: SubjectKind;
-  /** The id for the link. A bill links to its station, a session or lock release to its order. Null: no link. */
+  /** The id for the link. A bill links to its station (ours to the platform station), a session or lock release to its order. Null: no link. */
   readonly id: string | null;
   /** Null if the thing was not found, or if its kind has no names. */
   readonly name: string | null;
@@ -98,6 +98,7 @@ async function findNames(
 
 function listTargetNames(db: Db, kind: SubjectKind, targets: readonly string[]): Promise<TargetName[]> {
   if (kind === 'STATION') return listStations(db, targets);
+  if (kind === 'OTHER') return listOwnBills(db, targets);
   if (kind === 'RELEASE') return listReleases(db, targets);
 
   const ids = targets.filter((target) => ID_PATTERN.test(target));
@@ -139,6 +140,22 @@ function listPresentStations(db: Db, targets: readonly string[]): Promise<Target
        FROM ${mappings}
       WHERE ${joined(pairs, ' OR ')}`,
   );
+}
+
+/** The target of one of our bills is `partner:platform station:month`. */
+async function listOwnBills(db: Db, targets: readonly string[]): Promise<TargetName[]> {
+  const bills = targets
+    .map((target) => /^\d+:(\d+):(\d{4}-\d\d)$/.exec(target))
+    .filter((parts) => parts !== null);
+  const stations = await findNames(
+    db,
+    'OWN_STATION',
+    bills.map((parts) => parts[1]!),
+  );
+  return bills.flatMap(([target, stationId, month]) => {
+    const station = stations.get(stationId!);
+    return station === undefined ? [] : { target, id: station.id, name: `${station.name} ${month}` };
+  });
 }
 
 /** Each target is the key of a lock release, which contains the id of an order's version. */

@@ -28,6 +28,7 @@ import {
   notesOf,
 } from '../lists/names.ts';
 import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
+import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
 import {
   AS,
   alias,
@@ -157,7 +158,9 @@ export const PARTNER_BILLS = {
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)}, ${verdictMarkColumns(partnerBill)},
            ${DETAILS}, ${companyColumnsIn(partnerBill.billYearMonth)},
            ${mappedStationColumn}, ${stationNamesIn(partnerBill.billYearMonth)}, ${noteOfPartnerBill.columns}, ${holderColumns},
-           ${asAccountGap(accountGapOfBill(partnerBill))}
+           ${asAccountGap(accountGapOfBill(partnerBill))},
+           (${partnerBill.currentPayable} > 0 AND ${hasFailedPayment(partnerBill.id)}) ${AS.numeric('paymentFailed')},
+           (${partnerBill.currentPayable} > 0 AND ${hasPaymentStop(mappedStationId)}) ${AS.numeric('paymentStopped')}
       FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
         ${joinHolder(mappedStationId, partnerBill.billYearMonth)}

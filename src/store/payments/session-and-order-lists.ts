@@ -31,6 +31,10 @@ export interface PaymentFilter {
   readonly stationSelection: string | null;
 }
 
+import type { OrderStep, PaidShare } from '../../domain/payments/orders/order-step.ts';
+import { OrderPaidSum, OrderVersionFigures } from '../entities/order-figures.ts';
+import { BillLock } from '../entities/payment.ts';
+import { PaymentFact } from '../entities/payment-result.ts';
 import { hasCompany } from './orders/order-companies.ts';
 
 const session = alias(SelectionSessionTable, 's');
@@ -98,32 +102,41 @@ export async function findListedSession(db: Db, id: string): Promise<ListedSessi
   return (await loadSessions(db, [id]))[0] ?? null;
 }
 
-export async function listOrders(
-  db: Db,
-  filter: PaymentFilter & { readonly projectCompanyId?: string | null },
-  page: IdPageRequest,
-) {
+export interface OrderFilter extends PaymentFilter {
+  readonly projectCompanyId?: string | null;
+  readonly steps?: readonly OrderStep[] | null;
+  readonly billYearMonth?: string | null;
+  readonly paid?: PaidShare | null;
+}
+
+export async function listOrders(db: Db, filter: OrderFilter, page: IdPageRequest) {
   const { partnerOrgId, status, stationSelection, projectCompanyId = null } = filter;
   const filters: (Statement | null)[] = [
     partnerOrgId === null ? null : sql`${order.partnerOrgId} = ${partnerOrgId}`,
     status === null ? null : sql`${order.orderStatus} = ${status}`,
     sql`${order.deleted} = 0`,
     projectCompanyId === null ? null : hasCompany(order, projectCompanyId),
+    filter.steps ? sql`${STEP} IN (${filter.steps})` : null,
+    filter.billYearMonth ? sql`JSON_CONTAINS(${MONTHS}, ${JSON.stringify(filter.billYearMonth)})` : null,
+    filter.paid ? sql`${PAID_SHARE} = ${filter.paid}` : null,
   ];
   const from =
     stationSelection === null
       ? sql`${order} FORCE INDEX (${chooseIndex(partnerOrgId, sql`idx_payment_order_partner`)})`
       : sql`(${ordersOfStations(stationSelection)}) of_stations
         STRAIGHT_JOIN ${order} ON ${order.id} = ${OF_STATIONS.id}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: order.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(
+    db,
+    { from: sql`${from} ${JOIN_PUBLISHED}`, id: order.id },
+    filters,
+    page,
+  );
   return { items: await loadOrders(db, ids), nextCursor };
 }
 
 const newest = alias(PaymentOrderVersionTable, 'newest');
-const LAST_VERSION_STATUS = narrowed<{ lastVersionStatus: VersionStatus | null }>(
-  sql`(SELECT ${newest.versionBuildStatus} FROM ${newest} WHERE ${newest.paymentOrderId} = ${order.id}
-        ORDER BY ${newest.targetDataVersion} DESC LIMIT 1) ${AS.unknown('lastVersionStatus')}`,
-);
+const LAST_STATUS = sql`(SELECT ${newest.versionBuildStatus} FROM ${newest} WHERE ${newest.paymentOrderId} = ${order.id}
+  ORDER BY ${newest.targetDataVersion} DESC LIMIT 1)`;
 
 const audit = alias(PaymentEvent, 'audit_result');
 const excludedBill = alias(OrderBill, 'excluded_bill');
@@ -137,12 +150,53 @@ const EXCLUDED_BILLS = sql`FROM ${audit} FORCE INDEX (idx_payment_event_order)
  WHERE ${audit.paymentOrderId} = ${order.id} AND ${audit.kind} = 'AUDIT_RESULT'
    AND ${excludedBill.paymentOrderVersionId} = ${publishedVersion.id}`;
 
+const APPROVED_AMOUNT = sql`${auditPlan.amount} - (SELECT COALESCE(SUM(${excludedBill.amount}), 0) ${EXCLUDED_BILLS})`;
+
 const APPROVED = sql`
   IF(${auditPlan.status} = 'APPROVED', ${auditPlan.billCount} - (SELECT COUNT(*) ${EXCLUDED_BILLS}), NULL)
     ${AS.numericOrNull('approvedBillCount')},
-  IF(${auditPlan.status} = 'APPROVED',
-     ${auditPlan.amount} - (SELECT COALESCE(SUM(${excludedBill.amount}), 0) ${EXCLUDED_BILLS}), NULL)
-    ${AS.textOrNull('approvedAmount')}`;
+  IF(${auditPlan.status} = 'APPROVED', ${APPROVED_AMOUNT}, NULL) ${AS.textOrNull('approvedAmount')}`;
+
+const bill = alias(OrderBill, 'b');
+const figures = alias(OrderVersionFigures, 'figures');
+const lock = alias(BillLock, 'l');
+const paidSum = alias(OrderPaidSum, 'paid_sum');
+const payment = alias(PaymentFact, 'f');
+
+const JOIN_PUBLISHED = sql`LEFT JOIN ${publishedVersion} FORCE INDEX (uk_order_version)
+    ON ${publishedVersion.paymentOrderId} = ${order.id} AND ${publishedVersion.targetDataVersion} = ${order.currentPublishVersion}
+  LEFT JOIN ${auditPlan} FORCE INDEX (uk_audit_plan_version) ON ${auditPlan.paymentOrderVersionId} = ${publishedVersion.id}`;
+
+/** The table of cases of ORD-2. Each bill keeps its lock until it has a result or leaves the order. */
+const STEP = sql`CASE
+  WHEN ${order.orderStatus} = 'VOID' OR (${publishedVersion.id} IS NULL AND ${LAST_STATUS} = 'CANCELLED') THEN 'VOID'
+  WHEN ${order.auditStatus} IS NULL THEN 'SUBMIT'
+  WHEN (SELECT 1 FROM ${lock} FORCE INDEX (idx_bill_lock_version)
+         WHERE ${lock.paymentOrderVersionId} = ${publishedVersion.id} AND ${lock.lockStatus} = 'ACTIVE' LIMIT 1) IS NULL THEN 'DONE'
+  WHEN ${order.auditStatus} = 'PENDING' THEN 'AUDIT'
+  WHEN ${order.auditStatus} = 'APPROVED' THEN 'BANK'
+  ELSE 'SUBMIT' END`;
+
+/** A JSON text. Months and payments are added up only for an order without stored figures (ORD-1). */
+const MONTHS = sql`COALESCE(
+  (SELECT CONCAT(${figures.months}) FROM ${figures} WHERE ${figures.paymentOrderVersionId} = ${publishedVersion.id}),
+  (SELECT CONCAT('["', GROUP_CONCAT(DISTINCT ${bill.billYearMonth} ORDER BY ${bill.billYearMonth} SEPARATOR '","'), '"]')
+     FROM ${bill} FORCE INDEX (uk_order_bill) WHERE ${bill.paymentOrderVersionId} = ${publishedVersion.id}), '[]')`;
+
+const PAID = sql`COALESCE((SELECT ${paidSum.amount} FROM ${paidSum} WHERE ${paidSum.paymentOrderId} = ${order.id}),
+  (SELECT SUM(${payment.amount}) FROM ${payment} FORCE INDEX (idx_payment_order) WHERE ${payment.paymentOrderId} = ${order.id}), 0.00)`;
+
+const PAID_SHARE = sql`CASE WHEN ${PAID} <= 0 THEN 'NOTHING' WHEN ${PAID} < ${APPROVED_AMOUNT} THEN 'PART' ELSE 'ALL' END`;
+
+const PROGRESS = narrowed<{
+  lastVersionStatus: VersionStatus | null;
+  step: OrderStep;
+  months: string;
+  paidAmount: string;
+}>(
+  sql`${LAST_STATUS} ${AS.unknown('lastVersionStatus')}, ${STEP} ${AS.unknown('step')},
+      ${MONTHS} ${AS.text('months')}, ${PAID} ${AS.text('paidAmount')}`,
+);
 
 const SENT_TO_BANK = sql`(SELECT COUNT(*) FROM ${paymentList}
    WHERE ${paymentList.paymentOrderVersionId} = ${publishedVersion.id}
@@ -155,11 +209,8 @@ function loadOrders(db: Db, ids: readonly string[]) {
     ids,
     sql`SELECT ${pick(order, 'id', 'orderNo', 'partnerOrgId', 'currentPublishVersion', 'orderStatus', 'auditStatus')},
                ${pick(order, 'createTime', 'updateTime')}, ${order.createUserId.as('creatorUserId')}, ${partnerName}, ${itsCycleMonth},
-               ${pick(auditPlan, 'billCount', 'amount')}, ${LAST_VERSION_STATUS}, ${APPROVED}, ${SENT_TO_BANK}
-          FROM ${order} ${joinPartner(order.partnerOrgId)}
-          LEFT JOIN ${publishedVersion} ON ${publishedVersion.paymentOrderId} = ${order.id}
-           AND ${publishedVersion.targetDataVersion} = ${order.currentPublishVersion}
-          LEFT JOIN ${auditPlan} ON ${auditPlan.paymentOrderVersionId} = ${publishedVersion.id}
+               ${pick(auditPlan, 'billCount', 'amount')}, ${publishedVersion.id.as('publishedId')}, ${PROGRESS}, ${APPROVED}, ${SENT_TO_BANK}
+          FROM ${order} ${joinPartner(order.partnerOrgId)} ${JOIN_PUBLISHED}
          WHERE ${order.id} IN (${ids}) AND ${order.deleted} = 0`,
   );
 }

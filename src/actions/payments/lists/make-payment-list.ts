@@ -13,11 +13,15 @@ import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { isStopped } from '../../../domain/ledger/proposal-check.ts';
 import { amount } from '../../../domain/money.ts';
 import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../../../domain/payments/account-gaps.ts';
+import type { Concern } from '../../../domain/payments/audit/concern.ts';
+import { nameConcerns } from '../../../domain/payments/audit/concern-words.ts';
 import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
 import type { Language } from '../../../domain/text.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { AuditPlan } from '../../../store/entities/payment.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { findPartner } from '../../../store/partners/partners.ts';
+import { insertConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
 import {
   type BillToList,
   insertLines,
@@ -35,12 +39,13 @@ import {
 import { countUnfinishedReleases } from '../../../store/payments/locks/order-releases.ts';
 import { findAccountChanges, storeAccountChanges } from '../../../store/payments/orders/kept-accounts.ts';
 import { listExcludedOrderBills } from '../../../store/payments/orders/order-bills.ts';
-import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import { findOpenRevision } from '../../../store/payments/selection/sessions.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
 import { checkStations } from '../../ledger/check-stations.ts';
+import { findLateConcerns } from '../audit/gather-concerns.ts';
 import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import { lockGuardsOfBills, lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
@@ -63,6 +68,8 @@ interface LeftOff {
   readonly orderBillId: string;
   /** Null if the bill was not left off because of its accounts. */
   readonly change: AccountChange | null;
+  /** What has arisen since the audit (AUD-3). */
+  readonly concerns: readonly Concern[];
 }
 
 interface Reached extends ListCursor {
@@ -101,7 +108,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
 
   const from = list ?? reached;
   const bills = await listBillsToList(tx, version.id, from, billsPerStep);
-  const { toPay, leftOffNow } = await sortBills(tx, order, bills);
+  const { toPay, leftOffNow } = await sortBills(tx, order, version, bills);
   const leftOff = list === null ? [...reached.leftOff, ...leftOffNow] : leftOffNow;
   const isLastStep = bills.length < billsPerStep;
   const cursor = {
@@ -131,6 +138,12 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
   if (!list?.hasAccounts && lines.some((line) => line.payeeId !== null))
     await markHasAccounts(tx, version.id);
   await storeAccountChanges(tx, leftOff);
+  await insertConcerns(
+    tx,
+    version.id,
+    leftOff.flatMap((bill) => bill.concerns),
+    'late',
+  );
   await acceptReleaseOfBills(
     tx,
     { paymentOrderVersionId, lockReleaseReason: 'NOT_ON_PAYMENT_LIST', actor },
@@ -139,6 +152,8 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
   await advanceIfUnfinished(tx, version.id, cursor, isLastStep);
   if (!isLastStep) return { ...cursor, hasLines: true, leftOff: [] };
 
+  const plan = await tx.lock(AuditPlan, { paymentOrderVersionId });
+  if (plan !== null) plan.concerns = await sumConcerns(tx, version.id);
   const { billCount: items, amount: total } = sumCompanies(await listCompaniesOfList(tx, version.id));
   await recordOperation(tx, {
     actor,
@@ -173,20 +188,35 @@ async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: 
 }
 
 /** A bill that the audit has excluded, or that has a result, stays locked until its own release is done. */
-async function sortBills(tx: Transaction, order: OrderRow, bills: readonly BillToList[]) {
+async function sortBills(
+  tx: Transaction,
+  order: OrderRow,
+  version: VersionRow,
+  bills: readonly BillToList[],
+) {
   const locked = bills.filter((bill) => Number(bill.isLocked) === 1);
   const ids = locked.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
+  await lockGuardsOfBills(tx, locked);
   const stopped = await findStoppedBills(tx, order, locked);
   const changes = await findChangedAccounts(tx, order, locked);
-  const isHeld = (bill: BillToList) => stopped.has(bill.partnerBillId) || changes.has(bill.orderBillId);
+  const unchanged = locked.filter((bill) => !changes.has(bill.orderBillId));
+  const late = Map.groupBy(await findLateConcerns(tx, order, version, unchanged), (one) => one.orderBillId);
+  const isHeld = ({ partnerBillId, orderBillId }: BillToList) =>
+    stopped.has(partnerBillId) || changes.has(orderBillId) || late.has(orderBillId);
   const { toPay = [], others = [] } = Object.groupBy(
     locked.filter((bill) => !excluded.has(bill.orderBillId)),
     (bill) => (Number(bill.isToPay) === 1 && !isHeld(bill) ? 'toPay' : 'others'),
   );
   const leftOffNow = [...(await readHistories(tx, others))]
     .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
-    .map(([orderBillId]): LeftOff => ({ orderBillId, change: changes.get(orderBillId) ?? null }));
+    .map(
+      ([orderBillId]): LeftOff => ({
+        orderBillId,
+        change: changes.get(orderBillId) ?? null,
+        concerns: late.get(orderBillId) ?? [],
+      }),
+    );
   return { toPay, leftOffNow };
 }
 
@@ -198,7 +228,6 @@ async function findStoppedBills(
 ): Promise<Set<string>> {
   const terms = await findPartnerTerms(tx, order.partnerOrgId);
   if (terms?.cycleMonth == null) return new Set();
-  await lockGuardsOfBills(tx, bills);
   const judged = await checkStations(
     tx,
     terms,
@@ -220,7 +249,6 @@ async function findChangedAccounts(
 ): Promise<Map<string, AccountChange>> {
   const hasAccounts = bills.some((bill) => bill.payeeId !== null);
   if (!hasAccounts && !(await findPartner(tx, order.partnerOrgId))?.paysToPayees) return new Map();
-  await lockGuardsOfBills(tx, bills);
   return findAccountChanges(
     tx,
     bills.map((bill) => bill.orderBillId),
@@ -235,6 +263,12 @@ function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
     return refuse('NOTHING_TO_PAY', {
       en: `Payment order ${orderNo} has no bill to pay. ${why.map(({ en }) => en).join('. ')}. When the accounts are approved, revise the order and have it audited again, or void it.`,
       zh: `付款单 ${orderNo} 没有待付款的账单：${why.map(({ zh }) => zh).join('；')}。请在账户获批后修改付款单并重新审核，或作废付款单。`,
+    });
+  const concerns = leftOff.flatMap((bill) => bill.concerns);
+  if (concerns.length > 0)
+    return refuse('NOTHING_TO_PAY', {
+      en: `Payment order ${orderNo} has no bill to pay. Since its audit: ${nameConcerns(concerns, 'en').join('; ')}. Remove the cause, revise the order and have it audited again, or void it.`,
+      zh: `付款单 ${orderNo} 没有待付款的账单。审核后出现了新情况：${nameConcerns(concerns, 'zh').join('；')}。请排除原因，或修改付款单并重新审核，或作废付款单。`,
     });
   return refuse('NOTHING_TO_PAY', {
     en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, released, held or not due, or have a reported result.`,

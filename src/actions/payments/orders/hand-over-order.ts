@@ -43,11 +43,11 @@ export async function handOverOrder(
 }
 
 /** @returns the name as the user has it, however it was typed */
-async function getActiveClerk(db: Db, name: string): Promise<string> {
+export async function getActiveClerk(db: Db, name: string): Promise<string> {
   const user = await findUserByName(db, userNameKey(name));
   if (user?.disabledTime === null && user.roles.includes('clerk')) return user.name;
   throw new RefusedError('invalid', 'NOT_AN_ACTIVE_CLERK', {
-    en: `${name} is not a clerk who can sign in. Hand the order over to an active user with the role "clerk".`,
-    zh: `${name} 不是可以登录的财务人员。请将付款单移交给具有“财务”角色且未停用的用户。`,
+    en: `${name} is not a clerk who can sign in. Choose an active user with the role "clerk".`,
+    zh: `${name} 不是可以登录的财务人员。请选择具有“财务”角色且未停用的用户。`,
   });
 }

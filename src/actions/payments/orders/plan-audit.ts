@@ -1,6 +1,6 @@
 /**
  * The last phase of a payment submit (PAY-5): it opens the audit, in which the order is approved or rejected. The audit
- * plan records the number and the amount of the published version's bills.
+ * plan records the number and the amount of the published version's bills, and their concerns.
  */
 
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
@@ -11,6 +11,7 @@ import { storeVersionFigures } from '../../../store/payments/orders/order-figure
 import { sumOrderBills } from '../../../store/payments/orders/payment-orders.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
+import { gatherConcerns } from '../audit/gather-concerns.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
 
@@ -20,7 +21,7 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   beginPhase(task, submit);
   const { bills, amount } = await sumOrderBills(tx, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
-  await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
+  await gatherConcerns(tx, order, await tx.add(AuditPlan, { ...plan, status: 'PENDING' }));
   await storeVersionFigures(tx, order.id, version.id);
   await markDoubtfulOfVersion(tx, version.id);
   order.startAudit(version);

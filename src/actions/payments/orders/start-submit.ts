@@ -21,6 +21,7 @@ import { type SelectionTotal, totalOfChosen } from '../../../store/payments/sele
 import { forgetDrops } from '../../../store/payments/selection/session-bills.ts';
 import { findSession, type SessionRow } from '../../../store/payments/selection/sessions.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
+import { requireNoApprover } from '../audit/named-approvers.ts';
 import { requireNotAtBank } from '../lists/sent-to-bank.ts';
 import { noSuchOrder, noSuchSession, refuse, requireOpenOrder } from '../refusals.ts';
 import { storeSelectionFigures } from '../selection/session-figures.ts';
@@ -43,6 +44,7 @@ export async function submitSession(
     // 1. Lock and check the session. `order` is null at the first submit of a new order.
     const { session, order } = await lockForSubmit(tx, sessionId);
     requireSubmittable(session, order);
+    await requireNoApprover(tx, session.partnerOrgId, [actor, session.creatorUserId]);
     const figures = await storeSelectionFigures(tx, session);
     const found = totalOfChosen(figures);
     if (found.billCount === 0) throw nothingChosen(session);

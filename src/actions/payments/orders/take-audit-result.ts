@@ -1,20 +1,30 @@
 /**
  * Records the result of an audit (PAY-6, DEC-14). An approval can exclude bills. They become UNQUALIFIED, as after a
  * verification, and are released. A rejection releases nothing; the order is then revised or voided.
+ * With named approvers, the order is approved, and bills are excluded, by the last of their approvals (AUD-4).
  *
  * The audit is the review of a payment order before it is paid. Each result has an event id: a repeated event gets its
  * first answer again, and changes nothing.
  */
 
+import { awaitedApprovers } from '../../../domain/payments/audit/approvers.ts';
+import type { ConcernReason, ConcernSum } from '../../../domain/payments/audit/concern.ts';
 import type { AuditDecision } from '../../../domain/payments/orders/payment-submit.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import type { Exclusion } from '../../../store/entities/order-audit.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
 import { type DifferenceOfBill, listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
+import { insertAudit, listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
+import { confirmAccounts } from '../../../store/payments/audit/unconfirmed-accounts.ts';
 import type { BillOfOrder } from '../../../store/payments/orders/order-bills.ts';
+import { listLockedOrderBills } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { recordVerdicts } from '../../ledger/record-verdicts.ts';
+import { listAuditorConcerns } from '../audit/auditor-account.ts';
+import { gatherConcerns } from '../audit/gather-concerns.ts';
+import { requireApprover } from '../audit/named-approvers.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import { refuse } from '../refusals.ts';
 import { findAnswers, storeAnswers } from '../results/events.ts';
@@ -26,11 +36,9 @@ export interface AuditResult {
   readonly paymentOrderId: string;
   readonly paymentOrderVersionId: string;
   readonly result: AuditDecision;
-  readonly unqualifiedBills: readonly {
-    readonly orderBillId: string;
-    readonly reason: string;
-    readonly partnerReason?: string | undefined;
-  }[];
+  readonly unqualifiedBills: readonly Exclusion[];
+  /** The concerns that the auditor has seen. If it is given, an approval fails unless these are all (AUD-2). */
+  readonly confirmed?: { readonly factCount: number; readonly reasons: readonly ConcernReason[] } | undefined;
   /** The reason for the whole result. A person who rejects an order must give one. */
   readonly reason: string | null;
 }
@@ -38,7 +46,7 @@ export interface AuditResult {
 type AuditAnswer = Pick<AuditResult, 'paymentOrderId' | 'paymentOrderVersionId' | 'result'> &
   Readonly<Record<string, unknown>>;
 
-/** @throws RefusedError; then nothing was recorded */
+/** @throws RefusedError; then no result was recorded */
 export async function takeAuditResult(
   store: Store,
   audit: AuditResult,
@@ -48,14 +56,14 @@ export async function takeAuditResult(
   // A repeated event must have the same content.
   const content = [paymentOrderVersionId, result, unqualifiedBills, ...(reason === null ? [] : [reason])];
   const event = { eventId, kind: 'AUDIT_RESULT' as const, paymentOrderId, content };
-  return store.transaction('record audit result', async (tx) => {
+  const outcome = await store.transaction('record audit result', async (tx) => {
     const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
     // `findAnswers` throws if the event id was used before with other content.
     const earlierAnswer = (await findAnswers(tx, [event])).get(eventId);
     if (earlierAnswer !== undefined)
       return { ...earlierAnswer, paymentOrderId, paymentOrderVersionId, result };
 
-    // 1. Check that this person may decide this version now, and lock the bills to exclude.
+    // 1. Check that this person may decide this version now.
     if (result === 'REJECTED' && unqualifiedBills.length > 0)
       throw new RefusedError('invalid', 'REJECTION_NAMES_BILLS', {
         en: 'A rejection applies to the whole order. Do not name any bills.',
@@ -64,7 +72,17 @@ export async function takeAuditResult(
     requirePublishedVersion(version, order);
     // Throws if this person has submitted the order. A program that sends the admin token is exempt.
     await requireSecondPerson(tx, order, requester);
-    const bills = await lockUnqualified(tx, version, order, audit);
+    const approvers = await listApprovers(tx, order.partnerOrgId);
+    requireApprover(approvers, order, requester.name);
+    // This checks bill locks, not row locks: it throws if the version no longer holds one of the bills.
+    await requireLocked(
+      tx,
+      version,
+      unqualifiedBills.map((bill) => bill.orderBillId),
+    );
+    const earlier = await listAudits(tx, version.id);
+    const exclusions = [...earlier.flatMap((one) => one.exclusions), ...unqualifiedBills];
+    const excluded = await lockStillHeld(tx, version, exclusions);
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
     if (plan?.status !== 'PENDING')
       throw refuse('NO_OPEN_AUDIT', {
@@ -72,17 +90,36 @@ export async function takeAuditResult(
         zh: `付款版本 ${version.id} 没有待处理的审核。`,
       });
 
-    // 2. Record the decision, and exclude the bills.
-    const before = { auditStatus: order.auditStatus };
-    order.decideAudit(plan, result);
-    await disqualify(tx, order, audit, bills, requester.name);
+    // 2. Gather the concerns of this moment. The refusal is committed, so that the auditor's page shows the new ones.
+    const { factCount, reasons: ofBills } = await gatherConcerns(tx, order, plan);
+    const whole = { id: order.id, bills: plan.billCount, amount: plan.amount };
+    const reasons = [...ofBills, ...(await listAuditorConcerns(tx, whole, requester.name))];
+    if (result === 'APPROVED' && !hasSeenAll(audit, factCount, reasons)) return concernsChanged(order);
 
-    // 3. Store the answer, and record who has decided.
+    // 3. Store this person's result. A rejection or the last approval decides the audit.
+    const own = { actor: requester.name, result, factCount, reasons, exclusions: unqualifiedBills };
+    await insertAudit(tx, version.id, { ...own, auditNo: earlier.length + 1 });
+    const awaited = result === 'APPROVED' ? awaitedApprovers(approvers, [...earlier, own], factCount) : [];
+    const before = { auditStatus: order.auditStatus };
+    if (awaited.length === 0) order.decideAudit(plan, result);
+    const isApproved = order.auditStatus === 'APPROVED';
+    const bills = isApproved ? excluded : [];
+    await disqualify(tx, order, { ...audit, unqualifiedBills: exclusions }, bills, requester.name);
+    if (isApproved)
+      await confirmAccounts(
+        tx,
+        version.id,
+        exclusions.map((bill) => bill.orderBillId),
+      );
+
+    // 4. Store the answer, and record who has decided.
+    const waiting = awaited.length === 0 ? {} : { awaitedApprovers: awaited };
     const answer = {
       eventId,
       paymentOrderId,
       paymentOrderVersionId,
       result,
+      ...waiting,
       unqualified: bills.length,
       // The answer is stored. Later payment results and lock releases are checked against this list (LCK-3).
       unqualifiedOrderBillIds: bills.map((bill) => bill.orderBillId),
@@ -93,24 +130,41 @@ export async function takeAuditResult(
       action: 'PAYMENT_AUDIT_RESULT',
       target: order.id,
       before,
-      after: { auditStatus: result, paymentOrderVersionId, eventId, unqualifiedBills },
+      after: { auditStatus: order.auditStatus, ...waiting, paymentOrderVersionId, eventId, unqualifiedBills },
       reason,
     });
     return answer;
   });
+  if (outcome instanceof RefusedError) throw outcome;
+  return outcome;
 }
 
-async function lockUnqualified(
+function hasSeenAll({ confirmed }: AuditResult, factCount: number, reasons: readonly ConcernSum[]): boolean {
+  if (confirmed === undefined) return true;
+  return (
+    confirmed.factCount === factCount && reasons.every(({ reason }) => confirmed.reasons.includes(reason))
+  );
+}
+
+function concernsChanged({ orderNo }: OrderRow): RefusedError {
+  return refuse('CONCERNS_CHANGED', {
+    en: `Payment order ${orderNo} has concerns that you have not confirmed. They may have arisen just now. Look at them, then approve again.`,
+    zh: `付款单 ${orderNo} 有您尚未确认的关注事项，可能是刚刚出现的。请查看后重新审核。`,
+  });
+}
+
+/** A bill that the first approver has excluded may have left the order since. */
+async function lockStillHeld(
   tx: Transaction,
   version: VersionRow,
-  order: OrderRow,
-  { unqualifiedBills }: AuditResult,
+  exclusions: readonly Exclusion[],
 ): Promise<BillOfOrder[]> {
-  const ids = unqualifiedBills.map((bill) => bill.orderBillId);
-  const bills = await lockOrderBills(tx, order.id, ids);
-  // This checks bill locks, not row locks: it throws if the version no longer holds one of the bills.
-  await requireLocked(tx, version, ids);
-  return bills;
+  const held = await listLockedOrderBills(
+    tx,
+    version,
+    exclusions.map((bill) => bill.orderBillId),
+  );
+  return lockOrderBills(tx, version.paymentOrderId, [...held]);
 }
 
 async function disqualify(

@@ -10,6 +10,7 @@ import { takeAuditResult } from '../../../actions/payments/orders/take-audit-res
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { holdPayeesOfOrder } from '../../../actions/payments/results/blame-accounts.ts';
 import { takePaymentResults } from '../../../actions/payments/results/take-payment-results.ts';
+import { CONCERN_REASONS } from '../../../domain/payments/audit/concern.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
 import { checkReason } from '../../access/require-reason.ts';
 import * as fields from '../../body-fields.ts';
@@ -47,11 +48,30 @@ export const auditResultRoute = command('POST /payment-orders/{id}/audit-results
         message({ en: 'must name each order bill only once', zh: '付款单明细不能重复' }),
       )
       .default([]),
+    confirmed: z
+      .strictObject({
+        factCount: z.int().min(0),
+        reasons: z.array(z.enum(CONCERN_REASONS)).max(CONCERN_REASONS.length),
+      })
+      .optional()
+      .meta({
+        description: 'From the order’s `concerns`. With it, an approval is refused if there are others now.',
+      }),
     reason: reasonForAudit
       .optional()
       .meta({ description: 'Why; kept in the audit. People who are signed in must say why they reject.' }),
   }),
-  answer: namedSchema('AuditAnswer', z.looseObject({ ...version, result: z.enum(AUDIT_DECISIONS) })),
+  answer: namedSchema(
+    'AuditAnswer',
+    z.looseObject({
+      ...version,
+      result: z.enum(AUDIT_DECISIONS),
+      awaitedApprovers: z
+        .array(z.string())
+        .optional()
+        .meta({ description: 'Set if the order still waits for a named approver.' }),
+    }),
+  ),
   run({ store }, { reason = null, ...body }, { path, operator, request }) {
     if (body.result === 'REJECTED') checkReason(request, reason);
     return takeAuditResult(store, { ...body, paymentOrderId: path.id, reason }, operator);

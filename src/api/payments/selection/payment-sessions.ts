@@ -299,7 +299,6 @@ const cancelRoute = command('POST /payment-sessions/{id}/cancel', {
   id: 'cancelSession',
   summary: 'Cancel a selection session',
   role: 'clerk',
-  needsReason: true,
   ids: { id: noSuchSession },
   body: reasonBody,
   answer: session,

@@ -29,6 +29,8 @@ export interface BillToReserve {
   readonly hasOpenResult: boolean;
   /** The partner's mapping does not have the bill's month (NUM-7). */
   readonly isOutsideMapping: boolean;
+  /** The station has a payment stop (AUD-5). */
+  readonly isStopped?: boolean;
   /** The bill is being processed (DEC-24). */
   readonly underWay: boolean;
   readonly lock: LiveLockOwner | null;
@@ -59,6 +61,7 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
   if (bill.underWay) return refuse('WORK_UNDER_WAY');
   const { paymentStatus, currentPayable } = project(basis, bill.paymentEnabled);
   if (!isPayableStatus(paymentStatus)) return refuse(paymentStatus);
+  if (bill.isStopped) return refuse('PAYMENT_STOPPED');
   if (bill.isOutsideMapping) return refuse('MONTH_NOT_MAPPED');
   if (bill.hasOpenResult) return refuse('UNMATCHED_RESULT');
   if (bill.paidToOther) return refuse(PAID_TO_OTHER);
@@ -82,6 +85,8 @@ export interface BillToSelect {
   readonly openResult: number | string;
   /** An SQL boolean: 1 if the partner's mapping does not have the month (NUM-7). */
   readonly outsideMapping: number | string;
+  /** An SQL boolean: 1 if the station has a payment stop (AUD-5). */
+  readonly stopped?: number | string;
   /** Only for a partner with the term `paysToPayees` (PYT-2). */
   readonly accountGap?: AccountGap | null;
 }
@@ -102,6 +107,7 @@ export function reasonAgainst(
   if (!isPayableStatus(bill.paymentStatus)) return bill.paymentStatus;
   if (failsPreRentCheck(bill)) return 'PRE_RENT_FAILED';
   if (lacksPreRentCheck(bill)) return 'PRE_RENT_NOT_CHECKED';
+  if (Number(bill.stopped) === 1) return 'PAYMENT_STOPPED';
   if (Number(bill.outsideMapping) === 1) return 'MONTH_NOT_MAPPED';
   if (Number(bill.openResult) === 1) return 'UNMATCHED_RESULT';
   if (Number(bill.paidToOther) === 1) return PAID_TO_OTHER;
@@ -130,6 +136,7 @@ export const REASONS_AGAINST = [
   'NO_PROPOSAL',
   'MONTH_NOT_MAPPED',
   ...ACCOUNT_GAPS,
+  'PAYMENT_STOPPED',
 ] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 

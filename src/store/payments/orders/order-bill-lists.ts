@@ -1,7 +1,10 @@
 /** The bills of one version of a payment order, page by page. The ids of a page are found first, in one index. */
+
+import type { ConcernReason } from '../../../domain/payments/audit/concern.ts';
 import type { Db } from '../../db.ts';
 import { ApprovedOrderBill } from '../../entities/approved-order-bill.ts';
 import { DifferingOrderBill } from '../../entities/differing-bill.ts';
+import { OrderConcern } from '../../entities/order-audit.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { OrderBillNames, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
@@ -22,6 +25,8 @@ import { joinKeptNames, keptNames, keptOr } from './order-bill-names.ts';
 const approved = alias(ApprovedOrderBill, 'approved');
 const foundApproved = alias(ApprovedOrderBill, 'found_approved');
 const bill = alias(OrderBill, 'o');
+const concerned = alias(OrderConcern, 'concerned');
+const foundConcern = alias(OrderConcern, 'found_concern');
 const differingBill = alias(DifferingOrderBill, 'differing');
 const foundDiffering = alias(DifferingOrderBill, 'found_differing');
 const failure = alias(PaymentFailure, 'failure');
@@ -61,6 +66,7 @@ export interface OrderBillFilter {
   /** Only bills with a stored `accountNotice`. */
   readonly withAccountNotice?: boolean;
   readonly proposalApproved?: boolean;
+  readonly concern?: ConcernReason | null;
   readonly projectCompanyId?: string | null;
 }
 
@@ -81,12 +87,15 @@ export async function listOrderBills(
     WHERE ${keptNames.orderBillId} = ${id}) IS NOT NULL`;
   const notice = sql`(SELECT ${keptNames.accountNotice} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
   const company = sql`(SELECT ${keptNames.projectCompanyId} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
+  const hasConcern = (reason: ConcernReason) => sql`(SELECT COUNT(*) FROM ${concerned} FORCE INDEX (PRIMARY)
+    WHERE ${concerned.orderBillId} = ${id} AND ${concerned.reason} = ${reason}) > 0`;
   const found = await db.many(
-    sql`SELECT ${id} ${AS.text('id')} FROM ${from} ${where([
+    sql`SELECT ${filter.concern ? sql`DISTINCT` : sql``} ${id} ${AS.text('id')} FROM ${from} ${where([
       condition,
       sql`${id} > ${page.afterId}`,
       differing === null ? null : sql`${differs} = ${differing ? 1 : 0}`,
       otherName ? hasOtherName : null,
+      filter.concern ? hasConcern(filter.concern) : null,
       filter.withAccountNotice === true ? sql`${notice} IS NOT NULL` : null,
       filter.proposalApproved === true ? sql`${approvals} = 1` : null,
       projectCompanyId === null ? null : sql`${company} = ${projectCompanyId}`,
@@ -111,6 +120,7 @@ function sourceOf({
   otherName,
   withAccountNotice,
   proposalApproved,
+  concern,
   projectCompanyId = null,
 }: OrderBillFilter) {
   const source = (from: Statement, condition: Statement, id: Statement) => ({ from, condition, id });
@@ -121,6 +131,12 @@ function sourceOf({
             ON ${bill.platformStationId} = ${wanted.platformStationId} AND ${bill.partnerOrgId} = ${wanted.partnerOrgId}`,
       ofVersion,
       bill.id,
+    );
+  if (concern)
+    return source(
+      sql`${foundConcern} FORCE INDEX (idx_order_concern_version)`,
+      sql`${foundConcern.paymentOrderVersionId} = ${versionId} AND ${foundConcern.reason} = ${concern}`,
+      foundConcern.orderBillId,
     );
   if (proposalApproved === true)
     return source(

@@ -1,10 +1,14 @@
 /** The project companies of payment orders: those that the bills of the published version have kept (CON-15). */
 import type { Db } from '../../db.ts';
+import { type CompanySum, OrderVersionFigures } from '../../entities/order-figures.ts';
 import { ProjectCompanyTable } from '../../entities/partner.ts';
-import { PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
+import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
 import { OrderBillNames } from '../../entities/payment-list.ts';
-import { alias, type Columns, type Statement, sql } from '../../statement.ts';
+import { AS, alias, type Columns, pick, type Statement, sql } from '../../statement.ts';
+import { joinKeptNames, keptNames } from './order-bill-names.ts';
 
+const bill = alias(OrderBill, 'b');
+const figures = alias(OrderVersionFigures, 'figures');
 const company = alias(ProjectCompanyTable, 'c');
 const names = alias(OrderBillNames, 'company_bill');
 const order = alias(PaymentOrderTable, 'o');
@@ -37,4 +41,23 @@ export async function withCompanyNames<Order extends { readonly id: string }>(
     ...one,
     projectCompanyNames: (byOrder.get(one.id) ?? []).map(({ name }) => name),
   }));
+}
+
+/** Reads all bills of the version. */
+export async function sumByCompany(db: Db, versionId: string): Promise<CompanySum[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(keptNames, 'projectCompanyId')}, MAX(${keptNames.projectCompanyName}) ${AS.textOrNull('projectCompanyName')},
+               COUNT(*) ${AS.text('bills')}, SUM(${bill.amount}) ${AS.text('amount')}
+          FROM ${bill} FORCE INDEX (idx_order_bill_version) ${joinKeptNames(bill.id)}
+         WHERE ${bill.paymentOrderVersionId} = ${versionId} GROUP BY 1 ORDER BY 1`,
+  );
+  return rows.map((row) => ({ ...row, bills: Number(row.bills) }));
+}
+
+/** A version that an earlier release has submitted is added up each time (ORD-1). */
+export async function readCompanySums(db: Db, versionId: string): Promise<readonly CompanySum[]> {
+  const stored = await db.maybeOne(
+    sql`SELECT ${pick(figures, 'companies')} FROM ${figures} WHERE ${figures.paymentOrderVersionId} = ${versionId}`,
+  );
+  return stored?.companies ?? sumByCompany(db, versionId);
 }

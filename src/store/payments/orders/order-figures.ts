@@ -13,6 +13,7 @@ import { SelectionSessionTable } from '../../entities/selection.ts';
 import { AS, alias, insertInto, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
 import { sumOrderDifferences } from '../differing-bills.ts';
 import { countOtherNames } from './order-bill-names.ts';
+import { sumByCompany } from './order-companies.ts';
 
 const batch = alias(SubmitBatchTable, 'batch');
 const bill = alias(OrderBill, 'b');
@@ -58,6 +59,7 @@ export async function storeVersionFigures(
     ...counts,
     paymentOrderVersionId,
     months: JSON.stringify(months),
+    companies: JSON.stringify(await sumByCompany(db, paymentOrderVersionId)),
     lockCount: held + released,
   };
   await db.changeExactly(1, 'storing the figures of a version', insertInto(OrderVersionFigures, row));

@@ -33,6 +33,7 @@ import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
 import { asAccountGap, gapOfAccounts } from '../selection/account-gaps.ts';
 import { isPaidToOther } from '../selection/double-payments.ts';
+import { hasPaymentStop } from '../selection/payment-stops.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
 const account = outerAlias(PartnerAccount, 'a');
@@ -90,7 +91,7 @@ const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMo
   ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
   ${hasOpenResult({ station: selected.platformStationId, month: selected.billYearMonth })} ${AS.numeric('openResult')},
   ${isOutsideMapping(partnerBill.partnerOrgId, selected.platformStationId, selected.billYearMonth)}
-  ${AS.numeric('outsideMapping')},
+  ${AS.numeric('outsideMapping')}, ${hasPaymentStop(selected.platformStationId)} ${AS.numeric('stopped')},
   ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}`;
 
 export async function listReservableBills(

@@ -16,6 +16,7 @@ import { isLive } from '../locks/bill-locks.ts';
 import { hasOpenResult } from '../results/open-results.ts';
 import { accountGapOf } from './account-gaps.ts';
 import { isPaidToOther } from './double-payments.ts';
+import { hasPaymentStop } from './payment-stops.ts';
 
 /** The session that selects bills. REVISE may also select what the order's published version holds (PAY-3). */
 export interface SelectingSession {
@@ -68,6 +69,8 @@ export const outsideMapping = isOutsideMapping(
   snapshot.billYearMonth,
 );
 
+export const paymentStopped = hasPaymentStop(snapshot.platformStationId);
+
 /** The bank account that the bill lacks, or null (PYT-2). */
 export function accountGap(partnerOrgId: string): Statement {
   return accountGapOf({
@@ -93,14 +96,14 @@ export function heldByOther(own: OwnLocks | null): Statement {
 /**
  * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
  * is in its mapping's months, is not locked by another order, has no open result, was not paid to another partner,
- * and lacks no account.
+ * lacks no account, and has no payment stop.
  * `IS TRUE` turns NULL into false.
  * `reasonAgainst` is the same rule for a single bill.
  */
 export function isSelectable({ partnerOrgId, ownLocks: own }: SelectingSession): Statement {
   return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
     AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
-    AND ${openResult} = 0 AND ${outsideMapping} = 0
+    AND ${openResult} = 0 AND ${outsideMapping} = 0 AND ${paymentStopped} = 0
     AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})
     AND ${accountGap(partnerOrgId)} IS NULL) IS TRUE)`;
 }

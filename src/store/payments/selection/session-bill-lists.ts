@@ -36,6 +36,7 @@ import {
   openResult,
   outsideMapping,
   paidToOther,
+  paymentStopped,
   type SelectingSession,
   snapshot,
 } from './selectable-bills.ts';
@@ -121,6 +122,7 @@ export async function listCandidates(
              ${snapshot.deductionAmount.as('deduction')}, ${namesToPayIn(snapshot.billYearMonth)}, ${holderColumns},
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
              ${openResult} ${AS.text('openResult')}, ${outsideMapping} ${AS.text('outsideMapping')},
+             ${paymentStopped} ${AS.text('stopped')},
              ${ifProposal(session.partnerOrgId, bill.preRent)} ${AS.textOrNull('proposal')},
              ${asAccountGap(accountGap(session.partnerOrgId))},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
@@ -157,7 +159,7 @@ export async function listCandidates(
 /** The sum of bills that are alike in everything that decides whether a bill can be selected. */
 export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 
-/** Groups by all columns but the sums. Those from `deduction` to `outsideMapping` are 1 for yes and 0 for no. */
+/** Groups by all columns but the sums. Those from `deduction` to `stopped` are 1 for yes and 0 for no. */
 export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOfFilter) {
   const gapIfPayable = sql`IF(${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}), ${accountGap(session.partnerOrgId)}, NULL)`;
   return db.many(
@@ -165,12 +167,12 @@ export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOf
                IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
                  ${heldByOther(session.ownLocks)} ${AS.text('held')},
                  ${paidToOther} ${AS.text('paidToOther')}, ${openResult} ${AS.text('openResult')},
-               ${outsideMapping} ${AS.text('outsideMapping')},
+               ${outsideMapping} ${AS.text('outsideMapping')}, ${paymentStopped} ${AS.text('stopped')},
                COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
                SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')},
                SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}, ${asAccountGap(gapIfPayable)}
         ${candidatesOf(session, filter)}
-         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, accountGap`,
+         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9, accountGap`,
   );
 }
 

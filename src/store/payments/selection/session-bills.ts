@@ -37,6 +37,7 @@ import {
   type OwnLocks,
   openResult,
   paidToOther,
+  paymentStopped,
   type SelectingSession,
   snapshot,
 } from './selectable-bills.ts';
@@ -169,7 +170,7 @@ export async function listNamedBills(
             ${pick(snapshot, 'preRentCheckResult')}, ${snapshot.deductionAmount.as('deduction')},
             ${lock.paymentOrderId.as('lockOrderId')},
             ${lock.dataVersion.as('lockDataVersion')}, ${asAccountGap(accountGap(partnerOrgId))},
-            ${openResult} ${AS.numeric('openResult')},
+            ${openResult} ${AS.numeric('openResult')}, ${paymentStopped} ${AS.numeric('stopped')},
             NOT ${isActiveIn(mapping, snapshot.billYearMonth)} ${AS.numeric('outsideMapping')},
             ${paidToOther} ${AS.numeric('paidToOther')}
        FROM ${partnerBill} FORCE INDEX (PRIMARY)

@@ -1,0 +1,151 @@
+/**
+ * Finds what an auditor should look at: at the end of a submit, at each audit result, and when the payment list is made
+ * (AUD-1 to AUD-3). All three use the same finders, so no change elsewhere has to remember the audit.
+ *
+ * Protected by: the order's row. A fact that arises during an audit is found by the list, under the stations' guards.
+ */
+
+import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
+import { addMonths } from '../../../domain/month.ts';
+import {
+  type Concern,
+  type ConcernFigures,
+  keyOfConcern,
+  NO_DETAILS,
+} from '../../../domain/payments/audit/concern.ts';
+import {
+  COMPARED_MONTHS,
+  EARLIER_MONTHS_MIN,
+  findUnusualRents,
+} from '../../../domain/payments/audit/unusual-rent.ts';
+import { type BillToSelect, reasonAgainst } from '../../../domain/payments/selection/reservation.ts';
+import type { Db } from '../../../store/db.ts';
+import type { AuditPlan } from '../../../store/entities/payment.ts';
+import { listPartnersWithProposals } from '../../../store/ledger/checked-stations.ts';
+import { findPartner } from '../../../store/partners/partners.ts';
+import { listAudits } from '../../../store/payments/audit/audits.ts';
+import { CHANGED_AMOUNTS } from '../../../store/payments/audit/changed-amounts.ts';
+import {
+  type AuditedBill,
+  insertConcerns,
+  listAuditedBills,
+  listConcerns,
+  sumConcerns,
+} from '../../../store/payments/audit/concerns.ts';
+import { runFinder } from '../../../store/payments/audit/finder.ts';
+import { coveredByProposalsOf, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
+import {
+  REVISED_ACCOUNTS,
+  UNCONFIRMED_ACCOUNTS,
+} from '../../../store/payments/audit/unconfirmed-accounts.ts';
+import { listUnevenRents } from '../../../store/payments/audit/uneven-rents.ts';
+import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
+import { listNamedBills } from '../../../store/payments/selection/session-bills.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+
+const BILLS_AT_ONCE = 2_000;
+
+/** Adds the concerns that have arisen since the last time, and stores their sums in the plan. */
+export async function gatherConcerns(
+  tx: Transaction,
+  order: OrderRow,
+  plan: AuditPlan,
+): Promise<ConcernFigures> {
+  const { paymentOrderVersionId: versionId } = plan;
+  let bills: AuditedBill[] = [];
+  do {
+    bills = await listAuditedBills(
+      tx,
+      versionId,
+      bills.at(-1)?.orderBillId ?? BEFORE_FIRST_ID,
+      BILLS_AT_ONCE,
+    );
+    await insertConcerns(tx, versionId, await findNewConcerns(tx, order, bills), 'before the audit');
+  } while (bills.length === BILLS_AT_ONCE);
+  plan.concerns = await sumConcerns(tx, versionId);
+  return plan.concerns;
+}
+
+/** What has arisen since the audit. For an order that an earlier release has approved, only a payment stop counts. */
+export async function findLateConcerns(
+  tx: Transaction,
+  order: OrderRow,
+  version: VersionRow,
+  bills: readonly AuditedBill[],
+): Promise<Concern[]> {
+  const isOfThisRelease = (await listAudits(tx, version.id)).length > 0;
+  const isEnabled = (await findPartner(tx, order.partnerOrgId))?.paymentFlow === 'ENABLED';
+  const named = await listNamedBills(
+    tx,
+    order.partnerOrgId,
+    bills.map((bill) => bill.partnerBillId),
+  );
+  const toSelect = new Map(named.map((bill) => [bill.partnerBillId, bill]));
+  const obstacleOf = (bill: BillToSelect | undefined) => {
+    if (Number(bill?.stopped) === 1) return 'PAYMENT_STOPPED';
+    if (!isOfThisRelease) return null;
+    return isEnabled
+      ? reasonAgainst(bill, { paymentOrderId: order.id, dataVersion: version.targetDataVersion })
+      : 'NOT_APPLICABLE';
+  };
+  const obstacles = bills.flatMap(({ orderBillId, partnerBillId }): Concern[] => {
+    const now = obstacleOf(toSelect.get(partnerBillId));
+    return now === null
+      ? []
+      : [{ ...NO_DETAILS, orderBillId, reason: 'NOT_SELECTABLE', cause: 'OBSTACLE', fact: now, now }];
+  });
+  return isOfThisRelease ? [...obstacles, ...(await findNewConcerns(tx, order, bills))] : obstacles;
+}
+
+async function findNewConcerns(db: Db, order: OrderRow, bills: readonly AuditedBill[]): Promise<Concern[]> {
+  if (bills.length === 0) return [];
+  const withProposals = await listPartnersWithProposals(db);
+  const finders = [
+    ...PAID_BEFORE,
+    ...withProposals.filter((id) => id !== order.partnerOrgId).map(coveredByProposalsOf),
+    ...CHANGED_AMOUNTS,
+    ...(bills.some(({ payeeId }) => payeeId !== null) ? UNCONFIRMED_ACCOUNTS : []),
+    ...(order.currentPublishVersion === '1' ? [] : [REVISED_ACCOUNTS]),
+  ];
+  const ids = bills.map((bill) => bill.orderBillId);
+  const found = await findHighRents(db, bills);
+  for (const finder of finders) found.push(...(await runFinder(db, finder, ids)));
+  const fresh = new Map(found.map((one) => [keyOfConcern(one), one]));
+  for (const known of await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]))
+    fresh.delete(keyOfConcern(known));
+  return [...fresh.values()];
+}
+
+/** A proposal also pays the months since the last paid bill, so their rents count for it. */
+async function findHighRents(db: Db, bills: readonly AuditedBill[]): Promise<Concern[]> {
+  const found: Concern[] = [];
+  for (const [month, ofMonth] of Map.groupBy(bills, (bill) => bill.billYearMonth)) {
+    const months = { from: addMonths(month, -COMPARED_MONTHS - EARLIER_MONTHS_MIN), to: month };
+    const rows = await listUnevenRents(
+      db,
+      ofMonth.map((bill) => bill.platformStationId),
+      months,
+    );
+    const byStation = Map.groupBy(rows, (row) => row.stationId);
+    for (const { orderBillId, partnerBillId, platformStationId } of ofMonth) {
+      const rents = (byStation.get(platformStationId) ?? []).map((one) => ({
+        ...one,
+        isPaid: one.paymentStatus === 'PAID',
+      }));
+      const lastPaid = rents.findLast(({ isPaid }) => isPaid)?.month ?? '';
+      for (const one of findUnusualRents(rents))
+        if (one.partnerBillId === partnerBillId || (one.paymentBasis === 'PROPOSAL' && one.month > lastPaid))
+          found.push({
+            ...NO_DETAILS,
+            orderBillId,
+            reason: 'UNUSUAL_RENT',
+            cause: 'RENT',
+            fact: `${one.month} ${one.rent}`,
+            subject: one.month,
+            was: one.highest,
+            now: one.rent,
+          });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,36 @@
+/** Says what a payment order waits for, and who can do it (ORD-2). */
+
+import { awaitedApprovers } from '../../../domain/payments/audit/approvers.ts';
+import type { NextErrand } from '../../../domain/payments/orders/order-step.ts';
+import type { Db } from '../../../store/db.ts';
+import { listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
+import { findConcernFigures } from '../../../store/payments/audit/concerns.ts';
+import { listBatches } from '../../../store/payments/lists/batches.ts';
+import { findPaymentList } from '../../../store/payments/lists/sent-orders.ts';
+import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
+import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
+
+/** Null if the order has ended, or is being submitted. */
+export async function findNextErrand(db: Db, order: ListedOrder): Promise<NextErrand | null> {
+  const { step, publishedId, creatorUserId } = order;
+  const revise = { errand: 'REVISE', people: [creatorUserId], except: [] } as const;
+  if (step === 'SUBMIT')
+    return order.auditStatus === 'REJECTED' || order.lastVersionStatus === 'BUILD_FAILED' ? revise : null;
+  if (step === 'AUDIT') {
+    const approvers = await listApprovers(db, order.partnerOrgId);
+    const factCount = (await findConcernFigures(db, publishedId!))?.factCount ?? 0;
+    const awaited = awaitedApprovers(approvers, await listAudits(db, publishedId!), factCount);
+    // If an admin has removed the missing name, the remaining approver ends the audit by approving again.
+    const people = awaited.length === 0 ? approvers : awaited;
+    return { errand: 'AUDIT', people, except: await listSubmitters(db, order.id) };
+  }
+  if (step !== 'BANK') return null;
+  const list = await findPaymentList(db, order);
+  if (list !== null && list.withdrawals.length > 0) return revise;
+  if (list?.finishTime == null) return { errand: 'MAKE_LIST', people: [], except: [] };
+  const withdrawn = (await listBatches(db, order.id)).find(
+    (one) => one.paymentOrderVersionId === publishedId && one.withdrawnBy !== null && one.releasedBy === null,
+  );
+  if (withdrawn === undefined) return { errand: 'RECORD_RESULTS', people: [], except: [] };
+  return { errand: 'CONFIRM_WITHDRAWAL', people: [], except: [withdrawn.withdrawnBy!] };
+}

@@ -1,0 +1,139 @@
+/** The audit of an order, as its page and its bills show it (AUD-1 to AUD-4, USR-15). */
+
+import { z } from 'zod';
+import {
+  ACCOUNT_CHANGE_DAYS,
+  listAuditorConcerns,
+  listChangesBySubmitters,
+} from '../../../actions/payments/audit/auditor-account.ts';
+import { isAmong } from '../../../domain/payments/audit/approvers.ts';
+import { CONCERN_REASONS } from '../../../domain/payments/audit/concern.ts';
+import { CONCERN_WORDS, describeConcern } from '../../../domain/payments/audit/concern-words.ts';
+import { ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
+import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
+import type { Language } from '../../../domain/text.ts';
+import type { Answer } from '../../../http/route-parts.ts';
+import { findLastOperation } from '../../../store/audit/operation-audit.ts';
+import type { Db } from '../../../store/db.ts';
+import { isoInstant } from '../../../store/instant.ts';
+import { listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
+import { findConcernFigures, listConcerns } from '../../../store/payments/audit/concerns.ts';
+import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
+import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
+import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
+
+const concernReason = namedSchema('ConcernReason', z.enum(CONCERN_REASONS));
+const concernSums = z.array(
+  namedSchema('ConcernSum', z.strictObject({ reason: concernReason, bills: count, amount: money })),
+);
+
+export const nextErrand = namedSchema(
+  'NextErrand',
+  z.strictObject({
+    errand: z.enum(ORDER_ERRANDS),
+    people: z.array(text).meta({ description: 'Who can do it. Empty: any clerk who is not in `except`.' }),
+    except: z.array(text),
+  }),
+);
+
+export const auditFields = {
+  submittedBy: z.array(text).meta({
+    description: 'Who submitted the published versions. These people cannot record the audit result.',
+  }),
+  audited: z
+    .strictObject({ actor: text, reason: text.nullable(), time: instant })
+    .nullable()
+    .meta({ description: 'Who recorded the audit result of the published version; null: nobody yet.' }),
+  auditorAccountChanges: z
+    .array(z.strictObject({ change: z.enum(['CREATED', 'PASSWORD_RESET']), actor: text, time: instant }))
+    .meta({
+      description: `A submitter created the auditor’s user, or reset its password, in the ${ACCOUNT_CHANGE_DAYS} days before the audit; also through another user.`,
+    }),
+  concerns: z
+    .strictObject({
+      factCount: count,
+      reasons: concernSums.meta({
+        description:
+          'As of the submit or the last audit. AUDITOR_ACCOUNT is about the caller, or about who has audited.',
+      }),
+      leftOff: concernSums.meta({
+        description: 'These arose after the audit, and kept their bills off the payment list.',
+      }),
+    })
+    .nullable()
+    .meta({ description: 'What the auditor should look at. Null: not gathered yet.' }),
+  approvers: z.array(text).meta({ description: 'The partner’s named approvers now.' }),
+  audits: z
+    .array(
+      z.strictObject({
+        actor: text,
+        result: z.enum(AUDIT_DECISIONS),
+        reasons: concernSums,
+        excludedOrderBillIds: z.array(id),
+        time: instant,
+      }),
+    )
+    .meta({
+      description: 'Each result for the published version, with the reasons of that moment. Oldest first.',
+    }),
+};
+
+export async function showAudit(
+  db: Db,
+  order: ListedOrder,
+  reader: string,
+): Promise<Answer<z.ZodObject<typeof auditFields>>> {
+  const { id, publishedId, auditStatus } = order;
+  const submittedBy = await listSubmitters(db, id);
+  const isDecided = auditStatus === 'APPROVED' || auditStatus === 'REJECTED';
+  const last = isDecided ? await findLastOperation(db, { action: 'PAYMENT_AUDIT_RESULT', target: id }) : null;
+  const audited = last && { ...last, time: isoInstant(last.time) };
+  const audits = publishedId === null ? [] : await listAudits(db, publishedId);
+  const figures = publishedId === null ? null : await findConcernFigures(db, publishedId);
+  const ofAuditors = audits.flatMap(({ reasons }) =>
+    reasons.filter(({ reason }) => reason === 'AUDITOR_ACCOUNT'),
+  );
+  if (auditStatus === 'PENDING' && !isAmong(submittedBy, reader))
+    ofAuditors.push(
+      ...(await listAuditorConcerns(db, { id, bills: order.billCount!, amount: order.amount! }, reader)),
+    );
+  return {
+    submittedBy,
+    audited,
+    auditorAccountChanges:
+      audited === null ? [] : await listChangesBySubmitters(db, submittedBy, audited.actor, audited.time),
+    concerns: figures && { ...figures, reasons: [...figures.reasons, ...ofAuditors.slice(0, 1)] },
+    approvers: await listApprovers(db, order.partnerOrgId),
+    audits: audits.map(({ actor, result, reasons, exclusions, createTime }) => ({
+      actor,
+      result,
+      reasons,
+      excludedOrderBillIds: exclusions.map((bill) => bill.orderBillId),
+      time: isoInstant(createTime),
+    })),
+  };
+}
+
+export const concernFields = {
+  concerns: z.array(z.strictObject({ reason: concernReason, text, afterAudit: z.boolean() })),
+  concernsText: text.meta({ description: 'All concerns in one line, for exports.' }),
+};
+
+export async function readConcernFields(
+  db: Db,
+  orderBillIds: readonly string[],
+  language: Language,
+): Promise<(orderBillId: string) => Answer<z.ZodObject<typeof concernFields>>> {
+  const byBill = Map.groupBy(await listConcerns(db, orderBillIds), (one) => one.orderBillId);
+  return (orderBillId) => {
+    const concerns = (byBill.get(orderBillId) ?? []).map((one) => ({
+      reason: one.reason,
+      text: describeConcern(one, language),
+      afterAudit: one.isLate === 1,
+    }));
+    return {
+      concerns,
+      concernsText: concerns.map((one) => `${CONCERN_WORDS[one.reason][language]}: ${one.text}`).join('; '),
+    };
+  };
+}

@@ -1,0 +1,45 @@
+/** The common form of the statements that find concerns (AUD-1). */
+
+import type {
+  Concern,
+  ConcernCause,
+  ConcernReason,
+  NO_DETAILS,
+} from '../../../domain/payments/audit/concern.ts';
+import type { Db } from '../../db.ts';
+import { OrderBill } from '../../entities/payment.ts';
+import { PaymentFact } from '../../entities/payment-result.ts';
+import { AS, alias, type Statement, sql } from '../../statement.ts';
+
+/** The order's bill that a finder looks at. */
+export const auditedBill = alias(OrderBill, 'o');
+const laterBill = alias(OrderBill, 'later_bill');
+const laterPayment = alias(PaymentFact, 'later_payment');
+
+export interface Finder extends Partial<Record<keyof typeof NO_DETAILS, Statement>> {
+  readonly reason: ConcernReason;
+  readonly cause: ConcernCause | Statement;
+  readonly fact: Statement;
+  /** Gives one row for each fact about `auditedBill`. */
+  readonly joins: Statement;
+}
+
+export function runFinder(db: Db, finder: Finder, orderBillIds: readonly string[]): Promise<Concern[]> {
+  const asText = (value: Statement | undefined) => (value === undefined ? sql`NULL` : sql`CONCAT(${value})`);
+  return db.many<Concern>(
+    sql`SELECT ${auditedBill.id.as('orderBillId')}, ${finder.reason} ${AS.text('reason')}, ${finder.cause} ${AS.text('cause')},
+               ${asText(finder.fact)} ${AS.text('fact')}, ${asText(finder.subject)} ${AS.textOrNull('subject')},
+               ${asText(finder.was)} ${AS.textOrNull('was')}, ${asText(finder.now)} ${AS.textOrNull('now')},
+               ${asText(finder.actor)} ${AS.textOrNull('actor')}, ${asText(finder.note)} ${AS.textOrNull('note')}
+          FROM ${auditedBill} FORCE INDEX (PRIMARY) ${finder.joins} WHERE ${auditedBill.id} IN (${orderBillIds})`,
+  );
+}
+
+/** No order that was submitted after this time has paid the station. The audit of an older order has not seen the fact. */
+export function isUnpaidSince(time: Statement): Statement {
+  return sql`(SELECT 1 FROM ${laterBill} FORCE INDEX (idx_order_bill_station)
+    STRAIGHT_JOIN ${laterPayment} FORCE INDEX (idx_payment_partner_bill)
+       ON ${laterPayment.partnerBillId} = ${laterBill.partnerBillId} AND ${laterPayment.orderBillId} = ${laterBill.id}
+    WHERE ${laterBill.platformStationId} = ${auditedBill.platformStationId}
+      AND ${laterBill.partnerOrgId} = ${auditedBill.partnerOrgId} AND ${laterBill.createTime} > ${time} LIMIT 1) IS NULL`;
+}

@@ -1,0 +1,129 @@
+/** Finds every way by which the month of an order's bill may have been paid already, through any partner (AUD-1). */
+
+import { PlatformAccount, PlatformBill } from '../../entities/income.ts';
+import { PartnerTable } from '../../entities/partner.ts';
+import { OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { PaymentListLine } from '../../entities/payment-list.ts';
+import {
+  DoublePaymentApproval,
+  EarlierPayment,
+  PaymentFact,
+  PaymentFailure,
+} from '../../entities/payment-result.ts';
+import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { alias, type Columns, outerAlias, type Statement, sql } from '../../statement.ts';
+import { memberText } from '../../text-in-sql.ts';
+import { paidFor } from '../results/payment-facts.ts';
+import { auditedBill as bill, type Finder, isUnpaidSince } from './finder.ts';
+
+const approval = alias(DoublePaymentApproval, 'approval');
+const earlier = alias(EarlierPayment, 'e');
+const failure = outerAlias(PaymentFailure, 'failure');
+const former = alias(OrderBill, 'former_bill');
+const formerOrder = alias(PaymentOrderTable, 'former_order');
+const hold = alias(ReportHold, 'h');
+const line = outerAlias(PaymentListLine, 'line');
+const other = alias(PartnerTable, 'other');
+const otherAccount = alias(PlatformAccount, 'other_account');
+const otherBill = alias(PlatformBill, 'other_bill');
+const report = alias(UnmatchedResult, 'u');
+const reversal = outerAlias(PaymentFact, 'reversal');
+
+const reason = 'MAY_BE_PAID';
+
+const isOfMonth = (row: Columns<'platformStationId' | 'billYearMonth'>): Statement =>
+  sql`${row.platformStationId} = ${bill.platformStationId} AND ${row.billYearMonth} = ${bill.billYearMonth}`;
+
+const ofFailure = (column: Statement): Statement => sql`(SELECT MAX(${column})
+  FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
+ WHERE ${report.orderBillId} = ${former.id} AND ${report.bookedEventId} = ${failure.eventId})`;
+
+const ofReversal = (member: string): Statement => sql`NULLIF(${memberText(reversal.detail, member)}, 'null')`;
+
+const IN_FORMER_ORDER: Finder = {
+  reason,
+  cause: sql`CASE WHEN ${reversal.id} IS NOT NULL THEN 'TAKEN_BACK' WHEN ${failure.eventId} IS NULL THEN 'LISTED'
+    WHEN ${ofFailure(report.source)} = 'HAND' THEN 'FAILED_BY_HAND' ELSE 'FAILED' END`,
+  fact: sql`COALESCE(${reversal.id}, ${former.id})`,
+  subject: formerOrder.orderNo,
+  was: sql`COALESCE(-${reversal.amount}, ${former.amount})`,
+  now: paidFor(former),
+  actor: sql`COALESCE(${ofReversal('actor')}, ${ofFailure(report.receivedFrom)})`,
+  note: sql`COALESCE(${ofReversal('reason')}, ${failure.reason})`,
+  joins: sql`STRAIGHT_JOIN ${former} FORCE INDEX (idx_order_bill_station) ON ${isOfMonth(former)} AND ${former.id} < ${bill.id}
+    LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${former.id}
+    LEFT JOIN ${failure} FORCE INDEX (idx_payment_failure_bill)
+      ON ${failure.partnerBillId} = ${former.partnerBillId} AND ${failure.orderBillId} = ${former.id}
+    LEFT JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
+      ON ${reversal.partnerBillId} = ${former.partnerBillId} AND ${reversal.orderBillId} = ${former.id} AND ${reversal.amount} < 0
+    STRAIGHT_JOIN ${formerOrder} FORCE INDEX (PRIMARY) ON ${formerOrder.id} = ${former.paymentOrderId}
+     AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL`,
+};
+
+/** A report that was booked before its dismissal has a reversal. */
+const IS_DISMISSED = sql`${report.status} = 'DISMISSED' AND ${report.outcome} IN ('PAID', 'UNCLEAR')
+  AND ${report.bookedEventId} IS NULL`;
+
+const DISMISSED: Finder = {
+  reason,
+  cause: 'DISMISSED',
+  fact: report.id,
+  was: report.amount,
+  actor: report.decidedBy,
+  note: report.decisionReason,
+  joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month) ON ${isOfMonth(report)} AND ${IS_DISMISSED}`,
+};
+
+/** Such a payment names no month. It had held all months of the stations that it fits (RES-8). */
+const UNKNOWN_DISMISSED: Finder = {
+  ...DISMISSED,
+  joins: sql`STRAIGHT_JOIN ${hold} FORCE INDEX (PRIMARY) ON ${hold.platformStationId} = ${bill.platformStationId}
+    STRAIGHT_JOIN ${report} FORCE INDEX (PRIMARY) ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED}
+     AND ${isUnpaidSince(report.decidedTime)}`,
+};
+
+const EARLIER_REVERSED: Finder = {
+  reason,
+  cause: 'EARLIER_REVERSED',
+  fact: earlier.id,
+  was: earlier.amount,
+  actor: earlier.reversedBy,
+  note: earlier.reversalReason,
+  joins: sql`STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment) ON ${isOfMonth(earlier)} AND ${earlier.live} IS NULL`,
+};
+
+const SECOND_PARTNER: Finder = {
+  reason,
+  cause: 'SECOND_PARTNER',
+  fact: approval.id,
+  was: approval.paidToOthers,
+  actor: approval.createdBy,
+  note: approval.reason,
+  joins: sql`STRAIGHT_JOIN ${approval} FORCE INDEX (uk_double_payment_live_bill) ON ${approval.liveBillId} = ${bill.partnerBillId}`,
+};
+
+export const PAID_BEFORE: readonly Finder[] = [
+  IN_FORMER_ORDER,
+  DISMISSED,
+  UNKNOWN_DISMISSED,
+  EARLIER_REVERSED,
+  SECOND_PARTNER,
+];
+
+/** Our rent of this month also stands with a partner that has had proposals ordered, which may have paid it in advance. */
+export function coveredByProposalsOf(partnerOrgId: string): Finder {
+  return {
+    reason,
+    cause: 'OTHER_PROPOSAL',
+    fact: other.partnerOrgId,
+    subject: other.name,
+    joins: sql`STRAIGHT_JOIN ${otherAccount} FORCE INDEX (idx_platform_account)
+        ON ${otherAccount.partnerOrgId} = ${partnerOrgId} AND ${otherAccount.smallStationId} = ${bill.platformStationId}
+      STRAIGHT_JOIN ${otherBill} FORCE INDEX (uk_platform_bill)
+        ON ${otherBill.customerAccountId} = ${otherAccount.id} AND ${otherBill.billYearMonth} = ${bill.billYearMonth}
+      STRAIGHT_JOIN ${other} FORCE INDEX (PRIMARY) ON ${other.partnerOrgId} = ${partnerOrgId}
+       AND (SELECT 1 FROM ${former} FORCE INDEX (idx_order_bill_station)
+             WHERE ${former.platformStationId} = ${otherBill.smallStationId} AND ${former.partnerOrgId} = ${partnerOrgId}
+               AND ${former.createTime} > ${otherBill.createTime} LIMIT 1) IS NOT NULL`,
+  };
+}

@@ -1,0 +1,34 @@
+/** Reads the rents of the stations that may have an unusual one (AUD-1). */
+
+import { EARLIER_MONTHS_MIN, UNUSUAL_FACTOR } from '../../../domain/payments/audit/unusual-rent.ts';
+import type { Db } from '../../db.ts';
+import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
+import { StationMappingTable } from '../../entities/partner.ts';
+import { AS, alias, pick, type RowOf, sql } from '../../statement.ts';
+
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const mapping = alias(StationMappingTable, 'm');
+
+const RENT = sql`${mapping.platformStationId} ${AS.text('stationId')}, ${bill.id.as('partnerBillId')},
+  ${bill.billYearMonth.as('month')}, ${pick(bill, 'rent', 'paymentStatus', 'paymentBasis')}`;
+
+/** The bills of all partners, oldest first and without rejected ones. Stations whose rents are alike are left out. */
+export async function listUnevenRents(
+  db: Db,
+  stationIds: readonly string[],
+  months: Readonly<Record<'from' | 'to', string>>,
+): Promise<RowOf<typeof RENT>[]> {
+  const billsOf = (ids: readonly string[]) => sql`FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+    STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+    STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+    WHERE ${mapping.platformStationId} IN (${ids}) AND ${bill.billYearMonth} BETWEEN ${months.from} AND ${months.to}
+      AND ${bill.delFlag} = 0 AND NOT (${bill.partnerQueryStatus} <=> 'UNQUALIFIED')`;
+  const uneven = await db.many(
+    sql`SELECT ${mapping.platformStationId} ${AS.text('id')} ${billsOf(stationIds)} GROUP BY ${mapping.platformStationId}
+        HAVING COUNT(*) > ${EARLIER_MONTHS_MIN} AND MAX(${bill.rent}) > ${UNUSUAL_FACTOR} * MIN(${bill.rent})`,
+  );
+  if (uneven.length === 0) return [];
+  return db.many(sql`SELECT ${RENT} ${billsOf(uneven.map(({ id }) => id))} ORDER BY ${bill.billYearMonth}`);
+}

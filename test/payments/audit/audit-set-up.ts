@@ -1,0 +1,63 @@
+/** Lin submits; Wang, Zhao and Sun audit. All four are clerks and admins. */
+import { randomUUID } from 'node:crypto';
+import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { type Household, monthOf } from '../../support/worlds/household.ts';
+import { openPayments, submitAll } from '../../support/worlds/payments.ts';
+
+export { codeOf } from '../lists/transfers-set-up.ts';
+
+export type Office = Awaited<ReturnType<typeof openOffice>>;
+export type Order = Awaited<ReturnType<Office['submit']>>;
+
+export async function openOffice() {
+  const world = await openPayments({ combineStages: true });
+  const browsers = new Map<string, Record<string, string>>();
+  for (const name of ['Lin', 'Wang', 'Zhao', 'Sun'])
+    browsers.set(name, signedInAs(ADMIN_TOKEN, await addUser(world.store, name, ['clerk', 'admin'])));
+
+  /** @param who a clerk, or `token` */
+  const send = (who: string, method: 'GET' | 'POST' | 'PUT', path: string, body?: object): Promise<Answer> =>
+    world.plane.ask(
+      method,
+      path,
+      body,
+      who === 'token' ? {} : { headers: { ...browsers.get(who), 'content-type': 'application/json' } },
+    );
+  const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
+
+  async function submit(home: Household, numbers: readonly number[], session: object = {}) {
+    const roofs = { partnerOrgId: home.partnerOrgId, months: numbers.map(monthOf) };
+    const made = await submitAll(world, roofs, { session: { creatorUserId: 'Lin', ...session } });
+    await home.settle();
+    const path = `/payment-orders/${made.orderId}` as const;
+    const post = async (who: string, to: string, body: object = {}) => {
+      const answer = await send(who, 'POST', `${path}/${to}`, {
+        paymentOrderVersionId: made.versionId,
+        ...body,
+      });
+      await home.settle();
+      return answer;
+    };
+    const bills = async (query = '') => (await get(`${path}/bills?${query}`)).items;
+    return {
+      ...made,
+      path,
+      post,
+      bills,
+      show: () => get(path),
+      reasons: async () => (await get(path)).concerns!.reasons.map(({ reason }) => reason),
+      texts: async () => (await bills()).flatMap(({ concerns }) => concerns.map(({ text }) => text)),
+      audit: (who = 'Wang', body: object = {}) =>
+        post(who, 'audit-results', { eventId: randomUUID(), result: 'APPROVED', ...body }),
+      makeList: () => post('Lin', 'payment-list', { language: 'en' }),
+      /** The numbers of the months on the payment list. */
+      listed: async () =>
+        (await bills())
+          .filter(({ reference }) => reference !== null)
+          .map((one) => Number(one.billYearMonth.slice(5))),
+    };
+  }
+
+  return { world, send, get, submit };
+}
