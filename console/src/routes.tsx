@@ -102,6 +102,12 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'payment-stops',
+          lazy: async () => ({
+            Component: (await import('./payments/audit/payment-stops.tsx')).PaymentStopsPage,
+          }),
+        },
+        {
           path: 'overpayments',
           lazy: async () => ({
             Component: (await import('./payments/overpayments/overpayments-page.tsx')).OverpaymentsPage,

@@ -118,13 +118,11 @@ describe('console: bulk actions', () => {
       after(() => visit?.context.close());
 
       const confirm = async (start: string) => {
-        await page.getByRole('button', { name: start, exact: true }).click();
-        const dialog = page.getByRole('dialog');
-        await dialog.getByRole('textbox').fill(REASON);
+        await page.getByRole('main').locator('textarea').fill(REASON);
         await settle(page);
         expect(await findAccessibilityProblems(page)).to.deep.equal([]);
-        await dialog.getByRole('button', { name: start, exact: true }).click();
-        await dialog.waitFor({ state: 'hidden' });
+        await page.getByRole('button', { name: start, exact: true }).click();
+        await page.getByRole('progressbar').waitFor();
       };
 
       it('BLK-1 BLK-2 CON-8 "These 300 bills lost their verification. Verify them again.": a bill that is pushed again after the preview is left out', async function () {

@@ -9,6 +9,7 @@ import type { Browser, Page } from 'playwright-core';
 import { csvOf, encode, type TestRows, xlsxOf } from '../files/write-files.ts';
 import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { approveOrder } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { until } from '../support/system/rooftally.ts';
@@ -153,10 +154,8 @@ describe('console: the first months of a new company', () => {
 
   async function confirmImport(extent: string, reason?: string): Promise<void> {
     await sees(`确认后将导入 ${extent}。`);
-    await act('确认导入', async (dialog) => {
-      await dialog.getByText(`导入 ${extent}？`).waitFor();
-      if (reason !== undefined) await dialog.getByRole('textbox').fill(reason);
-    });
+    if (reason !== undefined) await page.getByLabel('原因', { exact: true }).fill(reason);
+    await button('确认导入').click();
     await sees(`已导入 ${extent}。`);
   }
 
@@ -199,7 +198,8 @@ describe('console: the first months of a new company', () => {
   async function verifyAll(rent: string): Promise<void> {
     await button('核对 300 张一致的账单…').click();
     await page.getByRole('heading', { name: `校核这 300 张账单？共 ${rent}` }).waitFor();
-    await act('全部校核', (dialog) => dialog.getByRole('textbox').fill('与我方账单一致'));
+    await button('全部校核').click();
+    await page.getByRole('progressbar').waitFor();
   }
 
   /** From the page "Pay bills" to the page of the order. */
@@ -207,18 +207,14 @@ describe('console: the first months of a new company', () => {
     await button('下一步：选择账单').click();
     await button(`选择全部 300 张（${amount}）`).click();
     await sees(`已选 300 张账单，共 ${amount}`);
-    await act('提交付款');
+    await button('提交付款').click();
     await link('打开付款单').click();
-    await sees('请由其他财务人员录入审核结果');
+    await sees('请由其他财务人员审核');
   }
 
   async function auditOrder(): Promise<void> {
     await auditor.goto(page.url());
-    await act(
-      '录入审核结果',
-      (dialog) => dialog.getByRole('radio', { name: '通过', exact: true }).check(),
-      auditor,
-    );
+    await approveOrder(auditor);
     await auditor.getByText('审核通过。下一步：生成付款清单').waitFor();
     await page.reload();
   }
@@ -331,6 +327,7 @@ describe('console: the first months of a new company', () => {
     await verifyAll('¥44,287.50');
     await untilMonthIs(SEPTEMBER, { PAYABLE: '43987.50', WITHHELD: '300.00' });
     await menu('付款单');
+    await page.getByRole('heading', { name: '付款单', exact: true }).waitFor();
     await link('付款').click();
     await button('下一步：选择账单').waitFor();
     await choose('合作方', PARTNER);

@@ -241,9 +241,8 @@ describe('console: months, companies and phones', function () {
       `付款单明细编号,金额,付款结果,付款时间\n${order.bills[1]!.orderBillId},7.00,成功,2026-11-05`,
     );
     await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
+    await page.getByText('1 行与账面不符，确认导入后').waitFor();
     await page.getByRole('button', { name: '确认导入' }).click();
-    await page.getByRole('dialog').getByText('保留这 1 行，等待人工处理？').waitFor();
-    await page.getByRole('dialog').getByRole('button', { name: '确认导入' }).click();
     await page.getByText('1 行与账面不符，已保留').waitFor();
 
     // While the order is loaded again, its page must not show what it had before the import.

@@ -302,9 +302,8 @@ describe('console: partners', () => {
         // The import waits, so that the page loads its rows once more before the worker refuses one of them.
         await askControlOrThrow(world.system.url, 'POST', '/stages/mapping-import/pause', { reason: 'Test' });
         await makeMapping(store, partnerOrgId, { partner_station_no: 'S-3' });
+        await page.getByLabel(words.reason, { exact: true }).fill('New stations');
         await button(words.startImport).click();
-        await dialog().getByLabel(words.reason).fill('New stations');
-        await confirm(words.startImport);
         await page.getByRole('progressbar').waitFor();
         await askControlOrThrow(world.system.url, 'POST', '/stages/mapping-import/resume');
         await page.getByText(words.imported, { exact: true }).waitFor();
@@ -389,9 +388,8 @@ describe('console: partners', () => {
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await assign('Roof', 'Our station number (required)');
     await assign('农户', 'Household');
+    await page.getByLabel('Reason', { exact: true }).fill('New roofs');
     await page.getByRole('button', { name: 'Confirm import' }).click();
-    await page.getByRole('dialog').getByRole('textbox').fill('New roofs');
-    await page.getByRole('dialog').getByRole('button', { name: 'Confirm import' }).press('Enter');
     await page.getByText('Imported 1 row.').waitFor();
     await page.getByRole('region', { name: 'Result of each row' }).getByText('Li', { exact: true }).waitFor();
 

@@ -48,17 +48,15 @@ const LANGUAGES = [
     unfinished: '另有 1 张账单尚未处理完',
     sum: /已选 5 张账单，共 ¥/,
     submit: '提交付款',
-    dialog: /付款 5 张账单/,
     done: /付款单 RIPO-\d+ 已生成/,
-    holds: /占用 5 张账单/,
+    holds: /包含 5 张账单/,
     open: '打开付款单',
     select: '选择',
     failed: '提交失败，没有付款',
-    released: '账单占用已全部释放（1 张）',
+    released: '1 张账单都可以重新选择',
     blocked: /1 张现在不能付款/,
     remove: '移除这些账单',
     again: '重新提交',
-    audit: '录入审核结果',
     tick: '勾选',
     results: /录入所选 1 张的付款结果/,
     paid: '已付',
@@ -73,10 +71,10 @@ const LANGUAGES = [
     revise: '修改',
     void: '作废',
     reason: '原因',
-    voided: '付款单已作废，账单占用已释放。',
+    voided: '付款单已作废，其中的账单可以重新付款。',
     toPay: /审核通过。下一步/,
-    passes: '通过',
-    rejects: '不通过',
+    passes: '审核通过',
+    rejects: '审核不通过',
     noReason: '请填写原因。',
     byOther: /请由其他财务人员/,
   },
@@ -90,17 +88,15 @@ const LANGUAGES = [
     all: /Select all 6 bills/,
     sum: /5 bills selected, ¥/,
     submit: 'Submit for payment',
-    dialog: /Pay 5 bills/,
     done: /Payment order RIPO-\d+ is ready/,
     holds: /holds 5 bills/,
     open: 'Open the payment order',
     select: 'Select',
     failed: 'The submit failed. Nothing was paid',
-    released: 'All bill locks are released (1 bill)',
+    released: '1 bill can be selected again',
     blocked: /Selected bills that cannot be paid now: 1/,
     remove: 'Remove these bills',
     again: 'Submit again',
-    audit: 'Record audit result',
     tick: 'Select',
     paid: 'Paid',
     results: /Record payment results \(1\)/,
@@ -117,11 +113,11 @@ const LANGUAGES = [
     reason: 'Reason',
     toPay: /audit was passed/,
     unfinished: 'has not ended or has failed: 1',
-    passes: 'Passed',
-    rejects: 'Not passed',
+    passes: 'Approve',
+    rejects: 'Reject',
     noReason: 'Please give a reason.',
     byOther: /another clerk must record/,
-    voided: 'The payment order is void. Its bills are released.',
+    voided: 'The payment order is void. Its bills can be paid with a new order.',
   },
 ] as const;
 
@@ -171,6 +167,7 @@ describe('console: payments', () => {
     const openSelection = async (page: Page, chosen: readonly Bill[]) => {
       await page.goto('/console/today');
       await page.getByRole('navigation').getByRole('link', { name: words.orders }).click();
+      await page.getByRole('heading', { name: words.orders, exact: true }).waitFor();
       await page.getByRole('link', { name: words.pay, exact: true }).click();
       // The list of orders has the same fields, and stays visible until the next page has loaded.
       await page.getByRole('button', { name: words.next }).waitFor();
@@ -189,22 +186,21 @@ describe('console: payments', () => {
       await page.waitForURL(/payment-sessions\/\d+/);
       await settle(page);
     };
-    /** The clerk who submitted cannot audit the order and sees why. A colleague audits it; no result is preselected. */
+    /** The clerk who submitted cannot audit the order and sees why. A colleague audits it; a rejection needs a reason. */
     const auditAsColleague = async (page: Page) => {
       await page.getByText(words.byOther).waitFor();
-      expect(await page.getByRole('button', { name: words.audit }).isDisabled()).to.equal(true);
+      expect(await page.getByRole('button', { name: words.passes }).count()).to.equal(0);
       const colleague = await world.visit({ ...words, roles: ['clerk'] });
       await colleague.open(new URL(page.url()).pathname.replace('/console', ''));
-      await colleague.page.getByRole('button', { name: words.audit }).click();
-      const dialog = colleague.page.getByRole('dialog');
-      const record = dialog.getByRole('button', { name: words.audit });
-      expect(await record.isDisabled()).to.equal(true);
-      await dialog.getByRole('radio', { name: words.rejects, exact: true }).check();
-      await record.press('Enter');
-      await dialog.getByText(words.noReason).waitFor();
-      await dialog.getByRole('radio', { name: words.passes, exact: true }).check();
       expect(await findAccessibilityProblems(colleague.page)).to.deep.equal([]);
-      await record.press('Enter');
+      await colleague.page.getByRole('button', { name: words.rejects }).click();
+      const dialog = colleague.page.getByRole('dialog');
+      await dialog.getByRole('button', { name: words.rejects }).press('Enter');
+      await dialog.getByText(words.noReason).waitFor();
+      await colleague.page.keyboard.press('Escape');
+      for (const box of await colleague.page.locator('.concerns').getByRole('checkbox').all())
+        await box.check();
+      await colleague.page.getByRole('button', { name: words.passes }).click();
       await colleague.page.getByText(words.toPay).waitFor();
       expect(colleague.browserErrors).to.deep.equal([]);
       await colleague.context.close();
@@ -242,8 +238,6 @@ describe('console: payments', () => {
       await settle(page);
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('button', { name: words.submit }).click();
-      await page.getByRole('dialog').getByText(words.dialog).waitFor();
-      await page.getByRole('dialog').getByRole('button', { name: words.submit }).press('Enter');
       await page.getByText(words.done).waitFor({ timeout: STEP_TIMEOUT_MS });
       await page.getByText(words.holds).waitFor();
       await page.getByRole('link', { name: words.open }).click();
@@ -282,7 +276,7 @@ describe('console: payments', () => {
       await allPaid.waitFor();
       expect(await page.getByRole('button', { name: words.record }).count()).to.equal(0);
       await allPaid.click();
-      await confirm(page, words.record);
+      await page.getByRole('button', { name: words.record, exact: true }).click();
       await page.getByText(words.recorded).waitFor();
       await settle(page);
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
@@ -312,7 +306,7 @@ describe('console: payments', () => {
         );
         return items[0]!.paymentStatus === 'UNQUALIFIED' ? true : null;
       });
-      await confirm(page, words.submit);
+      await page.getByRole('button', { name: words.submit, exact: true }).click();
       await page.getByText(words.failed).waitFor({ timeout: STEP_TIMEOUT_MS });
       await page.getByText(words.released).waitFor({ timeout: STEP_TIMEOUT_MS });
       await page.getByText(words.blocked).waitFor();
@@ -320,14 +314,14 @@ describe('console: payments', () => {
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('button', { name: words.remove }).click();
       await page.getByRole('status').getByText(words.one).waitFor();
-      await confirm(page, words.again);
+      await page.getByRole('button', { name: words.again, exact: true }).click();
       await page.getByText(words.done).waitFor({ timeout: STEP_TIMEOUT_MS });
       await page.getByRole('link', { name: words.open }).click();
       await settle(page);
       await confirm(page, words.revise);
       await page.waitForURL(/payment-sessions\/\d+/);
       await page.getByRole('status').getByText(words.one).waitFor();
-      await confirm(page, words.submit);
+      await page.getByRole('button', { name: words.submit, exact: true }).click();
       await page.getByText(words.done).waitFor({ timeout: STEP_TIMEOUT_MS });
       await page.getByRole('link', { name: words.open }).click();
       await settle(page);

@@ -198,17 +198,15 @@ describe('console: a quarterly partner with proposals', () => {
     await button('选择全部 3 张（¥870.00）').click();
     await sees('已选 3 张账单，共 ¥870.00');
     await button('提交付款').click();
-    await button('提交付款', dialog()).click();
     await page.getByRole('link', { name: '打开付款单' }).click();
-    await sees('请由其他财务人员录入审核结果');
+    await sees('请由其他财务人员审核');
     const { items: orders } = await askControlOrThrow(system.url, 'GET', '/payment-orders');
     expect(orders.map(({ amount }) => amount)).to.deep.equal(['870.00']);
 
     const auditor = await openWindow('周会计');
     await auditor.goto(page.url());
-    await sees('其中 1 张账单原为暂缓或未到付款期，经财务批准，应付 ¥320.00', auditor);
-    await button('录入审核结果', auditor).click();
-    await sees('含青苗补偿', auditor.getByRole('dialog'));
+    await sees('暂缓后获批准 · 1 张，¥320.00', auditor);
+    await sees('含青苗补偿', auditor);
     const exported = await fetch(
       `${system.url}/admin/api/v1/payment-orders/${orders[0]!.id}/bills?proposalApproved=true&format=csv`,
       { headers: { authorization: `Bearer ${ADMIN_TOKEN}` } },
@@ -247,9 +245,8 @@ describe('console: a quarterly partner with proposals', () => {
     const choosing = page.waitForEvent('filechooser');
     await button('选择文件').click();
     await (await choosing).setFiles({ name: 'bills.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
-    await button('确认导入').click();
-    await sees('导入 1 行，租金合计 ¥100.00？', dialog());
-    await sees('付款按拟付租金，合计 ¥0.00', dialog());
+    await sees('导入 1 行，租金合计 ¥100.00。');
+    await sees('付款按拟付租金，合计 ¥0.00');
     expect(browserErrors).to.deep.equal([]);
   });
 

@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { OperationAudit } from '../../src/store/entities/engine.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { approveOrder } from '../support/browser/approve-order.ts';
 import {
   type ConsoleWorld,
   DEFAULT_USER,
@@ -76,7 +77,6 @@ describe('ledger: verifying in the console', () => {
     await page.route('**/bulk-verifications/steps', (route) => hint.waitFor().then(() => route.continue()));
     await button(page, '核对 4 张一致的账单…').click();
     await button(page, '全部校核').click();
-    await confirm('全部校核');
     await page.getByText('已完成', { exact: true }).waitFor();
     expect(await countBills('verification=VERIFIED')).to.equal(4);
 
@@ -122,9 +122,8 @@ describe('ledger: verifying in the console', () => {
     await rowOf(page, 0).filter({ hasText: mark }).waitFor();
     await isAccessible(page);
     await button(page, '提交付款').click();
-    await confirm('提交付款');
     await page.getByRole('link', { name: '打开付款单' }).click();
-    await page.getByText('请由其他财务人员录入审核结果').waitFor();
+    await page.getByText('请由其他财务人员审核').waitFor();
 
     const auditor = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
     await auditor.page.goto(page.url());
@@ -132,14 +131,15 @@ describe('ledger: verifying in the console', () => {
     await button(auditor.page, '只看这些').click();
     await rowOf(auditor.page, 6).waitFor({ state: 'detached' });
     await rowOf(auditor.page, 0).filter({ hasText: mark }).waitFor();
-    await button(auditor.page, '录入审核结果').click();
-    await auditor.page.getByRole('dialog').filter({ hasText: notice }).filter({ hasText: mark }).waitFor();
+    await auditor.page.getByText(/带差异校核 · 1 张/).waitFor();
+    expect(await button(auditor.page, '审核通过').isDisabled()).to.equal(true);
     await isAccessible(auditor.page);
     await world.system.store.insert(
       insertInto(OperationAudit, { actor: DEFAULT_USER, action: 'USER_PASSWORD', target: 'viewer-clerk' }),
     );
-    await auditor.page.getByRole('dialog').getByRole('radio').first().check();
-    await auditor.page.getByRole('dialog').getByRole('button', { name: '录入审核结果' }).click();
+    await auditor.page.reload();
+    await auditor.page.getByText('提交人设置过审核人的密码').waitFor();
+    await approveOrder(auditor.page);
     await auditor.page.getByText(/提交人 林会计 于 .* 重设了审核人的密码/).waitFor();
     expect([...clerk.browserErrors, ...auditor.browserErrors]).to.deep.equal([]);
   });

@@ -69,7 +69,7 @@ describe('payees: console', function () {
     await first.page
       .locator('input[type=file]')
       .setInputFiles({ name: 'payees.csv', mimeType: 'text/csv', buffer });
-    await inDialog(first.page.locator('main'), /^确认导入/);
+    await first.page.getByRole('button', { name: '确认导入' }).click();
     await first.page.getByText('须由其他财务人员处理').waitFor();
 
     await second.open(new URL(first.page.url()).pathname.replace('/console', ''));

@@ -727,7 +727,6 @@ describe('control: users', () => {
     const people = signedInAs(ADMIN_TOKEN, userId);
     const program = { authorization: `Bearer ${ADMIN_TOKEN}` };
     for (const [path, body, why] of [
-      ['/payment-sessions/1/cancel', {}, { reason: 'not this month' }],
       ['/stages/no-such-stage/pause', {}, { reason: 'the bank is closed' }],
       ['/partners/99/pause', {}, { reason: 'wrong amounts' }],
       ['/payment-orders/1/void', {}, { reason: 'wrong account' }],
@@ -742,13 +741,19 @@ describe('control: users', () => {
       // The subjects do not exist. These codes show that the request has passed the check of the reason.
       for (const code of [await codeOf(people, { ...body, ...why }), await codeOf(program, body)])
         expect(code, path).to.be.oneOf([
-          'NO_SUCH_SESSION',
           'NO_SUCH_ORDER',
           'BAD_RELEASE_IDENTITY',
           'NO_SUCH_STAGE',
           'NO_SUCH_PARTNER',
         ]);
     }
+  });
+
+  it('USR-9 giving up a selection needs no reason', async () => {
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, 'Li', ['clerk']));
+    expect((await plane.ask('POST', '/payment-sessions/1/cancel', {}, { headers })).body).to.include({
+      code: 'NO_SUCH_SESSION',
+    });
   });
 
   it('USR-9 people must also give a reason for cancelling a task, pausing the retention, and pausing a partner with its terms', async () => {

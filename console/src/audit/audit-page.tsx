@@ -175,7 +175,6 @@ function Subject({ operation, onShowHistory }: { operation: Operation; onShowHis
       style={{ maxWidth: 280, whiteSpace: 'normal', wordBreak: 'break-word' }}
     >
       {path === null ? name : <Link to={path}>{name}</Link>}
-      {subject.name === null || subject.name === target ? null : <span className="soft">{target}</span>}
       <Button type="link" size="small" className="quiet" onClick={onShowHistory}>
         {words.showHistory}
       </Button>

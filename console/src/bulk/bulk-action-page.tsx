@@ -25,6 +25,7 @@ import { useFormats } from '../formats.ts';
 import { pushPath, stationPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
+import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -103,25 +104,12 @@ function isUnderWay(action: BulkAction | undefined): boolean {
   return action.retriedPlaces.some(({ place }) => place.endsWith('_PENDING'));
 }
 
-/** Buttons to start, stop or resume the action, for users with the role. */
+/** Buttons to stop or resume the action, for users with the role. */
 function ControlButton({ action }: { action: BulkAction }) {
   const { bulk: words } = useTexts();
-  const formats = useFormats();
-  const { id, kind, state, pending } = action;
-  const { role, start, stop, resume } = CALLS_BY_KIND[kind];
+  const { id, kind, state } = action;
+  const { role, stop, resume } = CALLS_BY_KIND[kind];
   const path = { id };
-  if (state === 'PREVIEW' && pending.items > 0)
-    return (
-      <ActionButton
-        role={role}
-        label={words.start[kind]}
-        title={words.previewOf[kind](formats.count(pending.items), formats.money(pending.amount))}
-        about={words.startAbout[kind](formats.count(pending.items), formats.money(pending.amount))}
-        reason={needsReason(action) ? 'required' : 'optional'}
-        button={{ type: 'primary' }}
-        run={(reason) => start(id, reason)}
-      />
-    );
   if (state === 'RUNNING')
     return (
       <ActionButton
@@ -161,7 +149,8 @@ function sourcePagePath({ kind, chosenBy }: BulkAction): string {
 function Preview({ action }: { action: BulkAction }) {
   const { bulk: words } = useTexts();
   const formats = useFormats();
-  const { pending, differing } = action;
+  const { id, kind, pending, differing } = action;
+  const { role, start } = CALLS_BY_KIND[kind];
   const isEmpty = pending.items === 0;
   return (
     <>
@@ -177,6 +166,17 @@ function Preview({ action }: { action: BulkAction }) {
           showIcon
           title={words.differing(formats.count(differing.items), formats.money(differing.amount))}
         />
+      )}
+      {isEmpty ? null : (
+        <Card size="small">
+          <ConfirmButton
+            role={role}
+            label={words.start[kind]}
+            about={words.startAbout[kind](formats.count(pending.items), formats.money(pending.amount))}
+            reason={needsReason(action) ? 'required' : 'optional'}
+            run={(reason) => start(id, reason)}
+          />
+        </Card>
       )}
     </>
   );

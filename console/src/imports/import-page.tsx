@@ -99,9 +99,9 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
       {one.kind === 'bank-lines' && isOpen ? (
         <StatementPeriod one={one} mayCheck={mayCheck} check={check} onEdit={setEdited} />
       ) : null}
+      <Warnings one={one} />
       <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending || isEdited} />
       <ImportedPayees one={one} />
-      <Warnings one={one} />
       <Refusal error={check.error} />
       {one.columns.length === 0 ? null : (
         <Headings

@@ -12,12 +12,11 @@ import {
   unmatchedResultsPath,
   withQuery,
 } from '../links.ts';
-import { ActionButton } from '../parts/action-button.tsx';
+import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { countRows } from './at-bank.ts';
 import { downloadPath } from './download-path.ts';
-import { unreadMoneyOf } from './unread-money.ts';
 
 interface SummaryProps {
   readonly one: Import;
@@ -52,13 +51,13 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
         <KeptRows one={one} />
         <Repeats one={one} />
         {state === 'REFUSED' || (one.startedBy === null && !isPreview) ? null : <Totals one={one} />}
+        {isPreview &&
+        hasRole &&
+        one.fileRemovedBy === null &&
+        rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 ? (
+          <Confirm one={one} kind={kind} disabled={isChanging} />
+        ) : null}
         <Flex gap={8} wrap>
-          {isPreview &&
-          hasRole &&
-          one.fileRemovedBy === null &&
-          rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 ? (
-            <Confirm one={one} kind={kind} disabled={isChanging} />
-          ) : null}
           {resultPath === null ? null : (
             <LinkButton type="primary" to={resultPath}>
               {words.kinds[one.kind].see}
@@ -216,35 +215,21 @@ function Totals({ one }: { one: Import }) {
 function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disabled: boolean }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const extent = useExtent(one);
-  const unread = unreadMoneyOf(one);
   const { id, checkNo, rows } = one;
-  const leftOut = rowsLeftOut(one);
-  const keepsOnly = rowsToWrite(one) === 0;
-  const keepTitle = one.keptRows === 0 ? words.repeatsTitle : words.keepTitle(formats.count(one.keptRows));
   return (
-    <ActionButton
+    <ConfirmButton
       role={kind.role}
       label={words.confirm}
-      title={keepsOnly ? keepTitle : words.confirmTitle(extent)}
       about={
-        <Flex vertical gap={8}>
-          {keepsOnly ? null : (
-            <span>{words.confirmAbout(formats.count(rows.CREATED), formats.count(rows.CHANGED))}</span>
-          )}
+        <>
           {hasProposals(one) ? (
             <span>{words.proposalsArePaid(one.proposedAmount && formats.money(one.proposedAmount))}</span>
           ) : null}
           {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
-          {leftOut === 0 ? null : <span>{words.refusedToo(formats.count(leftOut))}</span>}
-          <KeptRows one={one} />
-          <Repeats one={one} />
-          {unread.length === 0 ? null : <strong>{words.unreadMoney(unread)}</strong>}
-          {one.sameFileAs === null ? null : <strong>{words.sameFile}</strong>}
-        </Flex>
+        </>
       }
       reason={kind.needsReason || (kind.needsReasonToChange && rows.CHANGED > 0) ? 'required' : 'none'}
-      button={{ type: 'primary', disabled }}
+      disabled={disabled}
       run={(reason) =>
         startImport({ path: { id }, body: { checkNo, ...optionalReason(reason) }, throwOnError: true })
       }

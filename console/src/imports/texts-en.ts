@@ -139,15 +139,10 @@ export const imports: typeof zh.imports = {
   repeats: (rows) =>
     `Rows that repeat an earlier report: ${rows}. They are not booked again. If the bank did pay twice, confirm the import, and book the second payment under “Bank reports”.`,
   repeatsStored: (rows) => `Rows that repeat an earlier report: ${rows}. They were not booked again.`,
-  repeatsTitle: 'Store the repeated reports?',
   refusedRows: 'Download the refused rows',
   uploadCorrected: 'Upload the corrected file',
   uploadAnother: 'Upload another file',
   confirm: 'Confirm import',
-  confirmTitle: (extent) => `Import ${extent}?`,
-  keepTitle: (rows) => `Keep ${counted(rows, 'row')} for a person to decide?`,
-  confirmAbout: (created, changed) =>
-    `${created} new, ${changed} changed. Each row is checked again when it is saved.`,
   proposalsArePaid: (amount) =>
     amount === null
       ? 'Proposals are paid, but these rows have none.'

@@ -127,15 +127,10 @@ export const imports = {
   repeats: (rows: string) =>
     `有 ${rows} 行与已有的银行结果重复，不会再次入账。如果银行确实付了两次，请确认导入，再到“银行结果”中记为第二笔付款。`,
   repeatsStored: (rows: string) => `有 ${rows} 行与已有的银行结果重复，没有再次入账。`,
-  repeatsTitle: '保存这些重复的结果？',
   refusedRows: '下载被拒绝的行',
   uploadCorrected: '上传更正后的文件',
   uploadAnother: '上传其他文件',
   confirm: '确认导入',
-  confirmTitle: (extent: string) => `导入 ${extent}？`,
-  keepTitle: (rows: string) => `保留这 ${rows} 行，等待人工处理？`,
-  confirmAbout: (created: string, changed: string) =>
-    `新建 ${created} 行，更改 ${changed} 行。写入时会再检查一次。`,
   proposalsArePaid: (amount: string | null) =>
     amount === null ? '付款按拟付租金，但这些行都没有填写。' : `付款按拟付租金，合计 ${amount}。`,
   billsReplaced: '被更改的账单将替换原账单，需要重新校核。',

@@ -22,7 +22,7 @@ export function stoppedBillsOf(bills: readonly PartnerBill[]): StoppedBill[] {
 }
 
 export function PaymentState({ bill }: { bill: PartnerBill }) {
-  const { deductions, proposals, paying } = useTexts();
+  const { deductions, proposals, paying, orders, stops } = useTexts();
   const status = usePaymentStatus(bill);
   if (approvalNeededBy(bill) === 'DEDUCTION')
     return (
@@ -35,6 +35,8 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
   return (
     <>
       <div>{status}</div>
+      {bill.paymentFailed ? <StateTag tone="bad">{orders.failed}</StateTag> : null}
+      {bill.paymentStopped ? <StateTag tone="warn">{stops.stopped}</StateTag> : null}
       {bill.accountGap === null ? null : (
         <div className="marks">
           <StateTag tone="warn">{paying.notices[bill.accountGap]}</StateTag>

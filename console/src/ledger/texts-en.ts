@@ -111,7 +111,6 @@ export const verifying: typeof zh.verifying = {
   onlyTheirs: (theirs) => `Partner’s rent ${theirs}; we have no bill`,
   includesDiffering: (count, amount) =>
     `Includes ${counted(count, 'bill')} verified despite a difference, ${amount} to pay`,
-  moreDiffering: (count) => `${count} more: choose “Show only these” on the order’s page.`,
   showOnly: 'Show only these',
   showAll: 'Show all',
 };
@@ -176,6 +175,4 @@ export const proposals: typeof zh.proposals = {
   approvedExcess: 'Excess approved',
   approvedEarly: 'Approved before it was due',
   keptExcess: (amount) => `Exceeds our books by ${amount}, which the household keeps`,
-  inOrder: (count, amount) =>
-    `Includes ${counted(count, 'bill')} that a clerk approved although held or not due, ${amount} to pay`,
 };

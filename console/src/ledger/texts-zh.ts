@@ -104,7 +104,6 @@ export const verifying = {
   rents: (theirs: string, ours: string) => `合作方租金 ${theirs}，我方 ${ours}`,
   onlyTheirs: (theirs: string) => `合作方租金 ${theirs}，我方没有账单`,
   includesDiffering: (count: string, amount: string) => `其中 ${count} 张账单是带差异校核的，应付 ${amount}`,
-  moreDiffering: (count: string) => `还有 ${count} 张，请在付款单页面点“只看这些”查看。`,
   showOnly: '只看这些',
   showAll: '显示全部',
 };
@@ -165,6 +164,4 @@ export const proposals = {
   approvedExcess: '批准超额付款',
   approvedEarly: '批准提前付款',
   keptExcess: (amount: string) => `超出我方账面 ${amount}，归农户`,
-  inOrder: (count: string, amount: string) =>
-    `其中 ${count} 张账单原为暂缓或未到付款期，经财务批准，应付 ${amount}`,
 };

@@ -17,6 +17,7 @@ import { stationPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StationPayees } from '../payees/station-payees.tsx';
+import { StopButton, StopNotice } from '../payments/audit/payment-stops.tsx';
 import { StationOverpayments } from '../payments/overpayments/overpayments.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';
@@ -67,6 +68,7 @@ export function StationPage() {
       {station === undefined ? null : (
         <PauseNotice partnerOrgId={station.partnerOrgId} stages={BILL_STAGES} />
       )}
+      {station?.platformStationId ? <StopNotice platformStationId={station.platformStationId} /> : null}
       {station?.partnerHouseholdName ? (
         <Alert type="warning" showIcon title={paymentList.otherName(station.partnerHouseholdName)} />
       ) : null}
@@ -143,6 +145,9 @@ function Changes({ station }: { station: Station }) {
         />
       )}
       <ChangeNumber mapping={{ ...station, id: station.stationId }} />
+      {station.platformStationId === null ? null : (
+        <StopButton platformStationId={station.platformStationId} />
+      )}
     </>
   );
 }

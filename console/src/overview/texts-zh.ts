@@ -201,7 +201,7 @@ const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = 
   ORDER: { name: '提交付款单', about: '选择要付款的账单并提交，生成一张付款单。' },
   AUDIT: {
     name: '由另一位财务审核',
-    about: '提交付款单的人不能审核。请另一位财务登录，打开付款单，录入审核结果。',
+    about: '提交付款单的人不能审核。请另一位财务登录，打开付款单并审核。',
   },
   RESULTS: {
     name: '录入银行的付款结果',

@@ -8,7 +8,8 @@ import { showTodayOptions, type Today } from '../api/client.ts';
 import { UnreconciledMonths, useUnreconciledMonths } from '../bank/unreconciled-months.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { listPath } from '../links.ts';
+import { ImportButton } from '../imports/import-button.tsx';
+import { listPath, newImportPath, withQuery } from '../links.ts';
 import { Amount, AmountWithCount } from '../parts/amount.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -18,6 +19,8 @@ import { StateTag } from '../parts/state-tag.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import type { AttentionCode, BillPart } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
+import { ErrandsCard } from './errands.tsx';
 import { FirstStepsGuide, useFirstSteps } from './first-steps.tsx';
 import { TwelveMonths } from './twelve-months.tsx';
 
@@ -36,13 +39,20 @@ export function TodayPage() {
       state.data?.uncountedMonths.length ? WHILE_COUNTING_REFRESH_MS : REFRESH_MS,
   });
   const { data } = query;
+  const isClerk = useHasRole('clerk');
   const firstSteps = useFirstSteps();
   return (
     <Page
       title={data === undefined ? shell.today : today.title(formats.month(data.month))}
       about={data === undefined ? undefined : <CountedAt answer={data} />}
-      actions={<MonthField value={filters.month ?? data?.month} onChange={(month) => change({ month })} />}
+      actions={
+        <>
+          {isClerk ? <ImportButton kind="own-bills" /> : null}
+          <MonthField value={filters.month ?? data?.month} onChange={(month) => change({ month })} />
+        </>
+      }
     >
+      <ErrandsCard />
       {firstSteps.data === undefined ? null : <FirstStepsGuide known={firstSteps.data} />}
       <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>
     </Page>
@@ -243,7 +253,8 @@ function AttentionList({ title, items }: { title: string; items: readonly Attent
 }
 
 function Partners({ answer }: { answer: Today }) {
-  const { today, filters } = useTexts();
+  const { today, filters, errands, payments } = useTexts();
+  const isClerk = useHasRole('clerk');
   const formats = useFormats();
   const { month, partners } = answer;
   const isUnderWay = partners.some(({ underWay }) => underWay.bills > 0);
@@ -261,10 +272,19 @@ function Partners({ answer }: { answer: Today }) {
           title: filters.partner,
           dataIndex: 'partnerName',
           render: (name: string, { partnerOrgId, paused }) => (
-            <Flex gap={8}>
-              <Link to={`/pushes?partnerOrgId=${partnerOrgId}&month=${month}`}>{name}</Link>
-              {paused ? <StateTag tone="warn">{today.paused}</StateTag> : null}
-            </Flex>
+            <>
+              {' '}
+              <Flex gap={8}>
+                <Link to={`/pushes?partnerOrgId=${partnerOrgId}&month=${month}`}>{name}</Link>
+                {paused ? <StateTag tone="warn">{today.paused}</StateTag> : null}
+              </Flex>
+              {isClerk ? (
+                <Flex gap={12} className="row-actions">
+                  <Link to={newImportPath('bills', { partnerOrgId })}>{errands.importBills}</Link>
+                  <Link to={withQuery('/pay', { partnerOrgId })}>{payments.start.pay}</Link>
+                </Flex>
+              ) : null}
+            </>
           ),
         },
         {

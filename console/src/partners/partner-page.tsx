@@ -9,6 +9,7 @@ import { pushPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
+import { ApproversCard } from '../payments/audit/approvers.tsx';
 import { PushStateTag } from '../pushes/push-state-tag.tsx';
 import { PauseButton } from '../tasks/pause-button.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
@@ -40,6 +41,7 @@ export function PartnerPage() {
             <PauseNotice partnerOrgId={partnerOrgId} stages={BILL_STAGES} />
             <Figures partner={loaded} />
             <Terms partner={loaded} />
+            <ApproversCard partnerOrgId={partnerOrgId} />
             <Keys partner={loaded} />
           </>
         )}

@@ -9,12 +9,12 @@ const WORDS = codeWords('en');
 
 export const orders: typeof zh.orders = {
   title: 'Payment orders',
-  about: 'Bills that are paid together, newest first.',
+  about:
+    'Bills that are paid together, newest first. Numbers are skipped after a restart or restore of the database, so that no bank gets a number twice.',
   empty: 'No payment order fits these filters.',
   order: 'Payment order',
   creator: 'Responsible',
   created: 'Created',
-  audit: 'Audit',
   bills: 'Bills',
   amount: 'Amount',
   version: 'Version',
@@ -25,6 +25,11 @@ export const orders: typeof zh.orders = {
   failed: 'Payment failed',
   reversed: 'Reversed',
   returned: 'The payment came back',
+  step: 'Step',
+  waits: 'To be paid',
+  leftOrder: 'Left the order',
+  notAllPaid: 'Not all paid',
+  paidShares: { NOTHING: 'Nothing paid', PART: 'Paid in part', ALL: 'Paid in full' },
   noBills: 'This version has no bills yet.',
 };
 
@@ -36,11 +41,11 @@ export const sessions: typeof zh.sessions = {
 };
 
 const PHASES: Readonly<Record<BatchPhase, string>> = {
-  BUILD: 'Lock the bills',
-  PUBLISH: 'Publish the payment order',
-  LOCK_ACTIVATE: 'Confirm the bill locks',
+  BUILD: 'Add the bills',
+  PUBLISH: 'Make the payment order',
+  LOCK_ACTIVATE: 'Confirm the bills',
   AUDIT_PLAN: 'Plan the audit',
-  LOCK_RELEASE: 'Release the bills',
+  LOCK_RELEASE: 'Take the bills out',
 };
 
 const PHASE_STATES: Readonly<Record<BatchStatus, string>> = {
@@ -112,9 +117,6 @@ export const payments: typeof zh.payments = {
   },
   submit: {
     label: 'Submit for payment',
-    title: (count) => `Pay ${bills(count)}?`,
-    about: (partner, count, amount) =>
-      `This creates a payment order for households of ${partner}: ${bills(count)}, ${amount} in total. Until they are paid, the partner cannot push these bills again, and no other payment order can contain them.`,
     running: 'Submitting',
     runningAbout: 'You can leave this page. The submit continues.',
     progress: (done, all) => `${done} of ${all}`,
@@ -122,7 +124,7 @@ export const payments: typeof zh.payments = {
     phaseStates: PHASE_STATES,
     cancel: 'Cancel the submit',
     cancelTitle: 'Cancel this submit?',
-    cancelAbout: 'No payment order is created, and locked bills are released.',
+    cancelAbout: 'No payment order is created, and the bills can be selected again.',
     discard: 'Discard the selection',
     discardTitle: 'Discard this selection?',
     discardAbout: 'The selected bills are not paid. You can select them again later.',
@@ -130,12 +132,13 @@ export const payments: typeof zh.payments = {
     failedBill: (household, month, reason) => `${household} ${month}: ${reason}`,
     failedNext: 'Remove the bills that cannot be paid, then submit again.',
     again: 'Submit again',
-    releasing: (count) => `Releasing the locks of ${bills(count)}`,
-    released: (count) => `All bill locks are released (${bills(count)})`,
-    nothingHeld: 'No bills are locked',
+    releasing: (count) => `Taking back ${bills(count)}`,
+    released: (count) => `${bills(count)} can be selected again`,
+    nothingHeld: 'No bill is left in an order',
     cancelled: 'Cancelled. Nothing was paid',
     done: (order) => `Payment order ${order} is ready`,
-    doneAbout: (count) => `It holds ${bills(count)}, to be audited and paid.`,
+    doneAbout: (count) =>
+      `It holds ${bills(count)}, to be audited and paid. Until then, the partner cannot push them again.`,
     open: 'Open the payment order',
     left: (count) => `Left out: ${bills(count)}`,
     invalid: 'The payment order was handed over to somebody else, so this revision is no longer valid',
@@ -144,9 +147,9 @@ export const payments: typeof zh.payments = {
     bills: 'Bills',
     amount: 'Amount',
     paid: 'Paid',
-    held: 'Locked bills',
+    held: 'Bills without a result',
     toAudit: 'The payment order waits for its audit.',
-    toAuditByOther: 'You submitted it, so another clerk must record the audit result.',
+    toAuditByOther: 'You submitted it, so another clerk must audit it.',
     toList: 'The audit was passed. Next, make the payment list and give it to the treasury.',
     toPay: 'The audit was passed. Record the payment results when the bank has paid.',
     rejected: 'The audit was not passed. Revise the payment order or void it.',
@@ -154,8 +157,8 @@ export const payments: typeof zh.payments = {
       reason === null ? `Audited by ${person}` : `Audited by ${person}. Reason: ${reason}`,
     allDone: 'The payment order is paid in full.',
     partly: 'Some bills are not paid in full. You can pay the rest with a new payment order.',
-    voided: 'The payment order is void. Its bills are released.',
-    voiding: (count) => `The payment order is void. The locks of ${bills(count)} are being released.`,
+    voided: 'The payment order is void. Its bills can be paid with a new order.',
+    voiding: (count) => `The payment order is void. Taking out ${bills(count)}.`,
     underWay: 'The payment order is being revised or submitted.',
     toSession: 'Show',
     revise: 'Revise',
@@ -171,14 +174,7 @@ export const payments: typeof zh.payments = {
     void: 'Void',
     voidTitle: 'Void the payment order?',
     voidAbout: (count, amount) =>
-      `${bills(count)} (${amount}) are not paid. They are released and can be selected again. This cannot be undone.`,
-    audit: 'Record audit result',
-    auditTitle: 'Audit result',
-    auditChoices: { APPROVED: 'Passed', REJECTED: 'Not passed' },
-    auditAbout: (count, amount) => `The payment order has ${bills(count)}, ${amount} in total.`,
-    unqualified: (count) => `Unqualified, to leave the payment order: ${bills(count)}`,
-    unqualifiedHint: 'If single bills are unqualified, select them in the table below first.',
-    unqualifiedReason: 'Why they are unqualified',
+      `${bills(count)} (${amount}) are not paid. They can be selected again. This cannot be undone.`,
     select: (household, month) => `Select ${household} ${month}`,
     results: (count) => `Record payment results (${count})`,
     resultsTitle: 'Payment results',
@@ -190,7 +186,7 @@ export const payments: typeof zh.payments = {
     paidAmount: (household) => `Amount paid to ${household}`,
   },
   reason: (code) => REASON_AGAINST_WORDS[code].en,
-  heldBy: 'Held by',
+  heldBy: 'In order',
   holder: (by, since) => `${by}, since ${since}`,
 };
 

@@ -7,12 +7,11 @@ const WORDS = codeWords('zh');
 
 export const orders = {
   title: '付款单',
-  about: '一起付款的账单，最新的在前。',
+  about: '一起付款的账单，最新的在前。单号可能不连续：数据库重启或恢复后会跳号，以免银行收到重复的单号。',
   empty: '没有符合条件的付款单。',
   order: '付款单',
   creator: '负责人',
   created: '创建时间',
-  audit: '审核',
   bills: '账单',
   amount: '金额',
   version: '版本',
@@ -23,6 +22,11 @@ export const orders = {
   failed: '付款失败',
   reversed: '已冲销',
   returned: '已退票',
+  step: '环节',
+  waits: '待付款',
+  leftOrder: '已移出付款单',
+  notAllPaid: '未全部付清',
+  paidShares: { NOTHING: '未付', PART: '部分已付', ALL: '全部付清' },
   noBills: '这个版本还没有账单。',
 };
 
@@ -34,11 +38,11 @@ export const sessions = {
 };
 
 const PHASES: Readonly<Record<BatchPhase, string>> = {
-  BUILD: '占用账单',
-  PUBLISH: '发布付款单',
-  LOCK_ACTIVATE: '确认账单占用',
+  BUILD: '加入账单',
+  PUBLISH: '生成付款单',
+  LOCK_ACTIVATE: '确认账单',
   AUDIT_PLAN: '安排审核',
-  LOCK_RELEASE: '释放账单',
+  LOCK_RELEASE: '移出账单',
 };
 
 const PHASE_STATES: Readonly<Record<BatchStatus, string>> = {
@@ -108,9 +112,6 @@ export const payments = {
   },
   submit: {
     label: '提交付款',
-    title: (count: string) => `付款 ${count} 张账单？`,
-    about: (partner: string, count: string, amount: string) =>
-      `将为${partner}的农户生成付款单：${count} 张账单，共 ${amount}。付款结束之前，合作方不能重推这些账单，其他付款单也不能包含它们。`,
     running: '正在提交',
     runningAbout: '可以离开此页面，提交会继续进行。',
     progress: (done: string, all: string) => `${done} / ${all}`,
@@ -118,7 +119,7 @@ export const payments = {
     phaseStates: PHASE_STATES,
     cancel: '取消提交',
     cancelTitle: '取消这次提交？',
-    cancelAbout: '不会生成付款单，已占用的账单会被释放。',
+    cancelAbout: '不会生成付款单，所选账单以后可以重新选择。',
     discard: '放弃选单',
     discardTitle: '放弃这次选单？',
     discardAbout: '所选账单不会付款。以后可以重新选择。',
@@ -126,12 +127,13 @@ export const payments = {
     failedBill: (household: string, month: string, reason: string) => `${household} ${month}：${reason}`,
     failedNext: '请移除不能付款的账单，然后重新提交。',
     again: '重新提交',
-    releasing: (count: string) => `正在释放 ${count} 张账单的占用`,
-    released: (count: string) => `账单占用已全部释放（${count} 张）`,
-    nothingHeld: '没有账单被占用',
+    releasing: (count: string) => `正在撤回 ${count} 张账单`,
+    released: (count: string) => `${count} 张账单都可以重新选择`,
+    nothingHeld: '没有账单留在付款单中',
     cancelled: '已取消，没有付款',
     done: (order: string) => `付款单 ${order} 已生成`,
-    doneAbout: (count: string) => `付款单占用 ${count} 张账单，等待审核和付款。`,
+    doneAbout: (count: string) =>
+      `付款单包含 ${count} 张账单，等待审核和付款。付款结束之前，合作方不能重推这些账单。`,
     open: '打开付款单',
     left: (count: string) => `${count} 张账单没有放进付款单`,
     invalid: '付款单已移交给他人，这次修改已失效',
@@ -140,9 +142,9 @@ export const payments = {
     bills: '账单',
     amount: '金额',
     paid: '已付',
-    held: '占用中的账单',
+    held: '尚无结果的账单',
     toAudit: '付款单等待审核。',
-    toAuditByOther: '付款单由您提交，请由其他财务人员录入审核结果。',
+    toAuditByOther: '付款单由您提交，请由其他财务人员审核。',
     toList: '审核通过。下一步：生成付款清单，交给出纳。',
     toPay: '审核通过。银行付款后，请录入付款结果。',
     rejected: '审核未通过。请修改付款单，或将其作废。',
@@ -150,8 +152,8 @@ export const payments = {
       reason === null ? `审核人：${person}` : `审核人：${person}。原因：${reason}`,
     allDone: '付款单已全部付清。',
     partly: '部分账单没有付清。其余金额可以在新的付款单中支付。',
-    voided: '付款单已作废，账单占用已释放。',
-    voiding: (count: string) => `付款单已作废，正在释放 ${count} 张账单的占用。`,
+    voided: '付款单已作废，其中的账单可以重新付款。',
+    voiding: (count: string) => `付款单已作废，正在移出 ${count} 张账单。`,
     underWay: '付款单正在修改或提交。',
     toSession: '查看',
     revise: '修改',
@@ -165,14 +167,7 @@ export const payments = {
     void: '作废',
     voidTitle: '作废付款单？',
     voidAbout: (count: string, amount: string) =>
-      `${count} 张账单（${amount}）不会付款，占用会被释放，以后可以重新选择。作废后不能恢复。`,
-    audit: '录入审核结果',
-    auditTitle: '审核结果',
-    auditChoices: { APPROVED: '通过', REJECTED: '不通过' },
-    auditAbout: (count: string, amount: string) => `付款单共 ${count} 张账单，${amount}。`,
-    unqualified: (count: string) => `所选 ${count} 张账单不合格，从付款单中移除`,
-    unqualifiedHint: '如有个别账单不合格，请先在下表中勾选，再录入审核结果。',
-    unqualifiedReason: '不合格原因',
+      `${count} 张账单（${amount}）不会付款，以后可以重新选择。作废后不能恢复。`,
     select: (household: string, month: string) => `勾选 ${household} ${month}`,
     results: (count: string) => `录入所选 ${count} 张的付款结果`,
     resultsTitle: '付款结果',
@@ -184,7 +179,7 @@ export const payments = {
     paidAmount: (household: string) => `${household}的实付金额`,
   },
   reason: (code: ReasonAgainstPayment) => REASON_AGAINST_WORDS[code].zh,
-  heldBy: '占用',
+  heldBy: '所在付款单',
   holder: (by: string, since: string) => `${by}，${since}起`,
 };
 

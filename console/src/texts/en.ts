@@ -10,6 +10,7 @@ import * as overview from '../overview/texts-en.ts';
 import * as partners from '../partners/texts-en.ts';
 import * as payees from '../payees/texts-en.ts';
 import * as paying from '../payments/accounts/texts-en.ts';
+import * as auditing from '../payments/audit/texts-en.ts';
 import * as paymentList from '../payments/lists/texts-en.ts';
 import * as overpayments from '../payments/overpayments/texts-en.ts';
 import * as results from '../payments/results/texts-en.ts';
@@ -41,6 +42,13 @@ export const en: Texts = {
     bankAccounts: 'Bank accounts',
     ownStations: 'Our stations',
     partners: 'Partners',
+    overpayments: 'Overpayments',
+    mappings: 'Mappings',
+    stops: 'Payment stops',
+    monthsWork: 'The month’s work',
+    stationsAndPartners: 'Stations and partners',
+    reports: 'Reports',
+    administration: 'Administration',
     manual: 'Manual',
     contents: 'Contents',
     signOut: 'Sign out',
@@ -128,6 +136,7 @@ export const en: Texts = {
   ...overview,
   ...partners,
   ...paying,
+  ...auditing,
   ...payees,
   ...paymentList,
   ...payments,

@@ -13,6 +13,7 @@ import * as overview from '../overview/texts-zh.ts';
 import * as partners from '../partners/texts-zh.ts';
 import * as payees from '../payees/texts-zh.ts';
 import * as paying from '../payments/accounts/texts-zh.ts';
+import * as auditing from '../payments/audit/texts-zh.ts';
 import * as paymentList from '../payments/lists/texts-zh.ts';
 import * as overpayments from '../payments/overpayments/texts-zh.ts';
 import * as results from '../payments/results/texts-zh.ts';
@@ -43,6 +44,13 @@ export const zh = {
     bankAccounts: '银行账户',
     ownStations: '我方电站',
     partners: '合作方',
+    overpayments: '多付款',
+    mappings: '电站映射',
+    stops: '止付',
+    monthsWork: '每月工作',
+    stationsAndPartners: '电站与合作方',
+    reports: '报表与记录',
+    administration: '系统管理',
     manual: '手册',
     contents: '目录',
     signOut: '退出',
@@ -129,6 +137,7 @@ export const zh = {
   ...overview,
   ...partners,
   ...paying,
+  ...auditing,
   ...payees,
   ...paymentList,
   ...payments,

@@ -111,7 +111,6 @@ describe('console: bank files', function () {
     for (const name of ['下一步：选择账单', '选择全部 6 张（¥600.00）']) await button(name).click();
     await page.getByText('已选 6 张账单').waitFor();
     await button('提交付款').click();
-    await button('提交付款', dialog()).click();
     const { id } = await until(
       'the audit to open',
       STEP_TIMEOUT_MS,
@@ -153,7 +152,6 @@ describe('console: bank files', function () {
       ]),
     );
     await button('确认导入').click();
-    await confirm('确认导入');
     await page.getByText(/^已导入 /).waitFor();
     await page.goto('/console/unmatched-results');
     await button('指定账期入账').click();
@@ -185,7 +183,6 @@ describe('console: bank files', function () {
     await page.getByLabel('期末余额').fill('9,698.50');
     await button('保存并重新检查').click();
     await button('确认导入').click();
-    await confirm('确认导入');
     await link('查看银行对账').waitFor();
     await page.goto('/console/today');
     await link(/待确认$/).click();

@@ -4,6 +4,7 @@ import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
+import { approveOrder } from '../../support/browser/approve-order.ts';
 import {
   type ConsoleWorld,
   DEFAULT_USER,
@@ -88,9 +89,7 @@ describe('console: paying to payees', function () {
 
     await colleague.open(`/payment-orders/${paymentOrderId}`);
     await colleague.page.getByText(masked(oldCard!)).waitFor();
-    await colleague.page.getByRole('button', { name: '录入审核结果' }).click();
-    await colleague.page.getByRole('radio', { name: '通过', exact: true }).check();
-    await colleague.page.getByRole('dialog').getByRole('button', { name: '录入审核结果' }).press('Enter');
+    await approveOrder(colleague.page);
     await colleague.page.getByRole('button', { name: '生成付款清单' }).waitFor();
 
     const [newCard] = await givePayees(store, [stations[0]!]);

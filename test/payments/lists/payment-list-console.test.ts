@@ -101,7 +101,7 @@ describe('console: the payment list', function () {
     await page.getByRole('link', { name: '导入付款结果' }).click();
     const buffer = Buffer.from(list.replaceAll(/^(RT.*),,,/gm, '$1,成功,,'));
     await page.locator('input[type=file]').setInputFiles({ name: '结果.csv', mimeType: 'text/csv', buffer });
-    await confirm(page, '确认导入');
+    await page.getByRole('button', { name: '确认导入' }).click();
     await page.getByText(/已导入 2 行/).waitFor({ timeout: STEP_TIMEOUT_MS });
     await clerk.open(`/payment-orders/${orderId}`);
     await page.getByText('付款单已全部付清。').waitFor({ timeout: STEP_TIMEOUT_MS });
@@ -129,10 +129,9 @@ describe('console: the payment list', function () {
     const { page } = clerk;
     const sessionId = await select(1);
     await clerk.open(`/payment-sessions/${sessionId}`);
-    await page.getByRole('button', { name: '提交付款' }).click();
-    await page.getByRole('dialog').getByText('付款 1 张账单？').waitFor();
+    await page.getByText('已选 1 张账单').waitFor();
     await ask('POST', `/payment-sessions/${sessionId}/bills`, {});
-    await page.getByRole('dialog').getByRole('button', { name: '提交付款' }).press('Enter');
+    await page.getByRole('button', { name: '提交付款' }).press('Enter');
     await page.getByText(/所选账单已变化/).waitFor();
     expect(await ask('GET', `/payment-sessions/${sessionId}`)).to.include({ status: 'SELECTING' });
   });

@@ -100,10 +100,9 @@ describe('console: returns and unmatched results', function () {
     await page.getByText(/被银行退回.*账户已销户.*请核实收款账户/).waitFor();
 
     await open((await publish(chosen)).path);
-    await page.getByText('这些账单可能已经付过').waitFor();
+    await page.getByText('可能已付过 · 2 张').waitFor();
     for (const name of ['账户已销户', '勾错了行']) await page.getByRole('row', { name }).waitFor();
-    await page.getByRole('button', { name: '录入审核结果' }).click();
-    await dialog.getByText('可能已经付过的账单').waitFor();
+    await page.getByRole('checkbox', { name: '已核实: 可能已付过' }).waitFor();
   });
 
   it('RES-1 RES-3 RES-4 a clerk imports the bank’s file for a void order, and books one result and dismisses one', async () => {
@@ -125,7 +124,6 @@ describe('console: returns and unmatched results', function () {
     await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
     await page.getByText('2 行与账面不符，确认导入后').waitFor();
     await page.getByRole('button', { name: '确认导入' }).click();
-    await dialog.getByRole('button', { name: '确认导入' }).click();
     await page.getByText('2 行与账面不符，已保留').waitFor();
 
     await open('/today');
@@ -182,7 +180,7 @@ describe('console: returns and unmatched results', function () {
     await upload(paidLine, `${pending.orderBillId},${pending.amount},处理中,`);
     await page.getByRole('cell', { name: /^(结果\s*)?银行处理中$/ }).waitFor();
     expect(await page.getByText('被拒绝').count()).to.equal(0);
-    await confirm('确认导入');
+    await page.getByRole('button', { name: '确认导入' }).click();
     await page.getByText('已导入 1 行').waitFor();
 
     await open(`/stations/${paid.stationId}#${MONTH}`);
@@ -200,7 +198,7 @@ describe('console: returns and unmatched results', function () {
     await page.getByText(/该行与结果 \d+ 重复/).waitFor();
     // An upload that was not confirmed has stored nothing.
     await upload(paidLine);
-    await confirm('确认导入');
+    await page.getByRole('button', { name: '确认导入' }).click();
     await page.getByRole('link', { name: '银行结果' }).click();
     await page.getByText(/^与结果 \d+ 重复/).waitFor();
     expect(await paidAmount()).to.equal(paid.amount);

@@ -85,22 +85,6 @@ function ShowOnly() {
   );
 }
 
-/** Also for the dialog of the audit, where the table cannot be filtered. */
-export function ChangedInRevision({
-  order,
-  inAudit = false,
-}: {
-  order: PaymentOrderDetail;
-  inAudit?: boolean;
-}) {
-  const { paying: words } = useTexts();
-  const formats = useFormats();
-  const changed = order.accountNotices.find((one) => one.accountNotice === 'CHANGED_IN_REVISION');
-  if (changed === undefined) return null;
-  const title = words.changedInRevision(formats.count(changed.bills));
-  return <Alert type="warning" showIcon title={title} action={inAudit ? null : <ShowOnly />} />;
-}
-
 export function LeftOffNotice({ order }: { order: PaymentOrderDetail }) {
   const { paying: words } = useTexts();
   const formats = useFormats();

@@ -32,8 +32,6 @@ export const paying: typeof zh.paying = {
   leftOffAbout:
     'They have left this order, and no other account gets their money. When the accounts are approved, pay them with a new order.',
   byReason: (reason, count) => `${reason}: ${counted(count, 'bill')}`,
-  changedInRevision: (count) =>
-    `The revision has changed the accounts of ${counted(count, 'bill')}. Check them again in the audit.`,
   changedAfterList:
     'The list was made before, and has the accounts shown here. Tell the treasury if it must not pay.',
   wholeNumbers:

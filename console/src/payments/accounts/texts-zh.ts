@@ -29,7 +29,6 @@ export const paying = {
   leftOff: (count: string) => `${count} 张账单因账户问题未列入付款清单`,
   leftOffAbout: '这些账单已退出本付款单，不会付到其他账户。账户获批后，请用新的付款单支付。',
   byReason: (reason: string, count: string) => `${reason}：${count} 张`,
-  changedInRevision: (count: string) => `${count} 张账单的账户与付款单的上一版本不同，审核时请重新核对。`,
   changedAfterList: '清单已生成，仍是这里显示的账户。如不应付款，请通知出纳。',
   wholeNumbers: '清单含完整账号，每次下载都会留下记录。请只交给出纳。',
   maskedNumbers: '您下载的清单只有账号后四位，不能用于付款。完整账号须由财务人员下载。',

@@ -1,4 +1,4 @@
-/** A button beside a released bill lock that answers "Who released this lock, and why?". */
+/** For operators: a button beside a released bill lock that answers "Who released this lock, and why?". */
 import { useQuery } from '@tanstack/react-query';
 import { Button, Popover } from 'antd';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import { useFormats } from '../../formats.ts';
 import { orderHistoryPath } from '../../links.ts';
 import { Loaded } from '../../parts/loaded.tsx';
 import { useTexts } from '../../texts/language.ts';
+import { useHasRole } from '../../use-has-role.ts';
 
 /** Names the lock: by a bill of a payment order, or by a platform station and a month. */
 type Lock =
@@ -17,6 +18,7 @@ type Lock =
 export function LockReleasesButton({ lock }: { lock: Lock }) {
   const { audit: words } = useTexts();
   const [open, setOpen] = useState(false);
+  if (!useHasRole('operator')) return null;
   return (
     <Popover
       open={open}

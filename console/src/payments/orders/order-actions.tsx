@@ -1,23 +1,22 @@
 /** The buttons for a whole payment order: revise it, hand it over, void it. */
-import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { Select } from 'antd';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import {
   handOverOrder,
-  listUsersInfiniteOptions,
   openSession,
   type PaymentOrderDetail,
   selectBills,
   voidOrder,
 } from '../../api/client.ts';
-import { PAGED } from '../../api/paged.ts';
 import { useFormats } from '../../formats.ts';
 import { sessionPath } from '../../links.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
+import { useClerks } from '../../users/use-clerks.ts';
 
 export function OrderActions({ order }: { order: PaymentOrderDetail }) {
   if (order.orderStatus === 'VOID') return null;
@@ -70,9 +69,7 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
   const { payments } = useTexts();
   const { order: words } = payments;
   const [name, setName] = useState<string | null>(null);
-  const clerks = useAllUsers().filter(
-    (user) => user.roles.includes('clerk') && user.disabledTime === null && user.name !== order.creatorUserId,
-  );
+  const clerks = useClerks().filter((clerk) => clerk !== order.creatorUserId);
   return (
     <ActionButton
       role="clerk"
@@ -92,7 +89,7 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
                 showSearch
                 value={name}
                 onChange={setName}
-                options={clerks.map((user) => ({ value: user.name, label: user.name }))}
+                options={clerks.map((clerk) => ({ value: clerk, label: clerk }))}
                 style={{ width: '100%' }}
               />
             )}
@@ -101,19 +98,6 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
       }
     />
   );
-}
-
-/** Reads the list of users page by page, to its end. */
-function useAllUsers() {
-  const { data, hasNextPage, fetchNextPage } = useInfiniteQuery({
-    ...listUsersInfiniteOptions({ query: { limit: 200 } }),
-    ...PAGED,
-    staleTime: 60_000,
-  });
-  useEffect(() => {
-    if (data !== undefined && hasNextPage) void fetchNextPage();
-  }, [data, hasNextPage, fetchNextPage]);
-  return data?.pages.flatMap(({ items }) => items) ?? [];
 }
 
 /** An order can be voided only as long as nothing is paid. */

@@ -1,4 +1,4 @@
-/** The state of a bill in an order: the bank's result or, without one, the bill's lock. */
+/** The state of a bill in an order: the bank's result or, without one, whether it is still in the order. */
 import { PAYMENT_REASONS } from '../../../../src/domain/payments/results/payment-result.ts';
 import type { PaymentOrderBill } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
@@ -13,7 +13,7 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
   return (
     <>
       <StateTag tone={tone}>{name}</StateTag> <span className="soft">{detail}</span>
-      {bill.lockStatus === 'RELEASED' ? (
+      {bill.lockStatus === 'RELEASED' && bill.paymentResult === null ? (
         <div>
           <LockReleasesButton lock={{ orderBillId: bill.orderBillId }} />
         </div>
@@ -23,7 +23,7 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
 }
 
 function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string | null] | null {
-  const { orders: words, lockStatuses, releaseReason } = useTexts();
+  const { orders: words, releaseReason } = useTexts();
   const formats = useFormats();
   const { paymentResult, paidTime, lockStatus, releaseReason: why, failureReason } = bill;
   if (paymentResult === 'PAID') {
@@ -37,7 +37,7 @@ function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string
   if (lockStatus === null) return null;
   return [
     lockStatus === 'RELEASED' ? 'neutral' : 'warn',
-    lockStatuses[lockStatus],
+    lockStatus === 'RELEASED' ? words.leftOrder : words.waits,
     why && releaseReason(why),
   ];
 }

@@ -5,18 +5,19 @@
  * `locks.held` is the number of bills that are still open.
  */
 import { Alert } from 'antd';
+import { isAmong } from '../../../../src/domain/payments/audit/approvers.ts';
 import type { PaymentOrderDetail } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { sessionPath } from '../../links.ts';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { useTexts } from '../../texts/language.ts';
-import { useHasSubmitted } from '../results/order-results.tsx';
+import { useMe } from '../../use-has-role.ts';
 
 export function OrderState({ order }: { order: PaymentOrderDetail }) {
-  const { payments } = useTexts();
+  const { payments, approvers } = useTexts();
   const { order: words } = payments;
   const formats = useFormats();
-  const hasSubmitted = useHasSubmitted(order);
+  const hasSubmitted = isAmong(order.submittedBy, useMe()?.name ?? '');
   if (order.orderStatus === 'VOID') {
     const { held } = order.locks;
     return (
@@ -33,6 +34,10 @@ export function OrderState({ order }: { order: PaymentOrderDetail }) {
         action={<LinkButton to={sessionPath(order.openSessionId)}>{words.toSession}</LinkButton>}
       />
     );
+  if (order.orderState === 'SUBMIT_CANCELLED')
+    return <Alert type="info" showIcon title={payments.submit.cancelled} />;
+  const stuck = order.next?.people.find((name) => isAmong(order.next!.except, name));
+  if (stuck !== undefined) return <Alert type="warning" showIcon title={approvers.hasSubmitted(stuck)} />;
   if (order.auditStatus === 'PENDING')
     return (
       <Alert

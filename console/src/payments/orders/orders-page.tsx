@@ -1,6 +1,7 @@
 /** Payment orders, newest first. */
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import type { OrderStep, PaidShare } from '../../../../src/domain/payments/orders/order-step.ts';
 import { listOrdersInfiniteOptions, type PaymentOrder } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
@@ -8,7 +9,7 @@ import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
-import { ChoiceField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Page } from '../../parts/page.tsx';
@@ -17,20 +18,38 @@ import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { CompanyFilter } from '../../stations/company-filter.tsx';
 import { PartnerCell } from '../../stations/partner-cell.tsx';
 import { PAYMENT_STAGES, PauseNotice } from '../../tasks/pause-notice.tsx';
-import type { OrderState, OrderStatus } from '../../texts/codes.ts';
 import { useTexts } from '../../texts/language.ts';
 
-const TONES: Readonly<Record<OrderState, Tone>> = {
-  OPEN: 'good',
-  SUBMITTING: 'neutral',
-  SUBMIT_FAILED: 'bad',
-  SUBMIT_CANCELLED: 'neutral',
+const TONES: Readonly<Record<OrderStep, Tone>> = {
+  SUBMIT: 'warn',
+  AUDIT: 'warn',
+  BANK: 'warn',
+  DONE: 'good',
   VOID: 'neutral',
 };
 
-function OrderStateTag({ state }: { state: OrderState }) {
-  const { orderStates } = useTexts();
-  return <StateTag tone={TONES[state]}>{orderStates[state]}</StateTag>;
+function StepCell({ order }: { order: PaymentOrder }) {
+  const { errands, orderStates, auditStatus, paymentList, orders } = useTexts();
+  const { step, orderState } = order;
+  const details: Partial<Record<OrderStep, string | false>> = {
+    SUBMIT:
+      order.auditStatus === 'REJECTED'
+        ? auditStatus('REJECTED')
+        : orderState !== 'OPEN' && orderStates[orderState],
+    BANK: order.sentToBank ? paymentList.statuses.SENT : auditStatus('APPROVED'),
+    DONE: order.paidAmount !== (order.approvedAmount ?? order.amount) && orders.notAllPaid,
+    VOID: orderState !== 'VOID' && orderStates[orderState],
+  };
+  return (
+    <>
+      <StateTag tone={TONES[step]}>{errands.steps[step]}</StateTag>{' '}
+      <div className="soft">{details[step]}</div>
+    </>
+  );
+}
+
+function monthsInBrief(months: readonly string[]): string {
+  return months.length > 2 ? `${months[0]} … ${months.at(-1)}` : months.join(', ');
 }
 
 const COMPANIES_NAMED = 2;
@@ -45,19 +64,25 @@ export function OrdersPage() {
     approvals,
     earlierPayments,
     reports,
-    paymentList,
     orders: words,
-    overpayments,
     payments,
     filters: labels,
-    orderStatuses,
-    auditStatus,
+    errands,
   } = useTexts();
   const formats = useFormats();
-  const [filters, change] = useFilters(['partnerOrgId', 'projectCompanyId', 'status', 'stationSelection']);
-  // The filter uses the stored status, OPEN or VOID. The table shows `orderState`, which also tells how the submit of
-  // an unpublished order stands.
-  const listFilters = { ...filters, status: filters.status as OrderStatus | undefined };
+  const [filters, change] = useFilters([
+    'partnerOrgId',
+    'projectCompanyId',
+    'step',
+    'billYearMonth',
+    'paid',
+    'stationSelection',
+  ]);
+  const listFilters = {
+    ...filters,
+    step: filters.step as OrderStep | undefined,
+    paid: filters.paid as PaidShare | undefined,
+  };
   const query = useInfiniteQuery({ ...listOrdersInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
@@ -74,7 +99,6 @@ export function OrdersPage() {
             </LinkButton>
           </WithRole>
           <LinkButton to="/unmatched-results">{reports.title}</LinkButton>
-          <LinkButton to="/overpayments">{overpayments.title}</LinkButton>
           <LinkButton to="/earlier-payments">{earlierPayments.title}</LinkButton>
           <LinkButton to="/double-payment-approvals">{approvals.title}</LinkButton>
           <ExportButtons list="payment-orders" filters={filters} />
@@ -89,10 +113,17 @@ export function OrdersPage() {
           onChange={(projectCompanyId) => change({ projectCompanyId })}
         />
         <ChoiceField
-          label={labels.state}
-          choices={orderStatuses}
-          value={filters.status}
-          onChange={(status) => change({ status })}
+          label={words.step}
+          choices={errands.steps}
+          value={filters.step}
+          onChange={(step) => change({ step })}
+        />
+        <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
+        <ChoiceField
+          label={payments.order.paid}
+          choices={words.paidShares}
+          value={filters.paid}
+          onChange={(paid) => change({ paid })}
         />
         <StationsField
           value={filters.stationSelection}
@@ -116,22 +147,18 @@ export function OrdersPage() {
             ),
           },
           { title: words.creator, dataIndex: 'creatorUserId' },
-          {
-            title: labels.state,
-            render: (_, { orderState, sentToBank }) => (
-              <>
-                <OrderStateTag state={orderState} />{' '}
-                {sentToBank ? <span className="soft">{paymentList.statuses.SENT}</span> : null}
-              </>
-            ),
-          },
-          { title: words.audit, render: (_, order) => auditStatus(order.auditStatus) },
+          { title: words.step, render: (_, order) => <StepCell order={order} /> },
+          { title: labels.month, render: (_, order) => monthsInBrief(order.months) },
           { title: words.bills, align: 'right', render: (_, order) => order.billCount ?? '–' },
-          { title: words.amount, align: 'right', render: (_, order) => <Amount value={order.amount} /> },
           {
-            title: paymentList.approved,
+            title: words.amount,
             align: 'right',
-            render: (_, order) => <Amount value={order.approvedAmount} />,
+            render: (_, order) => <Amount value={order.approvedAmount ?? order.amount} />,
+          },
+          {
+            title: payments.order.paid,
+            align: 'right',
+            render: (_, order) => <Amount value={order.paidAmount} />,
           },
           { title: words.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
         ]}

@@ -88,15 +88,6 @@ export const unmatched: typeof zh.unmatched = {
   keptRows: (rows) =>
     `Rows that do not fit the books: ${rows}. When you confirm, they are kept under “Bank reports”. Read their reasons below first: naming a column or the batch may be enough.`,
   rowsKept: (rows) => `Rows that do not fit the books: ${rows}. They are kept under “Bank reports”.`,
-  doubtful: {
-    title: 'These bills may have been paid before',
-    about:
-      'A payment for their month was dismissed, reversed or returned. Check the bank’s statement before you approve.',
-    inAudit: 'This order has bills that may have been paid before. They are listed at the top of the page.',
-    dismissed: 'Dismissed payments',
-    reversed: 'Reversed or returned',
-    reasons: 'Who and why',
-  },
 };
 
 export const takeBack: typeof zh.takeBack = {

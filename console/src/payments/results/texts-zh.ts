@@ -82,14 +82,6 @@ export const unmatched = {
   keptRows: (rows: string) =>
     `有 ${rows} 行与账面不符，确认导入后保留在“银行结果”中，等待处理。请先看下方各行的原因：可能只需指定某一列或批次。`,
   rowsKept: (rows: string) => `有 ${rows} 行与账面不符，已保留在“银行结果”中，等待处理。`,
-  doubtful: {
-    title: '这些账单可能已经付过',
-    about: '它们的账期曾有被忽略的付款，或被冲销、退票的付款。审核前请核对银行流水。',
-    inAudit: '这张付款单中有可能已经付过的账单，见页面上方的列表。',
-    dismissed: '已忽略的付款',
-    reversed: '已冲销或退票',
-    reasons: '处理人及原因',
-  },
 };
 
 export const takeBack = {

@@ -24,6 +24,7 @@ import { CompaniesField } from '../../stations/company-filter.tsx';
 import { PauseNotice, SELECTION_STAGES } from '../../tasks/pause-notice.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useSingleMutation } from '../../use-single-mutation.ts';
+import { ApproverNotice } from '../audit/approvers.tsx';
 import { companyNamesOf } from './company-names.ts';
 import { MonthsField } from './months-field.tsx';
 
@@ -92,6 +93,7 @@ function NewSelection() {
             onChange={(selection) => change({ stationSelection: selection })}
           />
         </div>
+        {partnerOrgId === undefined ? null : <ApproverNotice partnerOrgId={partnerOrgId} />}
         {payable.isError ? <LoadingFailed error={payable.error} retry={() => payable.refetch()} /> : null}
         {payable.data === undefined ? null : (
           <MonthsNotice payable={payable.data.months} months={months} onChange={setMonths} />

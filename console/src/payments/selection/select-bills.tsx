@@ -16,7 +16,6 @@ import {
   useQueryClient,
 } from '@tanstack/react-query';
 import { Alert, App, Button, Card, Checkbox, Flex, Segmented, Typography } from 'antd';
-import { useState } from 'react';
 import {
   cancelSession,
   listPaymentCandidatesInfiniteOptions,
@@ -33,6 +32,7 @@ import { useFormats } from '../../formats.ts';
 import { DespiteDifference } from '../../ledger/bill-facts.tsx';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
+import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
 import { LateHint } from '../../parts/late-hint.tsx';
@@ -275,15 +275,12 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const { select: words, submit } = payments;
   const formats = useFormats();
-  const { chosen, amount } = session.selection;
+  const { chosen } = session.selection;
   const maySelect = useMaySelect(session);
-  const countText = formats.count(chosen);
-  const amountText = formats.money(amount);
   const path = { id: session.id };
   const queries = useQueryClient();
-  // The dialog keeps the figures that it was opened with, and the server compares them with the selection (LST-9).
-  const [expected, setExpected] = useState(session.toSubmit);
-  const expectedCount = formats.count(expected.billCount);
+  // The server compares the shown figures with the selection (LST-9).
+  const { toSubmit: expected } = session;
   const submitExpected = () =>
     submitSession({ path, body: { expected } }).catch((error: unknown) => {
       void queries.invalidateQueries();
@@ -293,32 +290,27 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
     <Card size="small" className="payment-sum">
       <Flex justify="space-between" align="center" gap={12} wrap>
         <Typography.Text strong role="status">
-          {chosen === 0 ? words.nothing : words.sum(countText, amountText)}
+          {chosen === 0
+            ? words.nothing
+            : words.sum(formats.count(expected.billCount), formats.money(expected.amount))}
         </Typography.Text>
-        <Flex gap={8}>
+        <ConfirmButton
+          key={session.paymentOrderVersionId}
+          role="clerk"
+          label={session.status === 'SUBMIT_FAILED' ? submit.again : submit.label}
+          reason="none"
+          disabled={chosen === 0 || !maySelect}
+          run={submitExpected}
+        >
           <ActionButton
             role="clerk"
             label={submit.discard}
             title={submit.discardTitle}
             about={submit.discardAbout}
-            reason="required"
-            run={(reason) => cancelSession({ path, body: { reason } })}
-          />
-          <ActionButton
-            role="clerk"
-            label={session.status === 'SUBMIT_FAILED' ? submit.again : submit.label}
-            title={submit.title(expectedCount)}
-            about={submit.about(
-              session.partnerName ?? session.partnerOrgId,
-              expectedCount,
-              formats.money(expected.amount),
-            )}
             reason="none"
-            button={{ type: 'primary', disabled: chosen === 0 || !maySelect }}
-            onOpen={() => setExpected(session.toSubmit)}
-            run={submitExpected}
+            run={() => cancelSession({ path, body: {} })}
           />
-        </Flex>
+        </ConfirmButton>
       </Flex>
     </Card>
   );

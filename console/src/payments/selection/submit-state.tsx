@@ -78,9 +78,9 @@ function UnderWay({ session }: { session: PaymentSessionDetail }) {
             label={words.cancel}
             title={words.cancelTitle}
             about={words.cancelAbout}
-            reason="required"
+            reason="none"
             danger
-            run={(reason) => cancelSession({ path: { id: session.id }, body: { reason } })}
+            run={() => cancelSession({ path: { id: session.id }, body: {} })}
           />
         )}
       </Flex>

@@ -1,0 +1,72 @@
+/** What the auditor should look at: by reason, and on each bill (AUD-1). */
+
+import { Button } from 'antd';
+import type { ReactNode } from 'react';
+import type { ConcernReason, ConcernSum, PaymentOrderBill } from '../../api/client.ts';
+import { useFilters } from '../../filters.ts';
+import { useFormats } from '../../formats.ts';
+import { DespiteDifference, ProposalApproved } from '../../ledger/bill-facts.tsx';
+import { StateTag } from '../../parts/state-tag.tsx';
+import { useTexts } from '../../texts/language.ts';
+
+/** The filter that the list's buttons set, for the query of the order's bills. */
+export function useConcernFilter(): { readonly concern: ConcernReason | undefined } {
+  const [{ concern }] = useFilters(['concern']);
+  return { concern: concern as ConcernReason | undefined };
+}
+
+interface Props {
+  readonly sums: readonly ConcernSum[];
+  /** The auditor's box for a reason. */
+  readonly boxOf?: ((reason: ConcernReason) => ReactNode) | undefined;
+}
+
+export function ConcernList({ sums, boxOf }: Props) {
+  const { auditing: words, verifying } = useTexts();
+  const formats = useFormats();
+  const [{ concern }, change] = useFilters(['concern']);
+  return (
+    <ul className="concerns">
+      {sums.map(({ reason, bills, amount }) => (
+        <li key={reason}>
+          <div>
+            <strong>{words.reasons[reason]}</strong> ·{' '}
+            {words.sum(formats.count(bills), formats.money(amount))}
+            <div className="soft">{words.advice[reason]}</div>
+          </div>
+          {reason === 'AUDITOR_ACCOUNT' ? null : (
+            <Button size="small" onClick={() => change({ concern: concern === reason ? null : reason })}>
+              {concern === reason ? verifying.showAll : verifying.showOnly}
+            </Button>
+          )}
+          {boxOf?.(reason)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The accounts have columns of their own. */
+const SAID_ELSEWHERE: readonly ConcernReason[] = ['NEW_PAYING_ACCOUNT', 'SHARED_ACCOUNT', 'OTHER_HOLDER'];
+
+export function ConcernCell({ bill }: { bill: PaymentOrderBill }) {
+  const { auditing: words } = useTexts();
+  // These two show more than their texts: each amount that differs, and who keeps the excess.
+  const isShownInFull = (reason: ConcernReason) =>
+    reason === 'VERIFIED_DESPITE_DIFFERENCE' ||
+    (reason === 'APPROVED_ALTHOUGH_HELD' && bill.proposalApproval !== null);
+  return (
+    <div className="concern-cell">
+      <DespiteDifference despite={bill.verifiedDespite} />
+      <ProposalApproved approval={bill.proposalApproval} />
+      {bill.concerns
+        .filter(({ reason, afterAudit }) => afterAudit || !isShownInFull(reason))
+        .map(({ reason, text, afterAudit }) => (
+          <div key={reason + text}>
+            <StateTag tone={afterAudit ? 'bad' : 'warn'}>{words.reasons[reason]}</StateTag>
+            {SAID_ELSEWHERE.includes(reason) ? null : <div className="soft">{text}</div>}
+          </div>
+        ))}
+    </div>
+  );
+}
