@@ -7,7 +7,7 @@ import { ORDER_ERRANDS } from '../../../src/domain/payments/orders/order-step.ts
 import type { Errands } from '../api/client.ts';
 import { showErrandsOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
-import { orderPath } from '../links.ts';
+import { newImportPath, orderPath } from '../links.ts';
 import { LoadingFailed } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -66,8 +66,15 @@ function Group({ title, orders }: { title: string; orders: readonly Order[] }) {
   return (
     <li>
       <strong>{title}</strong>
-      {orders.map(({ id, orderNo, partnerName, amount }) => (
-        <Link key={id} to={orderPath(id)}>
+      {orders.map(({ id, orderNo, partnerName, amount, next, isYours }) => (
+        <Link
+          key={id}
+          to={
+            isYours && next.errand === 'RECORD_RESULTS'
+              ? newImportPath('results', { paymentOrderId: id })
+              : orderPath(id)
+          }
+        >
           {[orderNo, partnerName, amount && formats.money(amount)].filter(Boolean).join(' · ')}
         </Link>
       ))}

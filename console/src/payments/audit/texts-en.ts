@@ -36,6 +36,7 @@ const ERRANDS: Readonly<Record<OrderErrand, string>> = {
   REVISE: 'revise or void',
   CONFIRM_WITHDRAWAL: 'handle a withdrawn batch',
   MAKE_LIST: 'make the payment list',
+  DOWNLOAD_FILES: 'download the bank files',
   RECORD_RESULTS: 'record the bank’s results',
 };
 

@@ -28,9 +28,14 @@ export async function findNextErrand(db: Db, order: ListedOrder): Promise<NextEr
   const list = await findPaymentList(db, order);
   if (list !== null && list.withdrawals.length > 0) return revise;
   if (list?.finishTime == null) return { errand: 'MAKE_LIST', people: [], except: [] };
-  const withdrawn = (await listBatches(db, order.id)).find(
-    (one) => one.paymentOrderVersionId === publishedId && one.withdrawnBy !== null && one.releasedBy === null,
+  const batches = (await listBatches(db, order.id)).filter(
+    (one) => one.paymentOrderVersionId === publishedId && one.releasedBy === null,
   );
-  if (withdrawn === undefined) return { errand: 'RECORD_RESULTS', people: [], except: [] };
-  return { errand: 'CONFIRM_WITHDRAWAL', people: [], except: [withdrawn.withdrawnBy!] };
+  const withdrawnBy = batches.find((one) => one.withdrawnBy !== null)?.withdrawnBy;
+  if (withdrawnBy) return { errand: 'CONFIRM_WITHDRAWAL', people: [], except: [withdrawnBy] };
+  return {
+    errand: batches.some(({ downloads }) => downloads === 0) ? 'DOWNLOAD_FILES' : 'RECORD_RESULTS',
+    people: [],
+    except: [],
+  };
 }

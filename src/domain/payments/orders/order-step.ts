@@ -22,6 +22,7 @@ export const ORDER_ERRANDS = [
   'REVISE',
   'CONFIRM_WITHDRAWAL',
   'MAKE_LIST',
+  'DOWNLOAD_FILES',
   'RECORD_RESULTS',
 ] as const;
 export type OrderErrand = (typeof ORDER_ERRANDS)[number];
