@@ -133,7 +133,7 @@ export class SheetReader {
           centsOfAllSheets(name),
         ),
       ),
-      ...note(this.#unchecked, 'Totals that could not be checked', '无法核对的合计'),
+      ...note(this.#unchecked, 'Totals that could not be checked', '无法检查的合计'),
       ...note(this.#hidden, 'Hidden rows were read too', '隐藏的行也已读取'),
       ...note(
         this.#skipped,

@@ -37,11 +37,11 @@ const LANGUAGES = [
     lost: '300 张已校核的账单重推后需要再次校核，共 ¥36,000.00',
     comparison: '比对',
     onlyPartner: '仅合作方有',
-    verifyAll: '核对仅合作方有的账单…',
+    verifyAll: '校核仅合作方有的账单…',
     question: '校核这 300 张账单？共 ¥36,000.00',
     start: '全部校核',
     done: '299 张账单，¥35,880.00',
-    why: '预览后又被重推，请核对新的数据',
+    why: '预览后又被重推，请检查新的数据',
     leftOut: '未处理',
     retryAll: '重试所有失败的…',
     retry: '全部重试',
@@ -68,7 +68,7 @@ const LANGUAGES = [
     state: 'Done',
   },
 ] as const;
-const REASON = '10 月清单已核对';
+const REASON = '10 月清单已检查';
 
 describe('console: bulk actions', () => {
   let world: ConsoleWorld;

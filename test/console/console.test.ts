@@ -66,8 +66,8 @@ const LANGUAGES = [
     staleWord: '早于已有的推送',
     stale: /4 张账单.*¥655\.45.*早于已有的推送/,
     exceptions: /26 张账单没有通过，共 ¥4,316\.36/,
-    whyNot: ['缺少平台电站映射', '快照任务已取消', '同一推送中重复', '电站未登记'],
-    locked: /现在不能重推：付款单 EXAMPLE-860101（example）自\d+年\d+月\d+日起占用这张账单/,
+    whyNot: ['缺少我方电站映射', '快照任务已取消', '同一推送中重复', '电站未登记'],
+    locked: /现在不能重推：付款单 EXAMPLE-860101（example）自\d+年\d+月\d+日起包含这张账单/,
   },
   {
     // At a host name without HTTPS, browsers offer no clipboard and store no cookie that requires HTTPS.

@@ -196,7 +196,7 @@ describe('console: the first months of a new company', () => {
 
   /** From the list of the month's bills. */
   async function verifyAll(rent: string): Promise<void> {
-    await button('核对 300 张一致的账单…').click();
+    await button('校核 300 张一致的账单…').click();
     await page.getByRole('heading', { name: `校核这 300 张账单？共 ${rent}` }).waitFor();
     await button('全部校核').click();
     await page.getByRole('progressbar').waitFor();

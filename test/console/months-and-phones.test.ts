@@ -168,14 +168,14 @@ describe('console: months, companies and phones', function () {
     const { page, context, moveTo } = visit;
     await moveTo(`/bills?billYearMonth=${OCTOBER}`);
     for (const box of await page.locator('tbody').getByRole('checkbox').all()) await box.check();
-    await page.getByRole('button', { name: '核对所选的 2 张' }).click();
+    await page.getByRole('button', { name: '校核所选的 2 张' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('radio', { name: '不合格' }).check();
     await dialog.getByRole('textbox').first().fill('怀疑重复计费');
-    await dialog.getByLabel('给合作方的说明').fill('请核对结算金额');
+    await dialog.getByLabel('给合作方的说明').fill('请检查结算金额');
     await dialog.getByRole('button', { name: '保存结论' }).click();
     await page
-      .getByRole('row', { name: /怀疑重复计费.*给合作方的说明：请核对结算金额/ })
+      .getByRole('row', { name: /怀疑重复计费.*给合作方的说明：请检查结算金额/ })
       .first()
       .waitFor();
 
@@ -262,7 +262,7 @@ describe('console: months, companies and phones', function () {
     const opened = context.waitForEvent('page');
     await page.getByRole('link', { name: '手册' }).click();
     const manual = await opened;
-    await manual.getByRole('heading', { level: 1, name: '核对账单' }).waitFor();
+    await manual.getByRole('heading', { level: 1, name: '校核账单' }).waitFor();
     expect(
       await manual.evaluate("document.querySelector('.manual img').decode().then(() => 'shown')"),
     ).to.equal('shown');

@@ -43,7 +43,7 @@ const LANGUAGES = [
     complete: '补全',
     correct: '更正',
     household: '户主姓名',
-    platformStation: '平台电站',
+    platformStation: '我方电站',
     retry: '重试这些账单',
     waiting: '2 张账单（¥240.00）在等待此映射。',
     retried: '2 张账单正在继续处理。',

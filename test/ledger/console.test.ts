@@ -69,13 +69,13 @@ describe('ledger: verifying in the console', () => {
     };
 
     await clerk.open(`/bills?${ofMonth}`);
-    await button(page, '核对 4 张一致的账单…').waitFor();
-    expect(await page.locator('.ant-btn-primary').allInnerTexts()).to.deep.equal(['核对 4 张一致的账单…']);
+    await button(page, '校核 4 张一致的账单…').waitFor();
+    expect(await page.locator('.ant-btn-primary').allInnerTexts()).to.deep.equal(['校核 4 张一致的账单…']);
     await isAccessible(page);
     // The preview is held back until the page says that it is being prepared, as for a large month.
     const hint = page.getByRole('status').filter({ hasText: '正在列出账单' });
     await page.route('**/bulk-verifications/steps', (route) => hint.waitFor().then(() => route.continue()));
-    await button(page, '核对 4 张一致的账单…').click();
+    await button(page, '校核 4 张一致的账单…').click();
     await button(page, '全部校核').click();
     await page.getByText('已完成', { exact: true }).waitFor();
     expect(await countBills('verification=VERIFIED')).to.equal(4);
@@ -83,11 +83,11 @@ describe('ledger: verifying in the console', () => {
     await clerk.open(`/bills?${ofMonth}`);
     await page
       .getByRole('alert')
-      .filter({ hasText: '3 张账单有差异，等待核对，共 ¥5,363.00' })
+      .filter({ hasText: '3 张账单有差异，等待校核，共 ¥5,363.00' })
       .getByRole('button')
       .click();
     await rowOf(page, 6).waitFor({ state: 'detached' });
-    await rowOf(page, 0).getByRole('button', { name: '核对', exact: true }).click();
+    await rowOf(page, 0).getByRole('button', { name: '校核', exact: true }).click();
     for (const text of ['¥5,120.00', '¥5,000.00', '补发去年租金', '0.35', '租金: 120.00 → 5120.00'])
       await dialog.getByText(text, { exact: true }).waitFor();
     await dialog.getByRole('radio', { name: '校核通过' }).check();
@@ -99,7 +99,7 @@ describe('ledger: verifying in the console', () => {
     await rowOf(page, 0).waitFor({ state: 'detached' });
 
     for (const station of [1, 2]) await rowOf(page, station).getByRole('checkbox').check();
-    await button(page, '核对所选的 2 张…').click();
+    await button(page, '校核所选的 2 张…').click();
     await dialog
       .getByRole('row')
       .filter({ hasText: /¥122\.00\s*¥120\.00\s*¥2\.00/ })

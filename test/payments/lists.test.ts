@@ -120,7 +120,7 @@ describe('payment: lists', () => {
     ];
     expect(refusals.map(({ kind, code, detail }) => [kind, code, detail.en, detail.zh])).to.deep.equal([
       ['not-found', 'NO_SUCH_PARTNER', `There is no partner ${id}.`, `合作方 ${id} 不存在。`],
-      ['not-found', 'NO_SUCH_SESSION', `There is no selection session ${id}.`, `选单会话 ${id} 不存在。`],
+      ['not-found', 'NO_SUCH_SESSION', `There is no selection session ${id}.`, `选单 ${id} 不存在。`],
       ['not-found', 'NO_SUCH_ORDER', `There is no payment order ${id}.`, `付款单 ${id} 不存在。`],
       [
         'conflict',

@@ -49,7 +49,7 @@ describe('stations: console', () => {
 
     await page.getByRole('navigation').getByRole('link', { name: '我方电站' }).click();
     await inDialog('新建电站', async () => {
-      await field('平台站号').fill('WY-001');
+      await field('我方站号').fill('WY-001');
       await field('户主姓名').fill('何秀兰');
       await choose('项目公司', '临邑新能源', '新建项目公司');
     });
@@ -62,7 +62,7 @@ describe('stations: console', () => {
     await inDialog('新建映射', async () => {
       await choose('合作方', '向阳');
       await field('合作方站号').fill('XY-1');
-      await choose('平台电站', 'WY-001');
+      await choose('我方电站', 'WY-001');
       await field('生效月份').fill('2026-01');
       await field('生效月份').press('Enter');
     });

@@ -20,7 +20,7 @@ export const imports = {
   states: { ...wordsIn('zh', IMPORT_STATE_WORDS), CHECKED: '尚未确认' },
   kinds: {
     stations: {
-      action: '导入平台电站',
+      action: '导入我方电站',
       about: '我方的电站、户主和项目公司，每个电站一行。指明合作方后，会同时建立电站映射。',
       see: '查看我方电站',
       amount: '金额合计',
@@ -175,7 +175,7 @@ export const imports = {
     stoppedPayees: '户名是后任户主、核实前暂停付款的原户主收款账户',
     keptMonths: '已在付款单中或已付、保持不变的账期',
     newProjectCompany: '新建项目公司',
-    platformStationId: '平台电站',
+    platformStationId: '我方电站',
     partnerStationId: '合作方电站编号',
     projectCompanyId: '项目公司编号',
     projectCompanyName: '项目公司',

@@ -89,7 +89,7 @@ export const station: typeof zh.station = {
   refusedBefore: (day, why, count) =>
     `Refused ${count > 1 ? `${count} times before, last` : 'before,'} on ${day}${why === '' ? '' : `: ${why}`}`,
   amounts: 'Amounts',
-  lock: 'Bill lock',
+  lock: 'In a payment order',
   noLock: 'No payment order holds this bill; it can be pushed again.',
   locked: (order, by, since) =>
     `Payment order ${order} (${by}) has held it since ${since}. It cannot be pushed again until that ends.`,

@@ -67,8 +67,8 @@ export const missing = {
 
 export const station = {
   title: '农户',
-  platform: (number: string) => `平台电站 ${number}`,
-  noPlatform: '尚未对应平台电站',
+  platform: (number: string) => `我方电站 ${number}`,
+  noPlatform: '尚未对应我方电站',
   company: '项目公司',
   active: (from: string, to: string | null) =>
     to === null ? `${from}起` : from === to ? from : `${from}至${to}`,
@@ -85,10 +85,10 @@ export const station = {
   refusedBefore: (day: string, why: string, count: number) =>
     `${count > 1 ? `曾被拒收 ${count} 次，最近一次是` : '曾于'}${day}${count > 1 ? '' : '被拒收'}${textSuffix(why)}`,
   amounts: '金额',
-  lock: '账单占用',
-  noLock: '没有付款单占用这张账单，可以重推。',
+  lock: '所在付款单',
+  noLock: '这张账单不在任何付款单中，可以重推。',
   locked: (order: string, by: string, since: string) =>
-    `付款单 ${order}（${by}）自${since}起占用。占用期间不能重推。`,
+    `付款单 ${order}（${by}）自${since}起包含这张账单，付款结束前不能重推。`,
   payments: '付款',
   settled: '已结清',
   inParts: (count: number) => `（已付金额是 ${count} 次转账的合计，日期为最近一次）`,
@@ -110,7 +110,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PARTIALLY_PAID: (p) => `${p.at ?? '此前'}已付款 ${p.amount}，其余 ${p.remaining} 将在下次付款中支付`,
   IN_PAYMENT: (p) => `正在付款 ${p.amount}，付款单 ${p.orderNo}（${p.orderCreatorUserId}）`,
   PUSH_BLOCKED_BY_PAYMENT: (p) =>
-    `现在不能重推：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起占用这张账单，付款结束后可以重推`,
+    `现在不能重推：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起包含这张账单，付款结束后可以重推`,
   PAYMENT_FAILED: (p) =>
     `${p.at}付款 ${p.amount} 失败${textSuffix(p.reason)}。请核实收款账户，再用新的付款单付款`,
   PAYMENT_RETURNED: (p) =>
@@ -125,10 +125,10 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
     `收到账单 ${p.amount}${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}，等待我方校核`,
   UNQUALIFIED: (p) =>
     `等待${p.partnerName}更正：校核不合格${p.reason ? `（${WORDS.reason(p.reason)}）` : ''}`,
-  PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在核对可付金额`,
-  PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务核对',
+  PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在计算可付金额`,
+  PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务检查',
   PROPOSAL_HELD: (p) =>
-    `${p.amount} 暂缓支付：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务核对`,
+    `${p.amount} 暂缓支付：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务检查`,
   BILL_NOT_DUE: (p) =>
     `已校核，${p.amount} 未到付款期，${p.month === undefined ? '我方有了该账期的账单后' : `${p.month}起`}可以付款`,
   PROPOSAL_CROSSES_PERIODS: (p) =>
@@ -138,7 +138,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PROCESSING: (p) => `${p.at}收到账单，正在处理`,
   PROCESSING_PAUSED: (p) => `${p.at}收到账单，处理已暂停`,
   PROCESSING_FAILED: (p) => `${p.at}收到账单，但处理失败${reasonSuffix(p.reason)}`,
-  MAPPING_INCOMPLETE: () => '收到账单，但不知道对应哪个平台电站，等待补全电站映射',
+  MAPPING_INCOMPLETE: () => '收到账单，但不知道对应哪个我方电站，等待补全电站映射',
   NOT_SENT: (p) => `等待${p.partnerName}：还没有推送这个账期的账单`,
   NOT_DUE_YET: () => '账期尚未结束',
   NOT_EXPECTED: () => '该账期电站未启用',
@@ -149,7 +149,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   PAYMENTS_FAILED: (count, amount) => `${count} 张账单付款失败${amount === null ? '' : `，共 ${amount}`}`,
   MISSING_STATIONS: (count) => `${count} 个电站缺少账单`,
   PUSHES_WITH_EXCEPTIONS: (count) => `${count} 次推送中有账单没有通过`,
-  MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少平台电站映射`,
+  MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少我方电站映射`,
   BILLS_MISMATCHED: (count, amount) =>
     `${count} 张账单与我方账单不一致${amount === null ? '' : `，相差 ${amount}`}`,
   BILLS_NOT_VERIFIED: (count, amount) => `${count} 张账单等待校核${amount === null ? '' : `，共 ${amount}`}`,
@@ -196,7 +196,7 @@ const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = 
   },
   VERIFICATION: {
     name: '校核账单',
-    about: '只有校核过的账单才能付款。请在账单列表中先核对一致的账单，再逐张核对有差异的。',
+    about: '只有校核过的账单才能付款。请在账单列表中先校核一致的账单，再逐张校核有差异的。',
   },
   ORDER: { name: '提交付款单', about: '选择要付款的账单并提交，生成一张付款单。' },
   AUDIT: {

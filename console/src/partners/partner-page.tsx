@@ -14,18 +14,20 @@ import { PushStateTag } from '../pushes/push-state-tag.tsx';
 import { PauseButton } from '../tasks/pause-button.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
 import { Keys } from './keys.tsx';
 import { Terms } from './terms.tsx';
 
 export function PartnerPage() {
   const { partners: words } = useTexts();
   const { partnerOrgId = '' } = useParams();
+  const isAdmin = useHasRole('admin');
   const query = useQuery(showPartnerOptions({ path: { partnerOrgId } }));
   const partner = query.data;
   return (
     <Page
       title={partner?.name ?? words.name}
-      about={partner === undefined ? undefined : words.ofCode(partner.orgCode, partner.partnerOrgId)}
+      about={partner && (isAdmin ? words.ofCode(partner.orgCode, partner.partnerOrgId) : partner.orgCode)}
       actions={
         partner === undefined ? null : (
           <>

@@ -11,10 +11,10 @@ export const bankAccounts = {
   statuses: wordsIn('zh', ACCOUNT_STATUS_WORDS),
   warnings: wordsIn('zh', ACCOUNT_WARNING_WORDS),
   warningsAbout: {
-    CHANGED: '该电站或项目公司原有其他账户。请通过已知的联系方式向本人确认；过户的请核对合同。',
+    CHANGED: '该电站或项目公司原有其他账户。请通过已知的联系方式向本人确认；过户的请检查合同。',
     SHARED: '其他电站或项目公司也使用此账号。这可能正常，也是常见的冒领手法。',
-    OTHER_HOLDER: '户名不是该户主或项目公司，或尚未登记户主。请核对授权或继承材料。',
-    DOUBTFUL_NUMBER: '卡号未通过校验，或以多个 0 结尾。少数真实卡号也会如此，请对照银行卡核对。',
+    OTHER_HOLDER: '户名不是该户主或项目公司，或尚未登记户主。请检查授权或继承材料。',
+    DOUBTFUL_NUMBER: '卡号未通过校验，或以多个 0 结尾。少数真实卡号也会如此，请对照银行卡检查。',
     LATER_OWNER: '该账户收取的是原户主的租金，户名却是后任户主。请核实是否确应如此（例如继承）。',
   },
   title: '银行账户',
@@ -57,7 +57,7 @@ export const bankAccounts = {
   approve: {
     label: '批准',
     title: '批准此账户？',
-    about: '请对照合同或银行卡核对。批准后，该账户即可用于付款。',
+    about: '请对照合同或银行卡检查。批准后，该账户即可用于付款。',
     accept: '我已核实以上提醒',
   },
   reject: { label: '驳回', title: '驳回此账户？', about: '如有原账户，原账户将继续使用。' },

@@ -27,7 +27,7 @@ export const push = {
   steps: {
     requested: '收到',
     valid: '数据正确',
-    unlocked: '未被付款占用',
+    unlocked: '不在付款单中',
     committed: '已保存为账单',
     inDifference: '已与我方账单比对',
     paymentEnabled: '由我方付款',

@@ -12,6 +12,7 @@ import { WithRole } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
 import { CreateCompany, RenameCompany } from './company-dialogs.tsx';
 
 export function ProjectCompaniesPage() {
@@ -20,6 +21,7 @@ export function ProjectCompaniesPage() {
   const formats = useFormats();
   const [search, setSearch] = useState('');
   const filters = { search: search === '' ? undefined : search };
+  const isOperator = useHasRole('operator');
   const query = useInfiniteQuery({ ...listProjectCompaniesInfiniteOptions({ query: filters }), ...PAGED });
   return (
     <Page
@@ -47,6 +49,7 @@ export function ProjectCompaniesPage() {
           { title: words.name, dataIndex: 'projectCompanyName' },
           {
             title: words.id,
+            hidden: !isOperator,
             render: (_, company) => <span className="soft">{company.projectCompanyId}</span>,
           },
           {

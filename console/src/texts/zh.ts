@@ -87,7 +87,7 @@ export const zh = {
     atLeast: (amount: string) => `≥ ${amount} 元`,
     needsAttention: '仅看需要处理的',
     pasteStations: '按站号筛选',
-    pasteStationsHint: '从 Excel 复制一列站号，粘贴到这里。合作方站号和平台站号都可以。',
+    pasteStationsHint: '从 Excel 复制一列站号，粘贴到这里。合作方站号和我方站号都可以。',
     stationsChosen: (count: number) => `${count} 个电站`,
     stationsUnknown: (count: number, some: string) =>
       `${count} 个站号未找到：${some}${count > 10 ? '…' : ''}`,

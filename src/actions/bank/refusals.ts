@@ -54,7 +54,7 @@ export const otherClosing = (found: string): RefusedError =>
 export const disagrees = (day: string): RefusedError =>
   new RefusedError('conflict', 'STATEMENTS_DISAGREE', {
     en: `An imported statement has other lines for ${day}. Check the account, download the file in the same form as before, or remove the other statement.`,
-    zh: `已导入的流水在 ${day} 有不同的记录。请核对账户，按原格式重新下载，或先删除已导入的流水。`,
+    zh: `已导入的流水在 ${day} 有不同的记录。请检查账户，按原格式重新下载，或先删除已导入的流水。`,
   });
 
 export const noSuchStatement = (): RefusedError =>

@@ -76,13 +76,13 @@ export function approveDeduction(store: Store, approval: DeductionApproval) {
 function nothingToApprove(month: string): RefusedError {
   return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
     en: `The bill for ${month} needs no approval: the pre-rent check does not hold it.`,
-    zh: `${month} 账期的账单无需批准：它没有因预付租金核对而暂缓。`,
+    zh: `${month} 账期的账单无需批准：它没有因预付租金检查而暂缓。`,
   });
 }
 
 function changedSince(excess: string): RefusedError {
   return new RefusedError('conflict', 'CHANGED_SINCE', {
     en: `Nothing was approved: the deductions now exceed the pre-rent by ${excess}. Check the bill again.`,
-    zh: `未批准：累计抵扣现在超过累计预付租金 ${excess} 元，请重新核对。`,
+    zh: `未批准：累计抵扣现在超过累计预付租金 ${excess} 元，请重新检查。`,
   });
 }

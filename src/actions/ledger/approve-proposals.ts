@@ -127,7 +127,7 @@ function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): Refu
   if (amount(excess).equals(shownExcess)) return null;
   return new RefusedError('conflict', 'CHANGED_SINCE', {
     en: `The bill for ${bill.month} now exceeds our books by ${excess}. Check it again.`,
-    zh: `${bill.month} 账期的账单现在超出我方账面 ${excess} 元，请重新核对。`,
+    zh: `${bill.month} 账期的账单现在超出我方账面 ${excess} 元，请重新检查。`,
   });
 }
 

@@ -193,7 +193,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   NO_SUCH_BILL: { en: 'there is no such bill', zh: '账单不存在' },
   PUSHED_AGAIN: {
     en: 'the bill was pushed again in the meantime; check the new figures',
-    zh: '账单已重新推送，请核对新的数据',
+    zh: '账单已重新推送，请检查新的数据',
   },
   NO_DIFFERENCE: {
     en: 'the bill has no difference in the ledger yet; try again later',
@@ -206,7 +206,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   },
   CHANGED_SINCE: {
     en: 'the verification or our own bill has changed in the meantime; check the bill again',
-    zh: '校核状态或我方账单已变更，请重新核对',
+    zh: '校核状态或我方账单已变更，请重新校核',
   },
   PAYMENT_LOCKED: {
     en: 'a payment order holds the bill; to stop its payment, exclude it in the audit, or revise or void the order',

@@ -80,7 +80,7 @@ export function warningsNotAccepted(warnings: readonly AccountWarning[]): Refuse
   const words = warnings.map((warning) => ACCOUNT_WARNING_WORDS[warning]);
   const detail = {
     en: `The version has warnings that you have not accepted: ${words.map(({ en }) => en).join(', ')}. Load it again, and check them.`,
-    zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后核对。`,
+    zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后检查。`,
   };
   return new RefusedError('conflict', 'WARNINGS_NOT_ACCEPTED', detail, { warnings });
 }
@@ -95,7 +95,7 @@ export function stillRunning(): RefusedError {
 export function changedSinceShown(): RefusedError {
   return new RefusedError('conflict', 'PAYEES_CHANGED_SINCE_SHOWN', {
     en: 'The waiting payees or their warnings have changed since they were shown. Load them again, and check them.',
-    zh: '显示之后，待批准的收款账户或其提醒已有变化。请刷新后重新核对。',
+    zh: '显示之后，待批准的收款账户或其提醒已有变化。请刷新后重新检查。',
   });
 }
 

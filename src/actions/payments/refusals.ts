@@ -11,7 +11,7 @@ export function refuse(code: string, detail: Text, members: Record<string, unkno
 export function noSuchSession(id: string): RefusedError {
   return new RefusedError('not-found', 'NO_SUCH_SESSION', {
     en: `There is no selection session ${id.slice(0, 40)}.`,
-    zh: `选单会话 ${id.slice(0, 40)} 不存在。`,
+    zh: `选单 ${id.slice(0, 40)} 不存在。`,
   });
 }
 

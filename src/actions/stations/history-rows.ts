@@ -151,5 +151,5 @@ function requestsOf({
 export const NOTHING_TO_CHANGE = fault(
   'NOTHING_TO_CHANGE',
   '“New from” needs a station that exists, and its new household or project company. Check the row, or empty that cell.',
-  '填写“变更起始账期”时，电站必须已存在，并须填写新的户主或项目公司。请核对此行，或清空该单元格。',
+  '填写“变更起始账期”时，电站必须已存在，并须填写新的户主或项目公司。请检查此行，或清空该单元格。',
 );

@@ -73,7 +73,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
       en: 'Each row needs our station number or the partner’s.',
       zh: '每行须填写平台站号或合作方站号。',
     },
-    householdName: { en: 'For your own reading; it changes nothing.', zh: '仅供核对，不会更改任何内容。' },
+    householdName: { en: 'For your own reading; it changes nothing.', zh: '仅供查看，不会更改任何内容。' },
     partnerName: {
       en: 'Its code or name. If it is empty, the partner is the one whose mapping covers the month.',
       zh: '机构代码或名称。留空则取映射包含该账期的合作方。',

@@ -18,7 +18,7 @@ export interface FunnelColumn {
 export const STAGE_TITLES: Words<FunnelStage> = {
   requested: { en: 'requested', zh: '收到' },
   valid: { en: 'valid', zh: '数据正确' },
-  unlocked: { en: 'unlocked', zh: '未被付款占用' },
+  unlocked: { en: 'unlocked', zh: '不在付款单中' },
   committed: { en: 'committed', zh: '已保存' },
   inDifference: { en: 'in difference', zh: '已比对' },
   paymentEnabled: { en: 'payment-enabled', zh: '由我方付款' },

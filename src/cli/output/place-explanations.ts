@@ -10,7 +10,7 @@ export const PLACE_EXPLANATIONS: Words<PlaceName> = {
   CURRENT: { en: 'done: compared, and ready to be selected for payment', zh: '已完成：已比对，可供付款选单' },
   NO_SNAPSHOT: {
     en: 'done: compared; no selection session is open for the month',
-    zh: '已完成：已比对，该账期没有打开的选单会话',
+    zh: '已完成：已比对，该账期没有打开的选单',
   },
   PAYMENT_DISABLED: {
     en: 'done: compared; the partner pays its households itself',

@@ -31,9 +31,9 @@ export const OBSTACLE_WORDS: Words = {
   ...REASON_WORDS,
   PUSHED_AGAIN: {
     en: 'pushed again since the preview; check the new figures',
-    zh: '预览后又被重推，请核对新的数据',
+    zh: '预览后又被重推，请检查新的数据',
   },
-  CHANGED_SINCE: { en: 'changed since the preview; check it again', zh: '预览后已变更，请重新核对' },
+  CHANGED_SINCE: { en: 'changed since the preview; check it again', zh: '预览后已变更，请重新校核' },
   REJECTED_BEFORE: { en: 'rejected before; check it on its own', zh: '曾被判为不合格，请单独校核' },
   REASON_NEEDED: { en: 'no longer matches our bill', zh: '与我方账单不再一致' },
   ALREADY_GIVEN: { en: 'verified already', zh: '已经校核过' },

@@ -28,7 +28,7 @@ export const PAYMENT_STATUS_WORDS: Words<PaymentStatus> = {
   PAID: { en: 'Paid', zh: '已付' },
   PARTIALLY_PAID: { en: 'Partially paid', zh: '部分已付' },
   SETTLED: { en: 'Nothing due', zh: '无应付' },
-  PRE_RENT_NOT_CHECKED: { en: 'Payable amount not checked', zh: '等待核对可付金额' },
+  PRE_RENT_NOT_CHECKED: { en: 'Payable amount not checked', zh: '等待计算可付金额' },
   PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NO_PROPOSAL: { en: 'No proposal', zh: '无拟付租金' },

@@ -19,7 +19,7 @@ export const SESSION_STATUS_WORDS: Words<SessionStatus> = {
   SUBMITTING: { en: 'Submitting', zh: '提交中' },
   SUBMIT_FAILED: { en: 'Submit failed', zh: '提交失败' },
   PUBLISHING: { en: 'Publishing', zh: '发布中' },
-  PUBLISHED_LOCK_SYNCING: { en: 'Published, locking bills', zh: '已发布，正在占用账单' },
+  PUBLISHED_LOCK_SYNCING: { en: 'Almost done', zh: '即将完成' },
   PUBLISHED: { en: 'Published', zh: '已发布' },
   CANCELLED: { en: 'Cancelled', zh: '已取消' },
 };
@@ -78,7 +78,7 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   NOT_APPLICABLE: { en: 'The partner pays this itself', zh: '合作方自行付款' },
   NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
   UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
-  PRE_RENT_NOT_CHECKED: { en: 'Waits for the check of its payable amount', zh: '等待核对可付金额' },
+  PRE_RENT_NOT_CHECKED: { en: 'Waits for the check of its payable amount', zh: '等待计算可付金额' },
   PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NO_PROPOSAL: { en: 'The partner has proposed no amount', zh: '合作方未填写拟付租金' },

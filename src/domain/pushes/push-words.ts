@@ -47,7 +47,7 @@ export const REMEDY_WORDS: Words<RemedyCode> = {
   },
   CHECK_STATION_MAPPING: {
     en: 'Check the station number, or register the station',
-    zh: '核对站号，或登记新电站',
+    zh: '检查站号，或登记新电站',
   },
   RETRY_AFTER_PAYMENT: { en: 'An operator retries it after the payment', zh: '付款结束后请运维重试' },
   RETRY_TASK: { en: 'An operator checks the reason and retries', zh: '请运维查看原因并重试' },

@@ -8,20 +8,20 @@ const REFUSAL_WORDS: Words<RefusalReason> = {
   UNKNOWN_STATION: { en: 'station not registered', zh: '电站未登记' },
   DUPLICATE_IN_PUSH: { en: 'sent twice in one push', zh: '同一推送中重复' },
   PAYMENT_LOCKED: { en: 'the month is being paid', zh: '该账期正在付款' },
-  PAYMENT_CHECK_UNAVAILABLE: { en: 'the payment status could not be checked', zh: '暂时无法核对付款状态' },
+  PAYMENT_CHECK_UNAVAILABLE: { en: 'the payment status could not be checked', zh: '暂时无法检查付款状态' },
 };
 
 /** These words say everything, so no message is shown beside them (except for `INVALID_FIELD`). */
 const SELF_EXPLAINING: Words = {
   ...REFUSAL_WORDS,
-  NO_PLATFORM_STATION: { en: 'no platform station mapped', zh: '缺少平台电站映射' },
+  NO_PLATFORM_STATION: { en: 'no platform station mapped', zh: '缺少我方电站映射' },
   SNAPSHOT_TASK_CANCELLED: { en: 'snapshot task was cancelled', zh: '快照任务已取消' },
   PAYMENT_DISABLED: { en: 'the partner pays itself', zh: '合作方自行付款' },
   NO_SNAPSHOT: { en: 'the month is not open for payment yet', zh: '该账期尚未开放付款' },
   SUPERSEDED: { en: 'replaced by a later push', zh: '已被后来的推送替换' },
   STALE: { en: 'older than what is there', zh: '早于已有的推送' },
   CANCELLED: { en: 'cancelled by an operator', zh: '已由运维取消' },
-  BILL_LOCK_CONFLICT: { en: 'another payment order holds a bill', zh: '账单被其他付款单占用' },
+  BILL_LOCK_CONFLICT: { en: 'another payment order holds a bill', zh: '账单已在其他付款单中' },
   INVALID_REVISE_SESSION: {
     en: 'the order may no longer be revised by this person',
     zh: '修改付款单的权限已失效',
@@ -45,7 +45,7 @@ const FAILURE_WORDS: Words = {
   CLOSEOUT_REFUSED: { en: 'the invalid revision could not be closed', zh: '失效的修改无法收尾' },
   CRASHED: { en: 'the process crashed during this work', zh: '处理进程多次中断' },
   DATA_REFUSED: { en: 'the database refused a value', zh: '数据库拒绝了某个值' },
-  DIFFERENCE_READ_BACK: { en: 'the difference was not stored as written', zh: '差异写入后核对不符' },
+  DIFFERENCE_READ_BACK: { en: 'the difference was not stored as written', zh: '差异写入后检查不符' },
   DUPLICATE_ACCOUNT: { en: 'the station has two accounts', zh: '电站有重复账户' },
   FACTS_MISSING: { en: 'differences missing', zh: '缺少差异数据' },
   IDS_EXHAUSTED: { en: 'no new ids', zh: '编号已用尽' },
@@ -58,7 +58,7 @@ const FAILURE_WORDS: Words = {
   NO_ACCOUNT: { en: 'the station has no account', zh: '电站没有账户' },
   NO_BATCH_DEDUCTION: { en: 'the deduction must be calculated again', zh: '需要重新计算抵扣' },
   NO_EVENT_MONTH: { en: 'the message has no valid time', zh: '消息缺少有效时间' },
-  NO_SUCH_SESSION: { en: 'the payment session no longer exists', zh: '选单会话不存在' },
+  NO_SUCH_SESSION: { en: 'the payment session no longer exists', zh: '选单不存在' },
   NOT_CLAIMED: { en: 'the task could not be started', zh: '任务无法开始' },
   NOT_RECORDED: { en: 'the failure could not be recorded', zh: '失败原因无法记录' },
   PARTNER_ACCOUNT_MISSING: { en: 'the partner’s account is missing', zh: '缺少合作方账户' },

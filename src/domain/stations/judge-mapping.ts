@@ -94,9 +94,9 @@ function refuseNoStation({ platformStationId }: MappingRequest, facts: MappingFa
     code: 'NO_SUCH_PLATFORM_STATION',
     fault: {
       en: `There is no platform station ${platformStationId}.`,
-      zh: `平台电站 ${platformStationId} 不存在。`,
+      zh: `我方电站 ${platformStationId} 不存在。`,
     },
-    remedy: { en: 'Check the id.', zh: '请核对编号。' },
+    remedy: { en: 'Check the id.', zh: '请检查编号。' },
   };
 }
 
@@ -125,7 +125,7 @@ function refuseAbsence(after: MappingFields): MappingRefusal | null {
       en: `A station can be away from a partner for at most ${ABSENT_MONTHS_MAX} months.`,
       zh: `电站离开合作方的时间不能超过 ${ABSENT_MONTHS_MAX} 个月。`,
     },
-    remedy: { en: 'Check the month of the return.', zh: '请核对回归月份。' },
+    remedy: { en: 'Check the month of the return.', zh: '请检查回归月份。' },
   };
 }
 
@@ -154,11 +154,11 @@ function refuseTaken(station: string | null, { takenBy }: MappingFacts): Mapping
     code: 'PLATFORM_STATION_TAKEN',
     fault: {
       en: `Another station of this partner, ${takenBy}, is already mapped to platform station ${station}.`,
-      zh: `该合作方的另一电站 ${takenBy} 已映射到平台电站 ${station}。`,
+      zh: `该合作方的另一电站 ${takenBy} 已映射到我方电站 ${station}。`,
     },
     remedy: {
       en: 'Two stations of a partner cannot have the same platform station. If the partner has renumbered it, change the number of the existing mapping.',
-      zh: '同一合作方的两个电站不能映射到同一平台电站。如合作方更换了站号，请更改现有映射的站号。',
+      zh: '同一合作方的两个电站不能映射到同一我方电站。如合作方更换了站号，请更改现有映射的站号。',
     },
     members: { partnerStationNo: takenBy },
   };
@@ -196,8 +196,8 @@ function judgeOverlap(
     newlyShared.map(({ other, period }) => {
       const shown = periodText(period);
       return {
-        en: `station ${other.partnerStationNo} of partner ${other.partnerOrgId} (${other.partnerName}) is also mapped to it ${shown.en}`,
-        zh: `合作方 ${other.partnerOrgId}（${other.partnerName}）的电站 ${other.partnerStationNo} 在 ${shown.zh}也映射到该电站`,
+        en: `station ${other.partnerStationNo} of partner ${other.partnerName} is also mapped to it ${shown.en}`,
+        zh: `合作方“${other.partnerName}”的电站 ${other.partnerStationNo} 在 ${shown.zh}也映射到该电站`,
       };
     }),
   );
@@ -216,7 +216,7 @@ function judgeOverlap(
     code: 'MAPPING_OVERLAP',
     fault: {
       en: `Two partners could be paid for platform station ${station}: ${overlapText.en}.`,
-      zh: `平台电站 ${station} 可能向两个合作方付款：${overlapText.zh}。`,
+      zh: `我方电站 ${station} 可能向两个合作方付款：${overlapText.zh}。`,
     },
     remedy: {
       en: 'End the other mapping earlier (activeToMonth), choose other months, or send allowOverlap: true with a reason.',
@@ -264,17 +264,17 @@ function refuseMove(
   { bills, hasPlatformBills }: MappingFacts,
 ): MappingRefusal | null {
   if (!isMoving(before, after) || (bills.length === 0 && !hasPlatformBills)) return null;
-  const { partnerStationNo, platformStationId } = before;
+  const { partnerStationNo } = before;
   return {
     kind: 'conflict',
     code: 'MAPPING_HAS_BILLS',
     fault: {
-      en: `Station ${partnerStationNo} has bills under platform station ${platformStationId}, so it cannot be mapped to another one.`,
-      zh: `电站 ${partnerStationNo} 在平台电站 ${platformStationId} 下已有账单，不能改为映射到其他电站。`,
+      en: `Station ${partnerStationNo} has bills under its platform station, so it cannot be mapped to another one.`,
+      zh: `电站 ${partnerStationNo} 在现在的我方电站下已有账单，不能改为映射到其他电站。`,
     },
     remedy: {
       en: 'If the number is wrong, correct it (POST /station-numbers). If the partner has no such station, also end this mapping (activeToMonth). The correct platform station can then get the number, and the partner must send the bills again.',
-      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此映射（activeToMonth）。之后即可把原站号用于正确的平台电站，并请合作方重新推送账单。',
+      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此映射（activeToMonth）。之后即可把原站号用于正确的我方电站，并请合作方重新推送账单。',
     },
   };
 }

@@ -18,7 +18,7 @@ export const unknownPartner = (name: string) =>
   fault(
     'NO_SUCH_PARTNER',
     `No partner has the code or name “${name}”. Check it, or create the partner first.`,
-    `没有机构代码或名称为“${name}”的合作方。请核对，或先新建该合作方。`,
+    `没有机构代码或名称为“${name}”的合作方。请检查，或先新建该合作方。`,
   );
 
 export function partnerNotUnique(
@@ -43,7 +43,7 @@ export const unknownStation = (stationNo: string) =>
   fault(
     'NO_SUCH_PLATFORM_STATION',
     `We have no station ${stationNo}. Check the number, or create the station first.`,
-    `我方没有电站 ${stationNo}。请核对站号，或先新建该电站。`,
+    `我方没有电站 ${stationNo}。请检查站号，或先新建该电站。`,
   );
 
 export const unknownStationId = (id: string) =>
@@ -79,14 +79,14 @@ export const notMapped = (stationNo: string, partnerName: string | null) =>
   fault(
     'STATION_NOT_MAPPED',
     `Station ${stationNo} has no mapping with ${partnerName ?? 'any partner'}. Check the number, or create the mapping first.`,
-    `电站 ${stationNo} 与${partnerName ?? '任何合作方'}之间没有映射。请核对站号，或先建立电站映射。`,
+    `电站 ${stationNo} 与${partnerName ?? '任何合作方'}之间没有映射。请检查站号，或先建立电站映射。`,
   );
 
 export const stationsDisagree = (partnerStationNo: string, stationNo: string) =>
   fault(
     'STATIONS_DISAGREE',
     `The partner’s station ${partnerStationNo} is not mapped to our station ${stationNo}. Check both numbers.`,
-    `合作方电站 ${partnerStationNo} 未映射到我方电站 ${stationNo}。请核对两个站号。`,
+    `合作方电站 ${partnerStationNo} 未映射到我方电站 ${stationNo}。请检查两个站号。`,
   );
 
 type PartnerPeriod = MappingPeriod & { readonly partnerName: string };
@@ -102,7 +102,7 @@ export function monthNotMapped(
   return fault(
     'MONTH_NOT_MAPPED',
     `No mapping of station ${stationNo} covers ${month} (${en}). Check the month, or change the mapping.`,
-    `电站 ${stationNo} 的映射均不包含 ${month}（${zh}）。请核对账期，或更改映射。`,
+    `电站 ${stationNo} 的映射均不包含 ${month}（${zh}）。请检查账期，或更改映射。`,
   );
 }
 
@@ -123,7 +123,7 @@ export const unknownCompany = (name: string) =>
   fault(
     'UNKNOWN_COMPANY',
     `There is no project company “${name}”. Check the name, create the company first, or give its id too.`,
-    `项目公司“${name}”不存在。请核对名称、先新建该项目公司，或同时填写项目公司编号。`,
+    `项目公司“${name}”不存在。请检查名称、先新建该项目公司，或同时填写项目公司编号。`,
   );
 
 export const unknownCompanyId = (id: string) =>

@@ -164,7 +164,7 @@ export function noSuchMapping(stationNo: string, presentNo: string | null): Mapp
     fault: { en: `The partner has no station ${stationNo}.`, zh: `该合作方没有站号为 ${stationNo} 的电站。` },
     remedy:
       presentNo === null
-        ? { en: 'Check the number.', zh: '请核对站号。' }
+        ? { en: 'Check the number.', zh: '请检查站号。' }
         : { en: `Its number has been changed to ${presentNo}.`, zh: `其站号已改为 ${presentNo}。` },
   };
 }

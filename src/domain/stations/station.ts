@@ -119,7 +119,7 @@ export const noSuchStation = (id: string): StationRefusal => ({
   code: 'NO_SUCH_PLATFORM_STATION',
   message: {
     en: `There is no platform station ${id.slice(0, 40)}.`,
-    zh: `平台电站 ${id.slice(0, 40)} 不存在。`,
+    zh: `我方电站 ${id.slice(0, 40)} 不存在。`,
   },
 });
 

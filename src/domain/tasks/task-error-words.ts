@@ -6,7 +6,7 @@
 
 const NOT_RESERVED = [
   'Bill {partnerBillId} (platform station {platformStationId}, {billYearMonth}) was selected by its id, but cannot be reserved: {reason}',
-  '选中的账单 {partnerBillId}（平台电站 {platformStationId}，{billYearMonth}）不能预占：{reason}',
+  '选中的账单 {partnerBillId}（我方电站 {platformStationId}，{billYearMonth}）不能预占：{reason}',
 ] as const;
 
 export const TASK_TEXTS = {
@@ -35,11 +35,11 @@ export const TASK_TEXTS = {
   ],
   NO_PLATFORM_STATION: [
     'The station mapping names no platform station; complete the mapping, then run this task again',
-    '电站映射缺少平台电站。请补全映射，然后重新执行此任务',
+    '电站映射缺少我方电站。请补全映射，然后重新执行此任务',
   ],
   NO_BATCH_DEDUCTION: [
     'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
-    '保存账单时尚无平台电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计核对预付租金',
+    '保存账单时尚无我方电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计检查预付租金',
   ],
   NO_EVENT_MONTH: [
     'Neither startTime, taskMainId nor the record timestamp is an instant between 2000 and 2100',
@@ -55,7 +55,7 @@ export const TASK_TEXTS = {
   ],
   DIFFERENCE_READ_BACK: [
     'The difference of {key} does not match after it was written ({code})',
-    '{key} 的差异写入后核对不符（{code}）',
+    '{key} 的差异写入后检查不符（{code}）',
   ],
   PAYMENT_FLOW_UNRESOLVED: [
     'The payment flow of this partner is not decided; enable or disable it',
@@ -63,11 +63,11 @@ export const TASK_TEXTS = {
   ],
   DUPLICATE_ACCOUNT: [
     'Platform station {platformStationId} has {count} accounts of this partner; keep only one, then run this task again',
-    '平台电站 {platformStationId} 有 {count} 个该合作方的账户。请只保留一个，然后重新执行此任务',
+    '我方电站 {platformStationId} 有 {count} 个该合作方的账户。请只保留一个，然后重新执行此任务',
   ],
   NO_ACCOUNT: [
     'Platform station {platformStationId} has no account of this partner on either side; correct the accounts, then run this task again',
-    '平台电站 {platformStationId} 双方都没有该合作方的账户。请修正账户，然后重新执行此任务',
+    '我方电站 {platformStationId} 双方都没有该合作方的账户。请修正账户，然后重新执行此任务',
   ],
 
   // Refreshes of accounts, and snapshots
@@ -81,31 +81,31 @@ export const TASK_TEXTS = {
   ],
   BAD_ACCOUNT_SCOPE: [
     'Task {taskCode} has an account without a platform station',
-    '任务 {taskCode} 中有账户缺少平台电站',
+    '任务 {taskCode} 中有账户缺少我方电站',
   ],
   PARTNER_ONLY_SCOPE: [
     "The account of platform station {platformStationId} exists only on the partner's side and is not complete",
-    '平台电站 {platformStationId} 只有合作方账户，且信息不完整',
+    '我方电站 {platformStationId} 只有合作方账户，且信息不完整',
   ],
   'ACCOUNT_MISSING.named': [
     'Account {accountId} of platform station {platformStationId} does not exist any more',
-    '账户 {accountId}（平台电站 {platformStationId}）已不存在',
+    '账户 {accountId}（我方电站 {platformStationId}）已不存在',
   ],
   'ACCOUNT_MISSING.any': [
     'Platform station {platformStationId} has differences of this partner, but no account',
-    '平台电站 {platformStationId} 有该合作方的差异，但没有账户',
+    '我方电站 {platformStationId} 有该合作方的差异，但没有账户',
   ],
   'DUPLICATE_ACCOUNT.platform': [
     'Platform station {platformStationId} has {count} platform accounts of this partner',
-    '平台电站 {platformStationId} 有 {count} 个该合作方的我方账户',
+    '我方电站 {platformStationId} 有 {count} 个该合作方的我方账户',
   ],
   'DUPLICATE_ACCOUNT.partner': [
     'Platform station {platformStationId} has {count} partner accounts of this partner',
-    '平台电站 {platformStationId} 有 {count} 个该合作方的合作方账户',
+    '我方电站 {platformStationId} 有 {count} 个该合作方的合作方账户',
   ],
   FACTS_MISSING: [
     'Platform station {platformStationId}: {found} of the {expected} differences that this refresh is for are in the ledger',
-    '平台电站 {platformStationId}：差异台账中只有 {found} 条，本次刷新需要 {expected} 条',
+    '我方电站 {platformStationId}：差异台账中只有 {found} 条，本次刷新需要 {expected} 条',
   ],
   BAD_CUT_OFF_MONTH: [
     'The task has the invalid months {cutOffMonth} and {currentMonth}; request a new full refresh',
@@ -120,7 +120,7 @@ export const TASK_TEXTS = {
   ],
   SNAPSHOT_TASK_CANCELLED: [
     'The snapshot task of platform station {platformStationId} was cancelled; a person must decide',
-    '平台电站 {platformStationId} 的快照任务已取消，需要人工决定',
+    '我方电站 {platformStationId} 的快照任务已取消，需要人工决定',
   ],
 
   // Payment submits
@@ -136,7 +136,7 @@ export const TASK_TEXTS = {
   ORDER_NOT_OPEN: ['Order {orderId} is {status}', '付款单 {orderId} 的状态为 {status}'],
   KEPT_LOCK_MISSING: [
     'Order bill {orderBillId} (platform station {platformStationId}, {billYearMonth}) was kept, but version {versionId} does not hold its lock any more',
-    '付款单明细 {orderBillId}（平台电站 {platformStationId}，{billYearMonth}）应保留，但版本 {versionId} 已不再占用',
+    '付款单明细 {orderBillId}（我方电站 {platformStationId}，{billYearMonth}）应保留，但版本 {versionId} 已不再占用',
   ],
   INVALID_REVISE_SESSION: [
     'Session {sessionId} is not a valid REVISE of order {orderId} by its creator {creator}',

@@ -13,7 +13,7 @@ export const STAGE_WORDS: Words<StageName> = {
   'bill-snapshot': { en: 'Update snapshots', zh: '更新账单快照' },
   'payment-submit': { en: 'Payment submit', zh: '付款提交' },
   'lock-release': { en: 'Release bill locks', zh: '释放账单占用' },
-  'session-cleanup': { en: 'Clean up sessions', zh: '清理选单会话' },
+  'session-cleanup': { en: 'Clean up sessions', zh: '清理选单' },
   'bulk-action': { en: 'Bulk actions', zh: '批量操作' },
   'mapping-import': { en: 'Import station mappings', zh: '导入电站映射' },
   import: { en: 'Check and import files', zh: '检查和导入文件' },
@@ -38,5 +38,5 @@ export const SLOT_STATE_WORDS: Words<SlotState> = {
 /** The kinds of things that a guard protects. */
 export const GUARD_KIND_WORDS: Words<GuardKind> = {
   PARTNER_STATION: { en: 'Partner’s station', zh: '合作方电站' },
-  PLATFORM_STATION: { en: 'Our station', zh: '平台电站' },
+  PLATFORM_STATION: { en: 'Our station', zh: '我方电站' },
 };

@@ -133,7 +133,7 @@ describe('console: returns and unmatched results', function () {
       await settle(page);
       if (at === 0) expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('button', { name: label }).click();
-      await dialog.getByLabel('原因').fill('已核对银行流水');
+      await dialog.getByLabel('原因').fill('已查看银行流水');
       await dialog.getByRole('button', { name: label }).click();
       await page.getByRole('row', { name: bills[at]!.partnerStationNo! }).waitFor({ state: 'detached' });
     }

@@ -24,7 +24,7 @@ describe('the texts of task errors', () => {
     expect(failure.code).to.equal('ACCOUNT_MISSING');
     expect(shown(failure)).to.deep.equal({
       en: 'Account 7 of platform station 31 does not exist any more',
-      zh: '账户 7（平台电站 31）已不存在',
+      zh: '账户 7（我方电站 31）已不存在',
     });
     // @ts-expect-error A missing value does not compile.
     taskError('ACCOUNT_MISSING.named', { accountId: '7' });

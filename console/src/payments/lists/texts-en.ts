@@ -8,13 +8,13 @@ export const paymentList: typeof zh.paymentList = {
   make: 'Make the payment list',
   makeTitle: 'Make the payment list for the bank?',
   makeAbout: (count, amount) =>
-    `Approved: ${counted(count, 'bill')}, ${amount}. Bills are left out if they are released, have a result from the bank, or if their accounts have changed since the submit, so the list’s total may be lower. The order then counts as sent to the bank. It cannot be revised or voided, unless another person states that the bank has not paid.`,
+    `Approved: ${counted(count, 'bill')}, ${amount}. Bills are left out if they have left the order, have a result from the bank, or if their accounts have changed since the submit, so the list’s total may be lower. The order then counts as sent to the bank. It cannot be revised or voided, unless another person states that the bank has not paid.`,
   finish: 'Finish the list',
   statuses: { UNFINISHED: 'Not finished', SENT: 'Sent to the bank', WITHDRAWN: 'Withdrawn' },
   summary: (count, amount, person, time) =>
     `${counted(count, 'payment')}, ${amount} in total. Made by ${person} at ${time}.`,
   leftOut: (count) =>
-    `Approved bills that are not on the list: ${count}. When it was made, they were released, had a result from the bank, were held, or were not due. They leave this order; once that is cleared up, pay them with a new one.`,
+    `Approved bills that are not on the list: ${count}. When it was made, they had left the order, had a result from the bank, were held, or were not due. They leave this order; once that is cleared up, pay them with a new one.`,
   atBank: 'The order cannot be revised or voided, unless another person states that the bank has not paid.',
   hasResults: 'Results were recorded. The list still has all its lines, so do not send it to the bank again.',
   download: 'Download the payment list',
@@ -53,14 +53,14 @@ export const batches: typeof zh.batches = {
   downloaded: (person, time, count) =>
     `Downloaded by ${person} at ${time}${count > 1 ? `, ${count} times in all` : ''}`,
   withdrawn: (person, reason) => `Withdrawn by ${person}: ${reason}`,
-  released: (person) => `${person} has released its bills. This order no longer pays them`,
-  needsOther: 'Another person must release its bills',
+  released: (person) => `${person} has taken its bills out. This order no longer pays them`,
+  needsOther: 'Another person must take its bills out',
   download: 'Download the bank file',
   downloadAll: 'Download all (ZIP)',
   againTitle: 'This may pay twice',
   again: 'Download anyway',
   hasResults:
-    'Bills have results, or were released. The bank files still have all their transfers, so give none to the bank again.',
+    'Bills have results, or have left the order. The bank files still have all their transfers, so give none to the bank again.',
   onlyForChecking:
     'Pay with the bank files below. The payment list shows the same money month by month, for checking.',
   summary: (count, amount, person, time) =>
@@ -73,10 +73,10 @@ export const batches: typeof zh.batches = {
   withdraw: {
     label: 'Withdraw this batch',
     about:
-      'Check with the bank first that it has not paid the transfers without a result, and will not. This cannot be undone. Then ask another clerk to release the bills on this page. Other batches stay as they are.',
+      'Check with the bank first that it has not paid the transfers without a result, and will not. This cannot be undone. Then ask another clerk to take the bills out on this page. Other batches stay as they are.',
   },
   release: {
-    label: 'Release the bills',
+    label: 'Take the bills out',
     about:
       'The bills of this batch that have no result leave the order, and can be paid again. Make sure that the bank has not paid them.',
   },

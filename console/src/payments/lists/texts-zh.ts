@@ -6,13 +6,13 @@ export const paymentList = {
   make: '生成付款清单',
   makeTitle: '生成付款清单并送银行？',
   makeAbout: (count: string, amount: string) =>
-    `审核通过 ${count} 张账单，共 ${amount}。已释放、已有银行结果，或提交后账户有变的账单不列入清单，清单金额会相应减少。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
+    `审核通过 ${count} 张账单，共 ${amount}。已移出付款单、已有银行结果，或提交后账户有变的账单不列入清单，清单金额会相应减少。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
   finish: '继续生成',
   statuses: { UNFINISHED: '尚未生成完毕', SENT: '已送银行', WITHDRAWN: '已撤回' },
   summary: (count: string, amount: string, person: string, time: string) =>
     `${count} 笔，共 ${amount}。${person} 于 ${time} 生成。`,
   leftOut: (count: string) =>
-    `另有 ${count} 张审核通过的账单未列入清单：生成时已释放、已有银行结果、已暂缓或未到付款期。这些账单会退出本付款单，处理后请用新的付款单支付。`,
+    `另有 ${count} 张审核通过的账单未列入清单：生成时已移出付款单、已有银行结果、已暂缓或未到付款期。这些账单会退出本付款单，处理后请用新的付款单支付。`,
   atBank: '付款单不能修改或作废，除非其他人确认银行未付款。',
   hasResults: '已录入付款结果。清单仍包含全部原有各行，请勿再次提交银行。',
   download: '下载付款清单',
@@ -50,14 +50,14 @@ export const batches = {
   downloaded: (person: string, time: string, count: number) =>
     `${person} 于 ${time} 下载${count > 1 ? `，共下载 ${count} 次` : ''}`,
   withdrawn: (person: string, reason: string) => `${person} 已撤回：${reason}`,
-  released: (person: string) => `${person} 已释放账单，本付款单不再支付`,
-  needsOther: '须由其他人释放账单',
+  released: (person: string) => `${person} 已移出账单，本付款单不再支付`,
+  needsOther: '须由其他人移出账单',
   download: '下载银行文件',
   downloadAll: '下载全部（ZIP）',
   againTitle: '可能重复付款',
   again: '仍要下载',
-  hasResults: '已有账单录入了结果或已释放。银行文件仍包含全部原有转账，提交过的文件请勿再次提交银行。',
-  onlyForChecking: '请用下方的银行文件付款。付款清单按账期列出同样的款项，仅供核对。',
+  hasResults: '已有账单录入了结果或已移出。银行文件仍包含全部原有转账，提交过的文件请勿再次提交银行。',
+  onlyForChecking: '请用下方的银行文件付款。付款清单按账期列出同样的款项，仅供查看。',
   summary: (count: string, amount: string, person: string, time: string) =>
     `${count} 张账单，共 ${amount}。${person} 于 ${time} 生成。`,
   rewrite: {
@@ -68,10 +68,10 @@ export const batches = {
   withdraw: {
     label: '撤回本批',
     about:
-      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤回后不能恢复，请通知另一名财务人员在本页释放账单。其他批次不受影响。',
+      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤回后不能恢复，请通知另一名财务人员在本页移出账单。其他批次不受影响。',
   },
   release: {
-    label: '释放账单',
+    label: '移出账单',
     about: '本批中没有结果的账单将退出付款单，可以再次付款。请确认银行确实没有支付。',
   },
   which: '文件中有些行没有付款参考号。这是哪一批的结果？文件含有多批时，请每批上传一次。',

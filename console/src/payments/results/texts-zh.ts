@@ -3,7 +3,7 @@
 export const reports = {
   title: '银行结果',
   about:
-    '银行报来的每笔付款、失败和退票都保留在这里。与账面不符的结果等待处理，处理之前该电站该账期不会再付款。请先核对银行流水。',
+    '银行报来的每笔付款、失败和退票都保留在这里。与账面不符的结果等待处理，处理之前该电站该账期不会再付款。请先查看银行流水。',
   empty: '没有符合条件的银行结果。',
   all: '全部结果',
   source: '来源',
@@ -100,7 +100,7 @@ export const takeBack = {
 
 export const unknownPayment = {
   assign: '指定账期入账',
-  about: '请先核对银行流水，再选择电站和这笔款项对应的账期。未列入过付款清单的账期记为历史付款。',
+  about: '请先查看银行流水，再选择电站和这笔款项对应的账期。未列入过付款清单的账期记为历史付款。',
   station: '电站',
   search: '输入户主姓名或站号',
   books: (payable: string, paid: string) => `应付 ${payable}，已付 ${paid}`,

@@ -21,7 +21,7 @@ export const mappingsOverlap: InvariantRule = {
   title: { en: 'A roof is mapped to one partner at a time', zh: '一个屋顶同一时间只对应一个合作方' },
   looksFor: {
     en: 'Mappings of one platform station by two partners that share months, unless a person has allowed this with a reason',
-    zh: '两个合作方对同一平台电站的映射有重叠账期，且无人说明原因予以允许',
+    zh: '两个合作方对同一我方电站的映射有重叠账期，且无人说明原因予以允许',
   },
   why: {
     en: 'Both partners send bills for the same roof and month, and only one of them can be paid',

@@ -22,7 +22,7 @@ const t = alias(Task, 't');
 export const platformAccountTotals: InvariantRule = {
   code: 'PLATFORM_ACCOUNT_TOTALS',
   targetType: 'PLATFORM_ACCOUNT',
-  shortName: { en: 'Wrong totals of our own accounts', zh: '平台账户合计有误' },
+  shortName: { en: 'Wrong totals of our own accounts', zh: '我方账户合计有误' },
   title: { en: 'An account of ours is the sum of its bills', zh: '我方账户等于其账单之和' },
   looksFor: {
     en: 'Platform accounts whose totals do not match their bills, although no refresh is open',

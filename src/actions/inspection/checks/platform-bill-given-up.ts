@@ -29,7 +29,7 @@ const ours = alias(PlatformBill, 'ours');
 export const platformBillGivenUp: InvariantRule = {
   code: 'PLATFORM_BILL_GIVEN_UP',
   targetType: 'PLATFORM_BILL',
-  shortName: { en: 'Our own bills missing in the difference ledger', zh: '小单账单未进入差异台账' },
+  shortName: { en: 'Our own bills missing in the difference ledger', zh: '我方账单未进入差异台账' },
   title: {
     en: 'Each of our own bills is in the difference ledger, or will be compared',
     zh: '每张我方账单都在差异台账中，或正在处理',

@@ -28,14 +28,14 @@ const w = alias(PushedRowPlace, 'w');
 export const preRentNotChecked: InvariantRule = {
   code: 'PRE_RENT_NOT_CHECKED',
   targetType: 'DIFFERENCE',
-  shortName: { en: 'Bills without their pre-rent check', zh: '账单未做预付租金核对' },
+  shortName: { en: 'Bills without their pre-rent check', zh: '账单未做预付租金检查' },
   title: {
     en: 'No bill with a deduction is paid without its pre-rent check',
-    zh: '有抵扣的账单须核对预付租金后才能付款',
+    zh: '有抵扣的账单须检查预付租金后才能付款',
   },
   looksFor: {
     en: 'Bills with a deduction that are payable without a pre-rent check, reserved for payment without a passed one, or whose check is outdated',
-    zh: '有抵扣但未核对预付租金即为应付，核对未通过即被预占付款，或核对结果已过时的账单',
+    zh: '有抵扣但未检查预付租金即为应付，检查未通过即被预占付款，或检查结果已过时的账单',
   },
   why: {
     en: 'The household may get a wrong amount if more was deducted than was paid in advance',
@@ -43,16 +43,16 @@ export const preRentNotChecked: InvariantRule = {
   },
   whatToDo: {
     en: 'Request a full refresh of the partner, which makes the check. If the check of a reserved bill failed, approve its deduction, or revise or void the payment order',
-    zh: '请求全量刷新该合作方以进行核对。如已预占账单的核对未通过，请批准其抵扣，或修改、作废付款单',
+    zh: '请求全量刷新该合作方以进行检查。如已预占账单的检查未通过，请批准其抵扣，或修改、作废付款单',
   },
   inConsole: {
     problem: {
       en: 'The pre-rent check of a bill is missing, outdated, or has failed during its payment',
-      zh: '账单的预付租金核对缺失、已过时，或在付款期间不通过',
+      zh: '账单的预付租金检查缺失、已过时，或在付款期间不通过',
     },
     advice: {
       en: 'Refresh what is payable to the partner, which makes the check. If a payment order has the bill and the check fails, approve the deduction on the household’s page, or revise or void the order.',
-      zh: '刷新该合作方的应付以完成核对。如果账单已在付款单中且核对不通过，请在农户页面批准抵扣，或修改、作废付款单。',
+      zh: '刷新该合作方的应付以完成检查。如果账单已在付款单中且检查不通过，请在农户页面批准抵扣，或修改、作废付款单。',
     },
     isCorrectedByRefresh: true,
   },

@@ -32,14 +32,14 @@ const IS_CHECKED = sql`${p.cycleMonth} IS NOT NULL AND ${p.paymentFlow} = 'ENABL
 export const proposalCheckOutdated: InvariantRule = {
   code: 'PROPOSAL_CHECK_OUTDATED',
   targetType: 'DIFFERENCE',
-  shortName: { en: 'Outdated checks of proposals', zh: '拟付租金核对已过时' },
+  shortName: { en: 'Outdated checks of proposals', zh: '拟付租金检查已过时' },
   title: {
     en: 'Each bill is payable, held or not due as its station’s books say',
     zh: '账单是否应付、暂缓或未到付款期，与电站账面一致',
   },
   looksFor: {
     en: 'Bills whose basis, due date or check of proposals does not follow from the present terms, bills and payments',
-    zh: '付款依据、付款期或拟付租金核对结果与当前条款、账单和付款不符的账单',
+    zh: '付款依据、付款期或拟付租金检查结果与当前条款、账单和付款不符的账单',
   },
   why: {
     en: 'A household may wait for rent that is due, or a clerk may select a bill that the order then refuses',
@@ -49,7 +49,7 @@ export const proposalCheckOutdated: InvariantRule = {
   inConsole: {
     problem: {
       en: 'The check of a bill’s proposal or due date is outdated',
-      zh: '账单的拟付租金或付款期核对已过时',
+      zh: '账单的拟付租金或付款期检查已过时',
     },
     advice: { en: 'Refresh what is payable to the partner.', zh: '刷新该合作方的应付。' },
     isCorrectedByRefresh: true,

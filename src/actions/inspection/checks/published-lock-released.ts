@@ -34,7 +34,7 @@ export const publishedLockReleased: InvariantRule = {
     problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前释放' },
     advice: {
       en: 'Hold back other payments of this station and month, check for a double payment, and report a fault.',
-      zh: '暂缓该电站该账期的其他付款，核对是否重复付款，并报告系统故障。',
+      zh: '暂缓该电站该账期的其他付款，检查是否重复付款，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listWronglyReleasedLocks),

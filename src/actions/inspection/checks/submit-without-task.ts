@@ -50,7 +50,7 @@ export const submitWithoutTask: InvariantRule = {
     },
     advice: {
       en: 'If it is not published: cancel its selection session and submit again. If it is: report a fault.',
-      zh: '如果尚未发布：取消选单会话并重新提交。如果已经发布：请报告系统故障。',
+      zh: '如果尚未发布：取消选单并重新提交。如果已经发布：请报告系统故障。',
     },
   },
   // Runs the statement for one range of version ids at a time, and adds up the findings.

@@ -18,7 +18,7 @@ export const twoLocksForOneMonth: InvariantRule = {
   title: { en: 'A month of a station is locked only once', zh: '一个电站的一个账期只能被占用一次' },
   looksFor: {
     en: 'Two locks in force for one platform station and month',
-    zh: '同一平台电站同一账期有两个有效的占用锁',
+    zh: '同一我方电站同一账期有两个有效的占用锁',
   },
   why: { en: 'Two submits may pay the same bill', zh: '两次提交可能支付同一账单' },
   whatToDo: {

@@ -177,13 +177,13 @@ async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: 
   const sessionId = await findOpenRevision(tx, order.id);
   if (sessionId !== null)
     throw refuse('REVISE_LIVE', {
-      en: `Payment order ${order.orderNo} is being revised. Finish or cancel session ${sessionId} first.`,
-      zh: `付款单 ${order.orderNo} 正在修改。请先完成或取消选单会话 ${sessionId}。`,
+      en: `Payment order ${order.orderNo} is being revised. Finish or cancel its selection first.`,
+      zh: `付款单 ${order.orderNo} 正在修改。请先完成或取消这次选单。`,
     });
   if ((await countUnfinishedReleases(tx, [versionId], 'COMPENSATION_RELEASE')) > 0)
     throw refuse('RELEASE_UNDER_WAY', {
-      en: `An operator is releasing bills of payment order ${order.orderNo}. Try again when that task has ended.`,
-      zh: `运维人员正在释放付款单 ${order.orderNo} 的账单。请在该任务结束后重试。`,
+      en: `An operator is taking bills out of payment order ${order.orderNo}. Try again when that task has ended.`,
+      zh: `运维人员正在移出付款单 ${order.orderNo} 的账单。请在该任务结束后重试。`,
     });
 }
 
@@ -271,7 +271,7 @@ function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
       zh: `付款单 ${orderNo} 没有待付款的账单。审核后出现了新情况：${nameConcerns(concerns, 'zh').join('；')}。请排除原因，或修改付款单并重新审核，或作废付款单。`,
     });
   return refuse('NOTHING_TO_PAY', {
-    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, released, held or not due, or have a reported result.`,
-    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已释放、暂缓、未到付款期，或已收到付款结果。`,
+    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, taken out, held or not due, or have a reported result.`,
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、暂缓、未到付款期，或已收到付款结果。`,
   });
 }

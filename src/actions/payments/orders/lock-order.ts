@@ -58,8 +58,8 @@ export function requirePublishedVersion(version: VersionRow, order: OrderRow): v
   requireOpenOrder(order);
   if (version.versionBuildStatus !== 'PUBLISHED' || !isCurrentVersion(order, version))
     throw refuse('OTHER_VERSION', {
-      en: `Version ${version.id} is not the published version of payment order ${order.orderNo}.`,
-      zh: `版本 ${version.id} 不是付款单 ${order.orderNo} 的已发布版本。`,
+      en: `Version ${version.targetDataVersion} is not the published version of payment order ${order.orderNo}.`,
+      zh: `版本 ${version.targetDataVersion} 不是付款单 ${order.orderNo} 的已发布版本。`,
     });
 }
 
@@ -75,8 +75,12 @@ export async function requireLocked(
 }
 
 export function billNotLocked(version: VersionRow, orderBillId: string) {
-  return refuse('BILL_NOT_LOCKED', {
-    en: `Version ${version.id} has no lock on order bill ${orderBillId}, or no longer.`,
-    zh: `付款版本 ${version.id} 未锁定明细 ${orderBillId}，或锁已释放。`,
-  });
+  return refuse(
+    'BILL_NOT_LOCKED',
+    {
+      en: `One of the bills is no longer in version ${version.targetDataVersion} of the payment order. Reload its page.`,
+      zh: `有账单已不在付款单的版本 ${version.targetDataVersion} 中，请刷新页面。`,
+    },
+    { orderBillId },
+  );
 }

@@ -10,6 +10,7 @@ import { randomUUID } from 'node:crypto';
 import { amount } from '../../../domain/money.ts';
 import { takesSelection } from '../../../domain/payments/orders/payment-submit.ts';
 import { isInvalidRevise } from '../../../domain/payments/orders/revise.ts';
+import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { PaymentOrder } from '../../../store/entities/payment.ts';
@@ -47,7 +48,7 @@ export async function submitSession(
     await requireNoApprover(tx, session.partnerOrgId, [actor, session.creatorUserId]);
     const figures = await storeSelectionFigures(tx, session);
     const found = totalOfChosen(figures);
-    if (found.billCount === 0) throw nothingChosen(session);
+    if (found.billCount === 0) throw nothingChosen();
     if (order !== null) await requireNotAtBank(tx, order, [actor, session.creatorUserId]);
     // This refusal is committed, so that the clerk's page shows the figures that were just stored.
     const { expected = found } = options;
@@ -107,8 +108,8 @@ async function lockForSubmit(
 function requireSubmittable(session: SelectionSession, order: PaymentOrder | null): void {
   if (session.invalidatedFlag === 1)
     throw refuse('SESSION_INVALIDATED', {
-      en: `Session ${session.id} is invalid: ${session.invalidatedReason}. Open a new session.`,
-      zh: `选单会话 ${session.id} 已失效（${session.invalidatedReason}）。请新建选单会话。`,
+      en: `This selection is invalid: ${session.invalidatedReason}. Begin a new selection.`,
+      zh: `这次选单已失效（${session.invalidatedReason}）。请新建选单。`,
     });
   // Only a session that is SELECTING or SUBMIT_FAILED can be submitted.
   if (!takesSelection(session.status)) throw notOpen(session);
@@ -124,10 +125,10 @@ function requireSubmittable(session: SelectionSession, order: PaymentOrder | nul
   }
 }
 
-function nothingChosen(session: SessionRow): RefusedError {
+function nothingChosen(): RefusedError {
   return refuse('NOTHING_CHOSEN', {
-    en: `Session ${session.id} has no selected bills. Select bills first.`,
-    zh: `选单会话 ${session.id} 没有所选账单。请先选择账单。`,
+    en: 'This selection has no selected bills. Select bills first.',
+    zh: '这次选单没有所选账单。请先选择账单。',
   });
 }
 
@@ -135,7 +136,7 @@ function nothingChosen(session: SessionRow): RefusedError {
 function selectionChanged(found: SelectionTotal, expected: SelectionTotal): RefusedError {
   const detail = {
     en: `The selection has changed. Its number of bills is now ${found.billCount} and its amount ${found.amount}, not ${expected.billCount} and ${expected.amount}. Check it, then submit again.`,
-    zh: `所选账单已变化：现为 ${found.billCount} 张、${found.amount} 元，而不是 ${expected.billCount} 张、${expected.amount} 元。请核对后重新提交。`,
+    zh: `所选账单已变化：现为 ${found.billCount} 张、${found.amount} 元，而不是 ${expected.billCount} 张、${expected.amount} 元。请检查后重新提交。`,
   };
   return refuse('SELECTION_CHANGED', detail, { ...found });
 }
@@ -149,7 +150,7 @@ async function createOrder(
 
 function notOpen(session: SessionRow) {
   return refuse('SESSION_NOT_OPEN', {
-    en: `Session ${session.id} cannot be submitted: its status is ${session.status}.`,
-    zh: `选单会话 ${session.id} 的状态为 ${session.status}，不能提交。`,
+    en: `This selection cannot be submitted: its status is ${session.status}.`,
+    zh: `这次选单的状态为“${SESSION_STATUS_WORDS[session.status].zh}”，不能提交。`,
   });
 }

@@ -86,8 +86,8 @@ export async function takeAuditResult(
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
     if (plan?.status !== 'PENDING')
       throw refuse('NO_OPEN_AUDIT', {
-        en: `Version ${version.id} has no open audit.`,
-        zh: `付款版本 ${version.id} 没有待处理的审核。`,
+        en: `Payment order ${order.orderNo} waits for no audit. Reload its page.`,
+        zh: `付款单 ${order.orderNo} 当前不在等待审核，请刷新页面。`,
       });
 
     // 2. Gather the concerns of this moment. The refusal is committed, so that the auditor's page shows the new ones.

@@ -94,16 +94,16 @@ async function refuseRunningSubmit(
   const unpublished = versions.find((version) => isUnpublished(version.versionBuildStatus));
   if (unpublished !== undefined)
     throw refuse('SUBMIT_UNDER_WAY', {
-      en: `Payment order ${order.orderNo} is being submitted. Cancel session ${unpublished.sessionId} first.`,
-      zh: `付款单 ${order.orderNo} 正在提交。请先取消选单会话 ${unpublished.sessionId}。`,
+      en: `Payment order ${order.orderNo} is being submitted. Cancel its selection first.`,
+      zh: `付款单 ${order.orderNo} 正在提交。请先取消这次选单。`,
     });
   // A submit also runs for a while after publishing, until its bill locks are active.
   const published = versions.find((version) => isCurrentVersion(order, version));
   const session = published === undefined ? null : await findSession(tx, published.sessionId);
   if (session?.status === 'PUBLISHED_LOCK_SYNCING')
     throw refuse('SUBMIT_UNDER_WAY', {
-      en: `The bill locks of payment order ${order.orderNo} are being activated. Try again in a moment.`,
-      zh: `付款单 ${order.orderNo} 的账单占用锁正在生效，请稍后再试。`,
+      en: `The submit of payment order ${order.orderNo} is just ending. Try again in a moment.`,
+      zh: `付款单 ${order.orderNo} 正在完成提交，请稍后再试。`,
     });
 }
 

@@ -112,10 +112,14 @@ function requireDistinctBills(ids: readonly string[]): void {
  * a file with all bills of the order would record it as paid.
  */
 function refuseExcluded(order: OrderRow, { orderBillId }: BillOfOrder): RefusedError {
-  return refuse('BILL_NOT_LOCKED', {
-    en: `The audit has excluded order bill ${orderBillId}. Payment order ${order.orderNo} does not pay it.`,
-    zh: `明细 ${orderBillId} 已在审核中排除，付款单 ${order.orderNo} 不支付该账单。`,
-  });
+  return refuse(
+    'BILL_NOT_LOCKED',
+    {
+      en: `The audit has excluded this bill. Payment order ${order.orderNo} does not pay it.`,
+      zh: `这张账单已在审核中排除，付款单 ${order.orderNo} 不支付该账单。`,
+    },
+    { orderBillId },
+  );
 }
 
 function requireFitting(result: PaymentResult, { bill, history }: OrderPayment): void {
@@ -143,12 +147,12 @@ function requireFitting(result: PaymentResult, { bill, history }: OrderPayment):
 function refuseReturn({ orderBillId }: BillOfOrder, isRepeat: boolean): RefusedError {
   const detail = isRepeat
     ? {
-        en: `The payment of order bill ${orderBillId} was already taken back.`,
-        zh: `明细 ${orderBillId} 的付款已退票或已冲销。`,
+        en: 'The payment of this bill was already taken back.',
+        zh: '这张账单的付款已退票或已冲销。',
       }
     : {
-        en: `Order bill ${orderBillId} has no payment that matches this return.`,
-        zh: `明细 ${orderBillId} 没有与这笔退票对应的付款。`,
+        en: 'This bill has no payment that matches this return.',
+        zh: '这张账单没有与这笔退票对应的付款。',
       };
   return refuse(isRepeat ? 'ALREADY_REVERSED' : 'NO_SUCH_PAYMENT', detail, { orderBillId });
 }
@@ -156,16 +160,16 @@ function refuseReturn({ orderBillId }: BillOfOrder, isRepeat: boolean): RefusedE
 /** Until the bill's release is done, a repeat of the payment that came back would count as paid. */
 function refusePaymentAfterReturn({ orderBillId }: BillOfOrder): RefusedError {
   const detail = {
-    en: `The payment of order bill ${orderBillId} was returned. Pay the bill with a new payment order.`,
-    zh: `明细 ${orderBillId} 已退票。请用新的付款单支付。`,
+    en: 'The payment of this bill was returned. Pay the bill with a new payment order.',
+    zh: '这张账单已退票。请用新的付款单支付。',
   };
   return refuse('BILL_NOT_LOCKED', detail, { orderBillId });
 }
 
 function refuseAmount(code: string, amount: string, bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
-    en: `Order bill ${bill.orderBillId} cannot take a payment of ${amount}: its amount is ${bill.amount}, of which ${paid} is paid.`,
-    zh: `明细 ${bill.orderBillId} 不能付款 ${amount}：应付 ${bill.amount}，已付 ${paid}。`,
+    en: `This bill of ${bill.billYearMonth} cannot take a payment of ${amount}: its amount is ${bill.amount}, of which ${paid} is paid.`,
+    zh: `${bill.billYearMonth} 账期的这张账单不能付款 ${amount}：应付 ${bill.amount}，已付 ${paid}。`,
   };
   return new RefusedError('invalid', code, detail, { orderBillId: bill.orderBillId });
 }
@@ -173,8 +177,8 @@ function refuseAmount(code: string, amount: string, bill: BillOfOrder, paid: str
 /** If this were accepted, the payment would still count, and the household would never get the money. */
 function refuseFailure(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
-    en: `Order bill ${bill.orderBillId} has a payment of ${paid}, so it cannot fail. If the money came back, record a return.`,
-    zh: `明细 ${bill.orderBillId} 已录入付款 ${paid}，不能再录入付款失败。如款项已退回，请登记退票。`,
+    en: `This bill of ${bill.billYearMonth} has a payment of ${paid}, so it cannot fail. If the money came back, record a return.`,
+    zh: `${bill.billYearMonth} 账期的这张账单已录入付款 ${paid}，不能再录入付款失败。如款项已退回，请登记退票。`,
   };
   return refuse('ALREADY_PAID', detail, { orderBillId: bill.orderBillId });
 }
@@ -186,8 +190,8 @@ function refuseFailure(bill: BillOfOrder, paid: string): RefusedError {
  */
 function refuseSecondPayment(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
-    en: `Order bill ${bill.orderBillId} already has a payment of ${paid}. Pay the remainder with a new payment order.`,
-    zh: `明细 ${bill.orderBillId} 已录入付款 ${paid}。其余金额请用新的付款单支付。`,
+    en: `This bill of ${bill.billYearMonth} already has a payment of ${paid}. Pay the remainder with a new payment order.`,
+    zh: `${bill.billYearMonth} 账期的这张账单已录入付款 ${paid}。其余金额请用新的付款单支付。`,
   };
   return refuse('ALREADY_PAID_IN_PART', detail, { orderBillId: bill.orderBillId });
 }

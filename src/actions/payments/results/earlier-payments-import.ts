@@ -72,7 +72,7 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
       en: 'Give the partner’s station number or ours.',
       zh: '合作方站号和平台站号填写其一即可。',
     },
-    householdName: { en: 'For information only.', zh: '仅供核对。' },
+    householdName: { en: 'For information only.', zh: '仅供查看。' },
     amount: {
       en: 'The total that was paid for the month. If it is less than the bill, the rest stays payable.',
       zh: '该账期已付的总额。少于账单金额时，其余部分仍可付款。',

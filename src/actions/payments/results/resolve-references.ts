@@ -118,7 +118,7 @@ export function unknownReference(reference: string): Text {
   const shown = reference.slice(0, 40).toWellFormed();
   return {
     en: `No payment list has the reference ${shown}. Check its spelling.`,
-    zh: `付款清单中没有参考号 ${shown}，请核对。`,
+    zh: `付款清单中没有参考号 ${shown}，请检查。`,
   };
 }
 

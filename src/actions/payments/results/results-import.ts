@@ -8,7 +8,7 @@ import { type ResultRequest, writeResults } from './write-results.ts';
 
 const NOT_COMPARED = {
   en: 'May be left out. It is not compared, and is shown only with its last four digits.',
-  zh: '可不填。不参与核对，只显示后四位。',
+  zh: '可不填。不参与比对，只显示后四位。',
 };
 
 export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {

@@ -4,6 +4,7 @@
  * is not BUILDING any more, and writes nothing.
  */
 import { INVALID_REVISE, isUnpublished } from '../../../domain/payments/orders/payment-submit.ts';
+import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
 import { taskError } from '../../../domain/tasks/task-error.ts';
 import { BusyError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
@@ -65,22 +66,22 @@ async function lockForCancel(
 }
 
 function requireCancellable(session: SelectionSession, version: PaymentOrderVersion | null): void {
-  const { id, status } = session;
+  const { status } = session;
   if (status === 'CANCELLED')
     throw refuse('SESSION_ENDED', {
-      en: `Session ${id} is already cancelled.`,
-      zh: `选单会话 ${id} 已取消。`,
+      en: 'This selection is already cancelled.',
+      zh: '这次选单已取消。',
     });
   if (status === 'PUBLISHED' || status === 'PUBLISHED_LOCK_SYNCING')
     throw refuse('ALREADY_PUBLISHED', {
-      en: `Session ${id} can no longer be cancelled: its status is ${status}. Revise or void its order instead.`,
-      zh: `选单会话 ${id} 的状态为 ${status}，不能取消。请修改或作废付款单。`,
+      en: `This selection can no longer be cancelled: its status is ${status}. Revise or void its order instead.`,
+      zh: `这次选单的状态为“${SESSION_STATUS_WORDS[status].zh}”，不能取消。请修改或作废付款单。`,
     });
   // This session ends by itself: the lock release closes it, and the clean-up cancels it (LCK-19, SES-1).
   if (session.invalidatedFlag === 1 || version?.failureCode === INVALID_REVISE)
     throw refuse('SESSION_INVALIDATED', {
-      en: `Session ${id} is invalid and will be cleaned up automatically.`,
-      zh: `选单会话 ${id} 已失效，将自动清理。`,
+      en: 'This selection is invalid and will be cleaned up automatically.',
+      zh: '这次选单已失效，将自动清理。',
     });
 }
 

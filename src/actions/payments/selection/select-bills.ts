@@ -7,6 +7,7 @@
  */
 
 import { takesSelection } from '../../../domain/payments/orders/payment-submit.ts';
+import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
 import { reasonAgainst } from '../../../domain/payments/selection/reservation.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
@@ -68,8 +69,8 @@ export async function selectBills(
     if (session === null) throw noSuchSession(sessionId);
     if (!takesSelection(session.status) || session.invalidatedFlag === 1)
       throw refuse('SESSION_NOT_OPEN', {
-        en: `The selection of session ${sessionId} can no longer be changed: its status is ${session.status}.`,
-        zh: `选单会话 ${sessionId} 的状态为 ${session.status}，不能再更改所选账单。`,
+        en: `This selection can no longer be changed: its status is ${session.status}.`,
+        zh: `这次选单的状态为“${SESSION_STATUS_WORDS[session.status].zh}”，不能再更改所选账单。`,
       });
     const chosen = await changeSelection(tx, session, request);
     await forgetDifferingFigures(tx, sessionId);
@@ -110,7 +111,7 @@ async function select(
 ): Promise<void> {
   if ('partnerBillIds' in bills) await selectByIds(tx, session, selecting, bills.partnerBillIds);
   else if ('orderBills' in bills) {
-    if (selecting.ownLocks === null) throw noOrderBills(session);
+    if (selecting.ownLocks === null) throw noOrderBills();
     await selectHeld(tx, session.id, selecting.ownLocks);
   } else if ('unpayable' in bills) throw onlyRemoved();
   else await selectFiltered(tx, selecting, { ...bills, months: monthsOf(session, bills.months) });
@@ -123,15 +124,15 @@ async function deselect(
   bills: RequestedBills,
 ): Promise<void> {
   if ('partnerBillIds' in bills) await deselectNamed(tx, session.id, bills.partnerBillIds);
-  else if ('orderBills' in bills) throw noOrderBills(session);
+  else if ('orderBills' in bills) throw noOrderBills();
   else if ('unpayable' in bills) await deselectUnpayable(tx, selecting);
   else await deselectFiltered(tx, selecting, { ...bills, months: monthsOf(session, bills.months) });
 }
 
-function noOrderBills({ id }: SessionRow): RefusedError {
+function noOrderBills(): RefusedError {
   return new RefusedError('invalid', 'NO_ORDER_BILLS', {
-    en: `orderBills can only be added, in a session that revises a published order. Session ${id} was opened for a new order, or you want to remove bills.`,
-    zh: `orderBills 只能用于添加，且选单会话须用于修改已发布的付款单。选单会话 ${id} 不符合该条件。`,
+    en: 'orderBills can only be added, in a session that revises a published order. This selection was opened for a new order, or you want to remove bills.',
+    zh: 'orderBills 只能用于添加，且选单须用于修改已发布的付款单。这次选单不符合该条件。',
   });
 }
 
@@ -171,7 +172,7 @@ function requireSessionMonth(session: SessionRow, month: string): void {
   if (session.months.includes(month)) return;
   throw new RefusedError('invalid', 'OTHER_MONTHS', {
     en: `The session does not include ${month}. Its months are ${session.months.join(', ')}.`,
-    zh: `选单会话不包含账期 ${month}。可选账期：${session.months.join('、')}。`,
+    zh: `选单不包含账期 ${month}。可选账期：${session.months.join('、')}。`,
   });
 }
 

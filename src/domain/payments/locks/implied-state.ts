@@ -92,9 +92,9 @@ function faultOfInvalidRevise(subject: ReleaseSubject): Text | null {
   if (comparedWithPublished(subject) !== 'later')
     return { en: 'the order had no published version before', zh: '付款单此前没有已发布的版本' };
   if (session === null || session.status !== 'SUBMIT_FAILED' || session.activeSubmitId !== versionId)
-    return { en: 'the session did not fail to submit this version', zh: '选单会话并非因提交此版本而失败' };
+    return { en: 'the session did not fail to submit this version', zh: '选单并非因提交此版本而失败' };
   if (!isInvalidRevise(subject))
-    return { en: 'the session is a valid REVISE of its order', zh: '选单会话是对付款单的有效修改' };
+    return { en: 'the session is a valid REVISE of its order', zh: '选单是对付款单的有效修改' };
   return null;
 }
 

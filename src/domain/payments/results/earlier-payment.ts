@@ -141,7 +141,7 @@ export function refuseIfLocked(month: string, { lockedBy }: Pick<MonthState, 'lo
   return fault(
     'PAYMENT_LOCKED',
     `Payment order ${lockedBy} holds ${month} of this station. First remove the bill from the order, or record the bank’s result if the order is with the bank.`,
-    `该电站 ${month} 已被付款单 ${lockedBy} 占用。请先从付款单中移除该账单；如付款单已交银行，请先录入付款结果。`,
+    `该电站 ${month} 已在付款单 ${lockedBy} 中。请先从付款单中移除该账单；如付款单已交银行，请先录入付款结果。`,
   );
 }
 

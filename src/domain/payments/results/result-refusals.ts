@@ -162,7 +162,7 @@ export const BILL_EXCLUDED = refusal(
 export const BILL_NOT_HELD = refusal(
   'BILL_NOT_LOCKED',
   'The payment order does not hold this bill any more.',
-  '付款单已不再占用这张账单。',
+  '这张账单已不在付款单中。',
 );
 
 // Other rows, and recorded results

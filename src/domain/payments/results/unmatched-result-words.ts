@@ -38,7 +38,7 @@ export const REPORT_SOURCE_WORDS: Words<ReportSource> = {
 export const MISMATCH_WORDS: Words<Mismatch> = {
   ORDER_VOID: { en: 'The payment order is void', zh: '付款单已作废' },
   OTHER_VERSION: { en: 'The payment order was revised', zh: '付款单已修改' },
-  BILL_NOT_HELD: { en: 'The bill was excluded or released', zh: '账单已排除或已解锁' },
+  BILL_NOT_HELD: { en: 'The bill was excluded or has left the order', zh: '账单已排除或已移出付款单' },
   PAID_AFTER_FAILURE: { en: 'Recorded as failed, returned or reversed', zh: '此前已记为失败、退票或冲销' },
   SECOND_PAYMENT: { en: 'Another payment is recorded', zh: '已录入另一笔付款' },
   MORE_THAN_THE_BILL: { en: 'More than the bill', zh: '超过账单金额' },
