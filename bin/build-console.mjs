@@ -18,6 +18,7 @@ const SOURCES = [
   // The manual.
   'docs/clerks/*.md',
   'docs/glossary.md',
+  'docs/glossary.zh-CN.md',
   'docs/images/*.png',
   // Sources of the OpenAPI document.
   'src/api/**/*.ts',

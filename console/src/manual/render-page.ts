@@ -7,7 +7,7 @@ const byFileName = (files: Record<string, string>) =>
 const fileNameOf = (path: string) => path.split('/').at(-1)!;
 
 const PAGES = byFileName(
-  import.meta.glob<string>(['../../../docs/clerks/*.md', '../../../docs/glossary.md'], {
+  import.meta.glob<string>(['../../../docs/clerks/*.md', '../../../docs/glossary*.md'], {
     query: '?raw',
     import: 'default',
     eager: true,
