@@ -19,6 +19,7 @@ import { shanghaiMonth } from '../../src/domain/month.ts';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { NO_FIGURES } from '../../src/domain/statements/figures.ts';
 import { BankLine, JournalLine } from '../../src/store/entities/bank.ts';
+import { PaymentStop } from '../../src/store/entities/order-audit.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import { saveEntries } from '../../src/store/statements/entries.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -62,6 +63,10 @@ export function setUpLists(): void {
     );
     await insertRow(test.store, ProjectCompanies, { id: 1, name: 'Roof company' });
     await givePayees(test.store, [rows.platformStationId, other.platformStationId]);
+    for (const { platformStationId } of [rows, other])
+      await test.store.change(
+        insertInto(PaymentStop, { platformStationId, reason: 'Dispute', stoppedBy: 'Lin' }),
+      );
     await givePayingAccounts(test.store, ['1'], { isWaiting: true });
     for (const month of ['2026-09', '2026-10'])
       await insertRow(test.store, ProjectDifferences, {

@@ -18,12 +18,14 @@ const changesIn = (code: string) =>
     ({ address, id }) => !address.startsWith('GET') && new RegExp(`(?<![.\\w])${id}\\b`).test(code),
   );
 
-/** Each `<ActionButton>`, with the source text of its attributes. */
+const BUTTON = /<(Action|Confirm)Button\b/;
+
+/** Each button that makes a change, with the source text of its attributes. */
 function listButtons() {
   const buttons: { file: string; attributes: Record<string, string | undefined> }[] = [];
-  for (const { file, text } of sources.filter((source) => source.text.includes('<ActionButton'))) {
+  for (const { file, text } of sources.filter((source) => BUTTON.test(source.text))) {
     const visit = (node: ts.Node): void => {
-      if (ts.isJsxSelfClosingElement(node) && node.tagName.getText() === 'ActionButton') {
+      if (ts.isJsxOpeningLikeElement(node) && BUTTON.test(`<${node.tagName.getText()}`)) {
         const entries = node.attributes.properties
           .filter(ts.isJsxAttribute)
           .map(({ name, initializer }) => [name.getText(), initializer?.getText()]);
@@ -42,9 +44,7 @@ const evaluate = (attribute: string | undefined, variables: object): unknown =>
 
 describe('architecture: the sources of the console', () => {
   it('USR-4 USR-5 a page shows its buttons to the roles that its operations need', () => {
-    const withButtons = sources.filter(
-      ({ text }) => text.includes('<ActionButton') && changesIn(text).length > 0,
-    );
+    const withButtons = sources.filter(({ text }) => BUTTON.test(text) && changesIn(text).length > 0);
     expect(withButtons).to.have.length.above(15);
     for (const { file, text } of withButtons) {
       // The role of an import depends on its kind, and the API names it.
@@ -78,7 +78,7 @@ describe('architecture: the sources of the console', () => {
     }
   });
 
-  it('CON-42 the dialog that starts an import requires a reason if its kind needs one, always or for changed rows', () => {
+  it('CON-42 the button that starts an import requires a reason if its kind needs one, always or for changed rows', () => {
     const starting = listButtons().filter(({ attributes }) => /\bstart\w*Import\b/.test(attributes.run!));
     expect(starting).to.not.have.length(0);
     for (const { file, attributes } of starting)

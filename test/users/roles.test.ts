@@ -67,7 +67,7 @@ describe('control: roles', () => {
   it('USR-4 each operation needs the role that is responsible for its subject', () => {
     // The first line that fits decides.
     const subjects: readonly [RegExp, ...UserRole[]][] = [
-      [/\/(bank-files|bank-template-checks)$/, 'clerk'],
+      [/\/(bank-files|bank-template-checks|payment-stop)$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [
         / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,

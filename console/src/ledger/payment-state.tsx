@@ -35,7 +35,7 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
   return (
     <>
       <div>{status}</div>
-      {bill.paymentFailed ? <StateTag tone="bad">{orders.failed}</StateTag> : null}
+      {bill.paymentFailed && bill.heldBy === null ? <StateTag tone="bad">{orders.failed}</StateTag> : null}
       {bill.paymentStopped ? <StateTag tone="warn">{stops.stopped}</StateTag> : null}
       {bill.accountGap === null ? null : (
         <div className="marks">

@@ -45,7 +45,7 @@ export const en: Texts = {
     overpayments: 'Overpayments',
     mappings: 'Mappings',
     stops: 'Payment stops',
-    monthsWork: 'The month’s work',
+    monthsWork: 'Monthly work',
     stationsAndPartners: 'Stations and partners',
     reports: 'Reports',
     administration: 'Administration',

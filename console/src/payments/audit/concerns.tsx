@@ -56,13 +56,14 @@ export function ConcernCell({ bill }: { bill: PaymentOrderBill }) {
     reason === 'VERIFIED_DESPITE_DIFFERENCE' ||
     (reason === 'APPROVED_ALTHOUGH_HELD' && bill.proposalApproval !== null);
   return (
-    <div className="concern-cell">
+    <div>
       <DespiteDifference despite={bill.verifiedDespite} />
       <ProposalApproved approval={bill.proposalApproval} />
       {bill.concerns
         .filter(({ reason, afterAudit }) => afterAudit || !isShownInFull(reason))
-        .map(({ reason, text, afterAudit }) => (
-          <div key={reason + text}>
+        .map(({ reason, text, afterAudit }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two facts can read the same
+          <div key={at}>
             <StateTag tone={afterAudit ? 'bad' : 'warn'}>{words.reasons[reason]}</StateTag>
             {SAID_ELSEWHERE.includes(reason) ? null : <div className="soft">{text}</div>}
           </div>

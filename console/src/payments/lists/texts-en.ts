@@ -8,13 +8,13 @@ export const paymentList: typeof zh.paymentList = {
   make: 'Make the payment list',
   makeTitle: 'Make the payment list for the bank?',
   makeAbout: (count, amount) =>
-    `Approved: ${counted(count, 'bill')}, ${amount}. Bills are left out if they have left the order, have a result from the bank, or if their accounts have changed since the submit, so the list’s total may be lower. The order then counts as sent to the bank. It cannot be revised or voided, unless another person states that the bank has not paid.`,
+    `Approved: ${counted(count, 'bill')}, ${amount}. Bills are left out if they have left the order, have a result from the bank, or if their accounts or concerns have changed, so the list’s total may be lower. The order then counts as sent to the bank. It cannot be revised or voided, unless another person states that the bank has not paid.`,
   finish: 'Finish the list',
   statuses: { UNFINISHED: 'Not finished', SENT: 'Sent to the bank', WITHDRAWN: 'Withdrawn' },
   summary: (count, amount, person, time) =>
     `${counted(count, 'payment')}, ${amount} in total. Made by ${person} at ${time}.`,
   leftOut: (count) =>
-    `Approved bills that are not on the list: ${count}. When it was made, they had left the order, had a result from the bank, were held, or were not due. They leave this order; once that is cleared up, pay them with a new one.`,
+    `Approved bills that are not on the list: ${count}. When it was made, they had left the order, had a result from the bank, were held or not due, or something had arisen since the audit. They leave this order; once that is cleared up, pay them with a new one.`,
   atBank: 'The order cannot be revised or voided, unless another person states that the bank has not paid.',
   hasResults: 'Results were recorded. The list still has all its lines, so do not send it to the bank again.',
   download: 'Download the payment list',

@@ -6,13 +6,13 @@ export const paymentList = {
   make: '生成付款清单',
   makeTitle: '生成付款清单并送银行？',
   makeAbout: (count: string, amount: string) =>
-    `审核通过 ${count} 张账单，共 ${amount}。已移出付款单、已有银行结果，或提交后账户有变的账单不列入清单，清单金额会相应减少。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
+    `审核通过 ${count} 张账单，共 ${amount}。已移出付款单、已有银行结果，账户有变或审核后有新情况的账单不列入清单，清单金额会相应减少。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
   finish: '继续生成',
   statuses: { UNFINISHED: '尚未生成完毕', SENT: '已送银行', WITHDRAWN: '已撤回' },
   summary: (count: string, amount: string, person: string, time: string) =>
     `${count} 笔，共 ${amount}。${person} 于 ${time} 生成。`,
   leftOut: (count: string) =>
-    `另有 ${count} 张审核通过的账单未列入清单：生成时已移出付款单、已有银行结果、已暂缓或未到付款期。这些账单会退出本付款单，处理后请用新的付款单支付。`,
+    `另有 ${count} 张审核通过的账单未列入清单：生成时已移出付款单、已有银行结果、已暂缓、未到付款期，或审核后有新情况。这些账单会退出本付款单，处理后请用新的付款单支付。`,
   atBank: '付款单不能修改或作废，除非其他人确认银行未付款。',
   hasResults: '已录入付款结果。清单仍包含全部原有各行，请勿再次提交银行。',
   download: '下载付款清单',

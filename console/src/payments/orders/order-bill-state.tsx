@@ -35,9 +35,5 @@ function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string
   if (paymentResult === 'FAILED') return ['bad', wasPaid ? words.returned : words.failed, failureReason];
   if (wasPaid) return ['neutral', words.reversed, null];
   if (lockStatus === null) return null;
-  return [
-    lockStatus === 'RELEASED' ? 'neutral' : 'warn',
-    lockStatus === 'RELEASED' ? words.leftOrder : words.waits,
-    why && releaseReason(why),
-  ];
+  return ['neutral', lockStatus === 'RELEASED' ? words.leftOrder : words.waits, why && releaseReason(why)];
 }

@@ -175,18 +175,18 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
           { title: words.amount, align: 'right', render: (_, bill) => <Amount value={bill.amount} /> },
           { title: bills.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
           {
-            title: auditing.concerns,
+            title: `${words.result} / ${auditing.concerns}`,
             render: (_, bill) => (
-              <>
+              <div className="concern-cell">
+                <OrderBillState bill={bill} />
                 {order.step === 'AUDIT' &&
                 order.audits.some((one) => one.excludedOrderBillIds.includes(bill.orderBillId)) ? (
                   <StateTag tone="bad">{auditing.toExclude}</StateTag>
                 ) : null}
                 <ConcernCell bill={bill} />
-              </>
+              </div>
             ),
           },
-          { title: words.result, render: (_, bill) => <OrderBillState bill={bill} /> },
         ]}
       />
     </>

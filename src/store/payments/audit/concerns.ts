@@ -1,5 +1,6 @@
 /** Stores and reads the concerns of a version. The caller of a write has locked the order. */
 
+import { maskCardNumbers } from '../../../domain/masked.ts';
 import {
   CONCERN_REASONS,
   type Concern,
@@ -50,7 +51,13 @@ export async function insertConcerns(
   concerns: readonly Concern[],
   when: 'before the audit' | 'late',
 ): Promise<void> {
-  const rows = concerns.map((one) => ({ ...one, paymentOrderVersionId, isLate: when === 'late' ? 1 : 0 }));
+  // A reason that an earlier release has stored may quote a card number (SEC-5).
+  const rows = concerns.map((one) => ({
+    ...one,
+    note: one.note && maskCardNumbers(one.note),
+    paymentOrderVersionId,
+    isLate: when === 'late' ? 1 : 0,
+  }));
   if (rows.length > 0)
     await db.changeExactly(rows.length, 'storing concerns', insertInto(OrderConcern, rows));
 }
