@@ -101,6 +101,17 @@ describe('bank: the reconciliation', () => {
     await expectOpen([]);
   });
 
+  it('REC-6 a batch’s return that names nobody waits as a report too, unlike a refunded fee', async () => {
+    const { first } = await sendPaid();
+    const back = { ...sumLine(110, '2026-04-12'), text: '代发退回' };
+    await books.statement([sumLine(-220), back, { ...back, fen: 150, text: '手续费退回' }]);
+    await expectOpen(['RETURN_NOT_BOOKED 110.00', 'UNKNOWN 1.50'], ['BANK RETURNED 110.00']);
+    await books.answer([first], '退票', '2026-04-12');
+    const journalIds = (await books.journal('isOpen=true')).map(({ id }) => id);
+    await books.decide('MATCH', (await books.lines()).slice(0, 1), { journalIds });
+    await expectOpen(['UNKNOWN 1.50']);
+  });
+
   it('REC-6 REC-7 no rule hides a payment outside any order; it holds its station until it is booked to months', async () => {
     const { accountNo, holder: name } = books.company.payees[0]!;
     await books.addRule('remark', '手续费');

@@ -126,7 +126,18 @@ function identify(line: Line, books: Books): Candidate | LineIssue {
       line,
       [...books.sums.values()].filter((one) => fitsSum(line, one)),
       books,
-    ) ?? 'UNKNOWN'
+    ) ?? (isNamelessReturn(line, books) ? 'RETURN_NOT_BOOKED' : 'UNKNOWN')
+  );
+}
+
+/** The bank calls it a batch's return, and no result is still to come that could explain it. */
+function isNamelessReturn(line: Line, { awaited }: Books): boolean {
+  const text = `${line.counterparty} ${line.remark}`;
+  return (
+    line.cents > 0n &&
+    RETURN_WORDS.test(text) &&
+    BATCH_WORDS.test(text) &&
+    !awaited.some((sum) => mayBeOfSum(line, sum))
   );
 }
 

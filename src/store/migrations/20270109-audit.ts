@@ -18,7 +18,7 @@ const TABLES = {
     key idx_order_concern_version (payment_order_version_id, reason, order_bill_id)`,
   order_audit: `
     payment_order_version_id bigint unsigned not null,
-    audit_no int not null,
+    audit_no int unsigned not null,
     actor varchar(80) not null,
     result varchar(16) not null,
     fact_count int not null,
