@@ -56,7 +56,7 @@ export const ConfirmedAccount = defineEntity({
   properties: { accountId: id().primary(), reason: text(32).$type<ConcernReason>().primary() },
 });
 
-/** A change of our bill or of a mapping's terms. Unlike the audit log, it is found by station and never expires. */
+/** A change of our bill or of a mapping's terms, or an auditor's exclusion. Unlike the audit log, it is found by station and never expires. */
 export const BookChange = defineEntity({
   name: 'BookChange',
   tableName: 'book_change',

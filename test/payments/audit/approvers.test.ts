@@ -56,6 +56,7 @@ describe('named approvers, and what an order waits for', () => {
     expect((await order.show()).next).to.deep.include({ errand: 'REVISE', people: ['Lin'] });
     const revised = await office.submit(home, [7, 8], { mode: 'REVISE', paymentOrderId: order.orderId });
     expect([await awaited(revised), (await revised.bills()).length]).to.deep.equal([['Wang', 'Zhao'], 2]);
+    expect(await revised.texts()).to.deep.equal(['Excluded with the amount 132.20 (Wang: As agreed)']);
   });
 
   it('AUD-4 an approval lapses if a concern arises before the other one', async () => {

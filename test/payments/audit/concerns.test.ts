@@ -6,7 +6,13 @@ import { sql, tableName } from '../../../src/store/statement.ts';
 import { countRowsRead } from '../../support/database/rows-read.ts';
 import { givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../../support/worlds/household.ts';
-import { ask, makePayableRoofs, openSession, submitAll } from '../../support/worlds/payments.ts';
+import {
+  ask,
+  makePayableRoofs,
+  openSession,
+  payPublished,
+  submitAll,
+} from '../../support/worlds/payments.ts';
 import { codeOf, type Office, type Order, openOffice } from './audit-set-up.ts';
 
 const RENT = [132.2, null] as const;
@@ -106,7 +112,7 @@ describe('the concerns of an audit', () => {
   it('AUD-1 a rent is ten times the usual one on both sides, and one such month does not hide the next', async () => {
     await home.receive({ 3: [10, null], 4: [10, null], 5: RENT, 6: [1322, null], 7: [1322, null] });
     const order = await submit(5, 7);
-    expect(await order.texts()).to.deep.equal(['Rent of 2025-07: 1322.00; the highest before: 132.20']);
+    expect(await order.texts()).to.deep.equal(['Rent of 2025-07: 1322.00; usually at most 132.20']);
     expect((await order.bills('concern=UNUSUAL_RENT')).map((one) => one.billYearMonth)).to.deep.equal([
       '2025-07',
     ]);
@@ -119,6 +125,48 @@ describe('the concerns of an audit', () => {
     await changeOurs(7, '1000.00');
     await home.receive({ 8: [100, 1400] });
     expect(await (await submit(8)).reasons()).to.deep.equal(['OUR_BILL_CHANGED', 'UNUSUAL_RENT']);
+  });
+
+  it('AUD-1 neither a false old bill nor a ladder of months raises the standard of the paid ones', async () => {
+    await home.receive({ 3: RENT, 4: RENT, 5: RENT });
+    await payPublished(office.world, await submit(3, 4, 5), '132.20');
+    await home.receive({ 2: [9000, null], 6: [390, null], 7: [1100, null] });
+    const bills = await (await submit(2, 6, 7)).bills('concern=UNUSUAL_RENT');
+    expect(bills.map((one) => one.billYearMonth)).to.deep.equal(['2025-02', '2025-07']);
+  });
+
+  it('AUD-1 a later proposal takes the rent of a month that was at the bank, unlike an ordinary second quarter', async () => {
+    home = await makeHousehold(office.world, { paymentBasis: 'PROPOSAL' });
+    await home.receive({ 4: [100, 100], 5: [100, 0], 6: [100, 200] });
+    const first = await submit(4);
+    await first.audit();
+    await first.makeList();
+    const second = await submit(6);
+    await home.report(first, paid('100.00'));
+    await failByHand(second);
+    expect(await second.reasons()).to.deep.equal([]);
+    await home.receive({ 6: [100, 0], 7: [100, 300] });
+    expect(await (await submit(7)).reasons()).to.deep.equal(['MAY_BE_PAID']);
+  });
+
+  it('AUD-1 an invented bill of ours lets a large proposal pass', async () => {
+    home = await makeHousehold(office.world, { paymentBasis: 'PROPOSAL' });
+    await home.receive({ 6: [100, 9000] });
+    await changeOurs(2, '8900.00');
+    expect(await (await submit(6)).texts()).to.deep.equal([
+      'Our rent of 2025-02: 8900.00; this bill’s rent: 100.00',
+    ]);
+  });
+
+  it('AUD-1 a sale that was entered as a new name leaves the seller’s account', async () => {
+    await home.changeTerms({ paysToPayees: true });
+    await changeMapping({ householdName: '卖主', projectCompanyId: '77', projectCompanyName: '另一公司' });
+    await givePayees(office.world.store, [home.mapping.platformStationId!], { holder: '卖主' });
+    await givePayingAccounts(office.world.store, ['77']);
+    await home.receive({ 7: RENT, 8: RENT });
+    await (await submit(7)).audit();
+    await changeMapping({ householdName: '买主' });
+    expect(await (await submit(8)).reasons()).to.deep.equal(['OTHER_HOLDER']);
   });
 
   it('AUD-1 a bill differs from ours, and was approved although held', async () => {
@@ -307,6 +355,7 @@ describe('the concerns of an audit', () => {
     await ask(world, `/payment-sessions/${id}/submit`);
     expect((await order.makeList()).text).to.contain('payments are stopped');
     expect(await home.bill(8)).to.include({ currentPayable: '132.20', paymentStopped: true, heldBy: null });
+    expect((await order.bills())[0]!.paymentStopped).to.equal(true);
     await stop(false);
     expect(await (await submit(8)).bills()).to.have.length(1);
   });

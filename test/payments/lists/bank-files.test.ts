@@ -113,6 +113,16 @@ describe('payment: bank files', () => {
     expect((await order.download()).code).to.equal('MAY_BE_AT_BANK');
   });
 
+  it('AUD-5 the download warns of a station whose payments were stopped after the list was made', async () => {
+    const order = await listOrder();
+    await office.world.plane.ask('PUT', `/own-stations/${company.stations[0]}/payment-stop`, {
+      stopped: true,
+      reason: 'Dispute',
+    });
+    expect((await order.download()).code).to.equal('PAYMENT_STOPPED');
+    expect((await order.download('batchNo=1&again=true')).code).to.equal(200);
+  });
+
   it('TRF-4 a template cannot bring its own account or amount, and belongs to a paying account', async () => {
     const { columns } = BANK_PRESETS.CCB;
     const constant = (at: number, text: string) => [

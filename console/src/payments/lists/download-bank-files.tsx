@@ -18,7 +18,7 @@ interface Props extends Pick<ButtonProps, 'size' | 'type' | 'disabled'> {
 }
 
 export function DownloadBankFiles({ orderId, batchNo, ...button }: Props) {
-  const { batches: words, actions } = useTexts();
+  const { batches: words, actions, stops } = useTexts();
   const { modal } = App.useApp();
   const queries = useQueryClient();
   const label = batchNo === undefined ? words.downloadAll : words.download;
@@ -34,9 +34,12 @@ export function DownloadBankFiles({ orderId, batchNo, ...button }: Props) {
       save(data as Blob, response.headers.get('Content-Disposition') ?? '');
     },
     onError(error) {
-      if (error instanceof RefusedError && error.code === 'MAY_BE_AT_BANK')
+      if (
+        error instanceof RefusedError &&
+        (error.code === 'MAY_BE_AT_BANK' || error.code === 'PAYMENT_STOPPED')
+      )
         modal.confirm({
-          title: words.againTitle,
+          title: error.code === 'PAYMENT_STOPPED' ? stops.stopped : words.againTitle,
           content: error.message,
           okText: words.again,
           okButtonProps: { danger: true },

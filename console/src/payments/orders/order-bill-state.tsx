@@ -23,7 +23,7 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
 }
 
 function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string | null] | null {
-  const { orders: words, releaseReason } = useTexts();
+  const { orders: words, releaseReason, stops } = useTexts();
   const formats = useFormats();
   const { paymentResult, paidTime, lockStatus, releaseReason: why, failureReason } = bill;
   if (paymentResult === 'PAID') {
@@ -35,5 +35,6 @@ function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string
   if (paymentResult === 'FAILED') return ['bad', wasPaid ? words.returned : words.failed, failureReason];
   if (wasPaid) return ['neutral', words.reversed, null];
   if (lockStatus === null) return null;
+  if (bill.paymentStopped && lockStatus !== 'RELEASED') return ['bad', stops.stopped, null];
   return ['neutral', lockStatus === 'RELEASED' ? words.leftOrder : words.waits, why && releaseReason(why)];
 }

@@ -33,12 +33,16 @@ import {
   sumConcerns,
 } from '../../../store/payments/audit/concerns.ts';
 import { runFinder } from '../../../store/payments/audit/finder.ts';
-import { coveredByProposalsOf, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
+import {
+  coveredByProposalsOf,
+  OTHER_MONTHS_PAID_BEFORE,
+  PAID_BEFORE,
+} from '../../../store/payments/audit/paid-before.ts';
 import {
   REVISED_ACCOUNTS,
   UNCONFIRMED_ACCOUNTS,
 } from '../../../store/payments/audit/unconfirmed-accounts.ts';
-import { listUnevenRents } from '../../../store/payments/audit/uneven-rents.ts';
+import { listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listNamedBills } from '../../../store/payments/selection/session-bills.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -103,6 +107,7 @@ async function findNewConcerns(db: Db, order: OrderRow, bills: readonly AuditedB
   const finders = [
     ...PAID_BEFORE,
     ...withProposals.filter((id) => id !== order.partnerOrgId).map(coveredByProposalsOf),
+    ...(withProposals.includes(order.partnerOrgId) ? [...OTHER_MONTHS_PAID_BEFORE, OUR_HIGH_RENT] : []),
     ...CHANGED_AMOUNTS,
     ...(bills.some(({ payeeId }) => payeeId !== null) ? UNCONFIRMED_ACCOUNTS : []),
     ...(order.currentPublishVersion === '1' ? [] : [REVISED_ACCOUNTS]),
@@ -120,7 +125,10 @@ async function findNewConcerns(db: Db, order: OrderRow, bills: readonly AuditedB
 async function findHighRents(db: Db, bills: readonly AuditedBill[]): Promise<Concern[]> {
   const found: Concern[] = [];
   for (const [month, ofMonth] of Map.groupBy(bills, (bill) => bill.billYearMonth)) {
-    const months = { from: addMonths(month, -COMPARED_MONTHS - EARLIER_MONTHS_MIN), to: month };
+    const months = {
+      from: addMonths(month, -COMPARED_MONTHS - EARLIER_MONTHS_MIN),
+      to: addMonths(month, COMPARED_MONTHS),
+    };
     const rows = await listUnevenRents(
       db,
       ofMonth.map((bill) => bill.platformStationId),
@@ -132,9 +140,12 @@ async function findHighRents(db: Db, bills: readonly AuditedBill[]): Promise<Con
         ...one,
         isPaid: one.paymentStatus === 'PAID',
       }));
-      const lastPaid = rents.findLast(({ isPaid }) => isPaid)?.month ?? '';
+      const lastPaid = rents.findLast((one) => one.isPaid && one.month < month)?.month ?? '';
       for (const one of findUnusualRents(rents))
-        if (one.partnerBillId === partnerBillId || (one.paymentBasis === 'PROPOSAL' && one.month > lastPaid))
+        if (
+          one.partnerBillId === partnerBillId ||
+          (one.paymentBasis === 'PROPOSAL' && one.month > lastPaid && one.month < month)
+        )
           found.push({
             ...NO_DETAILS,
             orderBillId,

@@ -31,7 +31,7 @@ interface BatchDownload {
   readonly actor: string;
 }
 
-/** @throws RefusedError `BATCH_WITHDRAWN`, `NO_BANK_TEMPLATE`, `MAY_BE_AT_BANK`, and those of a list */
+/** @throws RefusedError `BATCH_WITHDRAWN`, `NO_BANK_TEMPLATE`, `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, and those of a list */
 export function beginBatchDownload(
   store: Store,
   { paymentOrderId, batchNo, isAgain, actor }: BatchDownload,
@@ -46,7 +46,7 @@ export function beginBatchDownload(
         en: `The paying account of ${lacking.projectCompanyName} has no bank template. Set it up first.`,
         zh: `${lacking.projectCompanyName}的付款账户还没有银行模板，请先设置。`,
       });
-    if (!isAgain) await warnOfSecondPayment(tx, live);
+    if (!isAgain) await warnOfWrongPayment(tx, live);
     for (const batch of live) {
       // A download that fails for a missing key must not count.
       openNumber(store.secretKeys, batch.sealedNumber);
@@ -67,15 +67,15 @@ export function beginBatchDownload(
   });
 }
 
-async function warnOfSecondPayment(tx: Transaction, batches: readonly Batch[]): Promise<void> {
+async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): Promise<void> {
   const warned: Batch[] = [];
-  for (const batch of batches)
-    if (
-      batch.downloads > 0 ||
-      (await listBillsOfBatch(tx, batch)).some((bill) => bill.isAnswered || bill.isHeld)
-    )
-      warned.push(batch);
-  if (warned.length === 0) return;
+  const stopped = new Set<string>();
+  for (const batch of batches) {
+    const bills = await listBillsOfBatch(tx, batch);
+    if (batch.downloads > 0 || bills.some((bill) => bill.isAnswered || bill.isHeld)) warned.push(batch);
+    for (const { stoppedStationNo } of bills) if (stoppedStationNo !== null) stopped.add(stoppedStationNo);
+  }
+  if (warned.length + stopped.size === 0) return;
   const causes = warned.map(({ batchNo, downloadedBy, downloadTime }) => {
     if (downloadTime === null)
       return {
@@ -88,11 +88,23 @@ async function warnOfSecondPayment(tx: Transaction, batches: readonly Batch[]): 
       zh: `第 ${batchNo} 批已由 ${downloadedBy} 于 ${time} 下载。`,
     };
   });
+  if (warned.length > 0)
+    causes.push({ en: 'If the bank gets a payment twice, it pays twice. ', zh: '再次提交银行会重复付款。' });
+  if (stopped.size > 0)
+    causes.push({
+      en: `The file still pays stations that have a payment stop: ${[...stopped].join(', ')}. To keep their money back, withdraw the batch.`,
+      zh: `文件仍包含已止付的电站：${[...stopped].join('、')}。如需拦下，请撤回该批次。`,
+    });
   const detail = {
-    en: `${causes.map(({ en }) => en).join('')}If the bank gets a payment twice, it pays twice.`,
-    zh: `${causes.map(({ zh }) => zh).join('')}再次提交银行会重复付款。`,
+    en: causes
+      .map(({ en }) => en)
+      .join('')
+      .trim(),
+    zh: causes.map(({ zh }) => zh).join(''),
   };
-  throw refuse('MAY_BE_AT_BANK', detail, { confirmWith: 'again=true' });
+  throw refuse(warned.length > 0 ? 'MAY_BE_AT_BANK' : 'PAYMENT_STOPPED', detail, {
+    confirmWith: 'again=true',
+  });
 }
 
 /** It is written from stored values only. @param batch from `beginBatchDownload` */

@@ -15,7 +15,13 @@ import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Exclusion } from '../../../store/entities/order-audit.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
 import { type DifferenceOfBill, listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
-import { insertAudit, listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
+import {
+  insertAudit,
+  listApprovers,
+  listAudits,
+  type StoredAudit,
+} from '../../../store/payments/audit/audits.ts';
+import { insertBookChanges } from '../../../store/payments/audit/changed-amounts.ts';
 import { confirmAccounts } from '../../../store/payments/audit/unconfirmed-accounts.ts';
 import type { BillOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import { listLockedOrderBills } from '../../../store/payments/orders/order-bills.ts';
@@ -99,6 +105,7 @@ export async function takeAuditResult(
     // 3. Store this person's result. A rejection or the last approval decides the audit.
     const own = { actor: requester.name, result, factCount, reasons, exclusions: unqualifiedBills };
     await insertAudit(tx, version.id, { ...own, auditNo: earlier.length + 1 });
+    await rememberExclusions(tx, order, own, excluded);
     const awaited = result === 'APPROVED' ? awaitedApprovers(approvers, [...earlier, own], factCount) : [];
     const before = { auditStatus: order.auditStatus };
     if (awaited.length === 0) order.decideAudit(plan, result);
@@ -165,6 +172,25 @@ async function lockStillHeld(
     exclusions.map((bill) => bill.orderBillId),
   );
   return lockOrderBills(tx, version.paymentOrderId, [...held]);
+}
+
+/** The next audit of these months shows them, even if a revision clears this approval (AUD-1). */
+function rememberExclusions(
+  tx: Transaction,
+  { partnerOrgId }: OrderRow,
+  { actor, exclusions }: Pick<StoredAudit, 'actor' | 'exclusions'>,
+  bills: readonly BillOfOrder[],
+): Promise<void> {
+  const reasons = new Map(exclusions.map((one) => [one.orderBillId, one.reason]));
+  return insertBookChanges(
+    tx,
+    bills.flatMap(({ orderBillId, platformStationId, billYearMonth, amount: was }) => {
+      const note = reasons.get(orderBillId);
+      return note === undefined
+        ? []
+        : { platformStationId, partnerOrgId, billYearMonth, cause: 'EXCLUDED', was, now: null, actor, note };
+    }),
+  );
 }
 
 async function disqualify(

@@ -81,7 +81,7 @@ const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   ids: { id: noSuchOrder },
   filters: {
     batchNo: filter.id('Default: a ZIP of all batches that are not withdrawn.'),
-    again: filter.flag('True: download despite the warning MAY_BE_AT_BANK.'),
+    again: filter.flag('True: download despite the warning MAY_BE_AT_BANK or PAYMENT_STOPPED.'),
   },
   async send({ store }, { path, operator, response, language }, { batchNo, again }) {
     const { orderNo, batches: all } = await beginBatchDownload(store, {

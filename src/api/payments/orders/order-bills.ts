@@ -38,6 +38,7 @@ const orderBill = namedSchema(
     projectCompanyName: text.nullable(),
     ...keptAccountFields,
     ...concernFields,
+    paymentStopped: z.boolean().meta({ description: 'Its station has a payment stop now.' }),
     reference: text.nullable().meta({ description: 'Null: the bill is on no payment list.' }),
     billYearMonth: month,
     amount: money,
@@ -170,6 +171,7 @@ function orderBillView({
   return {
     ...bill,
     kept: bill.kept === 1,
+    paymentStopped: Number(bill.paymentStopped) === 1,
     paymentResult: isPaid ? 'PAID' : resultIfUnpaid,
     paidTime: isPaid ? instantOrNull(paidTime) : null,
   };

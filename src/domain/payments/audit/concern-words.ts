@@ -14,6 +14,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异校核' },
   APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '暂缓后获批准' },
   TERMS_CHANGED: { en: 'Opening balance or cycle changed', zh: '期初余额或付款周期有改动' },
+  EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit', zh: '曾被审核人排除' },
   SHARED_ACCOUNT: { en: 'Shared account', zh: '多个电站共用账户' },
   OTHER_HOLDER: { en: 'The holder is not the household', zh: '户名不是户主' },
   NEW_ACCOUNT: { en: 'New payee', zh: '新的收款账户' },
@@ -25,8 +26,8 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
 /** What a reason means, and what the auditor should do. */
 export const CONCERN_ADVICE: Words<ConcernReason> = {
   MAY_BE_PAID: {
-    en: 'The month was at the bank before, or a payment was reported for it. Check on the bank’s statement that this money is still owed.',
-    zh: '该账期曾送银行，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
+    en: 'The month, or another that its proposal can pay, was at the bank before, or a payment was reported for it. Check on the bank’s statement that this money is still owed.',
+    zh: '该账期（或其拟付租金可能包含的账期）曾送银行，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
   },
   OUR_BILL_CHANGED: {
     en: 'A person changed our bill after the partner’s had come, so a match proves nothing. Check the amount against the contract.',
@@ -47,6 +48,10 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   TERMS_CHANGED: {
     en: 'These decide how much may be paid, and were changed since the station’s last payment. Check them against the old ledger or the contract.',
     zh: '这两项决定可付金额，在该电站上次付款后有改动。请对照原台账或合同确认。',
+  },
+  EXCLUDED_BEFORE: {
+    en: 'An auditor did not want this month paid. Check that the cause is gone.',
+    zh: '此前有审核人认为该账期不应支付。请确认原因已消除。',
   },
   SHARED_ACCOUNT: {
     en: 'Another station or a company has the same account. Check that the household has named it.',
@@ -101,9 +106,14 @@ const CAUSE_WORDS: Words<ConcernCause> = {
     zh: '{subject} 我方账单（租金 {was}）曾被删除',
   },
   RENT: {
-    en: 'Rent of {subject}: {now}; the highest before: {was}',
-    zh: '{subject} 租金 {now}，此前最高 {was}',
+    en: 'Rent of {subject}: {now}; usually at most {was}',
+    zh: '{subject} 租金 {now}，平时最高 {was}',
   },
+  OUR_RENT: {
+    en: 'Our rent of {subject}: {now}; this bill’s rent: {was}',
+    zh: '{subject} 我方租金 {now}，本账单租金 {was}',
+  },
+  EXCLUDED: { en: 'Excluded with the amount {was}', zh: '排除时金额为 {was}' },
   DIFFERENCE: { en: 'Partner’s rent {now}, ours {was}', zh: '合作方租金 {now}，我方租金 {was}' },
   EXCESS: { en: 'Excess: {now}', zh: '超出 {now}' },
   OPENING_BALANCE: { en: 'Opening balance: {was} → {now}', zh: '期初余额：{was} → {now}' },

@@ -14,7 +14,8 @@ export interface RentOfMonth {
 }
 
 /**
- * An unusual rent sets no standard until it is paid. Otherwise one false bill would hide the next.
+ * Paid months are the standard if there are enough, and an unusual rent is none until it is paid. Otherwise one false
+ * bill would hide the next. A late bill from before the station's first months is compared with those.
  * @param rents of one station, oldest first
  */
 export function findUnusualRents<Rent extends RentOfMonth>(
@@ -24,13 +25,14 @@ export function findUnusualRents<Rent extends RentOfMonth>(
   return rents.flatMap((one) => {
     const from = addMonths(one.month, -COMPARED_MONTHS);
     const earlier = usual.filter(({ month }) => from <= month && month < one.month);
-    const highest = earlier.reduce(
-      (most, { rent }) => (amount(rent).greaterThan(most) ? rent : most),
-      '0.00',
+    const paidLater = rents.filter(({ month, isPaid }) => isPaid && month > one.month);
+    const standard = [earlier.filter(({ isPaid }) => isPaid), earlier, paidLater].find(
+      (some) => some.length >= EARLIER_MONTHS_MIN,
     );
-    const isUnusual =
-      earlier.length >= EARLIER_MONTHS_MIN &&
-      amount(one.rent).greaterThan(amount(highest).times(UNUSUAL_FACTOR));
+    const highest = (standard ?? [one])
+      .map(({ rent }) => rent)
+      .reduce((most, rent) => (amount(rent).greaterThan(most) ? rent : most));
+    const isUnusual = amount(one.rent).greaterThan(amount(highest).times(UNUSUAL_FACTOR));
     if (!isUnusual || one.isPaid) usual.push(one);
     return isUnusual ? { ...one, highest } : [];
   });

@@ -46,7 +46,7 @@ const OUR_BILL: Finder = {
   ...CHANGE,
   reason: 'OUR_BILL_CHANGED',
   subject: change.billYearMonth,
-  joins: sql`${ITS_CHANGES} AND ${change.billYearMonth} IS NOT NULL ${ITS_PARTNER_BILL}
+  joins: sql`${ITS_CHANGES} AND ${change.cause} IN ('BILL_CHANGED', 'BILL_DELETED') ${ITS_PARTNER_BILL}
     AND (${change.billYearMonth} = ${bill.billYearMonth}
          OR (${partnerBill.paymentBasis} = 'PROPOSAL' AND ${isUnpaidSince(change.createTime)}))
     AND ${change.createTime} >= COALESCE(
@@ -59,6 +59,13 @@ const TERMS: Finder = {
   ...CHANGE,
   reason: 'TERMS_CHANGED',
   joins: sql`${ITS_CHANGES} AND ${change.billYearMonth} IS NULL AND ${isUnpaidSince(change.createTime)}`,
+};
+
+const EXCLUDED: Finder = {
+  ...CHANGE,
+  reason: 'EXCLUDED_BEFORE',
+  joins: sql`${ITS_CHANGES} AND ${change.cause} = 'EXCLUDED' AND ${change.billYearMonth} = ${bill.billYearMonth}
+    AND ${change.createTime} < ${bill.createTime}`,
 };
 
 const DIFFERENCE: Finder = {
@@ -95,6 +102,7 @@ const APPROVED_DEDUCTION: Finder = {
 export const CHANGED_AMOUNTS: readonly Finder[] = [
   OUR_BILL,
   TERMS,
+  EXCLUDED,
   DIFFERENCE,
   APPROVED_PROPOSAL,
   APPROVED_DEDUCTION,

@@ -7,12 +7,14 @@ import type {
   NO_DETAILS,
 } from '../../../domain/payments/audit/concern.ts';
 import type { Db } from '../../db.ts';
+import { PartnerBill } from '../../entities/income.ts';
 import { OrderBill } from '../../entities/payment.ts';
 import { PaymentFact } from '../../entities/payment-result.ts';
 import { AS, alias, type Statement, sql } from '../../statement.ts';
 
 /** The order's bill that a finder looks at. */
 export const auditedBill = alias(OrderBill, 'o');
+export const proposal = alias(PartnerBill, 'proposal');
 const laterBill = alias(OrderBill, 'later_bill');
 const laterPayment = alias(PaymentFact, 'later_payment');
 
@@ -42,4 +44,13 @@ export function isUnpaidSince(time: Statement): Statement {
        ON ${laterPayment.partnerBillId} = ${laterBill.partnerBillId} AND ${laterPayment.orderBillId} = ${laterBill.id}
     WHERE ${laterBill.platformStationId} = ${auditedBill.platformStationId}
       AND ${laterBill.partnerOrgId} = ${auditedBill.partnerOrgId} AND ${laterBill.createTime} > ${time} LIMIT 1) IS NULL`;
+}
+
+/** Limits a finder to the proposals that pay more than their own month's rent. Its joins can use `proposal`. */
+export function forLargerProposals(finder: Finder): Finder {
+  return {
+    ...finder,
+    joins: sql`STRAIGHT_JOIN ${proposal} FORCE INDEX (PRIMARY) ON ${proposal.id} = ${auditedBill.partnerBillId}
+      AND ${proposal.paymentBasis} = 'PROPOSAL' AND ${proposal.preRent} > ${proposal.rent} ${finder.joins}`,
+  };
 }

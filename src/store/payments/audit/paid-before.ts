@@ -2,7 +2,7 @@
 
 import { PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { PartnerTable } from '../../entities/partner.ts';
-import { OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
 import {
   DoublePaymentApproval,
@@ -13,8 +13,9 @@ import {
 import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { alias, type Columns, outerAlias, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
+import { isLive } from '../locks/bill-locks.ts';
 import { paidFor } from '../results/payment-facts.ts';
-import { auditedBill as bill, type Finder, isUnpaidSince } from './finder.ts';
+import { auditedBill as bill, type Finder, forLargerProposals, isUnpaidSince } from './finder.ts';
 
 const approval = alias(DoublePaymentApproval, 'approval');
 const earlier = alias(EarlierPayment, 'e');
@@ -22,6 +23,7 @@ const failure = outerAlias(PaymentFailure, 'failure');
 const former = alias(OrderBill, 'former_bill');
 const formerOrder = alias(PaymentOrderTable, 'former_order');
 const hold = alias(ReportHold, 'h');
+const lock = alias(BillLock, 'l');
 const line = outerAlias(PaymentListLine, 'line');
 const other = alias(PartnerTable, 'other');
 const otherAccount = alias(PlatformAccount, 'other_account');
@@ -40,7 +42,7 @@ const ofFailure = (column: Statement): Statement => sql`(SELECT MAX(${column})
 
 const ofReversal = (member: string): Statement => sql`NULLIF(${memberText(reversal.detail, member)}, 'null')`;
 
-const IN_FORMER_ORDER: Finder = {
+const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
   reason,
   cause: sql`CASE WHEN ${reversal.id} IS NOT NULL THEN 'TAKEN_BACK' WHEN ${failure.eventId} IS NULL THEN 'LISTED'
     WHEN ${ofFailure(report.source)} = 'HAND' THEN 'FAILED_BY_HAND' ELSE 'FAILED' END`,
@@ -50,15 +52,15 @@ const IN_FORMER_ORDER: Finder = {
   now: paidFor(former),
   actor: sql`COALESCE(${ofReversal('actor')}, ${ofFailure(report.receivedFrom)})`,
   note: sql`COALESCE(${ofReversal('reason')}, ${failure.reason})`,
-  joins: sql`STRAIGHT_JOIN ${former} FORCE INDEX (idx_order_bill_station) ON ${isOfMonth(former)} AND ${former.id} < ${bill.id}
+  joins: sql`STRAIGHT_JOIN ${former} FORCE INDEX (idx_order_bill_station) ON ${isOfMonths} AND ${former.id} < ${bill.id}
     LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${former.id}
     LEFT JOIN ${failure} FORCE INDEX (idx_payment_failure_bill)
       ON ${failure.partnerBillId} = ${former.partnerBillId} AND ${failure.orderBillId} = ${former.id}
     LEFT JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
       ON ${reversal.partnerBillId} = ${former.partnerBillId} AND ${reversal.orderBillId} = ${former.id} AND ${reversal.amount} < 0
     STRAIGHT_JOIN ${formerOrder} FORCE INDEX (PRIMARY) ON ${formerOrder.id} = ${former.paymentOrderId}
-     AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL`,
-};
+     AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL AND ${counts}`,
+});
 
 /** A report that was booked before its dismissal has a reversal. */
 const IS_DISMISSED = sql`${report.status} = 'DISMISSED' AND ${report.outcome} IN ('PAID', 'UNCLEAR')
@@ -103,12 +105,36 @@ const SECOND_PARTNER: Finder = {
 };
 
 export const PAID_BEFORE: readonly Finder[] = [
-  IN_FORMER_ORDER,
+  inFormerOrder(isOfMonth(former), sql`TRUE`),
   DISMISSED,
   UNKNOWN_DISMISSED,
   EARLIER_REVERSED,
   SECOND_PARTNER,
 ];
+
+const isOfOtherMonth = (row: Columns<'platformStationId' | 'billYearMonth'>): Statement =>
+  sql`${row.platformStationId} = ${bill.platformStationId} AND ${row.billYearMonth} <> ${bill.billYearMonth}`;
+
+/** Another month that has come back unpaid. A month that is in an order again has its own concern there. */
+const IS_FREE_AGAIN = sql`${paidFor(former)} < ${former.amount}
+  AND (SELECT COUNT(*) FROM ${lock} FORCE INDEX (idx_bill_lock_bill)
+        WHERE ${lock.partnerBillId} = ${former.partnerBillId} AND ${isLive(lock)}) = 0
+  AND ${isUnpaidSince(sql`COALESCE(${reversal.createTime}, ${failure.createTime}, ${former.createTime})`)}`;
+
+/** The same facts about the station's other months, whose rent a proposal can take. */
+export const OTHER_MONTHS_PAID_BEFORE: readonly Finder[] = [
+  inFormerOrder(isOfOtherMonth(former), IS_FREE_AGAIN),
+  {
+    ...DISMISSED,
+    joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month)
+      ON ${isOfOtherMonth(report)} AND ${IS_DISMISSED} AND ${isUnpaidSince(report.decidedTime)}`,
+  },
+  {
+    ...EARLIER_REVERSED,
+    joins: sql`STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+      ON ${isOfOtherMonth(earlier)} AND ${earlier.live} IS NULL AND ${isUnpaidSince(earlier.reversedTime)}`,
+  },
+].map(forLargerProposals);
 
 /** Our rent of this month also stands with a partner that has had proposals ordered, which may have paid it in advance. */
 export function coveredByProposalsOf(partnerOrgId: string): Finder {

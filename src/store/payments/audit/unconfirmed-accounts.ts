@@ -16,8 +16,10 @@ const names = alias(OrderBillNames, 'names');
 
 const ITS_NAMES = sql`STRAIGHT_JOIN ${names} FORCE INDEX (PRIMARY) ON ${names.orderBillId} = ${bill.id}`;
 
-function unconfirmed(reason: ConcernReason, accountId: Statement, ...warnings: AccountWarning[]): Finder {
-  const bits = bitsOf(warnings);
+const hasWarning = (warning: AccountWarning): Statement =>
+  sql`${account.warnings} & ${bitsOf([warning])} <> 0`;
+
+function unconfirmed(reason: ConcernReason, accountId: Statement, condition: Statement = sql`TRUE`): Finder {
   return {
     reason,
     cause: 'ACCOUNT',
@@ -26,15 +28,20 @@ function unconfirmed(reason: ConcernReason, accountId: Statement, ...warnings: A
     now: account.lastFour,
     actor: account.enteredBy,
     joins: sql`${ITS_NAMES} STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${accountId}
-      AND ${account.warnings} & ${bits} = ${bits}
+      AND (${condition})
       AND (SELECT COUNT(*) FROM ${confirmed} WHERE ${confirmed.accountId} = ${account.id} AND ${confirmed.reason} = ${reason}) = 0`,
   };
 }
 
 export const UNCONFIRMED_ACCOUNTS: readonly Finder[] = [
   unconfirmed('NEW_ACCOUNT', names.payeeId),
-  unconfirmed('SHARED_ACCOUNT', names.payeeId, 'SHARED'),
-  unconfirmed('OTHER_HOLDER', names.payeeId, 'OTHER_HOLDER'),
+  unconfirmed('SHARED_ACCOUNT', names.payeeId, hasWarning('SHARED')),
+  // The household may have been renamed since its payee was entered.
+  unconfirmed(
+    'OTHER_HOLDER',
+    names.payeeId,
+    sql`${hasWarning('OTHER_HOLDER')} OR ${account.holder} <> ${names.householdName}`,
+  ),
   unconfirmed('NEW_PAYING_ACCOUNT', names.payingAccountId),
 ];
 

@@ -2,12 +2,15 @@
 
 import { EARLIER_MONTHS_MIN, UNUSUAL_FACTOR } from '../../../domain/payments/audit/unusual-rent.ts';
 import type { Db } from '../../db.ts';
-import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
+import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
 import { AS, alias, pick, type RowOf, sql } from '../../statement.ts';
+import { auditedBill, type Finder, forLargerProposals, isUnpaidSince, proposal } from './finder.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
+const ourAccount = alias(PlatformAccount, 'our_account');
+const ourBill = alias(PlatformBill, 'our_bill');
 const mapping = alias(StationMappingTable, 'm');
 
 const RENT = sql`${mapping.platformStationId} ${AS.text('stationId')}, ${bill.id.as('partnerBillId')},
@@ -32,3 +35,21 @@ export async function listUnevenRents(
   if (uneven.length === 0) return [];
   return db.many(sql`SELECT ${RENT} ${billsOf(uneven.map(({ id }) => id))} ORDER BY ${bill.billYearMonth}`);
 }
+
+/** Our rent alone lets a proposal pass, also in a month for which the partner has sent less, or nothing. */
+export const OUR_HIGH_RENT: Finder = forLargerProposals({
+  reason: 'UNUSUAL_RENT',
+  cause: 'OUR_RENT',
+  fact: sql`CONCAT(${ourBill.billYearMonth}, ' ', ${ourBill.rent})`,
+  subject: ourBill.billYearMonth,
+  was: proposal.rent,
+  now: ourBill.rent,
+  joins: sql`STRAIGHT_JOIN ${ourAccount} FORCE INDEX (idx_platform_account)
+      ON ${ourAccount.partnerOrgId} = ${auditedBill.partnerOrgId} AND ${ourAccount.smallStationId} = ${auditedBill.platformStationId}
+    STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill) ON ${ourBill.customerAccountId} = ${ourAccount.id}
+     AND ${ourBill.delFlag} = 0 AND ${ourBill.rent} > ${UNUSUAL_FACTOR} * ${proposal.rent}
+     AND (SELECT COUNT(*) FROM ${bill} FORCE INDEX (uk_partner_bill)
+           WHERE ${bill.customerAccountId} = ${proposal.customerAccountId} AND ${bill.billYearMonth} = ${ourBill.billYearMonth}
+             AND ${bill.partnerQueryStatus} = 'VERIFIED' AND ${bill.rent} >= ${ourBill.rent}) = 0
+     AND ${isUnpaidSince(ourBill.createTime)}`,
+});

@@ -20,6 +20,7 @@ import {
   sql,
 } from '../../statement.ts';
 import { hasOpenResult } from '../results/open-results.ts';
+import { hasPaymentStop } from '../selection/payment-stops.ts';
 import { templateIdOf } from './bank-templates.ts';
 
 const account = alias(BankAccount, 'account');
@@ -111,19 +112,20 @@ export async function listTransfers(
 export async function listBillsOfBatch(
   db: Db,
   key: BatchKey,
-): Promise<{ orderBillId: string; isAnswered: boolean; isHeld: boolean }[]> {
+): Promise<{ orderBillId: string; isAnswered: boolean; isHeld: boolean; stoppedStationNo: string | null }[]> {
   const rows = await db.many(
     sql`SELECT ${pick(line, 'orderBillId')},
                (SELECT COUNT(${report.bookedEventId}) FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
                  WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
-               ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })} ${AS.numeric('held')}
+               ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })} ${AS.numeric('held')},
+               IF(${hasPaymentStop(bill.platformStationId)}, ${line.platformStationNo}, NULL) ${AS.textOrNull('stoppedStationNo')}
           FROM ${transfer} FORCE INDEX (PRIMARY)
           STRAIGHT_JOIN ${line} FORCE INDEX (idx_list_line_transfer) ON ${line.transferReference} = ${transfer.reference}
           STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId}
          WHERE ${isOf(transfer, key)}`,
   );
-  return rows.map(({ orderBillId, booked, held }) => ({
-    orderBillId,
+  return rows.map(({ booked, held, ...row }) => ({
+    ...row,
     isAnswered: Number(booked) > 0,
     isHeld: Number(held) > 0,
   }));
