@@ -10,7 +10,7 @@ describe('the Chinese words', () => {
     ]);
     expect(files).to.not.be.empty;
     expect(
-      files.filter((file) => /核对|小单|平台电站|选单会话/.test(readFileSync(file, 'utf8'))),
+      files.filter((file) => /核对|小单|平台(电站|站号)|选单会话/.test(readFileSync(file, 'utf8'))),
     ).to.deep.equal([]);
   });
 });

@@ -24,7 +24,7 @@ export const ownStations = {
   household: '户主姓名',
   name: '电站名称',
   optional: '可不填',
-  id: '系统内部编号',
+  id: '我方电站ID',
   idHint: '可不填。仅当贵司自有平台已有编号（数字）时填写，否则自动生成。',
   company: '项目公司',
   companyHint: '新映射默认使用此项目公司；已有映射不受影响。',

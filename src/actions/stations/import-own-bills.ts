@@ -71,7 +71,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
   hints: {
     platformStationNo: {
       en: 'Each row needs our station number or the partner’s.',
-      zh: '每行须填写平台站号或合作方站号。',
+      zh: '每行须填写我方站号或合作方站号。',
     },
     householdName: { en: 'For your own reading; it changes nothing.', zh: '仅供查看，不会更改任何内容。' },
     partnerName: {

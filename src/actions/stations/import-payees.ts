@@ -50,7 +50,7 @@ export const payeesKind: StepwiseKind<Column, Request> = {
     ...PAYEE_HINTS,
     platformStationNo: {
       en: 'Give our number or the partner’s. The station must exist.',
-      zh: '填写平台站号或合作方站号均可。电站必须已存在。',
+      zh: '填写我方站号或合作方站号均可。电站必须已存在。',
     },
   },
 
@@ -139,5 +139,5 @@ async function findStationIds(
 const OUR_STATION_UNCLEAR = fault(
   'FIELDS_MISSING',
   'The partner’s station number leads to none or several of our stations. Give our station number, or the partner.',
-  '该合作方站号未对应我方电站，或对应多个。请填写平台站号或合作方。',
+  '该合作方站号未对应我方电站，或对应多个。请填写我方站号或合作方。',
 );

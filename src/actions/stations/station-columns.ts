@@ -1,4 +1,4 @@
-/** The columns by which a row of a file names a partner and a station. The headings are those of the exported lists. */
+/** The columns by which a row of a file names a partner and a station. The headings of exported lists are read too. */
 import type { TableColumn, TableColumns } from '../../files/table.ts';
 
 export const NAMING_COLUMNS = {
@@ -10,8 +10,8 @@ export const NAMING_COLUMNS = {
   },
   platformStationNo: {
     kind: 'code',
-    heading: { en: 'Our station number', zh: '平台站号' },
-    otherHeadings: ['我方电站编码', '我方站号', '我方电站编号', '平台电站编码', 'Platform station number'],
+    heading: { en: 'Our station number', zh: '我方站号' },
+    otherHeadings: ['平台站号', '我方电站编码', '我方电站编号', '平台电站编码', 'Platform station number'],
   },
   partnerStationNo: {
     kind: 'code',
@@ -26,8 +26,9 @@ export const NAMING_COLUMNS = {
   /** Needed only if several of our stations have the same number. */
   platformStationId: {
     kind: 'code',
-    heading: { en: 'Our station id', zh: '平台电站编号' },
-    otherHeadings: ['平台电站ID', '电站ID', 'Platform station id', 'Station id'],
+    // 我方电站编号 is read as the station's number.
+    heading: { en: 'Our station id', zh: '我方电站ID' },
+    otherHeadings: ['平台电站编号', '平台电站ID', '电站ID', 'Platform station id', 'Station id'],
   },
 } as const satisfies TableColumns;
 

@@ -21,8 +21,8 @@ export const STATION_COLUMNS = {
   activeToMonth,
   platformStationName: {
     kind: 'text',
-    heading: { en: 'Our station', zh: '平台电站名称' },
-    otherHeadings: ['电站名称', 'Station name'],
+    heading: { en: 'Our station', zh: '我方电站名称' },
+    otherHeadings: ['平台电站名称', '电站名称', 'Station name'],
   },
   platformStationId: NAMING_COLUMNS.platformStationId,
   ...rareMappingColumns,

@@ -61,7 +61,7 @@ export const listPlatformBillsRoute = list('GET /platform-bills', {
   ),
   pageName: 'PlatformBills',
   file: {
-    name: { en: 'platform-bills', zh: '小单账单' },
+    name: { en: 'platform-bills', zh: '我方账单' },
     columns: [
       'billYearMonth',
       ...STATION,

@@ -36,7 +36,7 @@ export function partnerNotUnique(
 export const NO_STATION_NAMED = fault(
   'INVALID_FIELD',
   'The row names no station. Give our station number or the partner’s station number.',
-  '此行未填写电站。请填写平台站号或合作方站号。',
+  '此行未填写电站。请填写我方站号或合作方站号。',
 );
 
 export const unknownStation = (stationNo: string) =>
@@ -50,7 +50,7 @@ export const unknownStationId = (id: string) =>
   fault(
     'NO_SUCH_PLATFORM_STATION',
     `We have no station with the id ${id}. A station number belongs in the column “Our station number”.`,
-    `我方没有平台电站编号为 ${id} 的电站。站号请填在“平台站号”列。`,
+    `没有我方电站ID为 ${id} 的电站。站号请填在“我方站号”列。`,
   );
 
 export const idOfAnotherStation = (
@@ -60,7 +60,7 @@ export const idOfAnotherStation = (
   fault(
     'STATIONS_DISAGREE',
     `The id ${station.id} belongs to our station ${station.stationNo}, not to ${stationNo}.`,
-    `平台电站编号 ${station.id} 属于电站 ${station.stationNo}，而不是 ${stationNo}。`,
+    `我方电站ID ${station.id} 属于电站 ${station.stationNo}，而不是 ${stationNo}。`,
   );
 
 export function stationNotUnique(
@@ -71,7 +71,7 @@ export function stationNotUnique(
   return fault(
     'STATION_NOT_UNIQUE',
     `The number ${stationNo} is ambiguous: ${stations.length} of our stations have it (ids ${ids.join(', ')}). Give “Our station id” too, or change the number of one station.`,
-    `站号 ${stationNo} 不唯一：我方有 ${stations.length} 个电站使用该站号（平台电站编号 ${ids.join('、')}）。请同时填写“平台电站编号”，或更改其中一个电站的站号。`,
+    `站号 ${stationNo} 不唯一：我方有 ${stations.length} 个电站使用该站号（我方电站ID ${ids.join('、')}）。请同时填写“我方电站ID”，或更改其中一个电站的站号。`,
   );
 }
 

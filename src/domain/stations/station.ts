@@ -110,7 +110,7 @@ const stationIdTaken = ({ id, stationNo }: Station): StationRefusal => ({
   code: 'STATION_ID_TAKEN',
   message: {
     en: `Our station ${stationNo} has the id ${id} already.`,
-    zh: `平台电站编号 ${id} 已属于电站 ${stationNo}。`,
+    zh: `我方电站ID ${id} 已属于电站 ${stationNo}。`,
   },
 });
 

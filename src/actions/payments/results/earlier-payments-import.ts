@@ -70,7 +70,7 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
     },
     partnerStationNo: {
       en: 'Give the partner’s station number or ours.',
-      zh: '合作方站号和平台站号填写其一即可。',
+      zh: '合作方站号和我方站号填写其一即可。',
     },
     householdName: { en: 'For information only.', zh: '仅供查看。' },
     amount: {

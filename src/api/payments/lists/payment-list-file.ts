@@ -53,6 +53,8 @@ type Row = { readonly [Column in Name]?: string | null | undefined };
 const COLUMNS: Readonly<Record<Name, { readonly heading: Text }>> = {
   ...RESULT_COLUMNS,
   projectCompanyName: columnOf('projectCompanyName'),
+  // A list must have the same bytes at every download, so this heading does not follow that of the import.
+  platformStationNo: { heading: { en: 'Our station number', zh: '平台站号' } },
   holder: { heading: { en: 'Payee', zh: '收款户名' } },
   bankName: { heading: { en: 'Payee’s bank', zh: '收款开户行' } },
   bankCode: { heading: { en: 'Bank code', zh: '联行号' } },

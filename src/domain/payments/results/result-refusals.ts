@@ -130,7 +130,7 @@ export const stationAmbiguous = (stationNo: string) =>
   refusal(
     'STATION_AMBIGUOUS',
     `Our station number ${stationNo} is ambiguous: several stations of this order have it. Add the partner’s station number.`,
-    `平台站号 ${stationNo} 不唯一：该付款单中有多个电站使用此站号。请补充合作方站号。`,
+    `我方站号 ${stationNo} 不唯一：该付款单中有多个电站使用此站号。请补充合作方站号。`,
   );
 
 export const otherOrder = (named: string, orderNo: string) =>
