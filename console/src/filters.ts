@@ -19,8 +19,9 @@ export function useFilters<Name extends string>(
   const change = useCallback(
     (changed: Partial<Record<Name, string | null>>) =>
       setParameters(
-        (current) => {
-          const next = new URLSearchParams(current);
+        () => {
+          // The router passes the parameters that were last drawn, which lack a change made just before.
+          const next = new URLSearchParams(location.search);
           for (const [name, value] of Object.entries(changed) as [string, string | null][]) {
             if (value === null || value === '') next.delete(name);
             else next.set(name, value);
