@@ -122,6 +122,7 @@ export const outcomes: typeof zh.outcomes = {
     `the bank sent the payment back on ${p.at}${p.reason === undefined ? '' : `: ${p.reason}`}. Check the account, then pay ${p.amount} with a new payment order`,
   RESULT_UNMATCHED: (p) =>
     `a result from the bank${p.orderNo ? ` for payment order ${p.orderNo}` : ''} does not fit the books. Nothing more is paid until it is checked`,
+  PAYMENT_STOPPED: (p) => `${p.amount} is owed, and will be paid when the payment stop is lifted`,
   ACCOUNT_NEEDED: (p) =>
     `verified, but ${p.amount} cannot be paid yet: ${ACCOUNT_GAP_WORDS[p.reason as AccountGap].en.toLowerCase()}`,
   READY_FOR_PAYMENT: (p) => `verified; ${p.amount} will be in the next payment`,

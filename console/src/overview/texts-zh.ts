@@ -117,6 +117,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
     `付款已于${p.at}被银行退回${textSuffix(p.reason)}。请核实收款账户，再用新的付款单支付 ${p.amount}`,
   RESULT_UNMATCHED: (p) =>
     `银行${p.orderNo ? `对付款单 ${p.orderNo} ` : ''}报来的结果与账面不符，核实之前不会再付款`,
+  PAYMENT_STOPPED: (p) => `已止付，${p.amount} 在解除止付后支付`,
   ACCOUNT_NEEDED: (p) => `已校核，${p.amount} 暂时不能支付：${ACCOUNT_GAP_WORDS[p.reason as AccountGap].zh}`,
   READY_FOR_PAYMENT: (p) => `已校核，${p.amount} 将在下次付款中支付`,
   NOTHING_DUE: () => '抵扣后没有应付金额',

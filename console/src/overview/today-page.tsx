@@ -16,6 +16,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { withHeadingsInCells } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
+import { StopsHint } from '../payments/audit/payment-stops.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import type { AttentionCode, BillPart } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -74,6 +75,7 @@ function MonthOverview({ answer }: { answer: Today }) {
     <>
       <PauseNotice />
       <Totals answer={answer} />
+      <StopsHint />
       <Row gutter={[12, 12]}>
         <Col xs={{ span: 24, order: 2 }} xl={{ span: 16, order: 0 }}>
           <Flex vertical gap={12}>

@@ -18,6 +18,7 @@ import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useMe } from '../use-has-role.ts';
 import { ChangeBasis } from './change-basis.tsx';
 import { ChangePayeeTerm } from './change-payee-term.tsx';
 import { type Flow, FlowField } from './flow-field.tsx';
@@ -32,6 +33,7 @@ export function Terms({ partner }: PartnerProps) {
   const { partners: words, paymentTerms, paymentBases, paymentCycles, paying } = useTexts();
   const formats = useFormats();
   const { paymentBasis, paymentBasisFrom, paymentCycle } = partner;
+  const runsSystem = useMe()?.roles.some((role) => role === 'operator' || role === 'admin');
   const since = paymentBasisFrom === null ? '' : paymentTerms.since(formats.month(paymentBasisFrom));
   return (
     <Card title={words.terms} size="small">
@@ -69,12 +71,14 @@ export function Terms({ partner }: PartnerProps) {
           value={<Verdicts partner={partner} />}
           action={<ChangeVerdicts partner={partner} />}
         />
-        <Term
-          name={words.caps}
-          value={<Caps partner={partner} />}
-          about={words.capsAbout}
-          action={<ChangeCaps partner={partner} />}
-        />
+        {runsSystem ? (
+          <Term
+            name={words.caps}
+            value={<Caps partner={partner} />}
+            about={words.capsAbout}
+            action={<ChangeCaps partner={partner} />}
+          />
+        ) : null}
         <Term name={words.versions} value={partner.versioned ? words.versionsNeeded : words.versionsNone} />
         <Term name={words.since} value={formats.day(partner.createTime)} />
       </dl>

@@ -34,6 +34,7 @@ export const OUTCOME_CODES = [
   'NO_PROPOSAL',
   /** The bill is payable, but lacks an approved payee or paying account. `reason` is an `AccountGap`. */
   'ACCOUNT_NEEDED',
+  'PAYMENT_STOPPED',
   /** The proposal asks for rent of another owner or project company, and cannot be approved. */
   'PROPOSAL_CROSSES_PERIODS',
 ] as const;

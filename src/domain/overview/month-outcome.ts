@@ -32,6 +32,8 @@ export interface MonthBill extends Omit<ValuedBill, 'paid'> {
   readonly currentPayable: string;
   readonly unqualifiedReason: string | null;
   readonly accountGap?: string | null;
+  /** An SQL boolean: 1 if the station has a payment stop (AUD-5). */
+  readonly stopped?: number | string;
 }
 
 /** All stored data about one station and month. A part that does not exist is null. */
@@ -284,6 +286,7 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
 
 function outcomeOfPayableBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
   const { failedPayment } = facts;
+  if (Number(bill.stopped) === 1) return outcome('PAYMENT_STOPPED', 'CLERK', { amount: bill.currentPayable });
   if (bill.accountGap)
     return outcome('ACCOUNT_NEEDED', 'CLERK', { amount: bill.currentPayable, reason: bill.accountGap });
   if (failedPayment !== null) {

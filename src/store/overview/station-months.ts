@@ -31,6 +31,7 @@ import { listEarlierPaymentsOfStation } from '../payments/results/earlier-paymen
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
+import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
 import { listRefundsAndOffsets } from './transfers.ts';
@@ -88,7 +89,8 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
     sql`SELECT ${pick(partnerBill, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId')},
                ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus', 'paymentBasis', 'proposalCheck')},
                ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')},
-               ${pick(partnerBill, 'proposalApproval')}, ${asAccountGap(accountGapOfBill(partnerBill))}
+               ${pick(partnerBill, 'proposalApproval')}, ${asAccountGap(accountGapOfBill(partnerBill))},
+               ${hasPaymentStop(sql`${platformStationId}`)} ${AS.numeric('stopped')}
           FROM ${partnerAccount} JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
          WHERE ${partnerAccount.partnerOrgId} = ${partnerOrgId}
            AND ${partnerAccount.partnerStationNo} = ${partnerStationNo}

@@ -123,6 +123,10 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     { bill: bill({ accountGap: 'PAYEE_HELD' }), failedPayment },
     ['ACCOUNT_NEEDED', 'CLERK', { amount: '120.00', reason: 'PAYEE_HELD' }],
   ],
+  'a payable bill of a station with a payment stop': [
+    { bill: bill({ stopped: 1 }), failedPayment },
+    ['PAYMENT_STOPPED', 'CLERK', { amount: '120.00' }],
+  ],
   'a bill whose payment failed': [
     { failedPayment },
     ['PAYMENT_FAILED', 'CLERK', { ...afterFailure, amount: '120.00' }],

@@ -55,7 +55,7 @@ export function AuditCard(props: ResultsProps) {
 function Results({ order: { audits, next } }: { order: PaymentOrderDetail }) {
   const { auditing: words } = useTexts();
   const formats = useFormats();
-  return audits.map(({ actor, result, time, excludedOrderBillIds: excluded }) => (
+  return audits.map(({ actor, result, time, excluded }) => (
     <div key={actor + time}>
       <StateTag tone={result === 'APPROVED' ? 'good' : 'bad'}>{words.results[result]}</StateTag> {actor} ·{' '}
       {formats.time(time)}

@@ -77,6 +77,11 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
       ...(isTicked ? changed : []),
     ]);
   };
+  const exclusions = new Map(
+    order.audits.flatMap(({ actor, excluded }) =>
+      excluded.map((one) => [one.orderBillId, auditing.excludedBy(actor, one.reason)]),
+    ),
+  );
   const referenceColumn = {
     title: paymentList.reference,
     render: (_: unknown, bill: PaymentOrderBill) =>
@@ -179,10 +184,7 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
             render: (_, bill) => (
               <div className="concern-cell">
                 <OrderBillState bill={bill} />
-                {order.step === 'AUDIT' &&
-                order.audits.some((one) => one.excludedOrderBillIds.includes(bill.orderBillId)) ? (
-                  <StateTag tone="bad">{auditing.toExclude}</StateTag>
-                ) : null}
+                <div>{exclusions.get(bill.orderBillId)}</div>
                 <ConcernCell bill={bill} />
               </div>
             ),

@@ -43,7 +43,7 @@ export function CompanySums({ order: { companies, paymentList } }: { order: Paym
       items={companies.map(({ projectCompanyId, projectCompanyName, bills, amount }) => ({
         key: projectCompanyId ?? '',
         label: projectCompanyName ?? '–',
-        children: auditing.sum(formats.count(bills), formats.money(amount)),
+        children: auditing.submitted(auditing.sum(formats.count(bills), formats.money(amount))),
       }))}
     />
   );

@@ -69,7 +69,7 @@ export const auditFields = {
         actor: text,
         result: z.enum(AUDIT_DECISIONS),
         reasons: concernSums,
-        excludedOrderBillIds: z.array(id),
+        excluded: z.array(z.strictObject({ orderBillId: id, reason: text })),
         time: instant,
       }),
     )
@@ -108,7 +108,7 @@ export async function showAudit(
       actor,
       result,
       reasons,
-      excludedOrderBillIds: exclusions.map((bill) => bill.orderBillId),
+      excluded: exclusions.map(({ orderBillId, reason }) => ({ orderBillId, reason })),
       time: isoInstant(createTime),
     })),
   };

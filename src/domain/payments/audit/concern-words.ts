@@ -62,12 +62,12 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
     zh: '款项将付给他人。请检查户主的委托书。',
   },
   NEW_ACCOUNT: {
-    en: 'No audit has confirmed this account yet. Compare it with the household’s papers.',
-    zh: '该账户尚未经任何一次审核确认。请对照户主提供的资料。',
+    en: 'No earlier audit has confirmed this account. Compare it with the household’s papers.',
+    zh: '此前没有审核确认过该账户。请对照户主提供的资料。',
   },
   NEW_PAYING_ACCOUNT: {
-    en: 'No audit has confirmed this account yet. Check that it is the project company’s.',
-    zh: '该账户尚未经任何一次审核确认。请确认它属于该项目公司。',
+    en: 'No earlier audit has confirmed this account. Check that it is the project company’s.',
+    zh: '此前没有审核确认过该账户。请确认它属于该项目公司。',
   },
   AUDITOR_ACCOUNT: {
     en: 'In the last 30 days, a submitter made the auditor’s user or reset its password, directly or through another user. The submitter could have signed in as the auditor.',
