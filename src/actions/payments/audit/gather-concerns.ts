@@ -64,7 +64,12 @@ export async function gatherConcerns(
       bills.at(-1)?.orderBillId ?? BEFORE_FIRST_ID,
       BILLS_AT_ONCE,
     );
-    await insertConcerns(tx, versionId, await findNewConcerns(tx, order, bills), 'before the audit');
+    await insertConcerns(
+      tx,
+      versionId,
+      await findNewConcerns(tx, order, versionId, bills),
+      'before the audit',
+    );
   } while (bills.length === BILLS_AT_ONCE);
   plan.concerns = await sumConcerns(tx, versionId);
   return plan.concerns;
@@ -98,10 +103,17 @@ export async function findLateConcerns(
       ? []
       : [{ ...NO_DETAILS, orderBillId, reason: 'NOT_SELECTABLE', cause: 'OBSTACLE', fact: now, now }];
   });
-  return isOfThisRelease ? [...obstacles, ...(await findNewConcerns(tx, order, bills))] : obstacles;
+  return isOfThisRelease
+    ? [...obstacles, ...(await findNewConcerns(tx, order, version.id, bills))]
+    : obstacles;
 }
 
-async function findNewConcerns(db: Db, order: OrderRow, bills: readonly AuditedBill[]): Promise<Concern[]> {
+async function findNewConcerns(
+  db: Db,
+  order: OrderRow,
+  versionId: string,
+  bills: readonly AuditedBill[],
+): Promise<Concern[]> {
   if (bills.length === 0) return [];
   const withProposals = await listPartnersWithProposals(db);
   const finders = [
@@ -112,9 +124,8 @@ async function findNewConcerns(db: Db, order: OrderRow, bills: readonly AuditedB
     ...(bills.some(({ payeeId }) => payeeId !== null) ? UNCONFIRMED_ACCOUNTS : []),
     ...(order.currentPublishVersion === '1' ? [] : [REVISED_ACCOUNTS]),
   ];
-  const ids = bills.map((bill) => bill.orderBillId);
   const found = await findHighRents(db, bills);
-  for (const finder of finders) found.push(...(await runFinder(db, finder, ids)));
+  for (const finder of finders) found.push(...(await runFinder(db, finder, bills, versionId)));
   const fresh = new Map(found.map((one) => [keyOfConcern(one), one]));
   for (const known of await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]))
     fresh.delete(keyOfConcern(known));

@@ -7,7 +7,7 @@ import { PartnerBill } from '../../entities/income.ts';
 import { BookChange } from '../../entities/order-audit.ts';
 import { alias, type Columns, insertInto, type Picked, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
-import { auditedBill as bill, type Finder, isUnpaidSince } from './finder.ts';
+import { auditedBill as bill, type Finder, isUnpaidSince, type RareFacts } from './finder.ts';
 
 const approved = alias(ApprovedOrderBill, 'approved');
 const change = alias(BookChange, 'c');
@@ -36,7 +36,15 @@ const CHANGE = {
   now: change.now,
   actor: change.actor,
   note: change.note,
-};
+  rare: { key: 'platformStationId', column: change.platformStationId, from: () => sql`${change}` },
+} as const;
+
+const keptIn = (table: typeof differing | typeof approved): RareFacts => ({
+  key: 'orderBillId',
+  column: table.orderBillId,
+  from: (versionId) =>
+    sql`${table} FORCE INDEX (PRIMARY) WHERE ${table.paymentOrderVersionId} = ${versionId}`,
+});
 
 const isKeptFor = (row: Columns<'paymentOrderVersionId' | 'orderBillId'>): Statement =>
   sql`${row.paymentOrderVersionId} = ${bill.paymentOrderVersionId} AND ${row.orderBillId} = ${bill.id}`;
@@ -76,6 +84,7 @@ const DIFFERENCE: Finder = {
   now: differing.partnerRent,
   actor: differing.verifiedBy,
   note: differing.reason,
+  rare: keptIn(differing),
   joins: sql`STRAIGHT_JOIN ${differing} FORCE INDEX (PRIMARY) ON ${isKeptFor(differing)}`,
 };
 
@@ -86,6 +95,7 @@ const APPROVED_PROPOSAL: Finder = {
   now: memberText(approved.approval, 'excess'),
   actor: memberText(approved.approval, 'by'),
   note: memberText(approved.approval, 'reason'),
+  rare: keptIn(approved),
   joins: sql`STRAIGHT_JOIN ${approved} FORCE INDEX (PRIMARY) ON ${isKeptFor(approved)}`,
 };
 

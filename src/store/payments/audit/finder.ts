@@ -11,6 +11,7 @@ import { PartnerBill } from '../../entities/income.ts';
 import { OrderBill } from '../../entities/payment.ts';
 import { PaymentFact } from '../../entities/payment-result.ts';
 import { AS, alias, type Statement, sql } from '../../statement.ts';
+import type { AuditedBill } from './concerns.ts';
 
 /** The order's bill that a finder looks at. */
 export const auditedBill = alias(OrderBill, 'o');
@@ -24,9 +25,39 @@ export interface Finder extends Partial<Record<keyof typeof NO_DETAILS, Statemen
   readonly fact: Statement;
   /** Gives one row for each fact about `auditedBill`. */
   readonly joins: Statement;
+  readonly rare?: RareFacts;
 }
 
-export function runFinder(db: Db, finder: Finder, orderBillIds: readonly string[]): Promise<Concern[]> {
+/** Facts of which a company usually has few. Reading them all is then cheaper than a look-up for each bill. */
+export interface RareFacts {
+  readonly key: 'platformStationId' | 'partnerBillId' | 'orderBillId';
+  /** Has the key of every bill that the finder could find. */
+  readonly column: Statement;
+  readonly from: (versionId: string) => Statement;
+}
+
+async function narrowBills(
+  db: Db,
+  { key, column, from }: RareFacts,
+  bills: readonly AuditedBill[],
+  versionId: string,
+): Promise<readonly AuditedBill[]> {
+  const facts = await db.many(
+    sql`SELECT ${column} ${AS.text('id')} FROM ${from(versionId)} LIMIT ${bills.length}`,
+  );
+  const keys = new Set(facts.map(({ id }) => id));
+  return facts.length === bills.length ? bills : bills.filter((bill) => keys.has(bill[key]));
+}
+
+export async function runFinder(
+  db: Db,
+  finder: Finder,
+  bills: readonly AuditedBill[],
+  versionId: string,
+): Promise<Concern[]> {
+  const candidates = finder.rare ? await narrowBills(db, finder.rare, bills, versionId) : bills;
+  if (candidates.length === 0) return [];
+  const orderBillIds = candidates.map((bill) => bill.orderBillId);
   const asText = (value: Statement | undefined) => (value === undefined ? sql`NULL` : sql`CONCAT(${value})`);
   return db.many<Concern>(
     sql`SELECT ${auditedBill.id.as('orderBillId')}, ${finder.reason} ${AS.text('reason')}, ${finder.cause} ${AS.text('cause')},

@@ -73,12 +73,18 @@ const DISMISSED: Finder = {
   was: report.amount,
   actor: report.decidedBy,
   note: report.decisionReason,
+  rare: {
+    key: 'platformStationId',
+    column: report.platformStationId,
+    from: () => sql`${report} FORCE INDEX (idx_unmatched_status) WHERE ${report.status} = 'DISMISSED'`,
+  },
   joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month) ON ${isOfMonth(report)} AND ${IS_DISMISSED}`,
 };
 
 /** Such a payment names no month. It had held all months of the stations that it fits (RES-8). */
 const UNKNOWN_DISMISSED: Finder = {
   ...DISMISSED,
+  rare: { key: 'platformStationId', column: hold.platformStationId, from: () => sql`${hold}` },
   joins: sql`STRAIGHT_JOIN ${hold} FORCE INDEX (PRIMARY) ON ${hold.platformStationId} = ${bill.platformStationId}
     STRAIGHT_JOIN ${report} FORCE INDEX (PRIMARY) ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED}
      AND ${isUnpaidSince(report.decidedTime)}`,
@@ -91,6 +97,7 @@ const EARLIER_REVERSED: Finder = {
   was: earlier.amount,
   actor: earlier.reversedBy,
   note: earlier.reversalReason,
+  rare: { key: 'platformStationId', column: earlier.platformStationId, from: () => sql`${earlier}` },
   joins: sql`STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment) ON ${isOfMonth(earlier)} AND ${earlier.live} IS NULL`,
 };
 
@@ -101,6 +108,7 @@ const SECOND_PARTNER: Finder = {
   was: approval.paidToOthers,
   actor: approval.createdBy,
   note: approval.reason,
+  rare: { key: 'partnerBillId', column: approval.liveBillId, from: () => sql`${approval}` },
   joins: sql`STRAIGHT_JOIN ${approval} FORCE INDEX (uk_double_payment_live_bill) ON ${approval.liveBillId} = ${bill.partnerBillId}`,
 };
 

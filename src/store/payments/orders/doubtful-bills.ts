@@ -1,6 +1,7 @@
 /** The bills of an order that may have been paid before (RES-5). */
 
 import type { Db } from '../../db.ts';
+import { OrderConcern } from '../../entities/order-audit.ts';
 import { DoubtfulMonth } from '../../entities/order-figures.ts';
 import { OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
@@ -26,6 +27,7 @@ import { isOfStations } from '../results/unmatched-result-lists.ts';
 import { findStoredFigures } from './order-figures.ts';
 
 const bill = alias(OrderBill, 'b');
+const concern = alias(OrderConcern, 'c');
 const doubtful = alias(DoubtfulMonth, 'doubtful');
 const earlier = alias(EarlierPayment, 'e');
 const marked = alias(DoubtfulMonth);
@@ -61,12 +63,13 @@ const REVERSED_EARLIER = sql`FROM ${earlier} FORCE INDEX (uk_earlier_payment)
 
 const IS_DOUBTFUL = sql`(SELECT COUNT(*) ${DISMISSED}) + (SELECT COUNT(*) ${REVERSED}) + (SELECT COUNT(*) ${REVERSED_EARLIER}) > 0`;
 
-/** Call this when a version's figures are stored. It adds the marks that processes of an earlier release did not write. */
+/** Call this when a version's concerns are stored. It adds the marks that processes of an earlier release did not write. */
 export async function markDoubtfulOfVersion(db: Db, versionId: string): Promise<void> {
   await db.change(
     sql`INSERT IGNORE INTO ${tableName(DoubtfulMonth)} (${columnNames(DoubtfulMonth, 'billYearMonth', 'platformStationId')})
-        SELECT ${bill.billYearMonth}, ${bill.platformStationId} FROM ${bill} FORCE INDEX (uk_order_bill)
-         WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${IS_DOUBTFUL}`,
+        SELECT ${bill.billYearMonth}, ${bill.platformStationId} FROM ${concern} FORCE INDEX (idx_order_concern_version)
+          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${concern.orderBillId}
+         WHERE ${concern.paymentOrderVersionId} = ${versionId} AND ${concern.reason} = 'MAY_BE_PAID' AND ${IS_DOUBTFUL}`,
   );
 }
 
