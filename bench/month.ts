@@ -5,6 +5,7 @@
 import { countDueMonths } from '../src/actions/overview/jobs/count-months.ts';
 import type { ImportView } from '../src/api/imports/import-view.ts';
 import { amount } from '../src/domain/money.ts';
+import { isJournalComplete } from '../src/store/bank/journal-sources.ts';
 import type { Db } from '../src/store/db.ts';
 import { PartnerBill } from '../src/store/entities/income.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
@@ -19,7 +20,7 @@ import {
   pushPages,
   selectionPages,
 } from './pages.ts';
-import { untilIdle, untilPushesCompleted } from './wait.ts';
+import { POLL_MS, until, untilIdle, untilPushesCompleted } from './wait.ts';
 
 const bill = alias(PartnerBill);
 
@@ -90,7 +91,10 @@ export async function runMonth(company: Company, month: string, watcher: Watcher
   await watcher.pages('payment list', orderPages(order.paymentOrderId));
 
   const results = resultsFile(paymentList);
-  await step('results', () => importFile(api, `kind=results&order=${order.paymentOrderId}`, results));
+  await step('results', async () => {
+    await importFile(api, `kind=results&order=${order.paymentOrderId}`, results);
+    await until('the payment journal', () => isJournalComplete(company.db), POLL_MS);
+  });
   await checkMoney(company, month, order);
   await pagesWithToday('results', [
     ...orderPages(order.paymentOrderId),

@@ -14,9 +14,12 @@ import { RARE_JOBS } from '../../bench/server-process.ts';
 import { untilIdle } from '../../bench/wait.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { entities } from '../../src/store/entities/all.ts';
-import { sql, tableName } from '../../src/store/statement.ts';
+import { JournalLine } from '../../src/store/entities/bank.ts';
+import { alias, sql, tableName } from '../../src/store/statement.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+
+const journal = alias(JournalLine);
 
 const SMALL = 250;
 const LARGE = 5 * SMALL;
@@ -115,6 +118,10 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
       await watcher.pages('the month', listPathsWithoutParameters());
       for (const { name, run } of await listRareWork(store)) await count(reads.rareWork, name, run);
       all.push(reads);
+      // The journal goes by the calendar, and the next month is not paid in the same calendar month.
+      await store.change(
+        sql`UPDATE ${journal} SET ${journal.day} = ${`${monthAt(index)}-28`}, ${journal.bookedMonth} = ${monthAt(index)}`,
+      );
     }
     return all;
   } finally {
