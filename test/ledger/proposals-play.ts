@@ -9,6 +9,7 @@ import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
 import { BillLock, OrderBill } from '../../src/store/entities/payment.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
+import { listConcerns } from '../../src/store/payments/audit/concerns.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { listWaitingWork } from '../../src/store/tasks/task-figures.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -133,13 +134,21 @@ export class Play {
   }
 
   /** Changes or deletes bills of either side. Their comparison and refresh are left to do. */
-  async correct(share = 0.3): Promise<void> {
+  async correct(): Promise<void> {
+    await this.#correctSome(0.3);
+  }
+
+  async #correctSome(share: number): Promise<Place[]> {
     const free = Map.groupBy(this.#freePlaces(), ({ station }) => station);
     const places = this.#some([...free.values()], share).map((all) => this.#random.pick(all));
-    if (this.#random.chance(0.5)) return this.#push(places);
+    if (this.#random.chance(0.5)) {
+      await this.#push(places);
+      return places;
+    }
     const deleted = this.#some(places, 0.2).filter(({ station, month }) => station.ours.has(month));
     const written = places.filter((place) => !deleted.includes(place));
     await this.#writeOurs(written, deleted);
+    return places;
   }
 
   async #writeOurs(written: readonly Place[], deleted: readonly Place[]): Promise<void> {
@@ -247,7 +256,7 @@ export class Play {
     await ask(this.#world, `${session}/bills`, {});
     const { paymentOrderId, paymentOrderVersionId } = await ask(this.#world, `${session}/submit`, {});
     const isDisturbed = this.#random.chance(0.4);
-    if (isDisturbed) await this.correct(0.5);
+    if (isDisturbed) await this.#correctSome(0.5);
     await this.settle();
     const lines = await this.#readLines(paymentOrderVersionId);
     if (!isDisturbed) expect(lines.map(nameOf), 'the bills of the order').to.have.members(payable);
@@ -278,7 +287,7 @@ export class Play {
     });
     for (const { bill } of excluded) bill.verdict = 'UNQUALIFIED';
     await this.#release(order, excluded, 'excluded by the audit');
-    if (this.#random.chance(0.5)) await this.correct(0.5);
+    const corrected = this.#random.chance(0.5) ? await this.#correctSome(0.5) : [];
     const passed = order.lines.filter(
       ({ station, bill }) => check(station, this.#today).get(bill) === 'PASSED',
     );
@@ -295,11 +304,22 @@ export class Play {
       order.lines,
       order.lines.filter(({ orderBillId }) => amounts.has(orderBillId)),
     ];
+    // AUD-3: a rent that was corrected after the audit can be a new reason.
+    const concerns = await listConcerns(
+      this.#world.store,
+      ordered.map((one) => one.orderBillId),
+    );
+    const late = concerns.filter(
+      (one) => one.isLate === 1 && ['UNUSUAL_RENT', 'OUR_BILL_CHANGED'].includes(one.reason),
+    );
+    const hasLateConcern = ({ station, orderBillId }: (typeof ordered)[number]) =>
+      corrected.some((place) => place.station === station) &&
+      late.some((one) => one.orderBillId === orderBillId);
     const others = this.#orders.filter(({ isListed }) => isListed);
     this.#expectWithinEarnings(listed, [...others, { lines: listed }]);
     for (const one of ordered)
       expect(amounts.get(one.orderBillId), `the line of ${nameOf(one)}\n${this.#tell(one.station)}`).to.equal(
-        passed.includes(one) ? one.amount : undefined,
+        passed.includes(one) && !hasLateConcern(one) ? one.amount : undefined,
       );
     if (listed.length === 0) return this.#void(order);
     order.isListed = true;
