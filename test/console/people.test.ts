@@ -255,8 +255,11 @@ describe('console: people', () => {
       ] as const,
       'zh-CN',
     )) {
-      it(`USR-8 CON-8 "Who released this lock, and why?" takes one click, in ${words.locale}`, async () => {
-        const { page, context, open, browserErrors } = await world.visit({ locale: words.locale, roles: [] });
+      it(`USR-8 CON-8 "Who released this lock, and why?" takes an operator one click, in ${words.locale}`, async () => {
+        const { page, context, open, browserErrors } = await world.visit({
+          locale: words.locale,
+          roles: ['operator'],
+        });
         await open(`/payment-orders/${submit.orderId}`);
         await page
           .getByRole('row', { name: stationNo })

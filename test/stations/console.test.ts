@@ -58,7 +58,7 @@ describe('stations: console', () => {
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
 
-    await page.getByRole('link', { name: '电站映射' }).click();
+    await page.locator('#content').getByRole('link', { name: '电站映射' }).click();
     await inDialog('新建映射', async () => {
       await choose('合作方', '向阳');
       await field('合作方站号').fill('XY-1');

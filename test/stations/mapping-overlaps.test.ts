@@ -70,7 +70,7 @@ describe('control: overlapping station mappings', () => {
         sharedToMonth: '2024-06',
       },
     ]);
-    for (const part of [`partner ${first}`, '2024-05 to 2024-06', 'activeToMonth', 'allowOverlap'])
+    for (const part of [`partner Partner ${first}`, '2024-05 to 2024-06', 'activeToMonth', 'allowOverlap'])
       expect(detail).to.contain(part);
     await make(second, { activeFromMonth: '2024-07' });
   });

@@ -122,7 +122,9 @@ describe('console: the payment list', function () {
     await clerk.open(`/payment-orders/${orderId}`);
     await clerk.page.getByText(/银行退回了整个文件/).waitFor();
     await confirm(clerk.page, '作废', '账期有误');
-    await clerk.page.getByText('付款单已作废，账单占用已释放。').waitFor({ timeout: STEP_TIMEOUT_MS });
+    await clerk.page
+      .getByText('付款单已作废，其中的账单可以重新付款。')
+      .waitFor({ timeout: STEP_TIMEOUT_MS });
   });
 
   it('LST-9 nothing is submitted if the selection has changed since the dialog was opened', async () => {
