@@ -4,6 +4,8 @@
  * A file that cannot be read, is ambiguous or exceeds a limit is refused as a whole. A wrong cell is a fault of its row
  * only, so that every row can have a receipt.
  */
+
+import type { Answers, Question } from '../domain/imports/question.ts';
 import type { Text } from '../domain/text.ts';
 
 /**
@@ -48,6 +50,8 @@ export interface ReadOptions {
   readonly assignments?: Readonly<Record<string, string | null>>;
   /** Choices for earlier files. If a known heading means the same column, the column is ambiguous. */
   readonly remembered?: Readonly<Record<string, string | null>>;
+  /** A person's answers to `TableLayout.questions`. */
+  readonly answers?: Answers | undefined;
   /** The encoding of a text file, if the sender has named it. */
   readonly charset?: string;
   /** For files that programs write: a line of a CSV file with fewer cells than headings is a fault of its row. */
@@ -79,6 +83,8 @@ export interface TableLayout<Name extends string = string> {
   readonly ambiguous?: readonly { readonly name: Name; readonly headings: readonly string[] }[];
   /** Notes for a person: sheets that were not read, hidden rows, a totals row that agrees. */
   readonly notes: readonly Text[];
+  /** Doubts about the whole table, answered or not. */
+  readonly questions?: readonly Question[];
 }
 
 export interface FileColumn<Name extends string = string> {
@@ -99,6 +105,8 @@ export interface TableRow<Name extends string = string> {
   readonly cells: Readonly<Record<Name, string | null>>;
   /** The cells as a person sees them, in the order of `TableLayout.columns`. */
   readonly written: readonly (string | null)[];
+  /** Its values are struck through. */
+  readonly isStruck?: true;
   /** All faults of the row. */
   readonly faults: readonly RowFault<Name>[];
 }

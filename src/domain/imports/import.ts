@@ -1,5 +1,6 @@
 /** The kinds and states of an import, and what becomes of each row of its file. */
 import type { Text } from '../text.ts';
+import type { Answers } from './question.ts';
 
 export const IMPORT_KINDS = [
   'stations',
@@ -42,6 +43,7 @@ export interface ImportStatements {
   readonly firstDay?: string | undefined;
   readonly lastDay?: string | undefined;
   readonly closingBalance?: string | undefined;
+  readonly answers?: Answers | undefined;
 }
 
 /** A person's choices for one check. */
