@@ -117,7 +117,7 @@ const listLines = list('GET /payment-journal', {
 const listDays = list('GET /payment-journal/days', {
   id: 'listJournalDays',
   summary: 'Add up the journal by project company and day',
-  filters: SCOPE,
+  filters: { ...SCOPE, month: filter.month('Default: the current month.') },
   item: namedSchema('JournalDay', z.strictObject({ day, ...company, ...sums })),
   pageName: 'JournalDays',
   file: {
@@ -127,7 +127,11 @@ const listDays = list('GET /payment-journal/days', {
   async read({ store }, given, page) {
     const state = { isComplete: await isJournalComplete(store) };
     return pageOf(
-      await sumJournalDays(store, given, dayPage(page)),
+      await sumJournalDays(
+        store,
+        { ...given, month: given.month ?? (await readToday(store)).slice(0, 7) },
+        dayPage(page),
+      ),
       page.limit,
       (last) => dayCursor({ ...last, id: last.projectCompanyId }),
       (row) => ({ ...row, ...state, lineCount: Number(row.lineCount) }),
