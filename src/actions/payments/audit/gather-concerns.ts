@@ -42,7 +42,7 @@ import {
   REVISED_ACCOUNTS,
   UNCONFIRMED_ACCOUNTS,
 } from '../../../store/payments/audit/unconfirmed-accounts.ts';
-import { listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
+import { hasBillsUpTo, listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listNamedBills } from '../../../store/payments/selection/session-bills.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -140,6 +140,8 @@ async function findHighRents(db: Db, bills: readonly AuditedBill[]): Promise<Con
       from: addMonths(month, -COMPARED_MONTHS - EARLIER_MONTHS_MIN),
       to: addMonths(month, COMPARED_MONTHS),
     };
+    // A new company has no rents to compare with.
+    if (!(await hasBillsUpTo(db, addMonths(month, -EARLIER_MONTHS_MIN)))) continue;
     const rows = await listUnevenRents(
       db,
       ofMonth.map((bill) => bill.platformStationId),

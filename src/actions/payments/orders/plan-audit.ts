@@ -8,7 +8,6 @@ import type { ClaimedTask, TaskResult } from '../../../engine/stage-handler.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
 import { markDoubtfulOfVersion } from '../../../store/payments/orders/doubtful-bills.ts';
 import { storeVersionFigures } from '../../../store/payments/orders/order-figures.ts';
-import { sumOrderBills } from '../../../store/payments/orders/payment-orders.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
 import { gatherConcerns } from '../audit/gather-concerns.ts';
@@ -19,10 +18,9 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const { version, order, progress } = submit;
   // Marks the progress row as running. Throws if the phase has already ended.
   beginPhase(task, submit);
-  const { bills, amount } = await sumOrderBills(tx, version.id);
+  const { bills, amount } = await storeVersionFigures(tx, order.id, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await gatherConcerns(tx, order, await tx.add(AuditPlan, { ...plan, status: 'PENDING' }));
-  await storeVersionFigures(tx, order.id, version.id);
   await markDoubtfulOfVersion(tx, version.id);
   order.startAudit(version);
   if (isCurrentVersion(order, version))

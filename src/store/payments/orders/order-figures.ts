@@ -1,4 +1,6 @@
 /** The totals of a payment order. Reading them costs a few rows, however many bills the order has (ORD-1). */
+
+import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { OrderPaidSum, OrderVersionFigures } from '../../entities/order-figures.ts';
 import {
@@ -52,17 +54,22 @@ export async function storeVersionFigures(
   db: Db,
   orderId: string,
   paymentOrderVersionId: string,
-): Promise<void> {
+): Promise<{ bills: number; amount: string }> {
+  const companies = await sumByCompany(db, paymentOrderVersionId);
   const { months, ...counts } = await countBills(db, paymentOrderVersionId);
   const { held, released } = await countLocks(db, orderId, sql`${version.id} <= ${paymentOrderVersionId}`);
   const row = {
     ...counts,
     paymentOrderVersionId,
     months: JSON.stringify(months),
-    companies: JSON.stringify(await sumByCompany(db, paymentOrderVersionId)),
+    companies: JSON.stringify(companies),
     lockCount: held + released,
   };
   await db.changeExactly(1, 'storing the figures of a version', insertInto(OrderVersionFigures, row));
+  return {
+    bills: companies.reduce((sum, one) => sum + one.bills, 0),
+    amount: moneyText(sumOf(companies.map((one) => one.amount))),
+  };
 }
 
 /** Adds the new payments to the order's stored sum. The caller has locked the order, so none can get a lower id later. */

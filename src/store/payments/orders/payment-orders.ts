@@ -8,17 +8,15 @@
 import { assert } from '../../../errors/errors.ts';
 import type { Db } from '../../db.ts';
 import {
-  OrderBill,
   PaymentOrder,
   PaymentOrderTable,
   PaymentOrderVersion,
   PaymentOrderVersionTable,
 } from '../../entities/payment.ts';
 import { SelectionSessionTable } from '../../entities/selection.ts';
-import { AS, alias, columnNames, pick, sql, tableName } from '../../statement.ts';
+import { alias, columnNames, pick, sql, tableName } from '../../statement.ts';
 import type { Transaction } from '../../transaction.ts';
 
-const orderBill = alias(OrderBill);
 const orderVersion = alias(PaymentOrderVersionTable, 'v');
 const session = alias(SelectionSessionTable, 's');
 const ofOrder = alias(PaymentOrderVersionTable, 'of_order');
@@ -127,14 +125,4 @@ export async function addNextVersion(tx: Transaction, version: NewVersion): Prom
   const created = await tx.lock(PaymentOrderVersion, id);
   assert(created !== null, `version ${id} was just made`);
   return created;
-}
-
-/** The number of bills in a version, and their sum. */
-export async function sumOrderBills(db: Db, versionId: string): Promise<{ bills: number; amount: string }> {
-  const row = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${orderBill.amount}), 0.00) ${AS.text('amount')}
-            FROM ${orderBill}
-      WHERE ${orderBill.paymentOrderVersionId} = ${versionId}`,
-  );
-  return { bills: Number(row.bills), amount: row.amount };
 }
