@@ -11,6 +11,7 @@ import * as differingBill from './differing-bill.ts';
 import * as engine from './engine.ts';
 import * as event from './event.ts';
 import * as fileImport from './import.ts';
+import * as importChange from './import-change.ts';
 import * as income from './income.ts';
 import * as inspection from './inspection.ts';
 import * as installation from './installation.ts';
@@ -66,6 +67,7 @@ export const entities = [
   ...Object.values(event),
   ...Object.values(monthCount),
   ...Object.values(fileImport),
+  ...Object.values(importChange),
   ...Object.values(user),
   ...Object.values(bulk),
 ].filter((value) => value instanceof EntitySchema);

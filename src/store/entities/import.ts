@@ -9,7 +9,11 @@ import { counter, createdAt, digest, flag, id, instant, json, money, text } from
 export const FileImport = defineEntity({
   name: 'FileImport',
   tableName: 'mapping_import',
-  indexes: [{ name: 'idx_import_file', properties: ['fileDigest'] }],
+  indexes: [
+    { name: 'idx_import_file', properties: ['fileDigest'] },
+    { name: 'idx_import_push', properties: ['pushId'] },
+    { name: 'idx_import_undone', properties: ['undoesImportId'] },
+  ],
   properties: {
     id: id().primary(),
     /** 0: the rows name their partners. */
@@ -52,6 +56,12 @@ export const FileImport = defineEntity({
     isMasked: flag(),
     fileRemovedBy: text(80).nullable(),
     fileRemovedTime: instant().nullable(),
+    /** What the checked rows would do (IMP-13). */
+    outlook: json().nullable(),
+    /** 0: an earlier release has started it, and has kept no former values (UND-1). */
+    keepsChanges: flag(),
+    /** Such an import has no file. Its rows are the changes of that one. */
+    undoesImportId: id().nullable(),
   },
 });
 

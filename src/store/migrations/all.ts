@@ -64,6 +64,7 @@ import { Migration20270106Reports } from './20270106-reports.ts';
 import { Migration20270107Transfers } from './20270107-transfers.ts';
 import { Migration20270108Reconciliation } from './20270108-reconciliation.ts';
 import { Migration20270109Audit } from './20270109-audit.ts';
+import { Migration20270110Undo } from './20270110-undo.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -130,4 +131,5 @@ export const migrations = [
   Migration20270107Transfers,
   Migration20270108Reconciliation,
   Migration20270109Audit,
+  Migration20270110Undo,
 ];
