@@ -8,8 +8,10 @@
  * Protected by: slot, task row, the import's row, and the guards that the kind locks.
  */
 import { checkImport, isBeingChecked } from '../src/actions/imports/check-import.ts';
+import type { PushKind } from '../src/actions/imports/import-kind.ts';
 import { KINDS } from '../src/actions/imports/kinds.ts';
-import { pushImport, writeNextRows } from '../src/actions/imports/run-import.ts';
+import { pushImport, type RowWriter, writeNextRows } from '../src/actions/imports/run-import.ts';
+import { undoWriterOf } from '../src/actions/imports/undo-rows.ts';
 import { decideNextPayees } from '../src/actions/payees/decide-import.ts';
 import type { ImportTask } from '../src/domain/imports/import-state.ts';
 import {
@@ -25,7 +27,7 @@ import type {
   TaskResults,
 } from '../src/engine/stage-handler.ts';
 import { assert } from '../src/errors/errors.ts';
-import { findImport, lockImport } from '../src/store/imports/imports.ts';
+import { findImport, lockImport, type StoredImport } from '../src/store/imports/imports.ts';
 import { removeOldImports } from '../src/store/imports/old-imports.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
@@ -44,12 +46,16 @@ export function importActor(stage: ImportTask['stage']): StageHandler {
   return stage === 'import' ? { stage, workLong, work } : { stage, work };
 }
 
+function writerOf(stored: StoredImport): PushKind | RowWriter {
+  return stored.undoesImportId === null ? KINDS[stored.kind] : undoWriterOf(stored);
+}
+
 /** Reading a file takes too long for a transaction. */
 async function workLong(task: ClaimedTask, run: LongWork): Promise<void> {
   const { importId, checkNo } = task.taskData as ImportTaskData;
   const stored = await findImport(run.store, importId);
   if (stored === null) return;
-  const kind = KINDS[stored.kind];
+  const kind = writerOf(stored);
   if (checkNo === undefined) {
     if ('push' in kind && stored.endTime === null) await pushImport(run, stored, kind);
   } else if (isBeingChecked(stored, checkNo)) {
@@ -73,7 +79,7 @@ async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResu
   // Long work that was interrupted begins again.
   if (checkNo !== undefined) return isBeingChecked(stored, checkNo) ? CONTINUES : SUCCEEDED;
   if (stored.endTime !== null) return SUCCEEDED;
-  const kind = KINDS[stored.kind];
+  const kind = writerOf(stored);
   if ('push' in kind) return CONTINUES;
   const rowNo = await writeNextRows(tx, stored, kind);
   if (rowNo === null) return SUCCEEDED;

@@ -13,6 +13,7 @@ import { IMPORT_KIND_ROUTES } from './imports/import-kinds.ts';
 import { IMPORT_ROW_ROUTES } from './imports/import-rows.ts';
 import { IMPORT_ROUTES } from './imports/imports.ts';
 import { MAPPING_IMPORT_ROUTES } from './imports/mapping-imports.ts';
+import { UNDO_ROUTES } from './imports/undo.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
 import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
@@ -112,6 +113,7 @@ const DECLARED = [
   ...IMPORT_KIND_ROUTES,
   ...IMPORT_ROUTES,
   ...IMPORT_ROW_ROUTES,
+  ...UNDO_ROUTES,
   ...IMPORT_FILE_ROUTES,
   ...MAPPING_IMPORT_ROUTES,
 ] as const;

@@ -70,7 +70,7 @@ describe('control: roles', () => {
       [/\/(bank-files|bank-template-checks|payment-stop)$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [
-        / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/,
+        / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|bill-withdrawals|snapshots|(bulk-)?verifications|(double-)?payment-)/,
         'clerk',
       ],
       [/ \/(bank-accounts\/.*|imports\/.*\/payees)\/reject$/, 'clerk', 'operator'],

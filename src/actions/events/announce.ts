@@ -104,7 +104,7 @@ export function saveReturnReasons(tx: Db, results: readonly PaymentResult[]): Pr
 export async function announceBills(
   tx: Db,
   partnerOrgId: string,
-  type: Extract<EventType, `bills.${string}`>,
+  type: Exclude<Extract<EventType, `bills.${string}`>, 'bills.withdrawn'>,
   bills: readonly { readonly partnerBillId: string }[],
 ): Promise<void> {
   const billIds = [...new Set(bills.map(({ partnerBillId }) => partnerBillId))];

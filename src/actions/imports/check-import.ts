@@ -4,14 +4,17 @@
  */
 
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import { consequencesOfUndo, OutlookSums } from '../../domain/imports/outlook.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
+import { countKeptChanges } from '../../store/imports/import-changes.ts';
 import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
 import {
   endCheckIfChecking,
   lockImport,
   recordLayoutIfChecking,
+  recordOutlookIfChecking,
   recordProgress,
   type StoredImport,
 } from '../../store/imports/imports.ts';
@@ -20,8 +23,10 @@ import type { Transaction } from '../../store/transaction.ts';
 import { NO_SECRET_KEY } from '../payees/refusals.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
+import { findMixUp, withoutBadAdvice } from './mix-ups.ts';
 import { removeImportFile } from './remove-file.ts';
 import { sealSamples } from './samples.ts';
+import { previewUndo } from './undo-rows.ts';
 
 /** A person has asked for another check. */
 class ReplacedError extends Error {}
@@ -50,8 +55,10 @@ export async function checkImport(
   try {
     await removeRows();
     try {
-      await using table = await readImportTable(run.store, stored, { signal: run.signal, limits }, 'anew');
-      await checkTable(run, stored, table, write);
+      if (stored.undoesImportId === null) {
+        await using table = await readImportTable(run.store, stored, { signal: run.signal, limits }, 'anew');
+        await checkTable(run, stored, table, write);
+      } else await checkUndo(run, stored, write);
     } catch (error) {
       // A retry would not bring the key back, and the person would wait without a message.
       const refused = isKeyFailure(error) ? new RefusedError('unavailable', error.code, error.text) : error;
@@ -86,11 +93,16 @@ async function checkTable(
   const warnings = kind.warningsOf?.(layout, basis) ?? [];
   const toStore = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis, warnings });
   await write((tx) => recordLayoutIfChecking(tx, stored, toStore, table.rowCount));
+  const mixUp = await findMixUp(run.store, stored, table);
+  const outlook = new OutlookSums();
+  const recordOutlook = () => write((tx) => recordOutlookIfChecking(tx, stored, outlook.result(mixUp)));
+  if (mixUp !== null) await recordOutlook();
   requireColumns(table, kind.columns);
   const toRow = rowNumbering(stored, table);
   let checkedCount = 0;
   for await (const checked of kind.check(run.store, contextOf(stored), table)) {
-    const rows = checked.map(toRow);
+    const rows = checked.map((one) => (mixUp === null ? toRow(one) : withoutBadAdvice(toRow(one))));
+    for (const [at, row] of rows.entries()) outlook.add(row, checked[at]!.verdict.consequences);
     checkedCount += rows.length;
     await write(async (tx) => {
       await insertImportRows(tx, stored.id, rows);
@@ -98,4 +110,19 @@ async function checkTable(
     });
   }
   assert(checkedCount === table.rowCount, `the kind ${kind.name} judges every row once`);
+  await recordOutlook();
+}
+
+async function checkUndo(run: LongWork, stored: StoredImport, write: Write): Promise<void> {
+  const count = await countKeptChanges(run.store, stored.undoesImportId!);
+  await write((tx) => recordLayoutIfChecking(tx, stored, null, count));
+  const outlook = new OutlookSums();
+  for await (const rows of previewUndo(run, stored)) {
+    for (const row of rows) outlook.add(row, consequencesOfUndo(stored.kind, row));
+    await write(async (tx) => {
+      await insertImportRows(tx, stored.id, rows);
+      await recordProgress(tx, stored.id, rows.at(-1)!.rowNo);
+    });
+  }
+  await write((tx) => recordOutlookIfChecking(tx, stored, outlook.result(null)));
 }

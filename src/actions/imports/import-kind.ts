@@ -11,10 +11,13 @@ import type {
   RowRefusal,
   ShownChanges,
 } from '../../domain/imports/import.ts';
+import type { Consequences } from '../../domain/imports/outlook.ts';
+import type { KeptChange, UndoObstacle } from '../../domain/imports/undo.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
 import type { FileColumn, Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import type { StoredImport } from '../../store/imports/imports.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 
 export interface Importer {
@@ -54,6 +57,8 @@ export type RowVerdict<Request> = (
 ) & {
   /** The money of the row, for the import's totals. */
   readonly amount?: string | null;
+  /** What follows for money, besides what `changes` shows (IMP-13). */
+  readonly consequences?: Consequences;
   /** Values by column name that the check has found out, such as the household of a bill. They are shown with the row. */
   readonly found?: Readonly<Record<string, string | null>>;
 };
@@ -66,6 +71,15 @@ export interface CheckedRow<Name extends string, Request> {
 export type RowEnd =
   | { readonly outcome: Exclude<RowOutcome, 'REFUSED'>; readonly note?: RowRefusal }
   | { readonly outcome: 'REFUSED'; readonly refusal: RowRefusal; readonly isKept?: true };
+
+export interface UndoContext {
+  readonly undone: StoredImport;
+  readonly importer: Importer;
+  readonly author: { readonly actor: string; readonly reason: string };
+}
+
+/** What was changed back, or why the change stays. */
+export type UndoEnd = ShownChanges | UndoObstacle;
 
 interface KindBase<Name extends string, Request> {
   readonly name: ImportKindName;
@@ -100,6 +114,12 @@ interface KindBase<Name extends string, Request> {
     context: ImportContext,
     table: Table<Name>,
   ): AsyncIterable<readonly CheckedRow<Name, Request>[]>;
+  /**
+   * Takes back changes that the import has kept. The preview calls it too, and rolls back. If it throws, the changes are
+   * tried again in halves.
+   * @returns in the same order
+   */
+  undo?(tx: Transaction, context: UndoContext, changes: readonly KeptChange[]): Promise<UndoEnd[]>;
 }
 
 /** A kind whose rows are written in many small transactions. */

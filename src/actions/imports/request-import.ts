@@ -3,22 +3,29 @@
 import { isDeepStrictEqual } from 'node:util';
 import { routeOf } from '../../../queues/route.ts';
 import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
-import type { ImportChoices } from '../../domain/imports/import.ts';
+import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
+import { Activation } from '../../domain/tasks/task-status.ts';
 import { acceptTasks } from '../../engine/accept-tasks.ts';
+import { RefusedError } from '../../errors/errors.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
 import { type Operation, recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
+import { countKeptChanges } from '../../store/imports/import-changes.ts';
 import { listAssignments, rememberAssignments } from '../../store/imports/import-files.ts';
+import { countImportRows, endPendingRows, refusePendingRows } from '../../store/imports/import-rows.ts';
 import {
   beginCheck,
+  endIfRunning,
   findImport,
   lockImport,
   type StoredImport,
   startIfChecked,
 } from '../../store/imports/imports.ts';
 import { setSlotCount } from '../../store/tasks/slots.ts';
+import { findTaskByCode } from '../../store/tasks/tasks.ts';
+import { resumeIfStopped } from '../../store/tasks/waiting-tasks.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import type { Importer } from './import-kind.ts';
 import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT, requireFile } from './import-table.ts';
@@ -49,7 +56,7 @@ export async function requestCheck(
     const stored = await lockImport(tx, importId);
     if (stored === null) throw noSuchImport(importId);
     if (stored.startedBy !== null) throw startedAlready(stored.startedBy);
-    requireFile(stored);
+    if (stored.undoesImportId === null) requireFile(stored);
     await requireSameBasis(tx, stored);
     const checkNo = stored.checkNo + 1;
     await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
@@ -144,6 +151,7 @@ export async function startWith(
     if (checkNo !== undefined && checkNo !== stored.checkNo) throw checkedAgain();
     if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
     await requireSameBasis(tx, stored);
+    if (stored.undoesImportId !== null) await endBeforeUndo(tx, stored, reason);
     await startIfChecked(tx, importId, {
       startedBy: importer.name,
       isAdminToken: importer.isAdminToken ? 1 : 0,
@@ -154,8 +162,38 @@ export async function startWith(
   });
 }
 
+const NOT_REACHED: RowRefusal = {
+  code: 'STOPPED',
+  message: { en: 'The import was stopped before this row.', zh: '导入在此行之前已停止。' },
+};
+
+/** A stopped import must not go on after its undo, nor have gone on since the preview (UND-6). @throws RefusedError */
+async function endBeforeUndo(tx: Transaction, undo: StoredImport, reason: string | null): Promise<void> {
+  if (reason === null)
+    throw new RefusedError('malformed', 'REASON_REQUIRED', {
+      en: 'An undo needs a reason.',
+      zh: '撤销须填写原因。',
+    });
+  const { id, kind, endTime, pushId } = (await lockImport(tx, undo.undoesImportId!))!;
+  if ((await countKeptChanges(tx, id)) > undo.rowCount!)
+    throw new RefusedError('conflict', 'CHANGED_MEANWHILE', {
+      en: 'The import has written more rows since this preview. Open the import, and undo it again.',
+      zh: '生成此预览之后，导入又写入了新的行。请打开原导入，重新撤销。',
+    });
+  if (endTime !== null) return;
+  if (pushId === null) await refusePendingRows(tx, id, NOT_REACHED);
+  else while (await endPendingRows(tx, id));
+  await endIfRunning(tx, id, { totals: await countImportRows(tx, id), refusal: null }, pushId);
+  // The task finds the import ended, and ends too.
+  const task = await findTaskByCode(tx, runTaskOf(id, kind).taskCode);
+  if (task?.activation === Activation.STOPPED && (await resumeIfStopped(tx, task.id)))
+    tx.wake(task.stage, NO_PARTNER);
+}
+
 function auditOf(stored: StoredImport): Pick<Operation, 'action' | 'target' | 'after'> {
   const { id: importId, kind, fileName, choices } = stored;
+  if (stored.undoesImportId !== null)
+    return { action: 'IMPORT_UNDO', target: importId, after: { importKind: kind, fileName } };
   if (kind === 'mappings')
     return { action: 'STATION_MAPPING_IMPORT', target: stored.partnerOrgId, after: { importId } };
   const after = { importKind: kind, fileName, ...choices?.statements };

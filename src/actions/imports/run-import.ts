@@ -23,6 +23,8 @@ import { changedSinceCheck } from './refusals.ts';
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
 const ROWS_PER_STEP = 100;
 
+export type RowWriter = Pick<StepwiseKind, 'name' | 'rowsPerStep' | 'write' | 'toKeep'>;
+
 const NOT_SAVED: RowRefusal = {
   code: 'INTERNAL',
   message: { en: 'This row could not be saved. Report it.', zh: '此行无法保存，请反馈给系统管理员。' },
@@ -35,7 +37,7 @@ const NOT_SAVED: RowRefusal = {
 export async function writeNextRows(
   tx: Transaction,
   stored: StoredImport,
-  kind: StepwiseKind,
+  kind: RowWriter,
 ): Promise<number | null> {
   const rows = await listPendingRows(tx, stored.id, kind.rowsPerStep ?? ROWS_PER_STEP);
   if (rows.length === 0) {
@@ -52,9 +54,9 @@ export async function writeNextRows(
 }
 
 /** If the rows cannot be written together, only the row that fails is left out. */
-async function writeInHalves(
+export async function writeInHalves(
   tx: Transaction,
-  kind: StepwiseKind,
+  kind: RowWriter,
   context: ImportContext,
   requests: readonly unknown[],
 ): Promise<readonly RowEnd[]> {

@@ -121,6 +121,9 @@ export async function applyPlatformBills(
 
 type Planned = PlatformBillEffect & { readonly requested: RequestWithPointer };
 type Written = Planned & { readonly billId: string };
+type ToCompare = Pick<Written, 'outcome' | 'billId'> & {
+  readonly requested: Record<'platformStationId' | 'billYearMonth', string>;
+};
 
 /** Creates the accounts of stations that get their first bill (DEC-15). @returns account ids by station */
 async function ensureAccounts(
@@ -203,10 +206,10 @@ async function resetVerdicts(
 }
 
 /** Creates a task of the stage `income-diff` for written bills, and another one for deleted bills (DIF-4). */
-async function requestComparisons(
+export async function requestComparisons(
   tx: Transaction,
-  command: PlatformBillCommand,
-  written: readonly Written[],
+  command: Pick<PlatformBillCommand, 'partnerOrgId' | 'traceId'>,
+  written: readonly ToCompare[],
   nowMs: number,
 ): Promise<string[]> {
   const codes: string[] = [];
@@ -230,7 +233,7 @@ async function requestComparisons(
   return codes;
 }
 
-function stationsOf(written: readonly Written[]): PlatformRequestedStation[] {
+function stationsOf(written: readonly ToCompare[]): PlatformRequestedStation[] {
   return [...Map.groupBy(written, ({ requested }) => requested.platformStationId)].map(
     ([platformStationId, group]) => ({
       platformStationId,

@@ -4,6 +4,7 @@
  */
 
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import { consequencesOfBill } from '../../domain/imports/outlook.ts';
 import { type BasisChanges, basisOfRow, type PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
@@ -15,7 +16,9 @@ import type { BillValues, StationValues } from '../../domain/pushes/pushed-field
 import type { Refusal } from '../../domain/pushes/refusal.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
+import type { PushedValues } from '../../store/ledger/former-bills.ts';
 import { findPartner } from '../../store/partners/partners.ts';
+import { listPaidAmounts } from '../../store/payments/results/paid-amounts.ts';
 import { type CurrentBill, listCurrentBills } from '../../store/pushes/current-bills.ts';
 import type { CheckedRow, RowVerdict } from '../imports/import-kind.ts';
 import type { AcceptanceResults } from './accept/acceptance-results.ts';
@@ -55,6 +58,17 @@ export async function* billVerdicts(
     const rows = batch.map((row) => readRow(row, index++, judged.rules));
     const accepted = rows.filter((row) => judged.rowResults.isAccepted(row.index));
     const bills = await loadCurrentBills(db, judged.partnerOrgId, accepted.map(storedKeyOf));
+    const mapped = accepted.flatMap(({ index, values }) => {
+      const platformStationId = judged.rowResults.mappingOf(index)?.platformStationId;
+      const billYearMonth = values.billYearMonth as string;
+      const partnerBillId =
+        bills.get(keyOf({ partnerStationNo: judged.rowResults.stationNoOf(index), billYearMonth }))?.id ??
+        null;
+      return platformStationId
+        ? { index, partnerOrgId: judged.partnerOrgId, platformStationId, billYearMonth, partnerBillId }
+        : [];
+    });
+    const paid = new Map((await listPaidAmounts(db, mapped)).map((sum, at) => [mapped[at]!.index, sum]));
     yield rows.map((read) => {
       const verdict = judged.rowResults.isAccepted(read.index)
         ? acceptedVerdict(read.values, bills.get(keyOf(storedKeyOf(read))), judged.rules, keepsVerdicts)
@@ -62,7 +76,18 @@ export async function* billVerdicts(
       const isProposal = verdict.outcome !== 'REFUSED' && basisOf(read, judged) === 'PROPOSAL';
       // `countImportRows` adds up this value.
       const found = { proposal: isProposal ? (read.values.preRent as string | null) : null };
-      return { row: read.row, verdict: { ...verdict, amount: read.values.rent as string | null, found } };
+      const consequences = paid.has(read.index)
+        ? consequencesOfBill(
+            bills.get(keyOf(storedKeyOf(read))) ?? null,
+            read.values as PushedValues & ReadRow['values'],
+            basisOf(read, judged),
+            paid.get(read.index)!,
+          )
+        : {};
+      return {
+        row: read.row,
+        verdict: { ...verdict, amount: read.values.rent as string | null, found, consequences },
+      };
     });
   }
 }

@@ -13,6 +13,7 @@ import { monthRulesOf } from '../../domain/pushes/check-row.ts';
 import { assert } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
+import { recordPushIfRunning } from '../../store/imports/imports.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { lockIdentity } from '../../store/pushes/push-identities.ts';
@@ -29,6 +30,7 @@ import type { RowOrder } from './accept/row-order.ts';
 import { billVerdicts, type JudgedTable } from './bill-verdicts.ts';
 import { PUSH_COLUMNS, type PushColumn } from './push-columns.ts';
 import { billRows, type PushTable, TableEvents } from './table-events.ts';
+import { undoBills } from './undo-bills.ts';
 
 /** The identity must last longer than an import can be interrupted. */
 const IDENTITY_DAYS = 90;
@@ -39,6 +41,7 @@ export const billsImport: PushKind<PushColumn> = {
   role: 'clerk',
   needs: 'partner',
   columns: PUSH_COLUMNS,
+  undo: undoBills,
   hints: {
     partnerStationNo: {
       en: 'The number by which the partner calls the station. It needs a station mapping.',
@@ -143,15 +146,17 @@ async function accept(
     order,
     rowResults,
     ...summary,
-    writeAlso: (tx, pushId) =>
-      recordOperation(tx, {
+    writeAlso: async (tx, pushId) => {
+      await recordPushIfRunning(tx, importId, pushId);
+      await recordOperation(tx, {
         actor: importer.name,
         action: 'PARTNER_BILLS_IMPORT',
         target: partnerOrgId,
         before: null,
         after: { importId, pushId, billCount: summary.counts.accepted, rent: summary.amounts.accepted },
         reason,
-      }),
+      });
+    },
   });
   return outcome.kind === 'accepted' ? outcome.pushId : outcome.identity.pushId;
 }

@@ -8,6 +8,7 @@ import { monthTimeMs } from '../../domain/clocks.ts';
 import { amount } from '../../domain/money.ts';
 import { laterMonth, shanghaiMonth } from '../../domain/month.ts';
 import { bookBill } from '../../domain/statements/booking.ts';
+import { ZERO } from '../../domain/statements/figures.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { reduceWriteOffsOfBills } from '../../store/payments/overpayments/reduce-write-offs.ts';
 import { listBillFacts, listEntriesOfBills, saveEntries } from '../../store/statements/entries.ts';
@@ -24,18 +25,39 @@ type Companies = ReadonlyMap<string, string>;
  */
 export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[], companies?: Companies): void {
   for (let from = 0; from < diffIds.length; from += BILLS_AT_ONCE)
-    tx.atEnd((atEnd) => bookBills(atEnd, diffIds.slice(from, from + BILLS_AT_ONCE), companies));
+    tx.atEnd(async (atEnd) =>
+      bookBills(atEnd, await listBillFacts(atEnd, diffIds.slice(from, from + BILLS_AT_ONCE)), companies),
+    );
 }
 
-async function bookBills(tx: Transaction, diffIds: readonly string[], companies?: Companies): Promise<void> {
-  const bills = await listBillFacts(tx, diffIds);
+/** Call it before the bills are deleted. An earlier payment is booked only while its month has a bill (UND-5). */
+export async function bookWithdrawalsAtEnd(tx: Transaction, diffIds: readonly string[]): Promise<void> {
+  const nothing = {
+    rent: ZERO,
+    preRent: ZERO,
+    deductionAmount: null,
+    freezeAmount: null,
+    earlierPayments: ZERO,
+  };
+  const bills = (await listBillFacts(tx, diffIds)).map((bill) => ({ ...bill, ...nothing }));
+  tx.atEnd((atEnd) => bookBills(atEnd, bills));
+}
+
+async function bookBills(
+  tx: Transaction,
+  bills: Awaited<ReturnType<typeof listBillFacts>>,
+  companies?: Companies,
+): Promise<void> {
   if (bills.length === 0) return;
   // The booking counts a write-off only up to the excess. A verified bill takes the rest back for good (OVP-5).
   await reduceWriteOffsOfBills(
     tx,
     bills.flatMap(({ partnerBillId, writtenOff }) => (amount(writtenOff).isZero() ? [] : partnerBillId)),
   );
-  const entries = await listEntriesOfBills(tx, diffIds);
+  const entries = await listEntriesOfBills(
+    tx,
+    bills.map(({ diffId }) => diffId),
+  );
   const entriesOf = Map.groupBy(entries, ({ diffId }) => diffId);
   // After midnight, and before the month is closed, a process with a slow clock must not book behind a bill's last entry.
   const month = entries.map(({ bookedMonth }) => bookedMonth).reduce(laterMonth, await holdCurrentMonth(tx));

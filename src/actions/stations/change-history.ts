@@ -65,7 +65,7 @@ async function requireCompany(db: Db, { subject, edit }: HistoryRequest): Promis
     throw noSuchCompany(id, 'invalid');
 }
 
-function planOrThrow([planned]: readonly Planned[]): HistoryPlan {
+export function planOrThrow([planned]: readonly Planned[]): HistoryPlan {
   if (!('refusal' in planned!)) return planned!;
   const { kind, code, message } = planned.refusal;
   throw new RefusedError(kind, code, message);

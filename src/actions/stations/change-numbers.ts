@@ -19,6 +19,7 @@ import { recordOperations } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { listAccountIds } from '../../store/ledger/partner-accounts.ts';
 import { findPartner } from '../../store/partners/partners.ts';
+import { readMonthsInProgress } from '../../store/pushes/work-under-way.ts';
 import { findRenumbered, listNumberChanges, writeNumber } from '../../store/stations/number-changes.ts';
 import { listNumberedBills, type NumberedBill } from '../../store/stations/numbered-bills.ts';
 import { listMappingsOfStations } from '../../store/stations/station-mapping-changes.ts';
@@ -26,7 +27,6 @@ import { lockGuards, partnerStationGuard, platformStationGuard } from '../../sto
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import type { Author } from './change-companies.ts';
-import { readMonthsInProgress } from './read-mapping-facts.ts';
 import { errorOf } from './save-mapping.ts';
 
 export interface NumberPreview {

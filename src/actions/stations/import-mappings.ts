@@ -15,7 +15,8 @@ import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
 import { listMappingsNamed, type NamedMapping } from '../../store/stations/named.ts';
-import type { CheckedRow, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { CheckedRow, ImportContext, RowEnd, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { changeMappings, judgeMappings, type MappingOutcome } from './change-mappings.ts';
 import { companyOf, findCompanies, type KnownCompanies } from './find-companies.ts';
 import { findPartners, findStations, refusalOf } from './find-named.ts';
@@ -42,6 +43,8 @@ import {
 import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } from './number-rows.ts';
 import { refuseOutdatedRows } from './outdated-rows.ts';
 import { NAMING_COLUMNS } from './station-columns.ts';
+import { keepingRoofs } from './station-states.ts';
+import { undoRoofs } from './undo-stations.ts';
 
 /** The columns of the exported list, so that a download can be corrected and uploaded. */
 const COLUMNS = {
@@ -107,25 +110,51 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
       );
   },
 
-  async write(tx, context, rows) {
-    const { actor, reason } = authorOf(context);
-    const numbers = rows.filter((row) => 'number' in row);
-    const requests = rows.flatMap((row) => ('number' in row ? [] : row));
-    const renumbered = await writeNumberRows(tx, context.partnerOrgId!, numbers, requests, { actor, reason });
-    const moves = requests.filter((row) => 'fromMonth' in row);
-    const mappings = requests.flatMap((row) => ('fromMonth' in row ? [] : { ...row, reason }));
-    const outcomes = await changeMappings(tx, context.partnerOrgId!, mappings, actor, moves);
-    const moved = await writeRowChanges(tx, moves, { actor, reason });
-    return rows.map((row) => {
-      if ('number' in row) return renumbered.shift()!;
-      if ('fromMonth' in row) return moved.shift()!;
-      const outcome = outcomes.shift()!;
-      return outcome.kind === 'REFUSED'
-        ? { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) }
-        : { outcome: outcome.kind };
-    });
+  undo: undoRoofs,
+
+  write(tx, context, rows) {
+    const numbers = rows.flatMap((row) =>
+      'number' in row
+        ? [row.number.partnerStationNo, row.number.newStationNo]
+        : 'fromMonth' in row
+          ? []
+          : row.partnerStationNo,
+    );
+    const names = {
+      stationIds: rows.flatMap((row) => ('fromMonth' in row ? row.platformStationId : [])),
+      stationNos: [],
+      mappings: numbers.map((partnerStationNo) => ({
+        partnerOrgId: context.partnerOrgId!,
+        partnerStationNo,
+      })),
+    };
+    const companies = rows.flatMap((row) => ('projectCompanyName' in row && row.projectCompanyName) || []);
+    return keepingRoofs(tx, context.importId, names, companies, () => writeMappings(tx, context, rows));
   },
 };
+
+async function writeMappings(
+  tx: Transaction,
+  context: ImportContext,
+  rows: readonly (RowRequest | NumberRow)[],
+): Promise<RowEnd[]> {
+  const { actor, reason } = authorOf(context);
+  const numbers = rows.filter((row) => 'number' in row);
+  const requests = rows.flatMap((row) => ('number' in row ? [] : row));
+  const renumbered = await writeNumberRows(tx, context.partnerOrgId!, numbers, requests, { actor, reason });
+  const moves = requests.filter((row) => 'fromMonth' in row);
+  const mappings = requests.flatMap((row) => ('fromMonth' in row ? [] : { ...row, reason }));
+  const outcomes = await changeMappings(tx, context.partnerOrgId!, mappings, actor, moves);
+  const moved = await writeRowChanges(tx, moves, { actor, reason });
+  return rows.map((row) => {
+    if ('number' in row) return renumbered.shift()!;
+    if ('fromMonth' in row) return moved.shift()!;
+    const outcome = outcomes.shift()!;
+    return outcome.kind === 'REFUSED'
+      ? { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) }
+      : { outcome: outcome.kind };
+  });
+}
 
 async function checkRows(
   db: Db,

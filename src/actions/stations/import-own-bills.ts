@@ -5,6 +5,7 @@
 
 import { randomBytes } from 'node:crypto';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import type { Consequences } from '../../domain/imports/outlook.ts';
 import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
 import {
   effectOf,
@@ -18,6 +19,7 @@ import { fault, monthNotMapped } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import type { StandingBill } from '../../store/ledger/former-bills.ts';
 import { cycleOf } from '../../store/stations/named.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { CheckedRow, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
@@ -28,10 +30,12 @@ import {
   type PlatformBillState,
   readPlatformBillState,
 } from '../ledger/platform-bill-state.ts';
+import { addConsequences } from '../ledger/row-consequences.ts';
 import { applyPlatformBills } from '../ledger/write-platform-bills.ts';
 import { findMappings, refusalOf } from './find-named.ts';
 import { FirstRows, type ReadRow, readRow } from './mapping-rows.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
+import { keepOwnBills, undoOwnBills } from './undo-own-bills.ts';
 
 const COLUMNS = {
   platformStationNo: OWN_STATION_NO_COLUMN,
@@ -91,10 +95,13 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
   async *check(store, { partnerOrgId }, table) {
     const inFile = BILL_AMOUNTS.filter((name) => table.layout.columns.some((column) => column.name === name));
     const file = { partnerOrgId, inFile, firstRows: new FirstRows() };
-    for await (const rows of table.rows()) yield await checkRows(store, file, rows);
+    for await (const rows of table.rows())
+      yield await addConsequences(store, await checkRows(store, file, rows), consequencesOf);
   },
 
-  async write(tx, { importer, reason }, requests) {
+  undo: undoOwnBills,
+
+  async write(tx, { importId, importer, reason }, requests) {
     await lockGuards(
       tx,
       requests.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
@@ -113,6 +120,12 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
         reason,
         traceId: randomBytes(16).toString('hex'),
       };
+      await keepOwnBills(
+        tx,
+        importId,
+        state,
+        allowed.filter((bill) => ends.get(bill)!.outcome !== 'UNCHANGED'),
+      );
       await applyPlatformBills(tx, command, state, nowMs);
     }
     return requests.map((bill) => ends.get(bill)!);
@@ -187,6 +200,16 @@ async function checkRows(
     if (end.outcome === 'UNCHANGED') return { row, verdict: { ...shown, outcome: end.outcome } };
     return { row, verdict: { ...shown, outcome: end.outcome, request, changes: changesOf(request) } };
   });
+}
+
+/** Our bill pays nothing itself, but the partner's bill of its month loses the verdict (DEC-8). */
+function consequencesOf(request: OwnBillRequest, bill: StandingBill): Consequences {
+  const { seen } = request;
+  const { resetsVerdict } = effectOf(request, { bill: seen && { deleted: false, amounts: seen } });
+  return {
+    ...(seen !== null && bill.paidAmount !== '0.00' && { PAID_BILLS_CHANGE: null }),
+    ...(resetsVerdict && bill.partnerQueryStatus !== 'NOT_VERIFIED' && { VERDICTS_END: null }),
+  };
 }
 
 function faultsOfValues({ cells }: ReadRow<Column>, lastMonth: string): RowRefusal[] {

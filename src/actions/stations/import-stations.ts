@@ -21,6 +21,8 @@ import { writeRowChanges } from './history-rows.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS } from './mapping-rows.ts';
 import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
+import { keepingRoofs } from './station-states.ts';
+import { undoRoofs } from './undo-stations.ts';
 
 type Ends = Map<StationRowRequest, RowEnd>;
 
@@ -68,21 +70,33 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   check: (store, { partnerOrgId }, table) =>
     checkWithPayees(store, table, (rows) => checkStationRows(store, partnerOrgId, rows)),
 
-  async write(tx, context, requests) {
-    const ends: Ends = new Map();
-    // A refused row may have created its company or station already. So all is rolled back and done without that row.
-    for (
-      let open = requests, conflicts = 0;
-      open.length > 0;
-      open = requests.filter((row) => !ends.has(row))
-    ) {
-      const isConflict = await hitsUniqueKey(() => writeOrRefuse(tx, open, context, ends));
-      // Another transaction has just created one of the stations. The next attempt sees it.
-      if (isConflict && ++conflicts > CONFLICTS_MAX) throw new Error('stations are being created elsewhere');
-    }
-    return requests.map((row) => ends.get(row)!);
+  undo: undoRoofs,
+
+  write(tx, context, rows) {
+    const names = {
+      stationIds: rows.flatMap(({ named }) => named.platformStationId ?? []),
+      stationNos: rows.map(({ named }) => named.platformStationNo),
+      mappings: rows.flatMap(({ mapping }) => mapping ?? []),
+    };
+    const companies = rows.flatMap(({ company }) => company?.name ?? []);
+    return keepingRoofs(tx, context.importId, names, companies, () => writeStations(tx, context, rows));
   },
 };
+
+async function writeStations(
+  tx: Transaction,
+  context: ImportContext,
+  requests: readonly StationRowRequest[],
+): Promise<RowEnd[]> {
+  const ends: Ends = new Map();
+  // A refused row may have created its company or station already. So all is rolled back and done without that row.
+  for (let open = requests, conflicts = 0; open.length > 0; open = requests.filter((row) => !ends.has(row))) {
+    const isConflict = await hitsUniqueKey(() => writeOrRefuse(tx, open, context, ends));
+    // Another transaction has just created one of the stations. The next attempt sees it.
+    if (isConflict && ++conflicts > CONFLICTS_MAX) throw new Error('stations are being created elsewhere');
+  }
+  return requests.map((row) => ends.get(row)!);
+}
 
 const CONFLICTS_MAX = 3;
 

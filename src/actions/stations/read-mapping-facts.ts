@@ -3,13 +3,12 @@
  * mapped to the same platform stations, and which bills depend on the mappings.
  */
 
-import type { Place } from '../../domain/pushes/place.ts';
 import { isMoving, type MappingFacts, type OtherMapping } from '../../domain/stations/judge-mapping.ts';
 import { reachesBeyond } from '../../domain/stations/mapping-period.ts';
 import type { MappingFields } from '../../domain/stations/station-mapping.ts';
 import type { Db } from '../../store/db.ts';
 import { listMonthsPaidEarlier } from '../../store/payments/results/earlier-payments.ts';
-import { listRowsInProgress, listUnfinishedPushes } from '../../store/pushes/work-under-way.ts';
+import { readMonthsInProgress } from '../../store/pushes/work-under-way.ts';
 import {
   hasPlatformBills,
   listBillsOfStations,
@@ -124,23 +123,4 @@ async function readDependentData(db: Db, partnerOrgId: string, plans: readonly P
       shortened.map(({ after }) => after.partnerStationNo),
     ),
   };
-}
-
-/** @param places by default, those in which a row may still change its bill's amount */
-export async function readMonthsInProgress(
-  db: Db,
-  partnerOrgId: string,
-  stationNos: readonly string[],
-  places?: readonly Place[],
-): Promise<ReadonlyMap<string, readonly string[]>> {
-  if (stationNos.length === 0) return new Map();
-  const rows = await listRowsInProgress(db, await listUnfinishedPushes(db, partnerOrgId), stationNos, places);
-  const months = new Map<string, string[]>();
-  for (const row of rows) {
-    // A row is `<station number>/<month>`, and the station number may contain slashes itself.
-    const lastSlash = row.lastIndexOf('/');
-    const stationNo = row.slice(0, lastSlash);
-    months.set(stationNo, [...(months.get(stationNo) ?? []), row.slice(lastSlash + 1)]);
-  }
-  return months;
 }

@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { noSuchImport } from '../../actions/imports/refusals.ts';
+import { undoStateOf } from '../../actions/imports/request-undo.ts';
 import { maskText, showColumns } from '../../actions/imports/samples.ts';
 import { NO_PARTNER } from '../../domain/ids.ts';
 import {
@@ -12,6 +13,8 @@ import {
   WRITING_OUTCOMES,
 } from '../../domain/imports/import.ts';
 import { IMPORT_STATES } from '../../domain/imports/import-state.ts';
+import { CONSEQUENCES } from '../../domain/imports/outlook.ts';
+import { UNDO_STATES } from '../../domain/imports/undo.ts';
 import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import type { Text } from '../../domain/text.ts';
@@ -68,6 +71,9 @@ export function statedValues({
   return { account, firstDay, lastDay, closingBalance };
 }
 
+const sumsBy = <Name extends z.ZodType>(name: Name) =>
+  z.array(z.strictObject({ name, rows: count, amount: money.nullable() }));
+
 export const fileImport = namedSchema(
   'Import',
   z.strictObject({
@@ -123,6 +129,20 @@ export const fileImport = namedSchema(
     pushId: id.nullable().meta({ description: 'The push that a partner’s file has become.' }),
     pushNo: id.nullable(),
     endTime: instant.nullable(),
+    partners: sumsBy(text).meta({
+      description: 'The new and changed rows of the check, if they name partners.',
+    }),
+    months: sumsBy(text).meta({ description: 'The same rows by month.' }),
+    consequences: sumsBy(z.enum(CONSEQUENCES)).meta({
+      description: 'What follows for money. With any, a signed-in person must give a reason.',
+    }),
+    undo: z
+      .enum(UNDO_STATES)
+      .meta({ description: 'Whether it can be undone. NOT_KEPT: an earlier release has made it.' }),
+    undoId: id.nullable().meta({ description: 'Its latest undo that was started.' }),
+    undoesImportId: id
+      .nullable()
+      .meta({ description: 'If this is an undo: CHANGED rows are taken back, and REFUSED ones stay.' }),
   }),
 );
 export type ImportView = Answer<typeof fileImport>;
@@ -170,7 +190,7 @@ export function importView(
     missingColumns: layout?.missing ?? [],
     notes: (layout?.notes ?? []).map(show),
     paymentBasis: layout?.basis ?? null,
-    warnings: (layout?.warnings ?? []).map((warning) => warning[language]),
+    warnings: [one.outlook?.mixUp ?? [], layout?.warnings ?? []].flat().map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
     bankStatement: statedValues(one.choices?.statements ?? {}),
     batchNo: one.choices?.statements.batchNo ?? null,
@@ -187,6 +207,12 @@ export function importView(
     pushId: one.pushId,
     pushNo: one.pushNo,
     endTime: instantOrNull(one.endTime),
+    partners: one.outlook?.partners ?? [],
+    months: one.outlook?.months ?? [],
+    consequences: one.outlook?.consequences ?? [],
+    undo: undoStateOf(one),
+    undoId: one.undoId,
+    undoesImportId: one.undoesImportId,
   };
 }
 

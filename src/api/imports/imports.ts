@@ -29,7 +29,7 @@ import {
 } from './import-view.ts';
 
 /** The kind of the import decides which of the two is needed. */
-const BY_KIND = { role: 'clerk', orRole: 'operator' } as const;
+export const BY_KIND = { role: 'clerk', orRole: 'operator' } as const;
 
 const uploadImport = upload('POST /imports', {
   ...BY_KIND,
@@ -167,10 +167,11 @@ const start = command('POST /imports/{id}/start', {
   answer: fileImport,
   async run({ store }, { reason, checkNo }, call) {
     const { path, request, operator } = call;
-    const { id, kind, rows } = importView(store, await getImport(store, path.id), call);
+    const { id, kind, rows, consequences } = importView(store, await getImport(store, path.id), call);
     const { role, needsReason, needsReasonToChange } = KINDS[kind];
     checkRole(request, role);
-    if (needsReason || (needsReasonToChange && rows.CHANGED > 0)) checkReason(request, reason);
+    if (needsReason || consequences.length > 0 || (needsReasonToChange && rows.CHANGED > 0))
+      checkReason(request, reason);
     await startImport(store, { importId: id, importer: operator, reason: reason ?? null, checkNo });
     return importView(store, await getImport(store, id), call);
   },

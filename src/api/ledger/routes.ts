@@ -9,12 +9,14 @@ import { changePlatformBillsRoute, listPlatformBillsRoute } from './platform-bil
 import { approveDeductionRoute, showPreRentCheckRoute } from './pre-rent-checks.ts';
 import { approveProposalsRoute } from './proposal-checks.ts';
 import { createSnapshotsRoute, listSnapshotsRoute } from './snapshots.ts';
+import { withdrawBillRoute } from './withdrawals.ts';
 
 export const LEDGER_ROUTES = [
   listDifferencesRoute,
   listPartnerBillsRoute,
   listPlatformBillsRoute,
   changePlatformBillsRoute,
+  withdrawBillRoute,
   listAccountsRoute,
   listHouseholdAccountsRoute,
   listSnapshotsRoute,

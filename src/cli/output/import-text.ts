@@ -2,12 +2,13 @@
 import type { RowOutcome } from '../../domain/imports/import.ts';
 import type { ImportState } from '../../domain/imports/import-state.ts';
 import { IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
+import { CONSEQUENCE_WORDS, type Outlook } from '../../domain/imports/outlook.ts';
 import type { Text } from '../../domain/text.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 
 /** The parts of the API's answers that are shown. */
-export interface ImportReport {
+export interface ImportReport extends Partial<Omit<Outlook, 'mixUp'>> {
   readonly id: string;
   readonly kind?: string;
   readonly state: ImportState;
@@ -61,7 +62,12 @@ export function readingLines(report: ImportReport, kind: KindOfImport): string[]
     return [heading, readAs, samples[0]?.slice(0, 30) ?? ''];
   });
   const head = say({ en: 'heading,read as,first value', zh: '标题,读作,第一个值' }).split(',');
-  const lines = [...warnings, ...(rows.length === 0 ? [] : table(head, rows)), ...notes];
+  const lines = [
+    ...warnings,
+    ...outlookLines(report),
+    ...(rows.length === 0 ? [] : table(head, rows)),
+    ...notes,
+  ];
   const unused = kind.columns.filter((one) => !columns.some(({ name }) => name === one.name));
   const names = unused.map(({ name }) => name).join(', ');
   if (names !== '' && (report.missingColumns.length > 0 || columns.some(({ name }) => name === null)))
@@ -79,6 +85,15 @@ export function readingLines(report: ImportReport, kind: KindOfImport): string[]
       }),
     );
   return lines;
+}
+
+function outlookLines({ partners = [], months = [], consequences = [] }: ImportReport): string[] {
+  const named = consequences.map((one) => ({ ...one, name: `! ${say(CONSEQUENCE_WORDS[one.name])}` }));
+  return [...partners, ...months, ...named].map(
+    ({ name, rows, amount }) =>
+      say({ en: `${name}: ${rows} ${rows === 1 ? 'row' : 'rows'}`, zh: `${name}：${rows} 行` }) +
+      (amount === null ? '' : ` ¥${amount}`),
+  );
 }
 
 const OPTIONS_FOR_CODES: Readonly<Record<string, Text>> = {

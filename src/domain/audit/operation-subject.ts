@@ -19,6 +19,7 @@ export type SubjectKind = (typeof SUBJECT_KINDS)[number];
 
 /** The first prefix that matches the action's name decides. */
 const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
+  ['PARTNER_BILL_', 'STATION'],
   ['PARTNER_', 'PARTNER'],
   ['CREDENTIAL_', 'PARTNER'],
   ['SNAPSHOT_CREATE', 'PARTNER'],

@@ -46,6 +46,12 @@ export const partnerEventSchema = z.discriminatedUnion('type', [
   eventOf('bills.payment_failed', 'Payments of the bills have failed at the bank.', bills),
   eventOf('bills.refunded', 'Households have paid back overpayments of the bills.', bills),
   eventOf('bills.refund_undone', 'Refunds of the bills were recorded by mistake, and were undone.', bills),
+  eventOf('bills.withdrawn', 'A clerk has withdrawn the bills. They can be pushed again.', {
+    ...bills,
+    months: z
+      .array(z.strictObject({ partnerStationNo: z.string(), billYearMonth: z.string() }))
+      .meta({ description: 'In the order of `billIds`, which find no bills any more.' }),
+  }),
 ]);
 
 export const companyEventSchema = z.discriminatedUnion('type', [

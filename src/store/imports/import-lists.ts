@@ -19,6 +19,7 @@ import { joinPartner, partnerName } from '../lists/names.ts';
 import { numbersOfSelection } from '../lists/of-stations.ts';
 import { AS, alias, joined, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 import { mayBeAttempted } from '../tasks/task-conditions.ts';
+import { hasKeptChanges } from './import-changes.ts';
 import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
 import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
 
@@ -34,6 +35,9 @@ export interface ShownImport extends StoredImport {
   readonly pushNo: string | null;
   /** The latest earlier import of the same kind with the same file. One that was started comes first. */
   readonly sameFileId: string | null;
+  /** Its latest undo that was started. */
+  readonly undoId: string | null;
+  readonly hasChanges: string | number;
   readonly state: ImportState;
   readonly groups: readonly RowGroup[];
 }
@@ -50,7 +54,9 @@ export interface ImportFilter {
 export async function listImports(db: Db, filter: ImportFilter, page: IdPageRequest) {
   const { kind, partnerOrgId, paymentOrderId = null, onlyChecked = false } = filter;
   const conditions = [
-    onlyChecked ? sql`${i.isComplete} = 1 AND ${i.refusal} IS NULL AND ${i.partnerOrgId} <> 0` : IS_SHOWN,
+    onlyChecked
+      ? sql`${i.isComplete} = 1 AND ${i.refusal} IS NULL AND ${i.partnerOrgId} <> 0 AND ${i.undoesImportId} IS NULL`
+      : IS_SHOWN,
     kind === null ? null : sql`${i.kind} = ${kind}`,
     partnerOrgId === null ? null : sql`${i.partnerOrgId} = ${partnerOrgId}`,
     paymentOrderId === null ? null : sql`${i.paymentOrderId} = ${paymentOrderId}`,
@@ -67,7 +73,9 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
   if (ids.length === 0) return [];
   const rows = (await db.many(
     sql`SELECT ${IMPORT_COLUMNS}, ${partnerName}, ${pick(order, 'orderNo')},
-               ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')},
+               ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')}, ${hasKeptChanges(i.id)} ${AS.numeric('hasChanges')},
+               (SELECT MAX(${same.id}) FROM ${same} FORCE INDEX (idx_import_undone)
+                 WHERE ${same.undoesImportId} = ${i.id} AND ${same.startTime} IS NOT NULL) ${AS.textOrNull('undoId')},
                (SELECT ${same.id} FROM ${same}
                  WHERE ${same.fileDigest} = ${i.fileDigest} AND ${same.kind} = ${i.kind} AND ${same.id} < ${i.id}
                    AND (${same.isComplete} = 1 OR ${same.checkNo} > 0)

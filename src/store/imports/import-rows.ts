@@ -8,7 +8,7 @@ import {
 } from '../../domain/imports/import.ts';
 import type { Db } from '../db.ts';
 import { FileImportRow } from '../entities/import.ts';
-import { AS, alias, insertInto, joined, pick, picked, sql } from '../statement.ts';
+import { AS, alias, assign, insertInto, joined, pick, picked, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const r = alias(FileImportRow);
@@ -158,4 +158,23 @@ export async function endPendingRows(db: Db, importId: string): Promise<boolean>
     WHERE ${r.importId} = ${importId} AND ${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0
     LIMIT ${CHANGED_AT_ONCE}`)) === CHANGED_AT_ONCE
   );
+}
+
+/** Refuses the rows that a stopped import has not reached. */
+export async function refusePendingRows(
+  db: Db,
+  importId: string,
+  { code, message }: RowRefusal,
+): Promise<void> {
+  const values = {
+    outcome: 'REFUSED',
+    isDone: 1,
+    requested: null,
+    changes: null,
+    code,
+    message: message.en,
+    messageZh: message.zh,
+  };
+  await db.change(sql`UPDATE ${r} SET ${assign(r, values)} WHERE ${r.importId} = ${importId}
+    AND (${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0 OR ${r.isDone} = ${TO_BE_KEPT})`);
 }

@@ -1,6 +1,7 @@
 /** Statements on an import itself. Every change of it, or of its rows, is made while its row is locked. */
 
 import type { ImportChoices, ImportKindName, RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import type { Outlook } from '../../domain/imports/outlook.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Db } from '../db.ts';
@@ -37,7 +38,7 @@ export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'payme
   ${pick(i, 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason', 'endTime', 'pushId')},
   ${pick(i, 'fileName', 'fileBytes', 'fileDigest', 'checkNo', 'isComplete', 'choices', 'layout')},
   ${pick(i, 'ignoredHeadings', 'rowCount', 'progress', 'totals', 'refusal')},
-  ${pick(i, 'isMasked', 'fileRemovedBy', 'fileRemovedTime')}`;
+  ${pick(i, 'isMasked', 'fileRemovedBy', 'fileRemovedTime', 'outlook', 'keepsChanges', 'undoesImportId')}`;
 
 interface ExactColumns {
   readonly kind: ImportKindName;
@@ -45,6 +46,7 @@ interface ExactColumns {
   readonly layout: StoredLayout | null;
   readonly ignoredHeadings: readonly string[];
   readonly totals: readonly RowGroup[] | null;
+  readonly outlook: Outlook | null;
   readonly refusal: RowRefusal | null;
 }
 export type StoredImport = Omit<RowOf<typeof IMPORT_COLUMNS>, keyof ExactColumns> & ExactColumns;
@@ -58,7 +60,7 @@ export type NewImport = Pick<
 >;
 
 /** @returns the id of the import, which is not shown yet */
-export function insertImport(db: Db, one: NewImport): Promise<string> {
+export function insertImport(db: Db, one: NewImport, undoesImportId: string | null = null): Promise<string> {
   const { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isAdminToken } = one;
   const row = {
     kind,
@@ -69,6 +71,7 @@ export function insertImport(db: Db, one: NewImport): Promise<string> {
     isAdminToken,
     ignoredHeadings: '[]',
     isMasked: 1,
+    undoesImportId,
   };
   return db.insert(insertInto(FileImport, row));
 }
@@ -107,7 +110,7 @@ export function recordFile(db: Db, id: string, file: { bytes: number; digest: st
 /** Forgets the result of the check before. */
 export function beginCheck(db: Db, id: string, checkNo: number, choices: ImportChoices): Promise<void> {
   const set = sql`${imports.checkNo} = ${checkNo}, ${imports.choices} = ${JSON.stringify(choices)},
-    ${imports.isComplete} = 0, ${imports.totals} = NULL, ${imports.refusal} = NULL, ${imports.rowCount} = NULL,
+    ${imports.isComplete} = 0, ${imports.totals} = NULL, ${imports.outlook} = NULL, ${imports.refusal} = NULL, ${imports.rowCount} = NULL,
     ${imports.progress} = 0`;
   return changeImport(db, 'beginning the check of an import', id, set, IS_NOT_STARTED);
 }
@@ -115,13 +118,27 @@ export function beginCheck(db: Db, id: string, checkNo: number, choices: ImportC
 export function recordLayoutIfChecking(
   db: Db,
   { id, checkNo }: Pick<StoredImport, 'id' | 'checkNo'>,
-  layout: StoredLayout,
+  layout: StoredLayout | null,
   rowCount: number,
 ): Promise<void> {
-  const ignored = layout.columns.filter(({ name }) => name === null).map(({ heading }) => heading);
-  const set = sql`${imports.layout} = ${JSON.stringify(layout)}, ${imports.rowCount} = ${rowCount},
+  const ignored = (layout?.columns ?? []).filter(({ name }) => name === null).map(({ heading }) => heading);
+  const set = sql`${imports.layout} = ${jsonOrNull(layout)}, ${imports.rowCount} = ${rowCount},
     ${imports.ignoredHeadings} = ${JSON.stringify(ignored)}, ${imports.progress} = 0`;
   return changeImport(db, 'recording what an import has read', id, set, isChecking(checkNo));
+}
+
+export function recordOutlookIfChecking(
+  db: Db,
+  { id, checkNo }: Pick<StoredImport, 'id' | 'checkNo'>,
+  outlook: Outlook,
+): Promise<void> {
+  return changeImport(
+    db,
+    'recording what an import would do',
+    id,
+    sql`${imports.outlook} = ${JSON.stringify(outlook)}`,
+    isChecking(checkNo),
+  );
 }
 
 export function recordProgress(db: Db, id: string, rows: number): Promise<void> {
@@ -154,13 +171,24 @@ export function startIfChecked(
   start: Pick<StoredImport, 'startedBy' | 'isAdminToken' | 'reason'>,
 ): Promise<void> {
   const set = sql`${imports.startedBy} = ${start.startedBy}, ${imports.isAdminToken} = ${start.isAdminToken},
-    ${imports.reason} = ${start.reason}, ${imports.startTime} = NOW(3)`;
+    ${imports.reason} = ${start.reason}, ${imports.startTime} = NOW(3), ${imports.keepsChanges} = 1`;
   return changeImport(
     db,
     'starting an import',
     id,
     set,
     sql`${IS_NOT_STARTED} AND ${imports.isComplete} = 1`,
+  );
+}
+
+/** In the transaction that accepts the push, so that the station stage keeps what each row replaces (UND-1). */
+export function recordPushIfRunning(db: Db, id: string, pushId: string): Promise<void> {
+  return changeImport(
+    db,
+    'recording the push of an import',
+    id,
+    sql`${imports.pushId} = ${pushId}`,
+    sql`${imports.endTime} IS NULL`,
   );
 }
 

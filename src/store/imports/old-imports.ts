@@ -3,6 +3,7 @@ import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { FileImport, FileImportRow } from '../entities/import.ts';
 import { AS, alias, pick, sql } from '../statement.ts';
+import { deleteKeptChanges } from './import-changes.ts';
 import { deletePieces } from './import-files.ts';
 import { deleteSomeImportRows } from './import-rows.ts';
 
@@ -15,7 +16,7 @@ const KEPT_DAYS = 90;
 const REMOVALS_MAX = 60;
 
 /** A file that has changed data is evidence. It stays with its totals. */
-const STAYS = sql`(${i.startTime} IS NOT NULL AND ${i.fileDigest} IS NOT NULL)`;
+const STAYS = sql`(${i.startTime} IS NOT NULL AND COALESCE(${i.fileDigest}, ${i.undoesImportId}) IS NOT NULL)`;
 
 /**
  * Removes old imports, or only the rows of those that stay and have ended. Removes nothing while the clocks of database
@@ -33,6 +34,7 @@ export async function removeOldImports(db: Db): Promise<void> {
     );
     if (old === null) return;
     if (Number(old.stays) === 0) await hideImport(db, old.id);
+    await deleteKeptChanges(db, old.id);
     const mayHaveMore = await deleteSomeImportRows(db, old.id);
     if (!mayHaveMore && Number(old.stays) === 0) await deleteImport(db, old.id);
   }

@@ -229,6 +229,16 @@ const STORED = sql`SELECT ${STORED_COLUMNS},
     ${pick(difference, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
   FROM ${difference} FORCE INDEX (uk_income_difference)`;
 
+export function listDifferencesOfStations(
+  db: Db,
+  partnerOrgId: string,
+  stationIds: readonly string[],
+): Promise<StoredDifference[]> {
+  return db.many(
+    sql`${STORED} WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} IN (${stationIds})`,
+  );
+}
+
 /** The stored differences with the keys of these rows, which belong to one partner. */
 async function listStored(db: Db, rows: readonly DifferenceRow[]) {
   if (rows.length === 0) return [];

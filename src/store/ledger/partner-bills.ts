@@ -11,6 +11,7 @@ import type { StationTotals } from '../../domain/ledger/pre-rent-check.ts';
 import { TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
 import { BILL_CONTENT, type LostVerification } from '../../domain/ledger/verification.ts';
 import type { Db, DeferredKind } from '../db.ts';
+import { WithdrawnBill } from '../entities/import-change.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
@@ -35,6 +36,7 @@ import {
   tableName,
 } from '../statement.ts';
 import { countedPreRentOf, withPreRentLimit } from './counted-pre-rent.ts';
+import { isAnyImported, keepReplacedBills } from './former-bills.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -43,6 +45,7 @@ const mapping = alias(StationMappingTable, 'm');
 const push = alias(Push, 'p');
 const partner = alias(PartnerTable, 'pa');
 const pushedRow = alias(PushedRow, 'r');
+const withdrawn = alias(WithdrawnBill, 'withdrawn');
 
 /** Columns that have the same name in the pushed row. */
 const COPIED = [...BILL_CONTENT, 'contentHash'] as const;
@@ -73,6 +76,7 @@ export async function upsertPartnerBills(db: Db, ranges: readonly RowRange[]): P
   await forgetStationTotals(db);
   const pushIds = [...new Set(ranges.map((range) => range.pushId))];
   const terms = await readTermsOfPushes(db, pushIds);
+  if (Number(terms.isImported) === 1) await keepReplacedBills(db, ranges);
   const updated = await updateExistingBills(db, ranges, pushIds, terms);
   const rows = ranges.reduce((sum, { firstRowNo, lastRowNo }) => sum + lastRowNo - firstRowNo + 1, 0);
   // If every row has updated a bill, none can be missing.
@@ -106,7 +110,7 @@ const NEW_VALUES = sql`${partnerBill.previousValues} = ${withPreRentLimit(PREVIO
 
 /** The partner is read before the bills are written, so that its row is not locked. */
 function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
-  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'basisChanges')}
+  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
       FROM ${push}
       JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
       WHERE ${push.pushId} IN (${pushIds}) LIMIT 1`);
@@ -133,6 +137,9 @@ async function updateExistingBills(
   );
 }
 
+/** Null unless the month had a bill that was withdrawn (UND-5). */
+const OF_WITHDRAWN = ['id', 'rejectedBy', 'rejectedTime', 'rejectedReason'] as const;
+
 async function insertMissingBills(db: Db, ranges: readonly RowRange[], changes: BasisChanges): Promise<void> {
   const basis = (changes ?? []).reduce(
     (earlier, change) =>
@@ -142,10 +149,14 @@ async function insertMissingBills(db: Db, ranges: readonly RowRange[], changes: 
   await db.change(
     sql`INSERT INTO ${tableName(PartnerBill)}
   (${columnNames(PartnerBill, 'customerAccountId', 'partnerOrgId', 'billYearMonth', 'acceptNo', 'dataVersion')},
-   ${columnNames(PartnerBill, 'paymentBasis', ...WRITTEN.map(([name]) => name))})
+   ${columnNames(PartnerBill, 'paymentBasis', ...WRITTEN.map(([name]) => name))},
+         ${columnNames(PartnerBill, ...OF_WITHDRAWN, 'createTime')})
   SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
-         ${basis}, ${joined(SOURCES, ', ')}
+         ${basis}, ${joined(SOURCES, ', ')},
+         ${pick(withdrawn, ...OF_WITHDRAWN)}, COALESCE(${withdrawn.createTime}, NOW(3))
     FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
+       LEFT JOIN ${withdrawn} FORCE INDEX (uk_withdrawn_bill)
+         ON ${withdrawn.customerAccountId} = ${account.id} AND ${withdrawn.billYearMonth} = ${pushedRow.billYearMonth}
    WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1 AND ${partnerBill.id} IS NULL
    ORDER BY ${account.id}, ${pushedRow.billYearMonth}`,
   );

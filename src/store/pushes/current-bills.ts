@@ -9,7 +9,10 @@ const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
 
 export type CurrentBill = Picked<typeof account, 'partnerStationNo'> &
-  Picked<typeof bill, 'billYearMonth' | 'dataVersion' | 'partnerQueryStatus' | (typeof BILL_CONTENT)[number]>;
+  Picked<
+    typeof bill,
+    'id' | 'billYearMonth' | 'dataVersion' | 'partnerQueryStatus' | (typeof BILL_CONTENT)[number]
+  >;
 
 /** The bills of these stations in any of these months. Pass at most a few hundred stations at a time. */
 export async function listCurrentBills(
@@ -20,7 +23,7 @@ export async function listCurrentBills(
 ): Promise<CurrentBill[]> {
   if (stationNos.length === 0 || !(await hasBillsOfMonths(db, partnerOrgId, months))) return [];
   return db.many(
-    sql`SELECT ${pick(account, 'partnerStationNo')}, ${pick(bill, 'billYearMonth', 'dataVersion', 'partnerQueryStatus')},
+    sql`SELECT ${pick(account, 'partnerStationNo')}, ${pick(bill, 'id', 'billYearMonth', 'dataVersion', 'partnerQueryStatus')},
                ${pick(bill, ...BILL_CONTENT)}
           FROM ${account} FORCE INDEX (uk_partner_account)
           STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}

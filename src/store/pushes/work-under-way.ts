@@ -132,3 +132,30 @@ export async function listDifferencesToRefresh(
   );
   return rows.map((row) => row.diffId);
 }
+
+/** Whether the station stage may still write a bill of this push. */
+export async function hasUnwrittenStations(db: Db, pushId: string): Promise<boolean> {
+  const station = alias(Task, 'station');
+  const found = await db.maybeOne(sql`SELECT 1 FROM ${station} FORCE INDEX (idx_task_push)
+    WHERE ${station.pushId} = ${pushId} AND ${station.stage} = 'bill-station' AND ${station.status} IN (${UNFINISHED_STATUSES}) LIMIT 1`);
+  return found !== null;
+}
+
+/** @param places by default, those in which a row may still change its bill's amount */
+export async function readMonthsInProgress(
+  db: Db,
+  partnerOrgId: string,
+  stationNos: readonly string[],
+  places?: readonly Place[],
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  if (stationNos.length === 0) return new Map();
+  const rows = await listRowsInProgress(db, await listUnfinishedPushes(db, partnerOrgId), stationNos, places);
+  const months = new Map<string, string[]>();
+  for (const row of rows) {
+    // A row is `<station number>/<month>`, and the station number may contain slashes itself.
+    const lastSlash = row.lastIndexOf('/');
+    const stationNo = row.slice(0, lastSlash);
+    months.set(stationNo, [...(months.get(stationNo) ?? []), row.slice(lastSlash + 1)]);
+  }
+  return months;
+}

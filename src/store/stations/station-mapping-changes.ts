@@ -88,7 +88,7 @@ export async function changeMapping(
   change: Pick<MappingRow, 'householdName'>,
 ): Promise<void> {
   const mapping = await tx.lock(StationMapping, id);
-  assert(mapping !== null, `station mapping ${id} is there, and mappings are never deleted`);
+  assert(mapping !== null, `station mapping ${id} is there while its guard is held`);
   // The transaction writes the changes of a locked entity automatically.
   Object.assign(mapping, change);
 }

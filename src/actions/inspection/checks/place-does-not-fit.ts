@@ -14,12 +14,14 @@ import {
 import { stationTaskCode } from '../../../domain/tasks/task-codes.ts';
 import { BillSnapshot, IncomeDifference } from '../../../store/entities/difference.ts';
 import { Task } from '../../../store/entities/engine.ts';
+import { WithdrawnBill } from '../../../store/entities/import-change.ts';
 import { PartnerBill } from '../../../store/entities/income.ts';
 import { DiffHandover, PushedRow, PushedRowPlace } from '../../../store/entities/push.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { PLACES } from '../../../store/inspection/scan-keys.ts';
+import { isAnyImported } from '../../../store/ledger/former-bills.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
 import { wroteBill } from '../../../store/pushes/station-units.ts';
 import { AS, alias, joined, pick, picked, type Statement, sql } from '../../../store/statement.ts';
@@ -36,6 +38,7 @@ const pushedRow = alias(PushedRow, 'r');
 const snapshot = alias(BillSnapshot, 's');
 const snapshotTask = alias(Task, 'sn');
 const stationTask = alias(Task, 'st');
+const withdrawn = alias(WithdrawnBill, 'withdrawn');
 const rowPlace = alias(PushedRowPlace, 'w');
 /** The columns of the subquery `rowsWithFault`, under the names that `pick` gives them there. */
 const j = picked(PushedRowPlace, 'j');
@@ -81,6 +84,10 @@ const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
   'CURRENT',
 ];
 
+/** The rows that wrote a withdrawn bill keep their places (UND-5). */
+const NOT_WITHDRAWN = sql`(SELECT COUNT(*) FROM ${withdrawn} WHERE ${withdrawn.id} = ${rowPlace.billId}) = 0`;
+/** The undo of an import gives a bill back to the row that the import had overtaken. */
+const NOT_GIVEN_BACK = sql`NOT ${isAnyImported(rowPlace.supersededByPushId)}`;
 const NO_BILL = sql`${partnerBill.id} IS NULL`;
 const NO_DIFFERENCE = sql`${difference.id} IS NULL OR NOT (${difference.partnerBillId} <=> ${rowPlace.billId})`;
 const WROTE_THE_BILL = wroteBill(rowPlace, partnerBill);
@@ -122,10 +129,13 @@ const FAULTS: readonly (readonly [condition: Statement, fault: string])[] = [
   ],
   [
     // A named end is an early end without an error, such as STALE.
-    sql`${isAt(...placesOf('named end', 'goal'), ...WAITING_FOR_DIFF)} AND ${NO_BILL}`,
+    sql`${isAt(...placesOf('named end', 'goal'), ...WAITING_FOR_DIFF)} AND ${NO_BILL} AND ${NOT_WITHDRAWN}`,
     'it is committed, and there is no bill',
   ],
-  [sql`${isAt('STALE', 'SUPERSEDED')} AND ${WROTE_THE_BILL}`, 'it was overtaken, and the bill is its own'],
+  [
+    sql`${isAt('STALE', 'SUPERSEDED')} AND ${WROTE_THE_BILL} AND ${NOT_GIVEN_BACK}`,
+    'it was overtaken, and the bill is its own',
+  ],
   [
     sql`${isAt('STALE', 'SUPERSEDED')} AND ${NAMES_NO_OTHER_PUSH}`,
     'it was overtaken, and no other push is named',
@@ -142,7 +152,7 @@ const FAULTS: readonly (readonly [condition: Statement, fault: string])[] = [
   ],
   [
     sql`${isAt('PAYMENT_DISABLED', ...WAITING_FOR_ACCOUNT, ...AFTER_ACCOUNT_TASK)}
-       AND (${NO_BILL} OR ${NO_DIFFERENCE})`,
+       AND (${NO_BILL} OR ${NO_DIFFERENCE}) AND ${NOT_WITHDRAWN}`,
     'it is in the ledger, and there is no difference of its bill',
   ],
   [
@@ -180,7 +190,10 @@ const FAULTS: readonly (readonly [condition: Statement, fault: string])[] = [
     sql`NOT ${isAt(...WAITING_FOR_SNAPSHOT, 'CANCELLED')} AND ${rowPlace.snapshotTaskId} IS NOT NULL`,
     'it does not wait for a snapshot, and names a snapshot task',
   ],
-  [sql`${isAt('CURRENT')} AND ${snapshot.id} IS NULL`, 'it is current, and there is no snapshot'],
+  [
+    sql`${isAt('CURRENT')} AND ${snapshot.id} IS NULL AND ${NOT_WITHDRAWN}`,
+    'it is current, and there is no snapshot',
+  ],
 ];
 
 const CASES = FAULTS.map(([condition, fault]) => sql`WHEN ${condition} THEN ${fault}`);

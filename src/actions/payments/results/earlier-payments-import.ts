@@ -1,6 +1,7 @@
 /** The kind of import `earlier-payments`: each row is the total that was paid for one month of a station (PAY-13). */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
+import { consequencesOfBill } from '../../../domain/imports/outlook.ts';
 import { maskLongNumbers } from '../../../domain/masked.ts';
 import {
   EARLIER_MISMATCHES,
@@ -20,9 +21,11 @@ import type { Db } from '../../../store/db.ts';
 import { cycleOf, type NamedMapping } from '../../../store/stations/named.ts';
 import type { CheckedRow, StepwiseKind } from '../../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../../ledger/bill-columns.ts';
+import { addConsequences } from '../../ledger/row-consequences.ts';
 import { cellFaultsOf, findMappings, type Named, refusalOf } from '../../stations/find-named.ts';
 import { NAMING_COLUMNS } from '../../stations/station-columns.ts';
 import { judgeEarlierPayments, recordEarlierPayments } from './earlier-payments.ts';
+import { keepEarlierPayments, undoEarlierPayments } from './undo-earlier-payments.ts';
 
 const COLUMNS = {
   partnerName: NAMING_COLUMNS.partnerName,
@@ -91,12 +94,21 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
       const read = rows.map((row, at) =>
         readRow(row, mappings[at]!, { nowMs, rowCounts, layout: table.layout }),
       );
-      yield await checkRows(store, read);
+      yield await addConsequences(store, await checkRows(store, read), ({ amount }, bill) =>
+        consequencesOfBill(null, bill.pushed, bill.paymentBasis, amount),
+      );
     }
   },
 
-  write: (tx, { importId, importer, fileDigest }, payments) =>
-    recordEarlierPayments(tx, payments, { importId, fileDigest, actor: importer.name }),
+  undo: undoEarlierPayments,
+
+  write: async (tx, { importId, importer, fileDigest }, payments) =>
+    keepEarlierPayments(
+      tx,
+      importId,
+      payments,
+      await recordEarlierPayments(tx, payments, { importId, fileDigest, actor: importer.name }),
+    ),
 };
 
 function findMappingsOf(db: Db, partnerOrgId: string | null, rows: readonly TableRow<Name>[]) {

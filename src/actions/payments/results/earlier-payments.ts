@@ -18,7 +18,7 @@ import { newReport } from '../../../domain/payments/results/report.ts';
 import { asKept } from '../../../domain/payments/results/result-refusals.ts';
 import { isSameArrival, isSameMovement } from '../../../domain/payments/results/same-report.ts';
 import { assert, RefusedError } from '../../../errors/errors.ts';
-import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { recordOperations } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import { listDifferencesOfBills } from '../../../store/ledger/difference-of-bill.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
@@ -106,7 +106,7 @@ export async function recordEarlierPayments(
   return ends;
 }
 
-function monthKey(month: Pick<ReportSubject, 'platformStationId' | 'billYearMonth'>): string {
+export function monthKey(month: Pick<ReportSubject, 'platformStationId' | 'billYearMonth'>): string {
   return `${month.platformStationId}/${month.billYearMonth}`;
 }
 
@@ -198,24 +198,37 @@ export function reverseEarlierPayment(
 }
 
 async function reverse(tx: Transaction, payment: StoredEarlierPayment, command: Command): Promise<void> {
-  const { id } = payment;
   await requireReversible(tx, payment);
-  await markReversed(tx, id, command);
-  for (const report of await listEarlierReports(tx, [payment]))
-    if (report.status === 'BOOKED') await moveReport(tx, report, { status: 'DISMISSED' }, command);
-  await markDoubtful(tx, [payment]);
-  await reduceWriteOffs(tx, [payment]);
-  const { partnerOrgId, partnerStationNo, billYearMonth, amount } = payment;
-  await recordOperation(tx, {
-    actor: command.actor,
-    reason: command.reason,
-    action: 'EARLIER_PAYMENT_REVERSE',
-    target: `${partnerOrgId}:${partnerStationNo}`,
-    before: null,
-    after: { earlierPaymentId: id, billYearMonth, amount },
-  });
-  await followPayments(tx, [payment]);
-  await announceAndRefresh(tx, 'bills.reversed', [payment]);
+  await reverseEarlierPayments(tx, [payment], command);
+}
+
+/** The caller has locked the guards, and found the months in no order. */
+export async function reverseEarlierPayments(
+  tx: Transaction,
+  payments: readonly StoredEarlierPayment[],
+  { actor, reason }: Command,
+): Promise<void> {
+  if (payments.length === 0) return;
+  for (const { id } of payments) await markReversed(tx, id, { actor, reason });
+  const months = new Set(payments.map(monthKey));
+  for (const report of await listEarlierReports(tx, payments))
+    if (report.status === 'BOOKED' && months.has(monthKey(report)))
+      await moveReport(tx, report, { status: 'DISMISSED' }, { actor, reason });
+  await markDoubtful(tx, payments);
+  await reduceWriteOffs(tx, payments);
+  await recordOperations(
+    tx,
+    payments.map(({ id, partnerOrgId, partnerStationNo, billYearMonth, amount }) => ({
+      actor,
+      reason,
+      action: 'EARLIER_PAYMENT_REVERSE',
+      target: `${partnerOrgId}:${partnerStationNo}`,
+      before: null,
+      after: { earlierPaymentId: id, billYearMonth, amount },
+    })),
+  );
+  await followPayments(tx, payments);
+  await announceAndRefresh(tx, 'bills.reversed', payments);
 }
 
 async function requireReversible(tx: Transaction, payment: StoredEarlierPayment): Promise<void> {

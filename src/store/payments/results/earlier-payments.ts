@@ -201,3 +201,19 @@ export async function listEarlierPayments(db: Db, filter: EarlierPaymentFilter, 
   const { ids, nextCursor } = await findIdPage(db, { from, id: earlier.id }, filters, page);
   return { items: ids.length === 0 ? [] : await listWhere(db, sql`${earlier.id} IN (${ids})`), nextCursor };
 }
+
+/** Those that stand, for these months and perhaps for further months of the same stations. */
+export function listPaymentsOfImport(
+  db: Db,
+  importId: string,
+  months: readonly PartnerMonth[],
+): Promise<StoredEarlierPayment[]> {
+  const distinct = (name: 'platformStationId' | 'billYearMonth') => [
+    ...new Set(months.map((one) => one[name])),
+  ];
+  return listWhere(
+    db,
+    sql`${earlier.platformStationId} IN (${distinct('platformStationId')}) AND ${earlier.billYearMonth} IN (${distinct('billYearMonth')})
+    AND ${earlier.live} = 1 AND ${earlier.importId} = ${importId}`,
+  );
+}

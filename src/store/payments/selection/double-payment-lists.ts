@@ -45,7 +45,7 @@ const COLUMNS = sql`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')
 
 /**
  * Bills that could be paid if no other partner had been paid for their month, newest first. Only platform stations with
- * several mappings (`shared`) are searched. This is enough, because mappings are never deleted. A filter that is null
+ * several mappings (`shared`) are searched. This is enough, because used mappings stay. A filter that is null
  * is not applied.
  */
 export function listHeldBackBills(

@@ -1,0 +1,106 @@
+/**
+ * The rows of an undo: one for each change that the import has kept (UND-1). The preview does the same work as the undo
+ * and rolls it back, so the two cannot differ in their rules.
+ */
+
+import type { ShownChanges } from '../../domain/imports/import.ts';
+import { type KeptChange, refusalOfObstacle, WITHDRAWN } from '../../domain/imports/undo.ts';
+import type { LongWork } from '../../engine/stage-handler.ts';
+import { forgetChanges, listChangesOf, listKeptChanges } from '../../store/imports/import-changes.ts';
+import type { NewImportRow } from '../../store/imports/import-rows.ts';
+import { lockImport, type StoredImport } from '../../store/imports/imports.ts';
+import { listStationsNamed } from '../../store/stations/named.ts';
+import type { RowEnd, UndoEnd } from './import-kind.ts';
+import { contextOf } from './import-table.ts';
+import { KINDS } from './kinds.ts';
+import { type RowWriter, writeInHalves } from './run-import.ts';
+
+const CHANGES_PER_STEP = 200;
+
+type Undone = RowEnd & { readonly changes?: ShownChanges };
+
+/** The request of a row is the subject of its change. */
+export function undoWriterOf({ kind, undoesImportId }: StoredImport): RowWriter {
+  return {
+    name: kind,
+    rowsPerStep: CHANGES_PER_STEP,
+    async write(
+      tx,
+      { importer, reason },
+      requests: readonly Pick<KeptChange, 'subject'>[],
+    ): Promise<Undone[]> {
+      // Two undos of one import take turns.
+      const undone = (await lockImport(tx, undoesImportId!))!;
+      const changes = await listChangesOf(
+        tx,
+        undone.id,
+        requests.map(({ subject }) => subject),
+      );
+      const context = {
+        undone,
+        importer,
+        author: { actor: importer.name, reason: (reason ?? 'preview').slice(0, 255).toWellFormed() },
+      };
+      const results = changes.length === 0 ? [] : await KINDS[kind].undo!(tx, context, changes);
+      await forgetChanges(
+        tx,
+        undone.id,
+        changes.flatMap(({ subject }, at) => (typeof results[at] === 'string' ? [] : subject)),
+      );
+      const ends = new Map(changes.map((change, at) => [change.subject, endOf(change, results[at]!)]));
+      return requests.map(({ subject }) => ends.get(subject) ?? { outcome: 'UNCHANGED' });
+    },
+  };
+}
+
+function endOf({ former }: KeptChange, result: UndoEnd): Undone {
+  if (typeof result === 'string') return { outcome: 'REFUSED', refusal: refusalOfObstacle(result) };
+  return { outcome: 'CHANGED', changes: result, ...(former === null && { note: WITHDRAWN }) };
+}
+
+/** Thrown to roll the preview back. */
+class Rollback extends Error {}
+
+export async function* previewUndo(run: LongWork, stored: StoredImport): AsyncGenerator<NewImportRow[]> {
+  let rowNo = 0;
+  for (let after = ''; ; ) {
+    run.signal.throwIfAborted();
+    const changes = await listKeptChanges(run.store, stored.undoesImportId!, after, CHANGES_PER_STEP);
+    if (changes.length === 0) return;
+    after = changes.at(-1)!.subject;
+    let ends: readonly Undone[] = [];
+    const trying = run.store.transaction('preview undo', async (tx) => {
+      ends = await writeInHalves(tx, undoWriterOf(stored), contextOf(stored), changes);
+      throw new Rollback();
+    });
+    await trying.catch((error) => {
+      if (!(error instanceof Rollback)) throw error;
+    });
+    const stations = await listStationsNamed(
+      run.store,
+      [],
+      changes.flatMap(({ cells }) => cells.platformStationId ?? []),
+    );
+    const names = new Map<unknown, object>(
+      stations.map(({ id, stationNo, householdName }) => [
+        id,
+        { platformStationNo: stationNo, householdName },
+      ]),
+    );
+    yield changes.map(({ subject, cells: { platformStationId, ...cells } }, at) => {
+      const end = ends[at]!;
+      return {
+        rowNo: ++rowNo,
+        sheet: null,
+        sheetRowNo: null,
+        written: [],
+        cells: { ...cells, ...names.get(platformStationId) },
+        amount: cells.rent ?? cells.amount ?? null,
+        outcome: end.outcome,
+        requested: end.outcome === 'CHANGED' ? { subject } : null,
+        refusal: 'refusal' in end ? end.refusal : (end.note ?? null),
+        changes: end.changes ?? null,
+      };
+    });
+  }
+}

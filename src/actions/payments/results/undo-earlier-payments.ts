@@ -1,0 +1,76 @@
+/** Undoes an import of earlier payments: reverses those that it has recorded, and dismisses those that wait (UND-4). */
+
+import type { KeptChange } from '../../../domain/imports/undo.ts';
+import type { NewEarlierPayment } from '../../../domain/payments/results/earlier-payment.ts';
+import { RefusedError } from '../../../errors/errors.ts';
+import { keepChanges } from '../../../store/imports/import-changes.ts';
+import { listMonthObstacles } from '../../../store/ledger/month-obstacles.ts';
+import { listPaymentsOfImport } from '../../../store/payments/results/earlier-payments.ts';
+import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.ts';
+import { listEarlierReports } from '../../../store/payments/results/reports.ts';
+import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import type { RowEnd, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
+import { decideStep } from './decide-reports.ts';
+import { monthKey, reverseEarlierPayments } from './earlier-payments.ts';
+
+/** @param ends of `recordEarlierPayments`, which are passed on */
+export async function keepEarlierPayments(
+  tx: Transaction,
+  importId: string,
+  payments: readonly NewEarlierPayment[],
+  ends: RowEnd[],
+): Promise<RowEnd[]> {
+  const stored = payments.filter((_, at) => ends[at]!.outcome === 'CREATED' || 'isKept' in ends[at]!);
+  await keepChanges(
+    tx,
+    importId,
+    stored.map(({ partnerOrgId, partnerStationNo, platformStationId, billYearMonth, amount }) => ({
+      subject: `${billYearMonth}/${platformStationId}`,
+      cells: { partnerStationNo, platformStationId, billYearMonth, amount },
+      former: null,
+      written: { partnerOrgId, platformStationId, billYearMonth },
+    })),
+  );
+  return ends;
+}
+
+export async function undoEarlierPayments(
+  tx: Transaction,
+  { undone, author, importer }: UndoContext,
+  changes: readonly KeptChange<never, PartnerMonth>[],
+): Promise<UndoEnd[]> {
+  const months = changes.map(({ written }) => written);
+  await lockGuards(
+    tx,
+    months.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+  );
+  const obstacles = await listMonthObstacles(tx, months, undone);
+  const payments = Map.groupBy(await listPaymentsOfImport(tx, undone.id, months), monthKey);
+  const waiting = Map.groupBy(
+    (await listEarlierReports(tx, months)).filter(
+      (one) => one.importId === undone.id && one.status === 'OPEN',
+    ),
+    monthKey,
+  );
+  const ends = months.map((month, at): UndoEnd => {
+    if (payments.has(monthKey(month))) return obstacles[at]!.toChange ?? {};
+    return waiting.has(monthKey(month)) ? {} : 'CHANGED_SINCE';
+  });
+  const keys = months.filter((_, at) => typeof ends[at] !== 'string').map(monthKey);
+  await reverseEarlierPayments(
+    tx,
+    keys.flatMap((key) => payments.get(key) ?? []),
+    author,
+  );
+  const reports = keys.flatMap((key) => waiting.get(key) ?? []);
+  if (reports.length === 0) return ends;
+  const [left] = await decideStep(tx, reports, {
+    ids: [],
+    decision: 'DISMISS',
+    reason: author.reason,
+    requester: importer,
+  });
+  if (left !== undefined) throw new RefusedError('conflict', left.code, left.message);
+  return ends;
+}

@@ -1,0 +1,122 @@
+/** Keeps what an import of our own bills replaces, and brings it back (UND-3). */
+import { randomBytes } from 'node:crypto';
+import { changesBack, type KeptChange } from '../../domain/imports/undo.ts';
+import type { PlatformBillAmounts } from '../../domain/ledger/platform-bill.ts';
+import { BILL_AMOUNTS } from '../../domain/money.ts';
+import { shanghaiMonth } from '../../domain/month.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import { keepChanges } from '../../store/imports/import-changes.ts';
+import { listBillsOfStationMonths } from '../../store/ledger/former-bills.ts';
+import { keepVerdicts } from '../../store/ledger/former-verdicts.ts';
+import { listMonthObstacles } from '../../store/ledger/month-obstacles.ts';
+import type { PartnerMonth } from '../../store/payments/results/paid-amounts.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { UndoContext, UndoEnd } from '../imports/import-kind.ts';
+import {
+  keyOf,
+  type PlatformBillState,
+  readPlatformBillState,
+  refuseFaults,
+} from '../ledger/platform-bill-state.ts';
+import { giveBackVerdicts } from '../ledger/take-back-bills.ts';
+import { applyPlatformBills } from '../ledger/write-platform-bills.ts';
+import { lockStations } from './change-history.ts';
+
+type Written = PartnerMonth & { readonly amounts: PlatformBillAmounts };
+type Change = KeptChange<PlatformBillAmounts, Written>;
+
+/** Call it under the guards, before one partner's bills are written. */
+export async function keepOwnBills(
+  tx: Transaction,
+  importId: string,
+  { stations }: PlatformBillState,
+  bills: readonly (Written & { readonly seen: PlatformBillAmounts | null })[],
+): Promise<void> {
+  if (bills.length === 0) return;
+  const changes = bills.map(({ seen, ...written }): Change => {
+    const {
+      partnerOrgId,
+      platformStationId,
+      billYearMonth,
+      amounts: { rent },
+    } = written;
+    return {
+      subject: `${billYearMonth}/${partnerOrgId}/${platformStationId}`,
+      cells: {
+        partnerStationNo: stations.get(platformStationId)!.partnerStationNo,
+        platformStationId,
+        billYearMonth,
+        rent,
+      },
+      former: seen,
+      written,
+    };
+  });
+  await keepChanges(tx, importId, changes);
+  const theirs = await listBillsOfStationMonths(tx, bills[0]!.partnerOrgId, bills);
+  await keepVerdicts(
+    tx,
+    importId,
+    theirs.map((bill) => bill.partnerBillId),
+  );
+}
+
+export async function undoOwnBills(
+  tx: Transaction,
+  { undone, author }: UndoContext,
+  changes: readonly Change[],
+): Promise<UndoEnd[]> {
+  await lockStations(
+    tx,
+    changes.map(({ written }) => written),
+  );
+  const nowMs = await readMonthTimeMs(tx);
+  const ends = new Map<Change, UndoEnd>();
+  for (const [partnerOrgId, own] of Map.groupBy(changes, ({ written }) => written.partnerOrgId)) {
+    const months = own.map(({ written }) => written);
+    const state = await readPlatformBillState(tx, { partnerOrgId, requests: months }, shanghaiMonth(nowMs));
+    for (const [at, { toChange }] of (await listMonthObstacles(tx, months, undone)).entries()) {
+      const stored = state.billOf(months[at]!);
+      const isSame =
+        stored?.deleted === 0 && BILL_AMOUNTS.every((name) => stored[name] === months[at]!.amounts[name]);
+      const obstacle = isSame ? toChange : 'CHANGED_SINCE';
+      if (obstacle !== null) ends.set(own[at]!, obstacle);
+    }
+    const allowed = own.filter((change) => !ends.has(change));
+    if (allowed.length === 0) continue;
+    const requests = allowed.map(({ written, former }) => ({
+      ...written,
+      amounts: former,
+      pointer: written.billYearMonth,
+    }));
+    refuseFaults(requests, state);
+    const readTheirs = async () =>
+      new Map(
+        (await listBillsOfStationMonths(tx, partnerOrgId, requests)).map((bill) => [
+          `${bill.platformStationId}/${bill.billYearMonth}`,
+          bill,
+        ]),
+      );
+    const before = await readTheirs();
+    await applyPlatformBills(
+      tx,
+      { ...author, partnerOrgId, requests, traceId: randomBytes(16).toString('hex') },
+      state,
+      nowMs,
+    );
+    await giveBackVerdicts(tx, [...before.values()]);
+    const after = await readTheirs();
+    for (const change of allowed) {
+      const { written, former } = change;
+      ends.set(change, {
+        ...(former && changesBack(BILL_AMOUNTS, written.amounts, former)),
+        ...changesBack(
+          ['partnerQueryStatus'],
+          before.get(keyOf(written)) ?? {},
+          after.get(keyOf(written)) ?? {},
+        ),
+      });
+    }
+  }
+  return changes.map((change) => ends.get(change)!);
+}

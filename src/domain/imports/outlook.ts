@@ -1,0 +1,150 @@
+/** The first lines of a preview: whose rows are written, for which months, and what follows for money (IMP-13). */
+
+import type { PaymentBasis } from '../ledger/payment-terms.ts';
+import { worthOf } from '../ledger/worth.ts';
+import { amount, BILL_AMOUNTS, maxOfZeroAnd, moneyText } from '../money.ts';
+import type { Text } from '../text.ts';
+import type { Words } from '../words.ts';
+import { type ImportKindName, type RowOutcome, type ShownChanges, WRITING_OUTCOMES } from './import.ts';
+
+export const CONSEQUENCES = [
+  'PAID_BILLS_CHANGE',
+  'OVERPAYMENTS_ARISE',
+  'PAID_BILLS_GROW',
+  'VERDICTS_END',
+  'PAYMENTS_REVERSED',
+  'COMPANIES_CHANGE',
+  'OWNERS_CHANGE',
+  'MAPPINGS_CHANGE',
+  'TERMS_CHANGE',
+] as const;
+export type Consequence = (typeof CONSEQUENCES)[number];
+
+export const CONSEQUENCE_WORDS: Words<Consequence> = {
+  PAID_BILLS_CHANGE: { en: 'Bills of paid months change', zh: '已付款账期的账单将被更改' },
+  OVERPAYMENTS_ARISE: { en: 'Overpayments arise', zh: '将产生多付' },
+  PAID_BILLS_GROW: { en: 'More becomes owed for paid months', zh: '已付款账期将增加应付金额' },
+  VERDICTS_END: { en: 'Verified or rejected bills lose their verdict', zh: '已校核或不合格的账单须重新校核' },
+  PAYMENTS_REVERSED: {
+    en: 'Earlier payments are reversed, so their months can be paid again',
+    zh: '历史付款将被冲销，这些账期可再次付款',
+  },
+  COMPANIES_CHANGE: { en: 'Stations move to another project company', zh: '电站将改属其他项目公司' },
+  OWNERS_CHANGE: { en: 'Stations get another household', zh: '电站将更换户主' },
+  MAPPINGS_CHANGE: { en: 'Stations get another number or other months', zh: '电站的站号或生效月份将改变' },
+  TERMS_CHANGE: { en: 'Opening balances or payment cycles change', zh: '期初余额或付款周期将改变' },
+};
+
+/** Those of one row, each with its amount if it has one. */
+export type Consequences = Readonly<Partial<Record<Consequence, string | null>>>;
+
+export interface RowsAndSum<Name extends string = string> {
+  readonly name: Name;
+  readonly rows: number;
+  readonly amount: string | null;
+}
+
+export interface Outlook {
+  /** Only if the rows name their partners. */
+  readonly partners: readonly RowsAndSum[];
+  readonly months: readonly RowsAndSum[];
+  readonly consequences: readonly RowsAndSum<Consequence>[];
+  /** The file seems to be of another partner or kind (IMP-14). */
+  readonly mixUp: Text | null;
+}
+
+interface Receipt {
+  readonly outcome: RowOutcome;
+  readonly cells: Readonly<Record<string, string | null>>;
+  readonly amount: string | null;
+  readonly changes: ShownChanges | null;
+}
+
+type Amounts = Readonly<Record<(typeof BILL_AMOUNTS)[number], string | null>>;
+
+/** @param before null for a new bill, whose month may have an earlier payment */
+export function consequencesOfBill(
+  before: Amounts | null,
+  after: Amounts,
+  paymentBasis: PaymentBasis,
+  paid: string,
+): Consequences {
+  if (!amount(paid).greaterThan(0) || BILL_AMOUNTS.every((name) => before?.[name] === after[name])) return {};
+  const openOf = (bill: Amounts) =>
+    worthOf({
+      paymentBasis,
+      paid,
+      rent: bill.rent!,
+      preRent: bill.preRent,
+      deduction: bill.deductionAmount,
+      freeze: bill.freezeAmount,
+    }).minus(amount(paid));
+  const [was, now] = [before === null ? amount(null) : openOf(before), openOf(after)];
+  const overpaid = maxOfZeroAnd(now.negated()).minus(maxOfZeroAnd(was.negated()));
+  const owed = maxOfZeroAnd(now).minus(maxOfZeroAnd(was));
+  return {
+    ...(before !== null && { PAID_BILLS_CHANGE: null }),
+    ...(overpaid.greaterThan(0) && { OVERPAYMENTS_ARISE: moneyText(overpaid) }),
+    ...(before !== null && owed.greaterThan(0) && { PAID_BILLS_GROW: moneyText(owed) }),
+  };
+}
+
+export function consequencesOfUndo(kind: ImportKindName, row: Receipt): Consequences {
+  return kind === 'earlier-payments' ? { PAYMENTS_REVERSED: row.amount } : {};
+}
+
+const BY_FIELD: Readonly<Record<string, Consequence>> = {
+  projectCompanyName: 'COMPANIES_CHANGE',
+  householdName: 'OWNERS_CHANGE',
+  platformStationNo: 'MAPPINGS_CHANGE',
+  partnerStationNo: 'MAPPINGS_CHANGE',
+  activeFromMonth: 'MAPPINGS_CHANGE',
+  activeToMonth: 'MAPPINGS_CHANGE',
+  openingBalance: 'TERMS_CHANGE',
+  paymentCycle: 'TERMS_CHANGE',
+};
+
+/** Filling in an empty name moves nothing, but an end or a cycle does. */
+function consequencesOfChanges({ changes, outcome }: Receipt): Consequence[] {
+  return Object.entries(changes ?? {}).flatMap(([field, [before, after]]) => {
+    if (field === 'partnerQueryStatus') return after === 'NOT_VERIFIED' ? 'VERDICTS_END' : [];
+    const counts =
+      before !== null || (outcome === 'CHANGED' && ['activeToMonth', 'paymentCycle'].includes(field));
+    return (counts && BY_FIELD[field]) || [];
+  });
+}
+
+export class OutlookSums {
+  readonly #partners = new Map<string, RowsAndSum>();
+  readonly #months = new Map<string, RowsAndSum>();
+  readonly #consequences = new Map<Consequence, RowsAndSum<Consequence>>();
+
+  /** @param given those that the row's changes do not show */
+  add(row: Receipt, given: Consequences = {}): void {
+    if (!WRITING_OUTCOMES.includes(row.outcome)) return;
+    count(this.#partners, row.cells.partnerName, row.amount);
+    count(this.#months, row.cells.billYearMonth, row.amount);
+    for (const name of new Set([...consequencesOfChanges(row), ...(Object.keys(given) as Consequence[])]))
+      count(this.#consequences, name, given[name] ?? null);
+  }
+
+  result(mixUp: Text | null): Outlook {
+    const sorted = (sums: Map<string, RowsAndSum>) => [...sums.keys()].sort().map((name) => sums.get(name)!);
+    const consequences = CONSEQUENCES.flatMap((name) => this.#consequences.get(name) ?? []);
+    return { partners: sorted(this.#partners), months: sorted(this.#months), consequences, mixUp };
+  }
+}
+
+function count<Name extends string>(
+  sums: Map<Name, RowsAndSum<Name>>,
+  name: Name | null | undefined,
+  added: string | null,
+): void {
+  if (name == null) return;
+  const { rows = 0, amount: sum = null } = sums.get(name) ?? {};
+  sums.set(name, {
+    name,
+    rows: rows + 1,
+    amount: added === null ? sum : moneyText(amount(sum).plus(amount(added))),
+  });
+}

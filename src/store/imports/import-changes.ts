@@ -1,0 +1,81 @@
+/** The changes that an import keeps for its undo (UND-1). */
+
+import type { KeptChange } from '../../domain/imports/undo.ts';
+import type { Db } from '../db.ts';
+import { FormerVerdict, ImportChange } from '../entities/import-change.ts';
+import { AS, alias, insertInto, joined, narrowed, pick, type Statement, sql } from '../statement.ts';
+import { jsonOrNull } from '../text-in-sql.ts';
+
+const change = alias(ImportChange);
+const verdict = alias(FormerVerdict);
+
+const DELETED_AT_ONCE = 5_000;
+const COLUMNS = narrowed<KeptChange>(pick(change, 'subject', 'cells', 'former', 'written'));
+
+/** A new company is no row of the undo. It is withdrawn with the last station that names it. */
+export const COMPANY_SUBJECT = 'company/';
+
+const rowsOf = (importId: string | Statement): Statement =>
+  sql`FROM ${change} WHERE ${change.importId} = ${importId} AND ${change.subject} NOT LIKE ${`${COMPANY_SUBJECT}%`}`;
+
+export function hasKeptChanges(importId: Statement): Statement {
+  return sql`EXISTS (SELECT 1 ${rowsOf(importId)})`;
+}
+
+export async function keepChanges(db: Db, importId: string, changes: readonly KeptChange[]): Promise<void> {
+  if (changes.length === 0) return;
+  const rows = changes.map(({ subject, cells, former, written }) => ({
+    importId,
+    subject,
+    cells: JSON.stringify(cells),
+    former: jsonOrNull(former),
+    written: JSON.stringify(written),
+  }));
+  const replaced = [change.cells, change.former, change.written].map(
+    (column) => sql`${column} = VALUES(${column})`,
+  );
+  // Not counted: several rows of a file can have one subject.
+  await db.change(sql`${insertInto(ImportChange, rows)} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')}`);
+}
+
+export async function countKeptChanges(db: Db, importId: string): Promise<number> {
+  return Number((await db.one(sql`SELECT COUNT(*) ${AS.text('count')} ${rowsOf(importId)}`)).count);
+}
+
+export function listKeptChanges(
+  db: Db,
+  importId: string,
+  afterSubject: string,
+  limit: number,
+): Promise<KeptChange[]> {
+  return db.many(
+    sql`SELECT ${COLUMNS} ${rowsOf(importId)} AND ${change.subject} > ${afterSubject} ORDER BY ${change.subject} LIMIT ${limit}`,
+  );
+}
+
+export async function listChangesOf(
+  db: Db,
+  importId: string,
+  subjects: readonly string[],
+): Promise<KeptChange[]> {
+  if (subjects.length === 0) return [];
+  return db.many(
+    sql`SELECT ${COLUMNS} FROM ${change} WHERE ${change.importId} = ${importId} AND ${change.subject} IN (${subjects})`,
+  );
+}
+
+export async function forgetChanges(db: Db, importId: string, subjects: readonly string[]): Promise<void> {
+  if (subjects.length === 0) return;
+  await db.changeExactly(
+    subjects.length,
+    'undoing changes of an import',
+    sql`DELETE FROM ${change} WHERE ${change.importId} = ${importId} AND ${change.subject} IN (${subjects})`,
+  );
+}
+
+export async function deleteKeptChanges(db: Db, importId: string): Promise<void> {
+  for (const table of [change, verdict]) {
+    const some = sql`DELETE FROM ${table} WHERE ${table.importId} = ${importId} LIMIT ${DELETED_AT_ONCE}`;
+    while ((await db.change(some)) === DELETED_AT_ONCE);
+  }
+}
