@@ -78,19 +78,20 @@ describe('architecture: the sources of the console', () => {
     }
   });
 
-  it('CON-42 the button that starts an import requires a reason if its kind needs one, always or for changed rows', () => {
+  it('CON-42 IMP-13 UND-1 the button that starts an import requires a reason if its kind needs one, for consequences, and for an undo', () => {
     const starting = listButtons().filter(({ attributes }) => /\bstart\w*Import\b/.test(attributes.run!));
     expect(starting).to.not.have.length(0);
     for (const { file, attributes } of starting)
       for (const kind of Object.values(KINDS))
-        for (const [rows, isNeeded] of [
+        for (const [rows, isNeeded, consequences = []] of [
           [{ CREATED: 1, CHANGED: 0 }, kind.needsReason],
           [{ CREATED: 0, CHANGED: 1 }, kind.needsReason || kind.needsReasonToChange],
+          [{ CREATED: 1, CHANGED: 0 }, true, ['VERDICTS_END']],
         ] as const)
           expect(
-            evaluate(attributes.reason, { kind, rows }),
+            evaluate(attributes.reason, { kind, rows, one: { consequences } }),
             `${file}, ${kind.name}, ${rows.CHANGED} changed`,
-          ).to.equal(isNeeded ? 'required' : 'none');
+          ).to.equal(isNeeded || file.includes('/undo/') ? 'required' : 'none');
     expect(KINDS.mappings.needsReason).to.equal(true);
   });
 

@@ -14,10 +14,12 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { Headings } from './headings.tsx';
+import { OutlookLines } from './outlook.tsx';
 import { Rows } from './rows.tsx';
 import { Statements } from './statements.tsx';
 import { FileButtons, FileNotice } from './stored-file.tsx';
 import { Summary } from './summary.tsx';
+import { UndoneNotice } from './undo/summary.tsx';
 import { useCheckAgain } from './use-check-again.ts';
 import { useImportKinds } from './use-import-kinds.ts';
 import { FirstWarnings, Warnings } from './warnings.tsx';
@@ -31,7 +33,7 @@ const REFRESH_MS: Partial<Record<Import['state'], number>> = {
 };
 
 export function ImportPage() {
-  const { imports: words } = useTexts();
+  const { imports: words, undo } = useTexts();
   const formats = useFormats();
   const { importId = '' } = useParams();
   const query = useQuery({
@@ -44,14 +46,23 @@ export function ImportPage() {
   useForgetOtherPages(one?.startedBy != null);
   return (
     <Page
-      title={one === undefined ? words.title : words.kinds[one.kind].action}
+      title={
+        one === undefined
+          ? words.title
+          : one.undoesImportId === null
+            ? words.kinds[one.kind].action
+            : undo.title(words.kindNames[one.kind])
+      }
       about={
         one &&
         [
           one.fileName,
           one.partnerName,
           one.orderNo,
-          words.uploaded(one.createdBy, formats.time(one.createTime)),
+          (one.undoesImportId === null ? words.uploaded : undo.requested)(
+            one.createdBy,
+            formats.time(one.createTime),
+          ),
         ]
           .filter((part) => part !== null)
           .join(' · ')
@@ -90,6 +101,8 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   return (
     <>
       <FirstWarnings one={one} />
+      <OutlookLines one={one} />
+      <UndoneNotice one={one} />
       <FileNotice one={one} />
       <PauseNotice
         partnerOrgId={one.partnerOrgId ?? undefined}

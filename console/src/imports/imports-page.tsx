@@ -32,7 +32,7 @@ const TONES: Readonly<Record<Import['state'], Tone>> = {
 };
 
 export function ImportsPage() {
-  const { imports: words, filters: labels } = useTexts();
+  const { imports: words, filters: labels, undo } = useTexts();
   const formats = useFormats();
   const [chosen, change] = useFilters(['kind', 'partnerOrgId']);
   const filters = { ...chosen, kind: IMPORT_KINDS.find((kind) => kind === chosen.kind) };
@@ -87,7 +87,11 @@ export function ImportsPage() {
               </>
             ),
           },
-          { title: words.kind, render: (_, { kind }) => words.kindNames[kind] },
+          {
+            title: words.kind,
+            render: (_, { kind, undoesImportId }) =>
+              undoesImportId === null ? words.kindNames[kind] : undo.title(words.kindNames[kind]),
+          },
           {
             title: labels.partner,
             render: (_, one) => (
@@ -100,6 +104,12 @@ export function ImportsPage() {
           {
             title: labels.state,
             render: (_, one) => {
+              if (one.undoId !== null || (one.undoesImportId !== null && one.state === 'DONE'))
+                return (
+                  <StateTag tone="neutral">
+                    {one.undo === 'POSSIBLE' ? undo.partlyUndone : undo.undone}
+                  </StateTag>
+                );
               const { atBank } = countRows(one);
               return (
                 <>

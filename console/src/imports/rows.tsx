@@ -19,7 +19,7 @@ import { countRows, isAtBank } from './at-bank.ts';
 
 const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
   CREATED: 'good',
-  CHANGED: 'good',
+  CHANGED: 'neutral',
   UNCHANGED: 'neutral',
   REFUSED: 'warn',
 };
@@ -28,7 +28,9 @@ const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
 const ALL = 'ALL';
 
 export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
-  const { imports: words } = useTexts();
+  const { imports: words, undo } = useTexts();
+  const outcomes: Readonly<Record<string, string>> =
+    one.undoesImportId === null ? words.outcomes : undo.outcomes;
   const show = useShownValue(kind);
   const [chosen, change] = useFilters(['outcome', 'stationSelection']);
   const counts = countRows(one);
@@ -57,7 +59,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
           label={words.result}
           choices={{
             [ALL]: words.allRows,
-            ...words.outcomes,
+            ...outcomes,
             ...(counts.atBank > 0 ? { REFUSED: refused } : {}),
           }}
           value={filters.outcome ?? ALL}
@@ -85,7 +87,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
               isAtBank(row) ? (
                 <StateTag tone="neutral">{words.atBank}</StateTag>
               ) : (
-                <StateTag tone={TONES[row.outcome]}>{words.outcomes[row.outcome]}</StateTag>
+                <StateTag tone={TONES[row.outcome]}>{outcomes[row.outcome]!}</StateTag>
               ),
           },
           ...(loaded.some(hasDetails)

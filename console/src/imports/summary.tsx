@@ -17,6 +17,8 @@ import { LinkButton } from '../parts/link-button.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { countRows } from './at-bank.ts';
 import { downloadPath } from './download-path.ts';
+import { ResumeButton, StopButton, UndoButton } from './undo/buttons.tsx';
+import { UndoSummary } from './undo/summary.tsx';
 
 interface SummaryProps {
   readonly one: Import;
@@ -41,7 +43,9 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
   const formats = useFormats();
   const { state } = one;
   const rows = countRows(one);
-  if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} />;
+  if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} hasRole={hasRole} />;
+  if (one.undoesImportId !== null && (state === 'CHECKED' || state === 'DONE'))
+    return <UndoSummary one={one} kind={kind} />;
   const isPreview = state === 'CHECKED';
   const resultPath = state === 'DONE' ? resultPathOf(one) : null;
   return (
@@ -57,12 +61,13 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
         rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 ? (
           <Confirm one={one} kind={kind} disabled={isChanging} />
         ) : null}
-        <Flex gap={8} wrap>
+        <Flex gap={8} wrap align="center">
           {resultPath === null ? null : (
             <LinkButton type="primary" to={resultPath}>
               {words.kinds[one.kind].see}
             </LinkButton>
           )}
+          {hasRole ? <ResumeButton one={one} /> : null}
           {state === 'STOPPED' || state === 'FAILED' ? (
             <LinkButton
               to={withQuery('/tasks', {
@@ -85,6 +90,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
               {state === 'REFUSED' || rows.REFUSED > 0 ? words.uploadCorrected : words.uploadAnother}
             </LinkButton>
           ) : null}
+          {hasRole ? <UndoButton one={one} /> : null}
         </Flex>
         {one.startTime === null ? null : (
           <span className="soft">
@@ -96,10 +102,12 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
   );
 }
 
-function Working({ one: { state, progress } }: { one: Import }) {
-  const { imports: words } = useTexts();
+function Working({ one, hasRole }: Pick<SummaryProps, 'one' | 'hasRole'>) {
+  const { state, progress } = one;
+  const { imports: words, undo } = useTexts();
   const formats = useFormats();
-  const sentence = state === 'RUNNING' ? words.running : words.checking;
+  const sentence =
+    state === 'RUNNING' ? (one.undoesImportId === null ? words : undo).running : words.checking;
   const text =
     progress === null ? words.reading : sentence(formats.count(progress.done), formats.count(progress.total));
   return (
@@ -107,6 +115,7 @@ function Working({ one: { state, progress } }: { one: Import }) {
       <Flex gap={12} align="center">
         <Spin size="small" />
         <span role="status">{text}</span>
+        {hasRole && state === 'RUNNING' ? <StopButton one={one} /> : null}
       </Flex>
       {progress === null ? null : (
         <Progress
@@ -131,11 +140,19 @@ function useExtent(one: Import): string {
 }
 
 function Verdict({ one }: { one: Import }) {
-  const { imports: words } = useTexts();
+  const { imports: words, undo } = useTexts();
   const formats = useFormats();
   const extent = useExtent(one);
   const { state } = one;
   const rows = countRows(one);
+  if (state === 'STOPPED' && one.startedBy !== null && one.progress !== null)
+    return (
+      <Alert
+        type="warning"
+        showIcon
+        title={undo.stopped(formats.count(one.progress.done), formats.count(one.progress.total))}
+      />
+    );
   if (state === 'STOPPED' || state === 'FAILED')
     return <Alert type="error" showIcon title={state === 'FAILED' ? words.failed : words.stopped} />;
   if (state === 'REFUSED') {
@@ -154,7 +171,7 @@ function Verdict({ one }: { one: Import }) {
   const leftOut = rowsLeftOut(one);
   if (isEmpty && one.keptRows + repeatsOf(one) > 0 && leftOut === 0) return null;
   const sentence = state === 'DONE' ? words.done : words.checked;
-  const withoutRefusals = state === 'DONE' ? 'success' : 'info';
+  const withoutRefusals = state === 'DONE' ? 'success' : one.consequences.length > 0 ? 'warning' : 'info';
   return (
     <Alert
       type={rows.REFUSED > 0 ? 'warning' : withoutRefusals}
@@ -228,7 +245,11 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
           {one.kind === 'bills' && rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
         </>
       }
-      reason={kind.needsReason || (kind.needsReasonToChange && rows.CHANGED > 0) ? 'required' : 'none'}
+      reason={
+        kind.needsReason || one.consequences.length > 0 || (kind.needsReasonToChange && rows.CHANGED > 0)
+          ? 'required'
+          : 'none'
+      }
       disabled={disabled}
       run={(reason) =>
         startImport({ path: { id }, body: { checkNo, ...optionalReason(reason) }, throwOnError: true })

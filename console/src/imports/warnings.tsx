@@ -8,7 +8,7 @@ import { unreadMoneyOf } from './unread-money.ts';
 
 /** The import would do something else than the file suggests (AMT-9, PYE-4). */
 export function FirstWarnings({ one }: { one: Import }) {
-  if (one.state !== 'CHECKED') return null;
+  if (one.state !== 'CHECKED' && one.state !== 'REFUSED') return null;
   return one.warnings.map((warning) => <Alert key={warning} type="warning" showIcon title={warning} />);
 }
 

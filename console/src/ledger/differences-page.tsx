@@ -24,6 +24,7 @@ import type { DifferenceStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { BothSides, DifferingAmounts } from './both-sides.tsx';
+import { WithdrawBills } from './withdraw-bills.tsx';
 
 const THRESHOLDS_YUAN = ['1', '10', '100'];
 const TONES: Readonly<Record<DifferenceStatus, Tone>> = {
@@ -125,11 +126,14 @@ export function DifferencesPage() {
         rowKey="id"
         expandable={{
           expandedRowRender: (difference) => (
-            <BothSides
-              sides={difference}
-              basis={difference.paymentBasis}
-              lacksProposal={difference.lacksProposal}
-            />
+            <>
+              <BothSides
+                sides={difference}
+                basis={difference.paymentBasis}
+                lacksProposal={difference.lacksProposal}
+              />
+              <WithdrawBills difference={difference} />
+            </>
           ),
         }}
         columns={[

@@ -4,6 +4,7 @@ import * as bank from '../bank/texts-en.ts';
 import * as bulk from '../bulk/texts-en.ts';
 import * as events from '../events/texts-en.ts';
 import * as imports from '../imports/texts-en.ts';
+import * as undo from '../imports/undo/texts-en.ts';
 import * as inspection from '../inspection/texts-en.ts';
 import * as ledger from '../ledger/texts-en.ts';
 import * as overview from '../overview/texts-en.ts';
@@ -130,6 +131,7 @@ export const en: Texts = {
   ...bulk,
   ...events,
   ...imports,
+  ...undo,
   ...inspection,
   ...ledger,
   ...overpayments,

@@ -7,6 +7,7 @@ import * as bank from '../bank/texts-zh.ts';
 import * as bulk from '../bulk/texts-zh.ts';
 import * as events from '../events/texts-zh.ts';
 import * as imports from '../imports/texts-zh.ts';
+import * as undo from '../imports/undo/texts-zh.ts';
 import * as inspection from '../inspection/texts-zh.ts';
 import * as ledger from '../ledger/texts-zh.ts';
 import * as overview from '../overview/texts-zh.ts';
@@ -131,6 +132,7 @@ export const zh = {
   ...bulk,
   ...events,
   ...imports,
+  ...undo,
   ...inspection,
   ...ledger,
   ...overpayments,
