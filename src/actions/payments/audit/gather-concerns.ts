@@ -24,7 +24,7 @@ import type { AuditPlan } from '../../../store/entities/payment.ts';
 import { listPartnersWithProposals } from '../../../store/ledger/checked-stations.ts';
 import { findPartner } from '../../../store/partners/partners.ts';
 import { listAudits } from '../../../store/payments/audit/audits.ts';
-import { CHANGED_AMOUNTS } from '../../../store/payments/audit/changed-amounts.ts';
+import { APPROVED_DEDUCTION, CHANGED_AMOUNTS } from '../../../store/payments/audit/changed-amounts.ts';
 import {
   type AuditedBill,
   insertConcerns,
@@ -42,7 +42,7 @@ import {
   REVISED_ACCOUNTS,
   UNCONFIRMED_ACCOUNTS,
 } from '../../../store/payments/audit/unconfirmed-accounts.ts';
-import { hasBillsUpTo, listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
+import { listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listNamedBills } from '../../../store/payments/selection/session-bills.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -121,6 +121,7 @@ async function findNewConcerns(
     ...withProposals.filter((id) => id !== order.partnerOrgId).map(coveredByProposalsOf),
     ...(withProposals.includes(order.partnerOrgId) ? [...OTHER_MONTHS_PAID_BEFORE, OUR_HIGH_RENT] : []),
     ...CHANGED_AMOUNTS,
+    ...(bills.some((bill) => bill.preRentApprovedExcess !== null) ? [APPROVED_DEDUCTION] : []),
     ...(bills.some(({ payeeId }) => payeeId !== null) ? UNCONFIRMED_ACCOUNTS : []),
     ...(order.currentPublishVersion === '1' ? [] : [REVISED_ACCOUNTS]),
   ];
@@ -140,8 +141,6 @@ async function findHighRents(db: Db, bills: readonly AuditedBill[]): Promise<Con
       from: addMonths(month, -COMPARED_MONTHS - EARLIER_MONTHS_MIN),
       to: addMonths(month, COMPARED_MONTHS),
     };
-    // A new company has no rents to compare with.
-    if (!(await hasBillsUpTo(db, addMonths(month, -EARLIER_MONTHS_MIN)))) continue;
     const rows = await listUnevenRents(
       db,
       ofMonth.map((bill) => bill.platformStationId),

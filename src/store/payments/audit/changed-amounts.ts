@@ -99,7 +99,7 @@ const APPROVED_PROPOSAL: Finder = {
   joins: sql`STRAIGHT_JOIN ${approved} FORCE INDEX (PRIMARY) ON ${isKeptFor(approved)}`,
 };
 
-const APPROVED_DEDUCTION: Finder = {
+export const APPROVED_DEDUCTION: Finder = {
   reason: 'APPROVED_ALTHOUGH_HELD',
   cause: 'EXCESS',
   fact: partnerBill.preRentApprovedExcess,
@@ -109,11 +109,4 @@ const APPROVED_DEDUCTION: Finder = {
   joins: sql`${ITS_PARTNER_BILL} AND ${partnerBill.preRentApprovedExcess} IS NOT NULL`,
 };
 
-export const CHANGED_AMOUNTS: readonly Finder[] = [
-  OUR_BILL,
-  TERMS,
-  EXCLUDED,
-  DIFFERENCE,
-  APPROVED_PROPOSAL,
-  APPROVED_DEDUCTION,
-];
+export const CHANGED_AMOUNTS: readonly Finder[] = [OUR_BILL, TERMS, EXCLUDED, DIFFERENCE, APPROVED_PROPOSAL];

@@ -53,11 +53,3 @@ export const OUR_HIGH_RENT: Finder = forLargerProposals({
              AND ${bill.partnerQueryStatus} = 'VERIFIED' AND ${bill.rent} >= ${ourBill.rent}) = 0
      AND ${isUnpaidSince(ourBill.createTime)}`,
 });
-
-export async function hasBillsUpTo(db: Db, month: string): Promise<boolean> {
-  return (
-    (await db.maybeOne(
-      sql`SELECT 1 FROM ${bill} FORCE INDEX (idx_partner_bill_list) WHERE ${bill.billYearMonth} <= ${month} LIMIT 1`,
-    )) !== null
-  );
-}

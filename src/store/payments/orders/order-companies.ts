@@ -1,4 +1,6 @@
 /** The project companies of payment orders: those that the bills of the published version have kept (CON-15). */
+
+import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { type CompanySum, OrderVersionFigures } from '../../entities/order-figures.ts';
 import { ProjectCompanyTable } from '../../entities/partner.ts';
@@ -44,14 +46,31 @@ export async function withCompanyNames<Order extends { readonly id: string }>(
 }
 
 /** Reads all bills of the version. */
-export async function sumByCompany(db: Db, versionId: string): Promise<CompanySum[]> {
+export async function sumByCompany(
+  db: Db,
+  versionId: string,
+): Promise<{ companies: CompanySum[]; months: string[] }> {
   const rows = await db.many(
     sql`SELECT ${pick(keptNames, 'projectCompanyId')}, MAX(${keptNames.projectCompanyName}) ${AS.textOrNull('projectCompanyName')},
-               COUNT(*) ${AS.text('bills')}, SUM(${bill.amount}) ${AS.text('amount')}
+               ${pick(bill, 'billYearMonth')}, COUNT(*) ${AS.text('bills')}, SUM(${bill.amount}) ${AS.text('amount')}
           FROM ${bill} FORCE INDEX (idx_order_bill_version) ${joinKeptNames(bill.id)}
-         WHERE ${bill.paymentOrderVersionId} = ${versionId} GROUP BY 1 ORDER BY 1`,
+         WHERE ${bill.paymentOrderVersionId} = ${versionId} GROUP BY 1, 3 ORDER BY 1`,
   );
-  return rows.map((row) => ({ ...row, bills: Number(row.bills) }));
+  const companies = [...Map.groupBy(rows, (row) => row.projectCompanyId)].map(([projectCompanyId, own]) => ({
+    projectCompanyId,
+    projectCompanyName: own[0]!.projectCompanyName,
+    ...addUp(own),
+  }));
+  return { companies, months: [...new Set(rows.map((row) => row.billYearMonth))].sort() };
+}
+
+export function addUp(
+  sums: readonly { readonly bills: number | string; readonly amount: string }[],
+): Pick<CompanySum, 'bills' | 'amount'> {
+  return {
+    bills: sums.reduce((total, one) => total + Number(one.bills), 0),
+    amount: moneyText(sumOf(sums.map((one) => one.amount))),
+  };
 }
 
 /** A version that an earlier release has submitted is added up each time (ORD-1). */
@@ -59,5 +78,5 @@ export async function readCompanySums(db: Db, versionId: string): Promise<readon
   const stored = await db.maybeOne(
     sql`SELECT ${pick(figures, 'companies')} FROM ${figures} WHERE ${figures.paymentOrderVersionId} = ${versionId}`,
   );
-  return stored?.companies ?? sumByCompany(db, versionId);
+  return stored?.companies ?? (await sumByCompany(db, versionId)).companies;
 }

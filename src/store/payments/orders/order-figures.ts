@@ -1,6 +1,5 @@
 /** The totals of a payment order. Reading them costs a few rows, however many bills the order has (ORD-1). */
 
-import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { OrderPaidSum, OrderVersionFigures } from '../../entities/order-figures.ts';
 import {
@@ -15,7 +14,7 @@ import { SelectionSessionTable } from '../../entities/selection.ts';
 import { AS, alias, insertInto, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
 import { sumOrderDifferences } from '../differing-bills.ts';
 import { countOtherNames } from './order-bill-names.ts';
-import { sumByCompany } from './order-companies.ts';
+import { addUp, sumByCompany } from './order-companies.ts';
 
 const batch = alias(SubmitBatchTable, 'batch');
 const bill = alias(OrderBill, 'b');
@@ -55,8 +54,8 @@ export async function storeVersionFigures(
   orderId: string,
   paymentOrderVersionId: string,
 ): Promise<{ bills: number; amount: string }> {
-  const companies = await sumByCompany(db, paymentOrderVersionId);
-  const { months, ...counts } = await countBills(db, paymentOrderVersionId);
+  const { companies, months } = await sumByCompany(db, paymentOrderVersionId);
+  const counts = await countBills(db, paymentOrderVersionId, months);
   const { held, released } = await countLocks(db, orderId, sql`${version.id} <= ${paymentOrderVersionId}`);
   const row = {
     ...counts,
@@ -66,10 +65,7 @@ export async function storeVersionFigures(
     lockCount: held + released,
   };
   await db.changeExactly(1, 'storing the figures of a version', insertInto(OrderVersionFigures, row));
-  return {
-    bills: companies.reduce((sum, one) => sum + one.bills, 0),
-    amount: moneyText(sumOf(companies.map((one) => one.amount))),
-  };
+  return addUp(companies);
 }
 
 /** Adds the new payments to the order's stored sum. The caller has locked the order, so none can get a lower id later. */
@@ -111,12 +107,16 @@ export function findStoredFigures(db: Db, versionId: string): Promise<VersionFig
   );
 }
 
-async function countBills(db: Db, versionId: string | null): Promise<Omit<VersionFigures, 'lockCount'>> {
+async function countBills(
+  db: Db,
+  versionId: string | null,
+  months?: string[],
+): Promise<Omit<VersionFigures, 'lockCount'>> {
   if (versionId === null)
     return { months: [], otherNameCount: 0, differingCount: 0, differingAmount: '0.00' };
   const differing = await sumOrderDifferences(db, versionId);
   return {
-    months: await listMonths(db, versionId),
+    months: months ?? (await listMonths(db, versionId)),
     otherNameCount: await countOtherNames(db, versionId),
     differingCount: differing.bills,
     differingAmount: differing.amount,
