@@ -51,6 +51,7 @@ const FULL_IN_LANES = [
   'test/bank/statements.property.test.ts',
   'test/payments/results/{bank.property,bank-files.property,large-results}.test.ts',
   'test/ledger/proposals.property.test.ts',
+  'test/imports/undo.property.test.ts',
   'test/faults/*.test.ts',
   'test/console/*.test.ts',
   'test/chain/{any-order,combined-stages}.test.ts',

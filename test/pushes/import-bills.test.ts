@@ -6,6 +6,7 @@ import { PUSH_COLUMNS, type PushColumn } from '../../src/actions/pushes/push-col
 import type { PushTable } from '../../src/actions/pushes/table-events.ts';
 import type { TableRow } from '../../src/files/table.ts';
 import { findLastOperation } from '../../src/store/audit/operation-audit.ts';
+import { insertImport } from '../../src/store/imports/imports.ts';
 import { upsertPartnerAccounts } from '../../src/store/ledger/partner-accounts.ts';
 import { upsertPartnerBills } from '../../src/store/ledger/partner-bills.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
@@ -44,7 +45,6 @@ function tableOf(...bills: Cells[]): PushTable {
 describe('importing a partner’s bills', () => {
   let database: TestStore;
   let api: PartnerApi;
-  let lastImportId = 0;
 
   before(async () => {
     database = await openTestStore();
@@ -62,7 +62,14 @@ describe('importing a partner’s bills', () => {
       partnerOrgId: partner.partnerOrgId,
       paymentOrderId: null,
       importer: { name: 'Lin', isAdminToken: false },
-      importId: String(++lastImportId),
+      importId: await insertImport(database.store, {
+        kind: 'bills',
+        partnerOrgId: partner.partnerOrgId,
+        paymentOrderId: null,
+        fileName: null,
+        createdBy: 'Lin',
+        isAdminToken: 0,
+      }),
       fileDigest: '',
       statements: {},
       reason: null,
