@@ -8,15 +8,18 @@ import { writeXlsx } from '../../src/files/write/xlsx.ts';
 
 /** The texts in the XML of the first sheet, without the heading. */
 async function storedTexts(cells: readonly string[]): Promise<string[]> {
+  const xml = await writtenPart('sheet1.xml', cells);
+  return [...xml.matchAll(/<t [^>]*>([^<]*)/g)].map((found) => found[1]!).slice(1);
+}
+
+async function writtenPart(name: string, cells: readonly string[]): Promise<string> {
   const output = new PassThrough();
   const [bytes] = await Promise.all([buffer(output), writeXlsx(output, ['h'], Readable.from([[cells]]))]);
   const zip = await fromBufferPromise(bytes);
   for await (const entry of zip.eachEntry()) {
-    if (!entry.fileName.endsWith('sheet1.xml')) continue;
-    const xml = await text(await zip.openReadStreamPromise(entry));
-    return [...xml.matchAll(/<t [^>]*>([^<]*)/g)].map((found) => found[1]!).slice(1);
+    if (entry.fileName.endsWith(name)) return text(await zip.openReadStreamPromise(entry));
   }
-  throw new Error('The file has no sheet');
+  throw new Error(`The file has no ${name}`);
 }
 
 describe('files: written text', () => {
@@ -27,6 +30,10 @@ describe('files: written text', () => {
     }
     expect(fieldOf('a;=1111*3;b')).to.equal('"a;\t=1111*3;b"');
     expect(fieldOf('a;b=1')).to.equal('"a;b=1"');
+  });
+
+  it('CON-3 a workbook has the view to which its sheets refer', async () => {
+    expect(await writtenPart('workbook.xml', ['a'])).to.contain('<workbookView/></bookViews><sheets>');
   });
 
   it('CON-3 text that looks like an escape of XLSX is escaped itself', async () => {

@@ -147,7 +147,8 @@ function workbookParts(sheets: number, name: string | undefined): Record<string,
   const nameOf = (number: number) =>
     number === 1 && name ? escapeXml(safeName(name, SHEET_NAME_LENGTH_MAX)) : number;
   // Excel is reported to crash when it prints a sheet whose workbook has no view.
-  const views = name === undefined ? '' : '<bookViews><workbookView/></bookViews>';
+  // Without a view of the workbook, the view of a sheet can crash Excel on printing.
+  const views = '<bookViews><workbookView/></bookViews>';
   const numbers = Array.from({ length: sheets }, (_, index) => index + 1);
   const relation = (number: number, type: string, target: string) =>
     `<Relationship Id="r${number}" Type="${RELATIONS}/${type}" Target="${target}"/>`;
