@@ -11,6 +11,7 @@ export interface RichCell {
   /** `YYYY-MM-DDTHH:mm:ss`, without a zone. */
   readonly date?: string;
   readonly hidesYear?: boolean;
+  readonly isFormula?: boolean;
   /** A formula whose result the file does not have. */
   readonly isUncalculated?: boolean;
   /** The place in a merged range: its first cell (only if it has several rows), or a copy below or beside it. */
@@ -25,6 +26,10 @@ export interface SheetRow {
   /** In a CSV file, as many as the line has. */
   readonly cells: readonly SheetCell[];
   readonly isHidden?: boolean;
+  /** The positions of the cells that are struck through. */
+  readonly struck?: readonly number[];
+  /** The positions of the sheet's hidden columns. */
+  readonly hiddenColumns?: ReadonlySet<number>;
 }
 
 /** Receives the sheets of a file, and the rows of each from top to bottom. */
@@ -70,6 +75,14 @@ export function putCell(cells: SheetCell[], position: number, cell: SheetCell): 
   if (position >= COLUMNS_MAX) throw tooManyColumns();
   while (cells.length < position) cells.push(null);
   cells[position] = cell;
+}
+
+export function asFormula(cell: SheetCell): SheetCell {
+  return cell === null || typeof cell === 'string' ? cell : { ...cell, isFormula: true };
+}
+
+export function addColumns(positions: Set<number>, first: number, last: number): void {
+  for (let at = Math.max(first, 0); at <= Math.min(last, COLUMNS_MAX - 1); at++) positions.add(at);
 }
 
 /** 0 is A, 25 is Z, 26 is AA. */

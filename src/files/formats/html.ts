@@ -1,6 +1,7 @@
 /** Reads the tables of an HTML page, which banks name `.xls`. Like Excel, it puts them below each other on one sheet. */
-import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import { addColumns, asFormula, putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
 import { unreadable } from '../table-refusals.ts';
+import { HtmlLooks } from './html-looks.ts';
 import { type Attributes, CellText, parseMarkup } from './markup.ts';
 import { MergedCells } from './merged-cells.ts';
 
@@ -21,13 +22,24 @@ export async function readHtml(
   let invisibleDepth = 0;
   let unclosedTables = 0;
   let hasTable = false;
+  const looks = new HtmlLooks();
+  /** For each open element, whether it or one around it is struck through. */
+  const strikes: boolean[] = [];
+  let isCellStruck = false;
+  let struck: number[] = [];
+  let hiddenColumns = new Set<number>();
+  let columnCount = 0;
 
   function endCell(): void {
     const shown = textCell(text.take().replace(/ +/g, ' '));
     // Text outside of cells, such as a title, gets a cell too.
     if (cell === null && shown === null) return;
     while (merged.isCovered(rowNo, position)) position++;
-    putCell(cells, position, withNumber(shown, cell?.['x:num']));
+    const value = withNumber(shown, cell?.['x:num']);
+    putCell(cells, position, cell?.['x:fmla'] ? asFormula(value) : value);
+    if (isCellStruck) struck.push(position);
+    isCellStruck = false;
+    if (cell !== null && !isHidden && looks.isHidden(cell)) addColumns(hiddenColumns, position, position);
     const [height, width] = [spanOf(cell?.rowspan), spanOf(cell?.colspan)];
     merged.addInNextRow({
       top: rowNo,
@@ -42,7 +54,8 @@ export async function readHtml(
   function endRow(isExplicit: boolean): void {
     endCell();
     if (position === 0 && !isExplicit) return;
-    sink.addRow({ rowNo, cells: merged.fill(rowNo, cells), isHidden });
+    sink.addRow({ rowNo, cells: merged.fill(rowNo, cells), isHidden, struck, hiddenColumns });
+    struck = [];
     rowNo++;
     cells = [];
     position = 0;
@@ -51,13 +64,18 @@ export async function readHtml(
   sink.beginSheet({ name: '' });
   await parseMarkup('html', chunks, {
     open(name, attributes) {
+      strikes.push(strikes.at(-1) || looks.isStruck(name, attributes));
       if (INVISIBLE.has(name)) invisibleDepth++;
-      else if (name === 'td' || name === 'th') {
+      else if (name === 'col') {
+        const first = columnCount;
+        columnCount += spanOf(attributes.span);
+        if (looks.isHidden(attributes)) addColumns(hiddenColumns, first, columnCount - 1);
+      } else if (name === 'td' || name === 'th') {
         endCell();
         cell = attributes;
       } else if (name === 'tr') {
         endRow(false);
-        isHidden = /display:\s*none/i.test(attributes.style ?? '');
+        isHidden = looks.isHidden(attributes);
       } else if (name === 'table') {
         hasTable = true;
         unclosedTables++;
@@ -67,15 +85,21 @@ export async function readHtml(
       }
     },
     text(piece) {
-      if (invisibleDepth === 0) text.add(piece.replace(/\s+/g, ' '));
+      if (invisibleDepth > 0) return looks.addToStyleSheet(piece);
+      if (strikes.at(-1) && piece.trim() !== '') isCellStruck = true;
+      text.add(piece.replace(/\s+/g, ' '));
     },
     close(name, isImplied) {
+      strikes.pop();
+      if (name === 'style') looks.endStyleSheet();
       if (INVISIBLE.has(name)) invisibleDepth--;
       else if (name === 'td' || name === 'th') endCell();
       else if (name === 'tr') endRow(true);
       else if (name === 'table') {
         endRow(false);
         merged = new MergedCells();
+        hiddenColumns = new Set();
+        columnCount = 0;
         if (!isImplied) unclosedTables--;
       }
     },

@@ -72,6 +72,11 @@ export function isTrue(value: string | undefined): boolean {
   return value === '1' || value === 'true';
 }
 
+/** Whether a height or width is given as 0. */
+export function isZero(size: string | undefined): boolean {
+  return size !== undefined && Number.parseFloat(size) === 0;
+}
+
 /** Collects the text of one cell, and refuses it as soon as it is too long. */
 export class CellText {
   readonly #lengthMax: number;

@@ -1,7 +1,7 @@
 /** Reads the format "XML Spreadsheet 2003", which programs often name `.xls`. */
-import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import { addColumns, asFormula, putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
 import { unreadable } from '../table-refusals.ts';
-import { type Attributes, attribute, CellText, isTrue, parseMarkup } from './markup.ts';
+import { type Attributes, attribute, CellText, isTrue, isZero, parseMarkup } from './markup.ts';
 import { MergedCells } from './merged-cells.ts';
 import { isoDateCell, type NumberFormat, numberCell, numberFormats, UNCALCULATED } from './number-formats.ts';
 
@@ -27,6 +27,10 @@ export async function readSpreadsheetXml(
   const patterns = new Map<string | undefined, string>();
   const formatOf = numberFormats(false);
   let styleId: string | undefined;
+  const struckStyles = new Set<string | undefined>();
+  let struck: number[] = [];
+  let hiddenColumns = new Set<number>();
+  let columnNo = 0;
   let sheetName = '';
   let merged = new MergedCells();
   let rowNo = 0;
@@ -42,19 +46,29 @@ export async function readSpreadsheetXml(
 
   await parseMarkup('xml', chunks, {
     open(name, attributes) {
-      if (name === 'Style') styleId = attribute(attributes, 'ID');
-      else if (name === 'NumberFormat') {
+      if (name === 'Style') {
+        styleId = attribute(attributes, 'ID') ?? '';
+        if (struckStyles.has(attribute(attributes, 'Parent'))) struckStyles.add(styleId);
+      } else if (name === 'Font' && isTrue(attribute(attributes, 'StrikeThrough'))) struckStyles.add(styleId);
+      else if (name === 'S' && isInData) struck.push(position);
+      else if (name === 'Column') {
+        const first = countOf(attributes, 'Index') || columnNo + 1;
+        columnNo = first + countOf(attributes, 'Span');
+        if (isHidden(attributes, 'Width')) addColumns(hiddenColumns, first - 1, columnNo - 1);
+      } else if (name === 'NumberFormat') {
         const pattern = attribute(attributes, 'Format') ?? 'General';
         patterns.set(styleId, NAMED_PATTERNS.get(pattern) ?? pattern);
       } else if (name === 'Worksheet') {
         sheetName = attribute(attributes, 'Name') ?? '';
         sink.beginSheet({ name: sheetName, isHidden: hiddenNames.has(sheetName) });
         merged = new MergedCells();
-        rowNo = 0;
+        hiddenColumns = new Set();
+        rowNo = columnNo = 0;
       } else if (name === 'Row') {
         rowNo = countOf(attributes, 'Index') || rowNo + 1;
         row = attributes;
         cells = [];
+        struck = [];
         position = 0;
       } else if (name === 'Cell') {
         position = (countOf(attributes, 'Index') || position + 1) - 1;
@@ -76,7 +90,9 @@ export async function readSpreadsheetXml(
       else if (name === 'Cell') {
         const numberFormat = formatOf(patterns.get(attribute(cell, 'StyleID')));
         const value = cellOf(text.take().trim(), type, numberFormat);
-        putCell(cells, position, type === undefined && attribute(cell, 'Formula') ? UNCALCULATED : value);
+        if (!attribute(cell, 'Formula')) putCell(cells, position, value);
+        else putCell(cells, position, type === undefined ? UNCALCULATED : asFormula(value));
+        if (struckStyles.has(attribute(cell, 'StyleID') ?? attribute(row, 'StyleID'))) struck.push(position);
         const right = position + countOf(cell, 'MergeAcross');
         merged.addInNextRow({
           top: rowNo,
@@ -86,7 +102,13 @@ export async function readSpreadsheetXml(
         });
         position = right + 1;
       } else if (name === 'Row') {
-        sink.addRow({ rowNo, cells: merged.fill(rowNo, cells), isHidden: isTrue(attribute(row, 'Hidden')) });
+        sink.addRow({
+          rowNo,
+          cells: merged.fill(rowNo, cells),
+          isHidden: isHidden(row, 'Height'),
+          struck,
+          hiddenColumns,
+        });
         rowNo += countOf(row, 'Span');
       }
     },
@@ -108,6 +130,10 @@ async function findHiddenSheets(chunks: Iterable<string>): Promise<Set<string>> 
   });
   if (sheetName === null) throw unreadable();
   return hidden;
+}
+
+function isHidden(attributes: Attributes, size: 'Height' | 'Width'): boolean {
+  return isTrue(attribute(attributes, 'Hidden')) || isZero(attribute(attributes, size));
 }
 
 function countOf(attributes: Attributes, name: string): number {

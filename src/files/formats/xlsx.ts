@@ -3,10 +3,18 @@
  * the formats and merged ranges on which the meaning of a cell depends.
  */
 import { posix } from 'node:path';
-import { putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import { addColumns, asFormula, putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
 import type { TableLimits } from '../table.ts';
 import { tooMany, unreadable } from '../table-refusals.ts';
-import { type Attributes, attribute, CellText, isTrue, type MarkupHandler, parseMarkup } from './markup.ts';
+import {
+  type Attributes,
+  attribute,
+  CellText,
+  isTrue,
+  isZero,
+  type MarkupHandler,
+  parseMarkup,
+} from './markup.ts';
 import { MergedCells, type MergedRange } from './merged-cells.ts';
 import {
   builtInPattern,
@@ -27,6 +35,9 @@ interface Workbook {
   readonly strings: SharedStrings;
   /** By the number of a cell's style. */
   readonly formats: readonly NumberFormat[];
+  /** The numbers of the styles and shared texts that are struck through. */
+  readonly struckStyles: ReadonlySet<number>;
+  readonly struckStrings: ReadonlySet<number>;
   /** Programs that write formulas without calculating them store 0, and ask for a calculation on opening. */
   readonly isUncalculated: boolean;
   readonly cellLengthMax: number;
@@ -56,8 +67,8 @@ export async function readXlsx(
   }
   const { cellLengthMax } = limits;
   const workbook = {
-    strings: await readStrings(zip, partOf('sharedStrings'), cellLengthMax, scratchFd),
-    formats: await readFormats(zip, partOf('styles'), is1904),
+    ...(await readStrings(zip, partOf('sharedStrings'), cellLengthMax, scratchFd)),
+    ...(await readStyles(zip, partOf('styles'), is1904)),
     isUncalculated,
     cellLengthMax,
   };
@@ -101,36 +112,48 @@ async function readSheetList(zip: ZipParts, path: string) {
   return { sheets, is1904, isUncalculated };
 }
 
-async function readFormats(
+async function readStyles(
   zip: ZipParts,
   path: string | undefined,
   is1904: boolean,
-): Promise<NumberFormat[]> {
-  if (path === undefined) return [];
+): Promise<Pick<Workbook, 'formats' | 'struckStyles'>> {
+  const struckStyles = new Set<number>();
+  if (path === undefined) return { formats: [], struckStyles };
+  const struckFonts: boolean[] = [];
   const patterns = new Map<number, string | undefined>();
   const ids: number[] = [];
   let list = '';
   await parseMarkup('xml', zip.read(path), {
-    open(name, { numFmtId, formatCode }) {
-      if (['numFmts', 'cellXfs', 'cellStyleXfs', 'dxfs'].includes(name)) list = name;
+    open(name, { numFmtId, formatCode, fontId, val = '1' }) {
+      if (['numFmts', 'fonts', 'cellXfs', 'cellStyleXfs', 'dxfs'].includes(name)) list = name;
       if (name === 'numFmt' && list === 'numFmts') patterns.set(Number(numFmtId), formatCode);
-      if (name === 'xf' && list === 'cellXfs') ids.push(Number(numFmtId));
+      if (name === 'font' && list === 'fonts') struckFonts.push(false);
+      if (name === 'strike' && list === 'fonts') struckFonts[struckFonts.length - 1] = isTrue(val);
+      if (name !== 'xf' || list !== 'cellXfs') return;
+      if (struckFonts[Number(fontId)]) struckStyles.add(ids.length);
+      ids.push(Number(numFmtId));
     },
   });
   const formatOf = numberFormats(is1904);
-  return ids.map((id) => formatOf(patterns.get(id) ?? builtInPattern(id)));
+  return { formats: ids.map((id) => formatOf(patterns.get(id) ?? builtInPattern(id))), struckStyles };
 }
 
 async function readStrings(zip: ZipParts, path: string | undefined, lengthMax: number, fd: number) {
   const strings = new SharedStrings(fd);
-  if (path === undefined) return strings;
+  const struckStrings = new Set<number>();
+  if (path === undefined) return { strings, struckStrings };
+  let index = -1;
   const value = new CellValue(lengthMax);
   await parseMarkup('xml', zip.read(path), {
-    open: (name) => value.open(name),
+    open(name, { val = '1' }) {
+      if (name === 'si') index++;
+      else if (name === 'strike' && isTrue(val)) struckStrings.add(index);
+      value.open(name);
+    },
     text: (text) => value.text(text),
     close: (name) => (name === 'si' ? strings.add(textCell(value.take()) ?? '') : value.close(name)),
   });
-  return strings;
+  return { strings, struckStrings };
 }
 
 /** Collects a value `v`, or the pieces `t` of a text without its phonetic guide `rPh`. */
@@ -171,6 +194,8 @@ function sheetHandler(workbook: Workbook, merged: MergedCells, sink: SheetSink):
   let rowNo = 0;
   let isHidden = false;
   let cells: SheetCell[] = [];
+  let struck: number[] = [];
+  const hiddenColumns = new Set<number>();
   let position = -1;
   let cell: Attributes = {};
   let hasFormula = false;
@@ -179,6 +204,8 @@ function sheetHandler(workbook: Workbook, merged: MergedCells, sink: SheetSink):
   return {
     open(name, attributes) {
       if (name === 'sheetData') isInData = true;
+      if (name === 'col' && (isTrue(attributes.hidden) || isZero(attributes.width)))
+        addColumns(hiddenColumns, Number(attributes.min) - 1, Number(attributes.max) - 1);
       if (!isInData) return;
       value.open(name);
       if (name === 'c') {
@@ -190,12 +217,14 @@ function sheetHandler(workbook: Workbook, merged: MergedCells, sink: SheetSink):
         value.take();
         hasValue = true;
       } else if (name === 'f') hasFormula = true;
+      else if (name === 'strike' && isTrue(attributes.val ?? '1')) struck.push(position);
       else if (name === 'row') {
         rowNo = attributes.r ? Number(attributes.r) : rowNo + 1;
         if (!Number.isInteger(rowNo)) throw unreadable();
         if (rowNo > SHEET_ROWS_MAX)
           throw tooMany({ en: 'rows in a sheet', zh: '行（单个工作表）' }, SHEET_ROWS_MAX);
-        isHidden = isTrue(attributes.hidden);
+        isHidden = isTrue(attributes.hidden) || isZero(attributes.ht);
+        struck = [];
         cells = [];
         position = -1;
       }
@@ -208,12 +237,21 @@ function sheetHandler(workbook: Workbook, merged: MergedCells, sink: SheetSink):
         const text = value.take();
         const isResult =
           cell.t === 'str' ? hasValue : text !== '' && !(workbook.isUncalculated && text === '0');
-        putCell(cells, position, hasFormula && !isResult ? UNCALCULATED : cellOf(text, cell, workbook));
-      } else if (name === 'row') sink.addRow({ rowNo, cells: merged.fill(rowNo, cells), isHidden });
+        if (!hasFormula) putCell(cells, position, cellOf(text, cell, workbook));
+        else putCell(cells, position, isResult ? asFormula(cellOf(text, cell, workbook)) : UNCALCULATED);
+        if (text !== '' && isStruck(text, cell, workbook)) struck.push(position);
+      } else if (name === 'row')
+        sink.addRow({ rowNo, cells: merged.fill(rowNo, cells), isHidden, struck, hiddenColumns });
       else if (name === 'sheetData') isInData = false;
     },
     isDone: () => !sink.wantsRows,
   };
+}
+
+function isStruck(text: string, { t: type, s: style = '0' }: Attributes, workbook: Workbook): boolean {
+  return (
+    workbook.struckStyles.has(Number(style)) || (type === 's' && workbook.struckStrings.has(Number(text)))
+  );
 }
 
 /** The type `t` is a number by default, `s` a shared text, `b` a truth value and `d` a date; `s` is the style. */
