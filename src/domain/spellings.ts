@@ -157,11 +157,57 @@ const MONTH_FORMS = [
   /^(?<year>[0-9]{4})[-/ ](?<month>[a-z]{3,9})$/i,
 ];
 
+/** Reads a month without a year: `7`, `07`, `7月`, `七月份`, `Jul`. */
+export function findMonthOfYear(text: string): number | null {
+  const number = monthNumber(
+    unmarked(text)
+      .replace(/^元(?=月)/, '1')
+      .replace(/ ?月份?$|\.$/, ''),
+  );
+  return number >= 1 && number <= 12 ? number : null;
+}
+
+const ONE_MONTH = `(?:(?:20)?[0-9]{2}[-/.年]|20[0-9]{2})?(?:0?[1-9]|1[0-2]|${CHINESE_MONTHS.join('|')}|(?:${ENGLISH_MONTHS.map((name) => name.slice(0, 3)).join('|')})[a-z]{0,6})(?:月份?)?`;
+const MONTH_LIST = new RegExp(
+  `^(?![0-9]{1,2}[-/][0-9]{1,2}(?:[-/][0-9]+)?$)${ONE_MONTH}(?:(?:-+|[~〜至到、,;/+&和及]|to|and|(?<=月)|\\.(?=[0-9.]+月))${ONE_MONTH}){1,11}(?:20[0-9]{2})?(?![-/.0-9日号])`,
+  'i',
+);
+const LONG_PERIOD = /季|半年|全年|^20[0-9]{2}年度?$|quarter|(?<![a-z])(Q[1-4]|H[12]|[1-4]Q)(?![a-z])/i;
+/** A date has the same sign twice. */
+const MIXED_SIGNS =
+  /^20[0-9]{2}([-/.年])[0-9]{1,2}(?!\1)[-/.](0?[1-9]|1[0-2])$|^[0-9]{1,2}-[0-9]{1,2}[/.]20[0-9]{2}$/;
+const DAY_RANGE = /^(20[0-9]{2}[-/.年]?[0-9]{1,2})[-/.月]?[0-9]{1,2}日?[-~至到]+(?!\1)20[0-9]{2}/;
+
+/** `2026.1-3`, `2026年1、2月`, `202601-202603`, `一季度`, `Q1`. */
+export function isSeveralMonths(text: string): boolean {
+  if (text.length > 40) return false;
+  const compact = unmarked(text).replaceAll(' ', '');
+  if (MIXED_SIGNS.test(compact)) return true;
+  if (parseTime(unmarked(text)) !== null) return false;
+  const isDay =
+    /^[0-9]{2,4}([-/])[0-9]{1,2}\1[0-9]{1,2}(?![0-9月])|^[0-9]{4}年[0-9]{1,2}月[0-9]{1,2}(?![0-9月])/.test(
+      compact,
+    );
+  const isOne = MONTH_FORMS.some((form) => form.test(compact)) || /^[0-9]+-[a-z]/i.test(compact);
+  return (
+    LONG_PERIOD.test(compact) || DAY_RANGE.test(compact) || (!isDay && !isOne && MONTH_LIST.test(compact))
+  );
+}
+
+function severalMonths(text: string): Reading {
+  const shown = text.replace(/[0-9]{9,}|([0-9]{4}[ -]){2,}[0-9]+/g, '…');
+  return fault(
+    `names several months (“${shown}”). Write one row for each month, such as 2026-10`,
+    `包含多个月份（“${shown}”）。请每个月写一行，例如 2026-10`,
+  );
+}
+
 /** Reads `2026-10`, `2026/3`, `202603`, `2026年10月`, `Oct-26`, and dates: spreadsheets turn `2026-10` into 1 October. */
 export function readMonth(text: string): Reading {
   if (isMonth(text)) return { value: text };
   const bare = unmarked(text);
   if (/^[0-9]{4}\.1$/.test(bare)) return JANUARY_OR_OCTOBER;
+  if (isSeveralMonths(bare)) return severalMonths(bare);
   for (const form of MONTH_FORMS) {
     const { year, month } = form.exec(bare)?.groups ?? {};
     if (year === undefined) continue;
