@@ -16,7 +16,8 @@ import {
   readText,
   readTime,
 } from '../domain/spellings.ts';
-import type { RichCell } from './sheet.ts';
+import { saysNoValue } from './filler-words.ts';
+import type { RichCell, SheetCell } from './sheet.ts';
 import type { ColumnKind } from './table.ts';
 
 const READERS: Readonly<Record<ColumnKind, (text: string) => Reading>> = {
@@ -29,8 +30,6 @@ const READERS: Readonly<Record<ColumnKind, (text: string) => Reading>> = {
 };
 
 const FORMULA_ERROR = /^#(N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!|GETTING_DATA)$/;
-/** Words that people write for "no value". */
-const PLACEHOLDER = /^(-+|—+|–|－+|\/|无)$/;
 const EMPTY = { value: '' };
 
 const UNCALCULATED = {
@@ -69,7 +68,7 @@ function readWritten(text: string, kind: ColumnKind): Reading {
   }
   // The accounting format shows zero as a dash.
   if (kind === 'amount' && /^[¥￥]\s*-$/.test(text)) return { value: '0.00' };
-  if (kind !== 'text' && kind !== 'code' && PLACEHOLDER.test(text)) {
+  if (kind !== 'text' && kind !== 'code' && saysNoValue(text)) {
     // For money, a dash may mean zero or "not known", and an empty cell may mean "the whole amount".
     return kind === 'amount' ? DASH_AS_AMOUNT : EMPTY;
   }
@@ -93,7 +92,8 @@ function readDate(date: string, cell: RichCell, kind: ColumnKind): Reading {
   return READERS[kind](date);
 }
 
-function readNumber(number: number, { shown, isPadded }: RichCell, kind: ColumnKind): Reading {
+function readNumber(number: number, cell: RichCell, kind: ColumnKind): Reading {
+  const { shown, isPadded } = cell;
   if (Math.abs(number) >= 10 ** DIGITS_MAX) return DIGITS_LOST;
   // Spreadsheets store 0.1 + 0.2 as 0.30000000000000004 and show 0.3.
   const rounded = Number.isInteger(number) ? number : Number(number.toPrecision(DIGITS_MAX));
@@ -103,5 +103,27 @@ function readNumber(number: number, { shown, isPadded }: RichCell, kind: ColumnK
   if (kind !== 'amount') return READERS[kind](digits);
   const unit = shown === digits ? null : findOtherUnit(shown);
   if (unit !== null) return notInYuan(unit);
-  return shown.endsWith('%') ? NOT_AN_AMOUNT : readAmount(digits);
+  if (shown.endsWith('%')) return NOT_AN_AMOUNT;
+  const exact = readAmount(digits);
+  return 'value' in exact || shown === digits ? exact : readRounded(digits, cell);
+}
+
+/** The cents that a formula shows are the amount that its writer has seen. Typed decimals may be a slip. */
+function readRounded(digits: string, { shown, isFormula }: RichCell): Reading {
+  const cents = new Decimal(digits).toFixed(2, Decimal.ROUND_HALF_UP);
+  const seen = readAmount(shown);
+  if (!('value' in seen)) return NOT_AN_AMOUNT;
+  if (isFormula && seen.value === cents) return seen;
+  return {
+    fault: {
+      en: `shows ${shown}, but holds ${digits}. Round it to two decimals, for example with ROUND`,
+      zh: `显示为 ${shown}，实际是 ${digits}。请保留两位小数，例如使用 ROUND 函数`,
+    },
+  };
+}
+
+/** Whether a formula holds more decimals than the amount that was read from it. */
+export function isRounded(cell: SheetCell | undefined, amount: string): boolean {
+  if (typeof cell === 'string' || !cell?.isFormula || cell.number === undefined) return false;
+  return !new Decimal(cell.number).toDecimalPlaces(7).equals(amount);
 }

@@ -35,6 +35,9 @@ export class ControlTotals {
   readonly #open: Total[] = [];
   #lastAgreeing: Total | null = null;
 
+  /** Each amount that was rounded may move a total by half a cent. */
+  roundedCount = 0;
+
   get cents(): bigint {
     return this.#sum.cents;
   }
@@ -72,7 +75,7 @@ export class ControlTotals {
    * @returns notes for the person
    * @throws RefusedError if a total differs
    */
-  check(placeOf: (rowNo: number) => Text, allSheetsCents: bigint): Text[] {
+  check(placeOf: (rowNo: number) => Text, allSheetsCents: bigint, namesAgreement: boolean): Text[] {
     const notes: Text[] = [];
     let agreeing = this.#lastAgreeing;
     for (const total of this.#open) {
@@ -93,6 +96,14 @@ export class ControlTotals {
           en: `${difference.en} Some amounts could not be read.`,
           zh: `${difference.zh}部分金额无法读取。`,
         });
+      else if (
+        this.roundedCount > 0 &&
+        Math.abs(Number(cents - this.#likelySum(total))) <= Math.ceil(this.roundedCount / 2)
+      )
+        notes.push({
+          en: `${difference.en} The rows were rounded to cents.`,
+          zh: `${difference.zh}各行已四舍五入到分。`,
+        });
       else if (total.isOfPart && total !== this.#onlyTotalAtEnd()) notes.push(difference);
       else
         throw new RefusedError(
@@ -105,7 +116,7 @@ export class ControlTotals {
           { line: rowNo, mismatches: [{ field: heading.en, stated, found: summed }] },
         );
     }
-    if (agreeing === null || notes.length > 0) return notes.slice(0, 3);
+    if (agreeing === null || !namesAgreement || notes.length > 0) return notes.slice(0, 3);
     const { heading, rowNo, cents } = agreeing;
     const place = placeOf(rowNo);
     return [

@@ -2,6 +2,7 @@
 import { maskLongNumbers } from '../domain/masked.ts';
 import { readMonth } from '../domain/spellings.ts';
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
+import { findMonthBesideYear, findOnlyMonth } from './months/year-column.ts';
 import { columnLetters, mergedAs, ownText, ownTexts, type SheetRow, shownText } from './sheet.ts';
 import { shortened } from './table-refusals.ts';
 
@@ -129,6 +130,10 @@ export function headingsOf(rows: readonly SheetRow[], matcher: HeadingMatcher, w
     const spare = meanings[matcher.findSpare(name, texts)];
     if (spare !== undefined && meanings.every((one) => one.name !== name)) spare.name = name;
   }
+  const month = findOnlyMonth(matcher.columns);
+  const besideYear = meanings[findMonthBesideYear(meanings)];
+  if (besideYear?.isAssigned === false && meanings.every(({ name }) => name !== month))
+    besideYear.name = month;
   const named = Map.groupBy(
     meanings.filter(({ name }) => name !== null),
     ({ name }) => name!,

@@ -112,16 +112,3 @@ export class HeadingMatcher {
     return name !== undefined && this.#known.get(other!) === name ? name : null;
   }
 }
-
-/** The unit other than yuan that a line above the table declares, such as `单位：万元` or `币种：美元`. */
-export function findDeclaredUnit(line: string): string | null {
-  const text = line.normalize('NFKC');
-  const declarations = text.matchAll(
-    /(?:(?<!\p{Script=Han})(?:金额|货币|计量)?单位|币种|币别|货币|currency|unit|amounts? in)[: ]+(?:人民币|RMB|CNY)? ?([^\s,;()]{1,9})|\(([^()]{1,4})\)/giu,
-  );
-  for (const [, declared, bracketed] of declarations) {
-    const unit = declared ?? bracketed!;
-    if (findOtherUnit(unit) === unit) return unit;
-  }
-  return null;
-}

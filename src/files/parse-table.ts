@@ -13,6 +13,7 @@ import { unreadable } from './table-refusals.ts';
 export interface ParseRequest {
   readonly columns: TableColumns;
   readonly assigned: Pick<ReadOptions, 'assignments' | 'remembered'>;
+  readonly answers?: ReadOptions['answers'];
   readonly charset: string | undefined;
   readonly refuseShortRows: boolean;
   readonly acceptNoRows: boolean;
@@ -67,6 +68,7 @@ export async function parseTable(
         limits,
         refuseShortRows,
         acceptNoRows,
+        answers: request.answers ?? {},
         textLengthMax,
         storeGroup: output.storeGroup,
       });

@@ -60,6 +60,7 @@ export async function readTable<Name extends string>(
   const request = {
     columns,
     assigned: { assignments, remembered },
+    answers: options.answers,
     charset,
     refuseShortRows,
     acceptNoRows,
@@ -166,11 +167,18 @@ function tableOf<Name extends string>(
     async *rows() {
       for (const { no, sheet, positions } of index.groups) {
         const stored: StoredRow[] = JSON.parse(await readGroup(no));
-        yield stored.map(([rowNo, values, written, faults]) => {
+        yield stored.map(([rowNo, values, written, faults, isStruck]) => {
           const cells = {} as Record<Name, string | null>;
           for (const [at, name] of names.entries()) cells[name] = values[at] ?? null;
           const inLayout = positions.map((position) => written[position] ?? null);
-          return { sheet, rowNo, cells, written: inLayout, faults: faults as RowFault<Name>[] };
+          return {
+            sheet,
+            rowNo,
+            cells,
+            written: inLayout,
+            faults: faults as RowFault<Name>[],
+            ...(isStruck && { isStruck }),
+          };
         });
       }
     },

@@ -2,6 +2,7 @@
 import { findOtherUnit, notInYuan, type Reading, readDecimal } from '../domain/spellings.ts';
 import type { Text } from '../domain/text.ts';
 import { readCell } from './cell-values.ts';
+import { saysDitto, saysNoEnd, saysNotKnown, saysNoValue } from './filler-words.ts';
 import type { Headings } from './heading-rows.ts';
 import { normaliseHeading } from './headings.ts';
 import { type SheetCell, type SheetRow, shownText } from './sheet.ts';
@@ -20,6 +21,8 @@ export interface PlacedColumn {
   /** The unit of an amount, if it is not the yuan. */
   readonly otherUnit: string | null;
   readonly isPercent: boolean;
+  readonly keepsFillers: boolean;
+  readonly isEnd: boolean;
 }
 
 export interface RowValues {
@@ -28,31 +31,51 @@ export interface RowValues {
   readonly faults: RowFault[];
 }
 
+/** A row of data, before it is stored. */
+export interface ReadRow extends RowValues {
+  /** By position. */
+  readonly written: (string | null)[];
+  /** The positions of the values that are read and struck through. */
+  readonly struck: readonly number[];
+  /** How many of its amounts were rounded to cents. */
+  readonly roundedCount?: number;
+}
+
 /** @param declaredUnit what a line above the table says */
 export function placeColumns(
   columns: TableColumns,
   headings: Headings,
   declaredUnit: string | null,
 ): PlacedColumn[] {
-  return Object.entries(columns).map(([name, { kind, required, heading }]) => {
-    const position = headings.columns.findIndex((column) => column.name === name);
-    const written = headings.columns[position]?.text;
-    const unitText = (written ?? '').normalize('NFKC');
-    const saysYuan = /[(/ :]元|人民币\)|CNY|RMB/i.test(unitText);
-    return {
-      name,
-      kind,
-      isRequired: required === true,
-      position,
-      heading: written === undefined ? heading : { en: written, zh: written },
-      otherUnit: kind === 'amount' ? (findOtherUnit(unitText) ?? (saysYuan ? null : declaredUnit)) : null,
-      isPercent: kind === 'decimal' && unitText.includes('%'),
-    };
-  });
+  return Object.entries(columns).map(
+    ([name, { kind, required, heading, keepsFillers, quotesAccounts, isEnd }]) => {
+      const position = headings.columns.findIndex((column) => column.name === name);
+      const written = headings.columns[position]?.text;
+      const unitText = (written ?? '').normalize('NFKC');
+      const saysYuan = /[(/ :]元|人民币\)|CNY|RMB/i.test(unitText);
+      return {
+        name,
+        kind,
+        isRequired: required === true,
+        position,
+        heading: written === undefined ? heading : { en: written, zh: written },
+        otherUnit: kind === 'amount' ? (findOtherUnit(unitText) ?? (saysYuan ? null : declaredUnit)) : null,
+        isPercent: kind === 'decimal' && unitText.includes('%'),
+        keepsFillers: keepsFillers === true || quotesAccounts === true,
+        isEnd: isEnd === true,
+      };
+    },
+  );
 }
 
 const EMPTY = { value: '' };
 const REQUIRED = { en: 'must not be empty', zh: '不能为空' };
+const NOTHING_ABOVE = {
+  fault: {
+    en: 'says “same as above”, but the row above has no value. Write the value itself',
+    zh: '写的是“同上”，但上一行没有内容。请直接填写',
+  },
+};
 const CURRENCY_HEADING = /^(交易|付款|结算)?(币种|币别|货币|currency)$|^金额单位$/;
 /** Such a column may also name a company, so only a cell that is nothing but a unit counts. */
 const UNIT_HEADING = /^(计量)?单位$|^unit$/;
@@ -104,6 +127,13 @@ export class RowReader {
 
 function readIn(column: PlacedColumn, cell: SheetCell, rowUnit: string | null): Reading {
   if (cell === null) return EMPTY;
+  if (!column.keepsFillers) {
+    const text = shownText(cell);
+    if (saysDitto(text)) return NOTHING_ABOVE;
+    if (column.kind === 'text' && saysNotKnown(text)) return EMPTY;
+    const isWord = column.kind === 'text' || column.kind === 'code';
+    if (isWord ? saysNoValue(text) : column.isEnd && saysNoEnd(text)) return EMPTY;
+  }
   const unit = column.kind === 'amount' ? (column.otherUnit ?? rowUnit) : null;
   if (unit !== null) return notInYuan(unit);
   const reading = readCell(cell, column.kind);

@@ -1,8 +1,19 @@
 /** Tells totals and notes from the rows of a table (FIL-4, FIL-7). In doubt a row is data, so that it gets a receipt. */
 import { plainText } from '../domain/spellings.ts';
+import { findUnitInNote } from './declared-units.ts';
 import type { PlacedColumn } from './row-reader.ts';
 import { mergedAs, ownText, ownTexts, type SheetRow } from './sheet.ts';
 import { readTotalLabel, type TotalLabel } from './total-labels.ts';
+
+const COUNT = '[0-9一二两三四五六七八九十百]+ ?(?:户|人|家|座|[个座]?电?站|个|households?|stations?)';
+/** `共2户`, `东王村(2户)`, `户数:2`. */
+const COUNTED_GROUP = new RegExp(
+  `(?:^|[共计(:, 村组镇乡]|共有)${COUNT}(?:[)。.]*$|,)|^(?:总?户数|总?人数|电站数量?|count)[: ]*[0-9]+$`,
+  'i',
+);
+/** `一、东王村`, `东王村3组`, `【东王村】`. */
+const GROUP_TITLE =
+  /^\(?[一二三四五六七八九十]+[、.)]|^【\D+】$|^[\p{Script=Han}0-9、.() -]+(?:[村镇乡县组队批]|社区|街道|片区):?$/u;
 
 /** @param previous the values of the last row of data */
 export function findTotalLabel(
@@ -13,7 +24,10 @@ export function findTotalLabel(
 ): TotalLabel | null {
   for (let position = 0; position < row.cells.length; position++) {
     const written = ownText(row.cells[position]);
-    const label = written === null ? null : readTotalLabel(written);
+    const label =
+      written === null
+        ? null
+        : (readTotalLabel(written) ?? (position === 0 ? groupTotal(written, columns, values) : null));
     if (label === null) continue;
     const isWhole = !label.isOfPart;
     const keys = columns.flatMap((column, at) => (isKey(column) ? [{ ...column, at }] : []));
@@ -27,6 +41,22 @@ export function findTotalLabel(
       return filled.length > 0 ? { isOfPart: true, level: 0 } : label;
   }
   return null;
+}
+
+/** The count of a group with an amount beside it, and with no other key. */
+function groupTotal(
+  text: string,
+  columns: readonly PlacedColumn[],
+  values: readonly (string | null)[],
+): TotalLabel | null {
+  const filled = () => columns.filter((column, at) => values[at] !== null && column.position !== 0);
+  const isTotal =
+    text.length < 40 &&
+    text.includes('户') &&
+    COUNTED_GROUP.test(plainText(text)) &&
+    filled().length > 0 &&
+    filled().every(({ kind }) => kind === 'amount' || kind === 'decimal');
+  return isTotal ? { isOfPart: true, level: 0 } : null;
 }
 
 function isKey({ kind, position }: PlacedColumn): boolean {
@@ -66,8 +96,16 @@ export function isNote(
   const kind = columns.find((column) => column.position === position)?.kind;
   if (NOTE_START.test(first)) return !hasCode && (!hasOwn(['amount']) || first.includes('笔数'));
   if (hasCode || hasTypedValue(columns, values)) return false;
+  if (texts.length <= 2 && findUnitInNote(texts.join(' ')) !== null) return true;
   if (texts.every((text) => /^[\p{Script=Han} ()]{2,12}:/u.test(text))) return true;
+  if (
+    texts.length <= 3 &&
+    COUNTED_GROUP.test(texts.join(' ')) &&
+    (texts.length === 1 || !/[0-9]/.test(first))
+  )
+    return true;
   if (texts.length > 1) return false;
+  if (GROUP_TITLE.test(first)) return true;
   if (kind === undefined && /^[0-9]{1,6}$/.test(first)) return true;
   if (mergedAs(row.cells[position + 1]) === 'beside') return true;
   // A whole row in one cell, as after pasting with another delimiter.

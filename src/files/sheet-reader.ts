@@ -1,9 +1,11 @@
 /** Reads the table of one sheet: finds its headings, sorts out what is no data, and passes the rows on in groups. */
 import { maskLongNumbers } from '../domain/masked.ts';
 import { findOtherUnit, readAmount } from '../domain/spellings.ts';
-import { andOthers, type Text } from '../domain/text.ts';
-import { readCell } from './cell-values.ts';
+import type { Text } from '../domain/text.ts';
+import { isRounded } from './cell-values.ts';
 import { ControlTotals } from './control-totals.ts';
+import { findUnitInNote, findUnitInTitle } from './declared-units.ts';
+import { fillDittos } from './filler-words.ts';
 import {
   findHeadings,
   type Heading,
@@ -12,35 +14,34 @@ import {
   isComplete,
   ROWS_ABOVE_MAX,
 } from './heading-rows.ts';
-import { findDeclaredUnit, type HeadingMatcher } from './headings.ts';
-import { type PlacedColumn, placeColumns, RowReader, type RowValues } from './row-reader.ts';
+import type { HeadingMatcher } from './headings.ts';
+import type { FileQuestions, Reshaping } from './months/reshaping.ts';
+import { SheetMonths } from './months/sheet-months.ts';
+import { findOnlyMonth, findYearColumn, joinYear } from './months/year-column.ts';
+import { type PlacedColumn, placeColumns, type ReadRow, RowReader, type RowValues } from './row-reader.ts';
 import { findTotalLabel, hasTypedValue, isNote } from './row-roles.ts';
-import {
-  columnLetters,
-  mergedAs,
-  ownText,
-  ownTexts,
-  type RichCell,
-  type SheetRow,
-  shownText,
-} from './sheet.ts';
+import { columnLetters, mergedAs, ownText, ownTexts, type SheetRow, shownText } from './sheet.ts';
+import { SheetNotes } from './sheet-notes.ts';
 import { ShiftFinder } from './shifted-cells.ts';
 import type { RowFault } from './table.ts';
-import { quoted, shortened, tooMany } from './table-refusals.ts';
-import type { TotalLabel } from './total-labels.ts';
+import { quoted, shortened, tooMany, unitBelowRows } from './table-refusals.ts';
+import { type TotalLabel, totalAt } from './total-labels.ts';
 
-/** A row as it is kept: its number, its values, its cells by their position in the sheet, and its faults. */
-export type StoredRow = [number, (string | null)[], (string | null)[], RowFault[]];
+/** A row as it is kept: its number, its values, its cells by their position in the sheet, its faults, and whether it is struck. */
+export type StoredRow = [number, (string | null)[], (string | null)[], RowFault[], true?];
 
 export interface SheetContext {
   readonly matcher: HeadingMatcher;
   readonly refuseShortRows: boolean;
+  /** Null if nobody can be asked. */
+  readonly questions: FileQuestions | null;
   store(part: TablePart, row: StoredRow): void;
 }
 
 /** The rows under one row of headings. A sheet has several parts if other headings follow further down. */
 export interface TablePart {
   readonly headings: Headings;
+  readonly reshaping: Reshaping | null;
   /** By position. */
   readonly samples: (string[] | undefined)[];
 }
@@ -74,15 +75,24 @@ export class SheetReader {
   #columns: PlacedColumn[] = [];
   #reader!: RowReader;
   #previous: RowValues['values'] | null = null;
-  readonly #hidden = new RowList();
-  readonly #skipped = new RowList();
-  readonly #unchecked = new RowList();
+  #rowAbove: SheetRow | null = null;
+  /** The headings of the current part as the file has them, and its first rows. */
+  #headings!: Headings;
+  #sample: readonly SheetRow[] = [];
+  #yearAt = -1;
+  #monthAt = -1;
+  /** If a part begins while `rowCount` is `titleAtCount`, the note was the title of that part. */
+  #unitBelow: { unit: string; rowNo: number; titleAtCount: number | null } | null = null;
+  readonly #months: SheetMonths;
+  readonly #notes = new SheetNotes();
 
   constructor(name: string, delimiter: string | undefined, context: SheetContext) {
     this.name = name;
     this.titles = [name];
     this.#delimiter = delimiter;
     this.#context = context;
+    this.#declaredUnit = findUnitInTitle(name);
+    this.#months = new SheetMonths(name, context.matcher, context.questions);
   }
 
   /** @param row has content */
@@ -96,61 +106,66 @@ export class SheetReader {
     const rows = this.#upperRows ?? [];
     this.#upperRows = null;
     if (rows.length === 0) return;
-    const headings = findHeadings(rows, this.#context.matcher);
+    const headings = this.#months.begin(findHeadings(rows, this.#context.matcher), rows);
     const above = rows.slice(0, rows.indexOf(headings.rows[0]!));
     const below = rows.slice(above.length + headings.rows.length);
-    for (const row of above) this.#declaredUnit ??= findDeclaredUnit(ownTexts(row).join(' '));
+    for (const row of above) this.#declaredUnit ??= findUnitInTitle(ownTexts(row).join(' '));
     this.hasUnreadParts ||= [...above, ...headings.rows].some(hasLongNumber);
     this.titles.push(...above.map((row) => shortened(ownTexts(row).map(maskLongNumbers).join(' '), 100)));
     this.#beginPart(headings, below);
     for (const row of above) {
-      if (hasTypedValue(this.#columns, this.#reader.read(row).values)) this.#skipped.add(row);
+      if (hasTypedValue(this.#columns, this.#reader.read(row).values)) this.#notes.add('skipped', row);
       else this.#repeatable.add(signatureOf(row));
     }
-    this.wantsRows = isComplete(headings) && headings.ambiguous.length === 0;
+    const passedOn = this.parts[0]!.headings;
+    this.wantsRows = isComplete(passedOn) && passedOn.ambiguous.length === 0;
     for (const row of below) {
       if (this.wantsRows) this.#readRow(row);
-      else this.#addSamples(row);
+      else this.#rowsOf(row, this.#reader.read(row));
     }
   }
 
-  /** @throws RefusedError if a total differs */
+  /** @throws RefusedError if a total differs, or a note below the rows declares another unit */
   finish(isOneOfSeveral: boolean, centsOfAllSheets: (name: string) => bigint): Text[] {
     const sheet = quoted([this.name]);
     const placeOf = (rows: Text): Text =>
       isOneOfSeveral
         ? { en: `${rows.en} of the sheet ${sheet.en}`, zh: `工作表${sheet.zh}${rows.zh}` }
         : rows;
-    const note = (list: RowList, en: string, zh: string): Text[] => {
-      if (list.count === 0) return [];
-      const place = placeOf(list.text());
-      return [{ en: `${en}: ${place.en}.`, zh: `${zh}：${place.zh}。` }];
-    };
+    const placeOfRow = (rowNo: number) => placeOf({ en: `row ${rowNo}`, zh: `第 ${rowNo} 行` });
+    const below = this.#unitBelow;
+    if (below !== null) throw unitBelowRows(below.unit, placeOfRow(below.rowNo), below.rowNo);
     return [
-      ...[...this.totals].flatMap(([name, totals]) =>
+      ...this.parts.flatMap(({ reshaping }) => reshaping?.notes ?? []),
+      ...[...this.totals].flatMap(([name, totals], at) =>
+        // Of twelve months that agree, only the last column is named.
         totals.check(
-          (rowNo) => placeOf({ en: `row ${rowNo}`, zh: `第 ${rowNo} 行` }),
+          placeOfRow,
           centsOfAllSheets(name),
+          name in this.#context.matcher.columns || at === this.totals.size - 1,
         ),
       ),
-      ...note(this.#unchecked, 'Totals that could not be checked', '无法检查的合计'),
-      ...note(this.#hidden, 'Hidden rows were read too', '隐藏的行也已读取'),
-      ...note(
-        this.#skipped,
-        'Taken for titles, notes or signatures, and not read',
-        '视为标题、说明或签字而未读取',
-      ),
+      ...this.#notes.list(placeOf),
     ];
   }
 
-  #beginPart(headings: Headings, sample: readonly SheetRow[]): void {
+  #beginPart(written: Headings, sample: readonly SheetRow[]): void {
     const { matcher, refuseShortRows } = this.#context;
-    if (this.parts.push({ headings, samples: [] }) > PARTS_MAX)
+    const reshaping = this.#months.reshape(written, sample);
+    const { columns, headings } = reshaping ?? { columns: matcher.columns, headings: written };
+    if (this.parts.push({ headings: reshaping?.newHeadings ?? written, reshaping, samples: [] }) > PARTS_MAX)
       throw tooMany({ en: 'tables', zh: '个表格' }, PARTS_MAX);
     for (const row of headings.rows) this.#repeatable.add(signatureOf(row));
-    this.#columns = placeColumns(matcher.columns, headings, this.#declaredUnit);
+    this.#columns = placeColumns(columns, headings, this.#declaredUnit);
+    if (this.#unitBelow?.titleAtCount === this.rowCount && this.#declaredUnit !== null)
+      this.#unitBelow = null;
+    this.#headings = written;
+    this.#sample = sample;
+    this.#yearAt = findYearColumn(headings.columns);
+    const month = findOnlyMonth(columns);
+    this.#monthAt = this.#columns.find(({ name }) => name === month)?.position ?? -1;
     const width = Math.max(...headings.rows.map((row) => row.cells.length));
-    const kinds = headings.columns.map(({ name }) => (name === null ? null : matcher.columns[name]!.kind));
+    const kinds = headings.columns.map(({ name }) => (name === null ? null : columns[name]!.kind));
     const writtenWidth = headings.columns.findLastIndex(({ isWritten }) => isWritten) + 1;
     const delimiter = this.#delimiter;
     const shifts =
@@ -158,7 +173,7 @@ export class SheetReader {
         ? null
         : new ShiftFinder({ delimiter, width, writtenWidth, kinds, sample, refuseShortRows });
     this.#reader = new RowReader(this.#columns, headings, shifts);
-    this.#previous = null;
+    this.#previous = this.#rowAbove = null;
     for (const { name, kind } of this.#columns) {
       if (kind === 'amount') this.totals.set(name, this.totals.get(name) ?? new ControlTotals());
       this.totals.get(name)?.beginTable();
@@ -171,20 +186,73 @@ export class SheetReader {
     if (this.rowCount === rowCount) this.hasUnreadParts ||= hasLongNumber(row);
   }
 
-  #sortRow(row: SheetRow): void {
+  #sortRow(given: SheetRow): void {
+    const filled = fillDittos(given, this.#rowAbove);
+    const joined = joinYear(filled, this.#yearAt, this.#monthAt);
+    const row = this.parts.at(-1)!.reshaping?.prepare?.(joined) ?? joined;
     const read = this.#reader.read(row);
     const isTyped = hasTypedValue(this.#columns, read.values);
-    if (!isTyped && this.#takeAsHeadings(row)) return;
+    if (this.#months.isActive && this.#takeAsPeriod(given, read, isTyped)) return;
+    if (!isTyped && this.#takeAsHeadings(given)) return;
     const label = findTotalLabel(row, this.#columns, read.values, this.#previous);
-    if (label !== null || this.#isUnlabelledTotal(row, read))
+    if (label !== null || this.#isUnlabelledTotal(row, read)) {
+      this.#takeUnit(row);
       this.#addTotals(row, label ?? { isOfPart: false, level: 0 });
-    else if (
+    } else if (
       (!isTyped || read.faults.length > 0 || this.#lacksValue(read)) &&
-      isNote(row, this.#columns, read.values)
+      isNote(given, this.#columns, read.values)
     ) {
-      this.#skipped.add(row);
-      this.#declaredUnit = findDeclaredUnit(ownTexts(row).join(' ')) ?? this.#declaredUnit;
-    } else this.#addData(row, read);
+      this.#notes.add('skipped', row);
+      this.#takeUnit(row);
+      this.#declaredUnit = findUnitInTitle(ownTexts(row).join(' ')) ?? this.#declaredUnit;
+    } else if (this.#months.hasNewTitle) {
+      this.#beginPart(this.#headings, this.#sample);
+      this.#sortRow(filled);
+    } else {
+      if (joined !== filled) this.#notes.add('joined', row);
+      this.#rowAbove = filled;
+      this.#addData(row, read);
+    }
+  }
+
+  /** Where the month stands above the rows, a further title or row of headings may name another one. */
+  #takeAsPeriod(row: SheetRow, { values }: RowValues, isTyped: boolean): boolean {
+    const { matcher } = this.#context;
+    const texts = ownTexts(row);
+    const mayBeTitle = !isTyped && (texts.length === 1 || isNote(row, this.#columns, values));
+    if (mayBeTitle && this.#months.takeTitle(texts.join(' '))) {
+      this.#takeUnit(row);
+      this.#declaredUnit = findUnitInTitle(texts.join(' ')) ?? this.#declaredUnit;
+      return true;
+    }
+    if (this.#isCurrentHeading(row)) return true;
+    const hasHeading = this.#columns.some(
+      ({ kind, heading }, at) => kind === 'code' && values[at] === heading.en,
+    );
+    if (hasHeading) this.#beginPart(headingsOf([row], matcher, 0), []);
+    return hasHeading;
+  }
+
+  /** The rows above such a note are stored already, so the whole file is refused at its end. */
+  #takeUnit(row: SheetRow): void {
+    const line = ownTexts(row).join(' ');
+    const unit = findUnitInNote(line);
+    if (unit === null || unit === this.#declaredUnit) return;
+    const { columns, headings } = this.parts.at(-1)!.reshaping ?? {
+      columns: this.#context.matcher.columns,
+      headings: this.#headings,
+    };
+    const changesUnit = placeColumns(columns, headings, unit).some(
+      ({ position, otherUnit }, at) => position !== -1 && otherUnit !== this.#columns[at]!.otherUnit,
+    );
+    if (!changesUnit) return;
+    const mayBeTitle = !/以上|上[表述]|注|above/i.test(line);
+    this.#unitBelow ??= { unit, rowNo: row.rowNo, titleAtCount: mayBeTitle ? this.rowCount : null };
+  }
+
+  #isCurrentHeading(row: SheetRow): boolean {
+    const signature = signatureOf(row);
+    return this.#headings.rows.some((one) => signatureOf(one) === signature);
   }
 
   #lacksValue({ values }: RowValues): boolean {
@@ -194,11 +262,10 @@ export class SheetReader {
   /** Skips a repeated title or heading, and begins a new part at other headings. */
   #takeAsHeadings(row: SheetRow): boolean {
     const { matcher } = this.#context;
-    const current = this.parts.at(-1)!.headings;
-    const signature = signatureOf(row);
-    if (current.rows.some((one) => signatureOf(one) === signature)) return true;
+    const current = this.#headings;
+    if (this.#isCurrentHeading(row)) return true;
     const words = ownTexts(row).filter((text) => !/[0-9]{2}/.test(text));
-    if (words.length < 2 || matcher.count(words) < 2) return this.#repeatable.has(signature);
+    if (words.length < 2 || matcher.count(words) < 2) return this.#repeatable.has(signatureOf(row));
     const headings = headingsOf([row], matcher, 0);
     // The same headings in another language, directly below the first ones.
     const isTranslation =
@@ -234,25 +301,49 @@ export class SheetReader {
       this.totals.get(name)!.addTotal(amount, { rowNo: row.rowNo, heading, ...label });
       isChecked = true;
     }
-    if (amounts.length === 0) this.#skipped.add(row);
-    else if (!isChecked) this.#unchecked.add(row);
+    if (amounts.length === 0) this.#notes.add('skipped', row);
+    else if (!isChecked) this.#notes.add('unchecked', row);
   }
 
-  #addData(row: SheetRow, { values, faults }: RowValues): void {
-    for (const [at, { name, kind }] of this.#columns.entries()) {
+  #addData(row: SheetRow, read: RowValues): void {
+    const { values, faults } = read;
+    let roundedCount = 0;
+    for (const [at, { name, kind, position }] of this.#columns.entries()) {
       if (kind !== 'amount') continue;
+      const totals = this.totals.get(name)!;
       const isUnread = faults.some(({ column }) => column === null || column === name);
-      if (isUnread || values[at] !== null) this.totals.get(name)!.addRow(values[at]!);
+      if (isUnread || values[at] !== null) totals.addRow(values[at]!);
+      if (values[at] === null || !isRounded(row.cells[position], values[at]!)) continue;
+      totals.roundedCount++;
+      roundedCount++;
     }
-    if (row.isHidden) this.#hidden.add(row);
-    this.#addSamples(row);
+    const rows = this.#rowsOf(row, read, roundedCount);
+    this.#notes.addHidden(row);
+    if (roundedCount > 0) this.#notes.add('rounded', row);
+    if (rows.length === 0) this.#notes.add('withoutMonths', row);
+    if (rows.some(({ struck }) => struck.length > 0)) this.#notes.add('struck', row);
     this.#previous = values;
-    this.rowCount++;
-    const written = row.cells.map((cell) => (mergedAs(cell) === 'beside' ? null : shownText(cell)));
-    this.#context.store(this.parts.at(-1)!, [row.rowNo, values, written, faults]);
+    for (const { values, written, faults, struck } of rows) {
+      this.rowCount++;
+      const stored: StoredRow = [row.rowNo, values, written, faults];
+      if (struck.length > 0) stored[4] = true;
+      this.#context.store(this.parts.at(-1)!, stored);
+    }
   }
 
-  #addSamples({ cells }: SheetRow): void {
+  /** The rows that a row of the sheet gives. Their cells become samples. */
+  #rowsOf(row: SheetRow, { values, faults }: RowValues, roundedCount = 0): ReadRow[] {
+    const written = row.cells.map((cell) => (mergedAs(cell) === 'beside' ? null : shownText(cell)));
+    const isRead = (at: number) =>
+      written[at] != null && this.#columns.some(({ position }) => position === at);
+    const read = { values, faults, written, struck: row.struck?.filter(isRead) ?? [], roundedCount };
+    const { reshaping } = this.parts.at(-1)!;
+    const rows = reshaping?.rowsOf(read) ?? [read];
+    for (const one of rows) this.#addSamples(reshaping === null ? row.cells : one.written);
+    return rows;
+  }
+
+  #addSamples(cells: SheetRow['cells']): void {
     const { samples } = this.parts.at(-1)!;
     for (let position = 0; position < cells.length; position++) {
       const text = ownText(cells[position]);
@@ -271,47 +362,4 @@ function hasLongNumber(row: SheetRow): boolean {
 
 function signatureOf(row: SheetRow): string {
   return row.cells.map(ownText).join('\t').trimEnd();
-}
-
-/** @param isOnlyAmount if so, the total may be split at its commas, or stand in the label: `合计：1578.52元` */
-function totalAt(row: SheetRow, position: number, isShifted: boolean, isOnlyAmount: boolean): string | null {
-  const cell = row.cells[position] ?? null;
-  const rest = row.cells.slice(position).map(ownText).join(',');
-  const split = isShifted ? /^[1-9][0-9]{0,2}(,[0-9]{3})+(\.[0-9]+)?(?=,|$)/.exec(rest)?.[0] : undefined;
-  if (split !== undefined && !isOnlyAmount) return null;
-  const own =
-    split ??
-    (cell === null || ownText(cell) === null ? null : typeof cell === 'string' ? cell : unmerged(cell));
-  const reading = own === null ? null : readCell(own, 'amount');
-  if (reading !== null && 'value' in reading) return reading.value;
-  const inLabel = isOnlyAmount
-    ? ownTexts(row)
-        .join(' ')
-        .slice(0, 300)
-        .match(/-?[0-9][0-9,]*\.[0-9]{2}(?![0-9.])/g)
-    : null;
-  const labelled = inLabel?.length === 1 && ownTexts(row).length === 1 ? readAmount(inLabel[0]) : null;
-  return labelled !== null && 'value' in labelled ? labelled.value : null;
-}
-
-function unmerged({ merged: _, ...cell }: RichCell): RichCell {
-  return cell;
-}
-
-/** Names the first few of some rows. */
-class RowList {
-  count = 0;
-  readonly #first: number[] = [];
-
-  add({ rowNo }: SheetRow): void {
-    if (this.count++ < 10) this.#first.push(rowNo);
-  }
-
-  text(): Text {
-    const others = andOthers(this.count, this.#first.length, '行');
-    return {
-      en: `${this.count === 1 ? 'row' : 'rows'} ${this.#first.join(', ')}${others.en}`,
-      zh: `第 ${this.#first.join('、')} 行${others.zh}`,
-    };
-  }
 }

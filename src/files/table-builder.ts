@@ -1,8 +1,11 @@
 /** Makes one table of the sheets of a file (FIL-4): chooses the sheets, joins their columns, and stores the rows. */
+import type { Answers } from '../domain/imports/question.ts';
 import { maskLongNumbers } from '../domain/masked.ts';
 import type { Text } from '../domain/text.ts';
 import { findMonthHeadings, type Headings, isComplete } from './heading-rows.ts';
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
+import { MonthColumns } from './months/month-columns.ts';
+import { FileQuestions } from './months/reshaping.ts';
 import { ownText, ownTexts, type SheetRow, type SheetSink, shownText } from './sheet.ts';
 import { headingAt, SheetReader, type StoredRow, type TablePart } from './sheet-reader.ts';
 import type { FileTable, TableLayout, TableLimits } from './table.ts';
@@ -47,6 +50,7 @@ export interface BuilderSettings {
   readonly limits: TableLimits;
   readonly refuseShortRows: boolean;
   readonly acceptNoRows: boolean;
+  readonly answers: Answers;
   /** The limit for all cells together. Many cells can share one long text, which a small file holds only once. */
   readonly textLengthMax: number;
   storeGroup(json: string): void;
@@ -55,6 +59,7 @@ export interface BuilderSettings {
 export class TableBuilder implements SheetSink {
   rowCount = 0;
   readonly #settings: BuilderSettings;
+  readonly #questions: FileQuestions | null;
   readonly #sheets: SheetReader[] = [];
   readonly #hiddenNames: string[] = [];
   /** Null while the sheet is hidden. */
@@ -67,6 +72,7 @@ export class TableBuilder implements SheetSink {
 
   constructor(settings: BuilderSettings) {
     this.#settings = settings;
+    this.#questions = settings.refuseShortRows ? null : new FileQuestions(settings.answers);
   }
 
   get wantsRows(): boolean {
@@ -76,7 +82,7 @@ export class TableBuilder implements SheetSink {
   beginSheet({ name, isHidden, delimiter }: Parameters<SheetSink['beginSheet']>[0]): void {
     this.#sheet?.readUpperRows();
     const { matcher, refuseShortRows } = this.#settings;
-    const context = { matcher, refuseShortRows, store: this.#store.bind(this) };
+    const context = { matcher, refuseShortRows, questions: this.#questions, store: this.#store.bind(this) };
     // A bank may name a sheet by its account.
     const shownName = maskLongNumbers(name.toWellFormed());
     this.#hasMaskedName ||= shownName !== name.toWellFormed();
@@ -123,7 +129,15 @@ export class TableBuilder implements SheetSink {
       ...new Map(parts.flatMap((part) => part.headings.ambiguous.map((one) => [one.name, one]))).values(),
     ];
     const missing = [...headingsOfSheet(chosen[0]!).lacking, ...ambiguous.map(({ name }) => name)];
-    const layout = { ...source, columns, missing, ...(ambiguous.length > 0 && { ambiguous }) };
+    const asked = parts.flatMap(({ reshaping }) => reshaping?.questions ?? []);
+    const questions = [...new Map(asked.map((question) => [question.code, question])).values()];
+    const layout = {
+      ...source,
+      columns,
+      missing,
+      ...(ambiguous.length > 0 && { ambiguous }),
+      ...(questions.length > 0 && { questions }),
+    };
     const isSeveral = chosen.length > 1;
     const headingRow = {
       sheet: isSeveral ? chosen[0]!.name : null,
@@ -155,10 +169,14 @@ export class TableBuilder implements SheetSink {
     );
     const hasUnreadParts =
       this.#hasMaskedName ||
+      parts.some(({ reshaping }) => reshaping instanceof MonthColumns) ||
       this.#hiddenNames.length > 0 ||
       filled.some((sheet) => sheet.hasUnreadParts || !chosen.includes(sheet));
     return {
-      layout: { ...layout, notes: notes.slice(0, NOTES_MAX) },
+      layout: {
+        ...layout,
+        notes: [...new Map(notes.map((note) => [note.en, note])).values()].slice(0, NOTES_MAX),
+      },
       headingRow,
       titles,
       hasUnreadParts,
@@ -173,6 +191,8 @@ export class TableBuilder implements SheetSink {
     if (this.#group?.part !== part) this.#endGroup();
     this.#group ??= { part, rows: [], length: 0 };
     const json = JSON.stringify(row);
+    // The texts of a row are repeated for each of its months.
+    if (part.reshaping !== null) this.#textLength += row[2].join('').length;
     this.#group.length += json.length;
     if (this.#group.rows.push(json) === GROUP_ROWS_MAX || this.#group.length > GROUP_LENGTH_MAX)
       this.#endGroup();
@@ -205,12 +225,18 @@ export class TableBuilder implements SheetSink {
       return isWide ? (hasCode ? 2 : 1) : 0;
     };
     const best = Math.max(...complete.map(strength));
-    return complete.filter((sheet) => strength(sheet) === best);
+    const strongest = complete.filter((sheet) => strength(sheet) === best);
+    // Beside a table with a column for the month, a table without one is usually its summary. The same holds for
+    // months as columns beside one sheet for each month.
+    const detail = ({ parts: [first] }: SheetReader) =>
+      first!.reshaping === null ? 2 : first!.reshaping instanceof MonthColumns ? 0 : 1;
+    const most = Math.max(...strongest.map(detail));
+    return strongest.filter((sheet) => detail(sheet) === most);
   }
 
   #unreadNote(sheet: SheetReader): Text {
     const name = quoted([sheet.name]);
-    const { names, lacking } = headingsOfSheet(sheet);
+    const { names, lacking } = sheet.parts[0]!.reshaping?.headings ?? headingsOfSheet(sheet);
     const lacks = quoted(lacking.map((one) => this.#settings.matcher.columns[one]!.heading));
     const why =
       names.size > 0 && lacking.length > 0

@@ -158,6 +158,18 @@ export function monthsAsColumns(months: readonly string[]): RefusedError {
   });
 }
 
+export function unitBelowRows(unit: string, place: Text, line: number): RefusedError {
+  return new RefusedError(
+    'invalid',
+    'AMOUNTS_NOT_IN_YUAN',
+    {
+      en: `The note in ${place.en} says that the amounts are given in ${unit}. Write the amounts in yuan (CNY), and remove the note.`,
+      zh: `${place.zh}注明金额的单位是“${unit}”。请换算为人民币元，并删除该说明。`,
+    },
+    { line },
+  );
+}
+
 export function headingTwice(column: Text, headings: readonly string[]): RefusedError {
   const list = quoted(headings);
   return new RefusedError('invalid', 'HEADING_TWICE', {

@@ -34,6 +34,12 @@ export interface TableColumn {
   readonly isSecret?: boolean;
   /** The column has a bank's free texts. Long numbers in them are masked (SEC-2). */
   readonly quotesAccounts?: boolean;
+  /** `-`, `/` and 无 are values here, as they are in a bank's free texts (FIL-10). */
+  readonly keepsFillers?: boolean;
+  /** The last month of a period: words such as 长期 mean that it is empty (FIL-10). */
+  readonly isEnd?: boolean;
+  /** A month that may stand above the rows: in a title, in the sheet's name, or as headings (FIL-12, FIL-13). */
+  readonly mayStandAbove?: boolean;
 }
 
 export type TableColumns<Name extends string = string> = Readonly<Record<Name, TableColumn>>;
@@ -54,7 +60,7 @@ export interface ReadOptions {
   readonly answers?: Answers | undefined;
   /** The encoding of a text file, if the sender has named it. */
   readonly charset?: string;
-  /** For files that programs write: a line of a CSV file with fewer cells than headings is a fault of its row. */
+  /** For files that programs write: a CSV line with fewer cells than headings is a fault, and the month needs a column. */
   readonly refuseShortRows?: boolean;
   /** Headings without rows are an empty table, not an error. */
   readonly acceptNoRows?: boolean;
@@ -99,13 +105,13 @@ export interface FileColumn<Name extends string = string> {
 export interface TableRow<Name extends string = string> {
   /** The name of the sheet, if several were read. */
   readonly sheet: string | null;
-  /** The number of the row in its sheet, or of its first line in a text file. */
+  /** The number of the row in its sheet, or of its first line in a text file. The months of one row share it. */
   readonly rowNo: number;
   /** Null if the cell is empty or wrong, or the file lacks the column. */
   readonly cells: Readonly<Record<Name, string | null>>;
   /** The cells as a person sees them, in the order of `TableLayout.columns`. */
   readonly written: readonly (string | null)[];
-  /** Its values are struck through. */
+  /** A value that is read is struck through. */
   readonly isStruck?: true;
   /** All faults of the row. */
   readonly faults: readonly RowFault<Name>[];

@@ -1,6 +1,7 @@
-/** The words with which people label a totals row (FIL-7). */
-import { plainText } from '../domain/spellings.ts';
-import { ownTexts, type SheetRow } from './sheet.ts';
+/** The words with which people label a totals row, and the amounts in it (FIL-7). */
+import { plainText, readAmount } from '../domain/spellings.ts';
+import { readCell } from './cell-values.ts';
+import { ownText, ownTexts, type RichCell, type SheetRow } from './sheet.ts';
 
 const MAY_BE_TOTAL = /[计計总總]|total|sum/i;
 const TOTAL =
@@ -26,4 +27,34 @@ export function readTotalLabel(written: string): TotalLabel | null {
 
 export function beginsAsTotal(row: SheetRow): boolean {
   return readTotalLabel(ownTexts(row)[0] ?? '') !== null;
+}
+
+/** @param isOnlyAmount if so, the total may be split at its commas, or stand in the label: `合计：1578.52元` */
+export function totalAt(
+  row: SheetRow,
+  position: number,
+  isShifted: boolean,
+  isOnlyAmount: boolean,
+): string | null {
+  const cell = row.cells[position] ?? null;
+  const rest = row.cells.slice(position).map(ownText).join(',');
+  const split = isShifted ? /^[1-9][0-9]{0,2}(,[0-9]{3})+(\.[0-9]+)?(?=,|$)/.exec(rest)?.[0] : undefined;
+  if (split !== undefined && !isOnlyAmount) return null;
+  const own =
+    split ??
+    (cell === null || ownText(cell) === null ? null : typeof cell === 'string' ? cell : unmerged(cell));
+  const reading = own === null ? null : readCell(own, 'amount');
+  if (reading !== null && 'value' in reading) return reading.value;
+  const inLabel = isOnlyAmount
+    ? ownTexts(row)
+        .join(' ')
+        .slice(0, 300)
+        .match(/-?[0-9][0-9,]*\.[0-9]{2}(?![0-9.])/g)
+    : null;
+  const labelled = inLabel?.length === 1 && ownTexts(row).length === 1 ? readAmount(inLabel[0]) : null;
+  return labelled !== null && 'value' in labelled ? labelled.value : null;
+}
+
+function unmerged({ merged: _, ...cell }: RichCell): RichCell {
+  return cell;
 }

@@ -27,6 +27,7 @@ export const BANK_LINE_COLUMNS = {
     otherHeadings: ['发生额', '金额', 'Transaction amount'],
   },
   direction: {
+    keepsFillers: true,
     kind: 'text',
     heading: { en: 'Direction', zh: '借贷标志' },
     otherHeadings: ['借贷', '借贷方向', '收支', '来往账标识'],
@@ -51,6 +52,7 @@ export const BANK_LINE_COLUMNS = {
     isSecret: true,
   },
   serialNo: {
+    keepsFillers: true,
     kind: 'code',
     heading: { en: 'Serial number', zh: '流水号' },
     otherHeadings: ['交易流水号', '账户明细编号-交易流水号', 'Transaction reference number'],

@@ -16,6 +16,7 @@ export const BILL_COLUMNS = {
       ...['Bill month', 'Billing month', 'Year month'],
     ],
     required: true,
+    mayStandAbove: true,
   },
   settlementAmount: {
     kind: 'amount',

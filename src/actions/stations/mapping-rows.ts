@@ -40,6 +40,7 @@ export const MAPPING_COLUMNS = {
     kind: 'month',
     heading: { en: 'Active to', zh: '失效月份' },
     otherHeadings: ['结束账期', '结束月份', '截止月份', '终止月份', 'To month'],
+    isEnd: true,
   },
   partnerStationId: { kind: 'code', heading: { en: 'Partner’s station id', zh: '合作方电站编号' } },
   projectCompanyId: {

@@ -32,6 +32,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
     ],
   },
   paymentResult: {
+    keepsFillers: true,
     kind: 'text',
     heading: { en: 'Payment result', zh: '付款结果' },
     spareHeadings: ['状态'],
@@ -71,6 +72,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
     ],
   },
   serialNo: {
+    keepsFillers: true,
     kind: 'code',
     heading: { en: 'Bank’s serial number', zh: '银行流水号' },
     spareHeadings: ['交易流水号', '流水号'],
