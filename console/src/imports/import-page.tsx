@@ -14,6 +14,7 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { Headings } from './headings.tsx';
+import { Questions } from './questions.tsx';
 import { Rows } from './rows.tsx';
 import { Statements } from './statements.tsx';
 import { FileButtons, FileNotice } from './stored-file.tsx';
@@ -95,6 +96,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         partnerOrgId={one.partnerOrgId ?? undefined}
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
+      <Questions one={one} mayCheck={mayCheck} check={check} />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       {one.kind === 'bank-lines' && isOpen ? (
         <StatementPeriod one={one} mayCheck={mayCheck} check={check} onEdit={setEdited} />

@@ -62,12 +62,13 @@ export async function* readPieces(store: Store, stored: StoredImport): AsyncGene
 export async function readImportTable(
   db: Store,
   stored: StoredImport,
-  options: ReadOptions,
+  given: ReadOptions,
   meaning: 'anew' | 'as-checked',
 ): Promise<ImportTable> {
   await using file = await openTemporaryFile();
   for await (const piece of readPieces(db, stored)) await file.appendFile(piece);
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
+  const options = { ...given, answers: stored.choices?.statements.answers };
   const { columns } = KINDS[stored.kind];
   const terms = await findTermsOfBills(db, stored);
   if (terms === null) return await readTable({ file }, columns, { ...options, assignments, remembered });

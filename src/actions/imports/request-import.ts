@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { routeOf } from '../../../queues/route.ts';
 import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
+import { findAnswer } from '../../domain/imports/doubt.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
@@ -92,10 +93,11 @@ export async function mergeChoices(
     name === 'preRent' ? REMEMBERED_PRE_RENT[basis] : name,
   ]);
   await rememberAssignments(db, stored, Object.fromEntries(toRemember));
+  const answers = statements?.answers && { ...stored.choices?.statements.answers, ...statements.answers };
   return {
     remembered,
     assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },
-    statements: { ...stored.choices?.statements, ...statements },
+    statements: { ...stored.choices?.statements, ...statements, ...(answers && { answers }) },
   };
 }
 
@@ -156,9 +158,14 @@ export async function startWith(
 
 function auditOf(stored: StoredImport): Pick<Operation, 'action' | 'target' | 'after'> {
   const { id: importId, kind, fileName, choices } = stored;
+  const given = (stored.layout?.questions ?? []).flatMap((question) => {
+    const answer = findAnswer(question, choices?.statements.answers);
+    return answer === null ? [] : [[question.code, answer]];
+  });
+  const answers = given.length === 0 ? undefined : Object.fromEntries(given);
   if (kind === 'mappings')
-    return { action: 'STATION_MAPPING_IMPORT', target: stored.partnerOrgId, after: { importId } };
-  const after = { importKind: kind, fileName, ...choices?.statements };
+    return { action: 'STATION_MAPPING_IMPORT', target: stored.partnerOrgId, after: { importId, answers } };
+  const after = { importKind: kind, fileName, ...choices?.statements, answers };
   return { action: 'IMPORT_START', target: importId, after };
 }
 

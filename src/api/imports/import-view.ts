@@ -24,6 +24,7 @@ import { paymentBasis } from '../ledger/fields.ts';
 import { readPathId } from '../refusals.ts';
 import type { Answer, Call } from '../route.ts';
 import { message } from '../schema-texts.ts';
+import { questions, questionsView } from './import-questions.ts';
 
 export const importKindName = namedSchema('ImportKindName', z.enum(IMPORT_KINDS));
 
@@ -110,6 +111,7 @@ export const fileImport = namedSchema(
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
     batchNo: count.nullable(),
+    questions,
     bankStatement,
     ...sharedFields,
     amount: money.nullable().meta({ description: 'Of the new and changed rows. Null: they have no money.' }),
@@ -173,6 +175,7 @@ export function importView(
     warnings: (layout?.warnings ?? []).map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
     bankStatement: statedValues(one.choices?.statements ?? {}),
+    questions: questionsView(one, language),
     batchNo: one.choices?.statements.batchNo ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),

@@ -19,6 +19,7 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { command, list, show, upload } from '../route.ts';
+import { givenAnswers } from './import-questions.ts';
 import {
   accountName,
   bankStatement,
@@ -85,7 +86,8 @@ const HEADINGS_MAX = 1000;
 const checkImport = command('POST /imports/{id}/checks', {
   ...BY_KIND,
   id: 'checkImport',
-  summary: 'Check the file again, with assigned headings or a statement; what is left out stays as it was',
+  summary:
+    'Check the file again, with assigned headings, answers or a statement; what is left out stays as it was',
   status: 202,
   body: z.strictObject({
     columns: z
@@ -95,6 +97,7 @@ const checkImport = command('POST /imports/{id}/checks', {
       .meta({
         description: 'As what to read headings; null: not at all. Remembered for the partner and kind.',
       }),
+    answers: givenAnswers,
     allPaid: z
       .boolean()
       .optional()
@@ -114,7 +117,7 @@ const checkImport = command('POST /imports/{id}/checks', {
   answer: fileImport,
   async run(
     { store },
-    { columns, allPaid, batchNo, bankStatement: stated, resultsConfirmedBecause: because },
+    { columns, answers, allPaid, batchNo, bankStatement: stated, resultsConfirmedBecause: because },
     call,
   ) {
     const stored = await getImport(store, call.path.id);
@@ -125,6 +128,7 @@ const checkImport = command('POST /imports/{id}/checks', {
     await requestCheck(store, id, {
       assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
       statements: {
+        ...(answers && { answers }),
         ...(allPaid === undefined ? {} : { allPaid }),
         ...(stated && statedValues({ account: stored.choices?.statements.account, ...stated })),
         ...(batchNo === undefined ? {} : { batchNo }),

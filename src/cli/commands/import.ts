@@ -8,6 +8,7 @@ import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { Failure } from '../../errors/errors.ts';
 import { type ApiClient, ApiError } from '../client/api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
+import { questionLines } from '../output/import-questions.ts';
 import {
   type ImportedRow,
   type ImportReport,
@@ -33,6 +34,7 @@ interface ImportOptions extends AdminOptions {
   readonly yes?: boolean;
   readonly reason?: string;
   readonly column?: readonly string[];
+  readonly answer?: readonly string[];
   readonly allPaid?: boolean;
   readonly confirmResults?: string;
   readonly batch?: string;
@@ -63,6 +65,14 @@ export function importCommand(): Command {
       say({
         en: 'read a heading as this column, or without a name not at all; it is remembered',
         zh: '将某个标题读作该列；等号后留空则不读取。此设置会被记住',
+      }),
+      (value: string, before: readonly string[] = []) => [...before, value],
+    )
+    .option(
+      '--answer <code=value>',
+      say({
+        en: 'answer a question of the check, for all its rows',
+        zh: '回答检查提出的问题，适用于所有相关的行',
       }),
       (value: string, before: readonly string[] = []) => [...before, value],
     )
@@ -116,6 +126,7 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
   const refused = `${API}/imports/${id}/rows?outcome=REFUSED&limit=${REFUSED_SHOWN_MAX}`;
   if (report.rows.REFUSED > 0)
     printLines(refusedLines(report, (await client.get<{ items: ImportedRow[] }>(refused)).items));
+  printLines(questionLines(report.questions));
   printLines(resultLines(report));
   if (report.rows.REFUSED > 0 || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
 }
@@ -123,7 +134,9 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
 function choicesOf(options: ImportOptions): object | null {
   const { column = [], allPaid, confirmResults, batch, account, from, to, closingBalance } = options;
   const bankStatement = account && { account, firstDay: from, lastDay: to, closingBalance };
-  if (column.length === 0 && (allPaid ?? confirmResults ?? batch ?? account) === undefined) return null;
+  const answers = options.answer && Object.fromEntries(options.answer.map(readAnswer));
+  if (column.length === 0 && (answers ?? allPaid ?? confirmResults ?? batch ?? account) === undefined)
+    return null;
   const columns = column.map((given) => {
     const at = given.lastIndexOf('=');
     if (at > 0) return { heading: given.slice(0, at), name: given.slice(at + 1) || null };
@@ -134,11 +147,21 @@ function choicesOf(options: ImportOptions): object | null {
   });
   return {
     columns,
+    answers,
     allPaid,
     bankStatement,
     resultsConfirmedBecause: confirmResults,
     batchNo: batch && Number(batch),
   };
+}
+
+function readAnswer(given: string): [string, string] {
+  const at = given.indexOf('=');
+  if (at > 0) return [given.slice(0, at).toUpperCase(), given.slice(at + 1)];
+  throw new Failure('USAGE', {
+    en: 'Write --answer as code=value, for example --answer NOT_PAID=skip',
+    zh: '--answer 的格式为 问题代码=回答，例如 --answer NOT_PAID=skip',
+  });
 }
 
 async function upload(

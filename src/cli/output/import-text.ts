@@ -3,6 +3,7 @@ import type { RowOutcome } from '../../domain/imports/import.ts';
 import type { ImportState } from '../../domain/imports/import-state.ts';
 import { IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import type { Text } from '../../domain/text.ts';
+import type { ShownQuestion } from './import-questions.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 
@@ -19,6 +20,7 @@ export interface ImportReport {
     readonly name: string | null;
     readonly samples: readonly string[];
   }[];
+  readonly questions?: readonly ShownQuestion[];
   readonly missingColumns: readonly string[];
   readonly notes: readonly string[];
   readonly paymentBasis?: string | null;

@@ -103,6 +103,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   activeToMonth: field('active to', '结束账期'),
   allPaid: field('all rows are paid', '全部已付'),
   amount: money('amount', '金额'),
+  answers: field('answers', '对问题的回答'),
   approvers: field('named approvers', '指定审核人'),
   awaitedApprovers: field('approved, and waits for', '已通过，尚待审核'),
   auditStatus: field('audit', '审核', AUDIT_STATUS_WORDS),

@@ -1,5 +1,6 @@
 /** Statements on an import itself. Every change of it, or of its rows, is made while its row is locked. */
 
+import type { AskedQuestion } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, ImportKindName, RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
@@ -26,6 +27,7 @@ export interface StoredLayout {
   readonly sealedSamples?: string;
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
+  readonly questions?: readonly AskedQuestion[];
   /** For the bills of one partner: the basis by which the headings were read (AMT-9). */
   readonly basis?: PaymentBasis;
   readonly warnings?: readonly Text[];

@@ -1,0 +1,122 @@
+/** The doubts that a row can raise, and the question that settles each (IMP-7). */
+import type { Text } from '../text.ts';
+import type { RowRefusal } from './import.ts';
+import type { Answers, Question } from './question.ts';
+
+export interface Doubt {
+  readonly question: Question;
+  /** A sentence about this row. */
+  readonly finding: Text;
+  /** The cells that the answer `same` puts in. Absent if several stored values are similar. */
+  readonly sameAs?: Readonly<Record<string, string>>;
+}
+
+export interface AnsweredDoubt extends Doubt {
+  readonly answer: string | null;
+}
+
+export interface AskedQuestion extends Question {
+  /** Absent for a question about the whole table. */
+  readonly rows?: number;
+}
+
+/** A value that the question does not offer is no answer. */
+export function findAnswer({ code, options }: Question, answers: Answers = {}): string | null {
+  return options.find(({ value }) => value === answers[code])?.value ?? null;
+}
+
+const option = (value: string, en: string, zh: string) => ({ value, label: { en, zh } });
+const SKIP = option('skip', 'Leave these rows out', '不导入这些行');
+
+export const STRUCK_THROUGH: Question = {
+  code: 'STRUCK_THROUGH',
+  text: { en: 'Do the rows that are struck through count?', zh: '带删除线的行是否有效？' },
+  options: [SKIP, option('take', 'They count: import them', '有效，照常导入')],
+};
+
+export const NOT_PAID: Question = {
+  code: 'NOT_PAID',
+  text: {
+    en: 'Were the rows paid that the file marks as not paid?',
+    zh: '文件中标为未付的行，是否已经付款？',
+  },
+  options: [
+    option('skip', 'Not paid: leave them out', '未付款，不导入这些行'),
+    option('take', 'Paid: record them', '已付款，照常录入'),
+  ],
+};
+
+export const CAME_BACK: Question = {
+  code: 'CAME_BACK',
+  text: {
+    en: 'Did the money come back in the rows that mention a return, a failure or a credit?',
+    zh: '写有退票、失败或贷方入账的行，款项是否已退回？',
+  },
+  options: [
+    option('returned', 'It came back: the households were not paid', '已退回，农户未收到款'),
+    option('take', 'The households have the money: record the payments', '农户已收到款，按已付录入'),
+  ],
+};
+
+const RIGHT_STATIONS = option('take', 'The stations are right: import the rows', '电站无误，照常导入');
+
+export const OTHER_HOUSEHOLD: Question = {
+  code: 'OTHER_HOUSEHOLD',
+  text: {
+    en: 'Do the rows with another household’s name belong to their stations? A column may have shifted.',
+    zh: '户主姓名与系统不符的行，电站是否正确？表格可能有错行。',
+  },
+  options: [SKIP, RIGHT_STATIONS],
+};
+
+/** The bank has moved this money, so its rows cannot be left out (RES-1). */
+export const OTHER_HOUSEHOLD_IN_RESULTS: Question = {
+  ...OTHER_HOUSEHOLD,
+  options: [option('wait', 'Keep the rows, and decide each later', '先保留，稍后逐笔处理'), RIGHT_STATIONS],
+};
+
+export const SIMILAR_NUMBER: Question = {
+  code: 'SIMILAR_NUMBER',
+  text: {
+    en: 'Do station numbers that differ only in leading zeros, case or width mean the same station?',
+    zh: '仅前导零、大小写或全半角不同的站号，是否为同一电站？',
+  },
+  options: [
+    option('same', 'The same station: use the existing number', '是同一电站，使用已有站号'),
+    option('take', 'Different stations: use the numbers as written', '是不同的电站，按文件中的站号导入'),
+    SKIP,
+  ],
+};
+
+export const SIMILAR_COMPANY: Question = {
+  code: 'SIMILAR_COMPANY',
+  text: {
+    en: 'Do names that differ only in brackets, spaces, case or width mean the same project company?',
+    zh: '仅括号、空格、大小写或全半角不同的名称，是否为同一项目公司？',
+  },
+  options: [
+    option('same', 'The same company: use the existing name', '是同一公司，使用已有名称'),
+    option('take', 'Different companies: use the names as written', '是不同的公司，按文件中的名称导入'),
+    SKIP,
+  ],
+};
+
+export function joinTexts(texts: readonly Text[]): Text {
+  return { en: texts.map(({ en }) => en).join(' '), zh: texts.map(({ zh }) => zh).join('') };
+}
+
+/** Null if every doubt is answered. */
+export function refusalOfDoubts(doubts: readonly AnsweredDoubt[] = []): RowRefusal | null {
+  const open = doubts.filter(({ answer }) => answer === null);
+  if (open.length === 0) return null;
+  const questions = [...new Set(open.map(({ question }) => question))];
+  return {
+    code: [NOT_PAID, CAME_BACK].includes(questions[0]!) ? 'RESULT_UNCLEAR' : questions[0]!.code,
+    message: joinTexts([...open.map(({ finding }) => finding), ...questions.map(({ text }) => text)]),
+  };
+}
+
+export function leftOutNote({ finding }: Doubt): RowRefusal {
+  const leftOut = { en: 'The row is left out, as answered.', zh: '按所作回答，此行不导入。' };
+  return { code: 'LEFT_OUT', message: joinTexts([finding, leftOut]) };
+}
