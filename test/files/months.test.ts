@@ -16,6 +16,7 @@ const monthsOf = async (file: string | Buffer, answers: Answers = {}) =>
 
 describe('files: a month in two columns or in a title', () => {
   it('FIL-12 year and month are joined', async () => {
+    expect(await linesOf('站号,年,月\nA1,"2,026.0",7.0')).to.deep.equal(['A1 2026-07']);
     for (const head of ['年度,账期', '年,月', 'Year,Month'])
       expect(await linesOf(`站号,${head}\nA1,2026,7\nA2,2026年,八月\nA3,,9\nA4,2026,1-3`)).to.deep.equal([
         'A1 2026-07',

@@ -32,7 +32,10 @@ function findUnread(headings: Named, pattern: RegExp): number {
 /** @returns the same row unless its month lacks a year that the other column has */
 export function joinYear(row: SheetRow, yearAt: number, monthAt: number): SheetRow {
   if (yearAt === -1 || monthAt === -1) return row;
-  const year = readYear(shownText(row.cells[yearAt]));
-  const month = findMonthOfYear(shownText(row.cells[monthAt]) ?? '');
+  // A number format may show them as 2,026 and 7.00.
+  const wholeAt = (at: number) =>
+    (shownText(row.cells[at]) ?? '').replace(/(?<=^2)[,. ](?=0[0-9]{2})|\.0+$/g, '');
+  const year = readYear(wholeAt(yearAt));
+  const month = findMonthOfYear(wholeAt(monthAt));
   return year && month ? { ...row, cells: row.cells.with(monthAt, monthText(year, month)) } : row;
 }
