@@ -15,6 +15,7 @@ import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { Headings } from './headings.tsx';
 import { OutlookLines } from './outlook.tsx';
+import { Questions } from './questions.tsx';
 import { Rows } from './rows.tsx';
 import { Statements } from './statements.tsx';
 import { FileButtons, FileNotice } from './stored-file.tsx';
@@ -108,6 +109,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         partnerOrgId={one.partnerOrgId ?? undefined}
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
+      <Questions one={one} mayCheck={mayCheck} check={check} />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       {one.kind === 'bank-lines' && isOpen ? (
         <StatementPeriod one={one} mayCheck={mayCheck} check={check} onEdit={setEdited} />

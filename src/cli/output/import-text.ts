@@ -4,6 +4,7 @@ import type { ImportState } from '../../domain/imports/import-state.ts';
 import { IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import { CONSEQUENCE_WORDS, type Outlook } from '../../domain/imports/outlook.ts';
 import type { Text } from '../../domain/text.ts';
+import type { ShownQuestion } from './import-questions.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 
@@ -20,6 +21,7 @@ export interface ImportReport extends Partial<Omit<Outlook, 'mixUp'>> {
     readonly name: string | null;
     readonly samples: readonly string[];
   }[];
+  readonly questions?: readonly ShownQuestion[];
   readonly missingColumns: readonly string[];
   readonly notes: readonly string[];
   readonly paymentBasis?: string | null;
