@@ -81,6 +81,14 @@ describe('imports: the first months on the command line', function () {
     await shell('npx rooftally verify');
   });
 
+  it('IMP-7 the command prints a question with its flags, and --answer settles it', async () => {
+    const file = '电站编号,户主姓名\nQ-01,甲\nQ-1,乙\n';
+    const open = await importText('stations', file);
+    expect(open.exitCode).to.equal(1);
+    expect(open.lines.join()).to.contain('[ ] --answer SIMILAR_NUMBER=take');
+    expect((await importText('stations', file, '--answer SIMILAR_NUMBER=take')).exitCode).to.equal(0);
+  });
+
   it('IMP-6 without --yes nothing changes; a refused row gives the exit code 1, and no control character is printed', async () => {
     const file = '电站编号,户主姓名,颜色\nNEW-1,甲,\u001b[2Jred\n,乙,blue\n';
     const checked = await importText('stations', file);

@@ -77,7 +77,7 @@ describe('control: roles', () => {
       [/\/(bank-accounts|payees|paying-accounts)\b/, 'clerk'],
       [/ \/(reconciliation|bank-lines|bank-rules|bank-statements)\b/, 'clerk'],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
-      [/ \/(own-stations|station-numbers|project-companies)/, 'operator'],
+      [/ \/(own-stations|own-station-checks|station-numbers|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/(users|partners|program-tokens|callback)/, 'admin'],
       [/^POST \/imports\/.*\/file\/removal$/, 'admin'],

@@ -38,3 +38,8 @@ export function Questions({ one, mayCheck, check }: QuestionsProps) {
     />
   ));
 }
+
+/** Rows that an answer leaves out. They count as unchanged. */
+export function countSkippedRows(questions: Import['questions']): number {
+  return questions.reduce((sum, { answer, rows }) => sum + (answer === 'skip' ? (rows ?? 0) : 0), 0);
+}

@@ -75,7 +75,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
         query={query}
         label={words.rows}
         emptyText={words.noRows}
-        rowKey={({ sheet, rowNo }) => `${sheet} ${rowNo}`}
+        rowKey={({ sheet, rowNo, values }) => `${sheet} ${rowNo} ${values.billYearMonth}`}
         columns={[
           {
             title: words.row,

@@ -17,6 +17,7 @@ import { LinkButton } from '../parts/link-button.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { countRows } from './at-bank.ts';
 import { downloadPath } from './download-path.ts';
+import { countSkippedRows } from './questions.tsx';
 import { ResumeButton, StopButton, UndoButton } from './undo/buttons.tsx';
 import { UndoSummary } from './undo/summary.tsx';
 
@@ -32,8 +33,10 @@ const rowsToWrite = ({ rows }: Import) => rows.CREATED + rows.CHANGED;
 /** Refused rows that a person must correct. */
 const rowsLeftOut = (one: Import) => countRows(one).REFUSED - one.keptRows;
 /** Rows of a bank's file that repeat a report. They are stored too, unless an import of the same file has stored them. */
-const repeatsOf = ({ kind, rows, startedBy, pendingRows }: Import) =>
-  kind === 'results' && (startedBy !== null || pendingRows > 0) ? rows.UNCHANGED : 0;
+const repeatsOf = ({ kind, rows, startedBy, pendingRows, questions }: Import) =>
+  kind === 'results' && (startedBy !== null || pendingRows > 0)
+    ? rows.UNCHANGED - countSkippedRows(questions)
+    : 0;
 /** The import's amount is then the rent, and not the amount that will be paid. */
 const hasProposals = ({ kind, paymentBasis }: Import) => kind === 'bills' && paymentBasis === 'PROPOSAL';
 

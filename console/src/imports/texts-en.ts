@@ -154,7 +154,7 @@ export const imports: typeof zh.imports = {
     'If it changes what is payable, as a deduction does, say below what it means before you confirm.',
   sameFile: 'This file was imported before.',
   seeSameFile: 'Show that import',
-  answerCovers: (rows) => `The answer applies to ${counted(rows, 'row')}.`,
+  answerCovers: (rows) => `The answer applies to ${counted(rows, 'row')}. All rows are listed below.`,
   allPaidAbout:
     'The file does not say whether each payment succeeded. If some failed, add a column “Payment result” and upload it again.',
   allPaid: 'All payments in this file succeeded',

@@ -139,7 +139,7 @@ export const imports = {
   unreadMoneyAbout: '如果它影响应付金额（例如抵扣），请先在下方指定它的含义，再确认导入。',
   sameFile: '这个文件之前已经导入过。',
   seeSameFile: '查看那次导入',
-  answerCovers: (rows: string) => `共 ${rows} 行，回答一次即可。`,
+  answerCovers: (rows: string) => `共 ${rows} 行，回答一次即可。各行的情况见页面下方。`,
   allPaidAbout: '文件没有写明每一行是否付款成功。如果其中有失败的付款，请添加“付款结果”一列后重新上传。',
   allPaid: '文件中的付款全部成功',
   mayBeOld: (rows: string) => `有 ${rows} 行的账单在之前的付款单中已有付款结果，这可能是旧的银行文件。`,

@@ -20,7 +20,7 @@ export function useFound(typed: string): { searchText: string; query: UseQueryRe
 }
 
 /** Returns the value once it has not changed for `DEBOUNCE_MS`, so that not every key press starts a search. */
-function useDebounced(value: string): string {
+export function useDebounced(value: string): string {
   const [debounced, setDebounced] = useState(value);
   useEffect(() => {
     const timer = setTimeout(() => setDebounced(value), DEBOUNCE_MS);

@@ -11,6 +11,7 @@ import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { type CompanyChoice, CompanyField, companyInBody } from './company-field.tsx';
+import { SimilarStations } from './similar-stations.tsx';
 import { TextField } from './text-field.tsx';
 
 interface Draft {
@@ -50,6 +51,7 @@ export function CreateStation() {
         <Flex vertical gap={12}>
           <StationFields draft={draft} onChange={setDraft} />
           <TextField label={words.id} hint={words.idHint} lengthMax={20} value={id} onChange={setId} />
+          <SimilarStations stationNo={draft.stationNo} />
         </Flex>
       }
       reason="none"

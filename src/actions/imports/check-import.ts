@@ -21,6 +21,7 @@ import {
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { NO_SECRET_KEY } from '../payees/refusals.ts';
+import { findDoubts } from './doubted-table.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import { findMixUp, withoutBadAdvice } from './mix-ups.ts';
@@ -90,7 +91,7 @@ async function checkTable(
   const kind = KINDS[stored.kind];
   const { layout, basis, basisChanges = null } = table;
   const ofBasis = basis === undefined ? {} : { basis, basisChanges };
-  const warnings = kind.warningsOf?.(layout, basis) ?? [];
+  const warnings = [...(table.warnings ?? []), ...(kind.warningsOf?.(layout, basis) ?? [])];
   const toStore = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis, warnings });
   await write((tx) => recordLayoutIfChecking(tx, stored, toStore, table.rowCount));
   const mixUp = await findMixUp(run.store, stored, table);
@@ -98,9 +99,17 @@ async function checkTable(
   const recordOutlook = () => write((tx) => recordOutlookIfChecking(tx, stored, outlook.result(mixUp)));
   if (mixUp !== null) await recordOutlook();
   requireColumns(table, kind.columns);
+  await using doubted = await findDoubts(run.store, kind, contextOf(stored), table);
+  const recordQuestions = async () => {
+    if (doubted.questions.length === 0) return;
+    const questions = [...(layout.questions ?? []), ...doubted.questions];
+    await write((tx) => recordLayoutIfChecking(tx, stored, { ...toStore, questions }, table.rowCount));
+  };
+  // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
+  await recordQuestions();
   const toRow = rowNumbering(stored, table);
   let checkedCount = 0;
-  for await (const checked of kind.check(run.store, contextOf(stored), table)) {
+  for await (const checked of doubted.check(run.store, contextOf(stored))) {
     const rows = checked.map((one) => (mixUp === null ? toRow(one) : withoutBadAdvice(toRow(one))));
     for (const [at, row] of rows.entries()) outlook.add(row, checked[at]!.verdict.consequences);
     checkedCount += rows.length;
@@ -109,6 +118,7 @@ async function checkTable(
       await recordProgress(tx, stored.id, checkedCount);
     });
   }
+  await recordQuestions();
   assert(checkedCount === table.rowCount, `the kind ${kind.name} judges every row once`);
   await recordOutlook();
 }

@@ -4,6 +4,7 @@
  * row, and how a row is written.
  */
 
+import type { AnsweredDoubt, Doubt } from '../../domain/imports/doubt.ts';
 import type {
   ImportKindName,
   ImportStatements,
@@ -12,11 +13,12 @@ import type {
   ShownChanges,
 } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
+import type { Question } from '../../domain/imports/question.ts';
 import type { KeptChange, UndoObstacle } from '../../domain/imports/undo.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
-import type { FileColumn, Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import type { FileColumn, FileTable, Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 
@@ -66,7 +68,20 @@ export type RowVerdict<Request> = (
 export interface CheckedRow<Name extends string, Request> {
   readonly row: TableRow<Name>;
   readonly verdict: RowVerdict<Request>;
+  /** A question that the kind's own check has asked about the row. */
+  readonly question?: Question;
 }
+
+export type DoubtedRow<Name extends string = string> = TableRow<Name> & {
+  readonly doubts?: readonly AnsweredDoubt[];
+};
+
+/** Returns a function for the groups of a file's rows, in their order. It gives the doubts of each row, or an empty list. */
+export type DoubtFinder = (
+  store: Store,
+  partnerOrgId: string | null,
+  table: FileTable,
+) => Promise<(rows: readonly TableRow[]) => Promise<Doubt[][]>>;
 
 export type RowEnd =
   | { readonly outcome: Exclude<RowOutcome, 'REFUSED'>; readonly note?: RowRefusal }
@@ -87,6 +102,10 @@ interface KindBase<Name extends string, Request> {
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead, and with `order` their references. */
   readonly needs: 'partner' | 'partner-or-column' | 'order' | 'account';
   readonly columns: TableColumns<Name>;
+  /** Rows that are struck through are in doubt in every kind (IMP-7). */
+  readonly doubts?: readonly DoubtFinder[];
+  /** By default, a row with an unanswered question is refused. `keep`: `check` gets it as a `DoubtedRow`. */
+  readonly unanswered?: 'keep' | 'refuse-file';
   /** Whether a file with these optional columns is refused, and not stored, unless there is a key to encrypt it. */
   needsKey?(columns: readonly FileColumn[]): boolean;
   /** A sentence for people about each column that needs one. */

@@ -4,6 +4,7 @@ import { NO_PARTNER } from '../../domain/ids.ts';
 import type { RowTrust } from '../../domain/imports/file-mask.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import type { Text } from '../../domain/text.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readTable } from '../../files/read-table.ts';
@@ -15,6 +16,7 @@ import type { StoredImport } from '../../store/imports/imports.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../store/transaction.ts';
 import { readBillTable } from '../ledger/bill-table.ts';
+import { readInContext } from './headings-in-context.ts';
 import type { CheckedRow, ImportContext } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
 import { fileNotKept, fileRemoved } from './refusals.ts';
@@ -33,7 +35,11 @@ export function contextOf(stored: StoredImport): ImportContext {
 }
 
 /** `basis` and `basisChanges` are present for the bills of one partner. */
-export type ImportTable = FileTable & { readonly basis?: PaymentBasis; readonly basisChanges?: BasisChanges };
+export type ImportTable = FileTable & {
+  readonly basis?: PaymentBasis;
+  readonly basisChanges?: BasisChanges;
+  readonly warnings?: readonly Text[];
+};
 
 /** @throws RefusedError if the import has no file */
 export function requireFile(stored: StoredImport): void {
@@ -71,14 +77,17 @@ export async function readImportTable(
   const options = { ...given, answers: stored.choices?.statements.answers };
   const { columns } = KINDS[stored.kind];
   const terms = await findTermsOfBills(db, stored);
-  if (terms === null) return await readTable({ file }, columns, { ...options, assignments, remembered });
+  const read = (wanted: typeof columns, earlier: typeof remembered) =>
+    readInContext(stored.kind, { ...options, assignments, remembered: earlier }, (all) =>
+      readTable({ file }, wanted, all),
+    );
+  if (terms === null) return await read(columns, remembered);
   const { basisChanges } = terms;
   const table = await readBillTable({
     columns,
     basisChanges,
     basis: meaning === 'anew' ? undefined : (stored.layout?.basis ?? 'RENT'),
-    read: (ofBasis, basis) =>
-      readTable({ file }, ofBasis, { ...options, assignments, remembered: recalled(remembered, basis) }),
+    read: (ofBasis, basis) => read(ofBasis, recalled(remembered, basis)),
   });
   return { ...table, basisChanges };
 }

@@ -1,22 +1,37 @@
-/** The kinds of import. Each stands with its subject. */
+/** The kinds of import. Each stands with its subject, and so does each doubt that its rows can raise (IMP-7). */
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import { bankLinesKind } from '../bank/import-bank-lines.ts';
 import { earlierPaymentsKind } from '../payments/results/earlier-payments-import.ts';
 import { resultsImport } from '../payments/results/results-import.ts';
+import { unpaidRows } from '../payments/results/unpaid-rows.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { mappingsKind } from '../stations/import-mappings.ts';
 import { ownBillsKind } from '../stations/import-own-bills.ts';
 import { payeesKind } from '../stations/import-payees.ts';
 import { stationsKind } from '../stations/import-stations.ts';
+import { otherHouseholds } from '../stations/other-households.ts';
+import { similarCompanies, similarNumbers } from '../stations/similar-rows.ts';
 import type { ImportKind } from './import-kind.ts';
 
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
-  stations: stationsKind,
-  mappings: mappingsKind,
-  'own-bills': ownBillsKind,
-  bills: billsImport,
-  'earlier-payments': earlierPaymentsKind,
-  results: resultsImport,
-  payees: payeesKind,
-  'bank-lines': bankLinesKind,
+  stations: {
+    ...stationsKind,
+    doubts: [similarNumbers('platformStationNo'), similarNumbers('partnerStationNo'), similarCompanies],
+  },
+  mappings: {
+    ...mappingsKind,
+    doubts: [
+      similarNumbers('partnerStationNo'),
+      similarNumbers('newStationNo'),
+      similarCompanies,
+      otherHouseholds,
+    ],
+  },
+  'own-bills': { ...ownBillsKind, doubts: [otherHouseholds] },
+  bills: { ...billsImport, doubts: [otherHouseholds] },
+  'earlier-payments': { ...earlierPaymentsKind, doubts: [unpaidRows, otherHouseholds], unanswered: 'keep' },
+  results: { ...resultsImport, doubts: [unpaidRows], unanswered: 'keep' },
+  payees: { ...payeesKind, doubts: [otherHouseholds] },
+  // A statement that lacks a line proves nothing.
+  'bank-lines': { ...bankLinesKind, unanswered: 'refuse-file' },
 };

@@ -16,7 +16,8 @@ import {
 } from '../../store/imports/import-rows.ts';
 import { endIfRunning, recordProgress, type StoredImport } from '../../store/imports/imports.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import type { ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
+import { findDoubts } from './doubted-table.ts';
+import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
 import { changedSinceCheck } from './refusals.ts';
 
@@ -82,7 +83,7 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
   try {
     await using table = await readImportTable(run.store, stored, { signal: run.signal }, 'as-checked');
     const toRow = rowNumbering(stored, table);
-    const { pushId } = await kind.push(run.store, contextOf(stored), table, async (checked) => {
+    const record = async (checked: readonly CheckedRow<string, unknown>[]) => {
       const rows = checked.map(toRow);
       const rowNos = rows.map(({ rowNo }) => rowNo);
       recordedCount += rows.filter(({ outcome }) => outcome !== 'REFUSED').length;
@@ -92,6 +93,10 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
         await insertImportRows(tx, stored.id, rows);
         await recordProgress(tx, stored.id, recordedCount);
       });
+    };
+    await using doubted = await findDoubts(run.store, kind, contextOf(stored), table);
+    const { pushId } = await kind.push(run.store, contextOf(stored), doubted.table, async (checked) => {
+      for await (const group of doubted.complete(checked)) await record(group);
     });
     while (await write((tx) => endPendingRows(tx, stored.id)));
     const totals = await countImportRows(run.store, stored.id);

@@ -78,6 +78,10 @@ export const billsImport: PushKind<PushColumn> = {
     const idempotencyKey = `import ${context.importId}`;
     const earlier = await lockIdentity(store, context.partnerOrgId!, idempotencyKey);
     if (earlier !== null) return { pushId: earlier.pushId };
+    if (table.rowCount === 0) {
+      await record([]);
+      return { pushId: null };
+    }
     await using judged = await judgeTable(store, context, table);
     // The verdicts are stored first: after the push, its own bills would look like bills that it replaces.
     for await (const rows of billVerdicts(store, judged)) await record(rows);

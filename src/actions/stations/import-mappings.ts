@@ -42,7 +42,7 @@ import {
 } from './mapping-rows.ts';
 import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } from './number-rows.ts';
 import { refuseOutdatedRows } from './outdated-rows.ts';
-import { NAMING_COLUMNS } from './station-columns.ts';
+import { COMPARED_HOUSEHOLD_COLUMN, COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from './station-columns.ts';
 import { keepingRoofs } from './station-states.ts';
 import { undoRoofs } from './undo-stations.ts';
 
@@ -56,6 +56,7 @@ const COLUMNS = {
   changeFromMonth: CHANGE_MONTH_COLUMN,
   newStationNo: NEW_NUMBER_COLUMN,
   returnFromMonth: { kind: 'month', heading: { en: 'Returns in', zh: '回归月份' } },
+  householdName: { ...COMPARED_HOUSEHOLD_COLUMN, spareHeadings: NAMING_COLUMNS.householdName.otherHeadings },
 } as const satisfies TableColumns;
 type Column = keyof typeof COLUMNS;
 
@@ -70,6 +71,7 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
   columns: COLUMNS,
   hints: {
     ...MAPPING_HINTS,
+    householdName: COMPARED_HOUSEHOLD_HINT,
     partnerStationNo: {
       en: 'The number under which the partner sends the bills. If its mapping exists, empty cells change nothing.',
       zh: '合作方推送账单所用的站号。映射已存在时，留空的单元格不作更改。',

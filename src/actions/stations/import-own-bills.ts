@@ -34,7 +34,7 @@ import { addConsequences } from '../ledger/row-consequences.ts';
 import { applyPlatformBills } from '../ledger/write-platform-bills.ts';
 import { findMappings, refusalOf } from './find-named.ts';
 import { FirstRows, type ReadRow, readRow } from './mapping-rows.ts';
-import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
+import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
 import { keepOwnBills, undoOwnBills } from './undo-own-bills.ts';
 
 const COLUMNS = {
@@ -77,7 +77,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
       en: 'Each row needs our station number or the partner’s.',
       zh: '每行须填写我方站号或合作方站号。',
     },
-    householdName: { en: 'For your own reading; it changes nothing.', zh: '仅供查看，不会更改任何内容。' },
+    householdName: COMPARED_HOUSEHOLD_HINT,
     partnerName: {
       en: 'Its code or name. If it is empty, the partner is the one whose mapping covers the month.',
       zh: '机构代码或名称。留空则取映射包含该账期的合作方。',

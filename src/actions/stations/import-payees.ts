@@ -19,7 +19,12 @@ import {
 } from '../payees/payee-rows.ts';
 import { findMappings, findStations, type Named, type NamingCells, refusalOf } from './find-named.ts';
 import { readRow } from './mapping-rows.ts';
-import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
+import {
+  COMPARED_HOUSEHOLD_COLUMN,
+  COMPARED_HOUSEHOLD_HINT,
+  NAMING_COLUMNS,
+  OWN_STATION_NO_COLUMN,
+} from './station-columns.ts';
 
 const { holder, accountNo, bankName, ...optionalColumns } = PAYEE_COLUMNS;
 
@@ -33,6 +38,7 @@ const COLUMNS = {
   partnerName: NAMING_COLUMNS.partnerName,
   partnerStationNo: NAMING_COLUMNS.partnerStationNo,
   platformStationId: NAMING_COLUMNS.platformStationId,
+  householdName: COMPARED_HOUSEHOLD_COLUMN,
 } as const satisfies TableColumns;
 
 type Column = keyof typeof COLUMNS;
@@ -48,6 +54,7 @@ export const payeesKind: StepwiseKind<Column, Request> = {
   columns: COLUMNS,
   hints: {
     ...PAYEE_HINTS,
+    householdName: COMPARED_HOUSEHOLD_HINT,
     platformStationNo: {
       en: 'Give our number or the partner’s. The station must exist.',
       zh: '填写我方站号或合作方站号均可。电站必须已存在。',

@@ -40,3 +40,15 @@ export const OWN_STATION_NO_COLUMN = {
     ...['电站编号', '电站编码', '站号', '电站号', '站点编号', 'Station number', 'Station no', 'stationNo'],
   ],
 } as const satisfies TableColumn;
+
+/** For files in which the household is only compared, and 户名 or 姓名 may mean the holder of an account (IMP-10). */
+export const COMPARED_HOUSEHOLD_COLUMN = {
+  kind: 'text',
+  heading: NAMING_COLUMNS.householdName.heading,
+  spareHeadings: ['户主', '农户姓名', '农户', '业主姓名', '业主'],
+} as const satisfies TableColumn;
+
+export const COMPARED_HOUSEHOLD_HINT = {
+  en: 'Optional. It changes nothing, but is compared with the station’s household.',
+  zh: '可不填。不会更改任何内容，仅用于与该电站的户主核对。',
+} as const;

@@ -12,6 +12,7 @@ import { readPieces, requireFile } from '../../actions/imports/import-table.ts';
 import { fileRemoved, noSuchImport } from '../../actions/imports/refusals.ts';
 import { removeImportFile } from '../../actions/imports/remove-file.ts';
 import { showColumns } from '../../actions/imports/samples.ts';
+import { REFUSAL_HEADING } from '../../domain/imports/import-words.ts';
 import { maskCardNumbers } from '../../domain/masked.ts';
 import type { Language, Text } from '../../domain/text.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
@@ -26,7 +27,7 @@ const PAGE_SIZE = 1_000;
 /** No kind reads a column with these headings, so the corrected file can be uploaded as it is. */
 const ADDED_HEADINGS: readonly Text[] = [
   { en: 'Row in the uploaded file', zh: '原文件行号' },
-  { en: 'Why the import refused it', zh: '导入被拒原因' },
+  REFUSAL_HEADING,
 ];
 
 const refusedRows = download('GET /imports/{id}/refused-rows', {

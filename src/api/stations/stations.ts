@@ -1,14 +1,17 @@
 /** Our own stations: number, household and default project company (STN-1). */
 import { z } from 'zod';
 import { saveStation } from '../../actions/stations/change-stations.ts';
+import { similarStationExists } from '../../domain/stations/similar-names.ts';
 import {
   HOUSEHOLD_NAME_LENGTH_MAX,
   NAME_LENGTH_MAX,
   noSuchStation,
   STATION_NO_LENGTH_MAX,
 } from '../../domain/stations/station.ts';
+import type { Language } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
+import { findSimilarNumbers } from '../../store/stations/similar-numbers.ts';
 import { listStations, loadStations } from '../../store/stations/station-lists.ts';
 import { id, listOf, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
@@ -112,18 +115,43 @@ const searchOwnStations = command('POST /own-station-searches', {
   },
 });
 
+const warnings = z
+  .array(text)
+  .meta({ description: 'Names each station whose number differs only in leading zeros, case or width.' });
+
+async function findWarnings(db: Db, stationNo: string, language: Language): Promise<string[]> {
+  const similar = [...(await findSimilarNumbers(db, null, [stationNo]))].filter((one) => one !== stationNo);
+  return similar.map((one) => similarStationExists(one)[language]);
+}
+
+const checkOwnStationNumber = command('POST /own-station-checks', {
+  id: 'checkOwnStationNumber',
+  summary: 'Check whether a new station number resembles an existing one; nothing is changed',
+  role: 'operator',
+  body: changeBody.pick({ platformStationNo: true }).required(),
+  answer: namedSchema('OwnStationCheck', z.strictObject({ warnings })),
+  run: async ({ store }, { platformStationNo }, { language }) => ({
+    warnings: await findWarnings(store, platformStationNo, language),
+  }),
+});
+
 const createOwnStation = command('POST /own-stations', {
   id: 'createOwnStation',
   summary: 'Create one of our stations',
   role: 'operator',
   status: 201,
   body: changeBody.required({ platformStationNo: true }).extend({ platformStationId: givenId }),
-  answer: station,
-  run: async ({ store }, body, { operator }) => {
+  answer: namedSchema('CreatedOwnStation', station.extend({ warnings: warnings.optional() })),
+  run: async ({ store }, body, { operator, language }) => {
+    const found = await findWarnings(store, body.platformStationNo, language);
     const fields = { ...fieldsOf(body), stationNo: body.platformStationNo };
     const requested = { isNew: true, id: body.platformStationId ?? null, fields } as const;
     const author = { actor: operator.name, reason: body.reason ?? null };
-    return getStation(store, await saveStation(store, requested, body.projectCompanyName, author));
+    const created = await getStation(
+      store,
+      await saveStation(store, requested, body.projectCompanyName, author),
+    );
+    return found.length === 0 ? created : { ...created, warnings: found };
   },
 });
 
@@ -152,6 +180,7 @@ const changeOwnStation = command('PUT /own-stations/{id}', {
 
 export const OWN_STATION_ROUTES = [
   listOwnStations,
+  checkOwnStationNumber,
   createOwnStation,
   searchOwnStations,
   showOwnStation,

@@ -120,3 +120,17 @@ export function leftOutNote({ finding }: Doubt): RowRefusal {
   const leftOut = { en: 'The row is left out, as answered.', zh: '按所作回答，此行不导入。' };
   return { code: 'LEFT_OUT', message: joinTexts([finding, leftOut]) };
 }
+
+const STRUCK: Doubt = {
+  question: STRUCK_THROUGH,
+  finding: { en: 'The row is struck through.', zh: '此行带有删除线。' },
+};
+
+/** A download of refused rows has lost the line through a row, but has the reason (IMP-5). */
+export function doubtsOfStrike(row: {
+  readonly isStruck?: true;
+  readonly written: readonly (string | null)[];
+}): Doubt[] {
+  const { en, zh } = STRUCK.finding;
+  return row.isStruck || row.written.some((cell) => cell?.includes(en) || cell?.includes(zh)) ? [STRUCK] : [];
+}

@@ -30,3 +30,6 @@ export const IMPORT_STATE_WORDS: Words<ImportState> = {
   DONE: { en: 'Imported', zh: '已导入' },
   FAILED: { en: 'Failed', zh: '失败' },
 };
+
+/** The column that a download of refused rows adds (IMP-5). */
+export const REFUSAL_HEADING = { en: 'Why the import refused it', zh: '导入被拒原因' } as const;

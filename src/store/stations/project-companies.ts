@@ -84,3 +84,8 @@ export async function copyCompanyName(tx: Transaction, { id, name }: ProjectComp
           ${mapping.stateVersion} = ${mapping.stateVersion} + 1
     WHERE ${mapping.projectCompanyId} = ${id} AND ${mapping.projectCompanyName} <> ${name}`);
 }
+
+/** The names of all companies, which are few. */
+export async function readCompanyNames(db: Db): Promise<string[]> {
+  return (await db.many(sql`SELECT ${pick(company, 'name')} FROM ${company}`)).map(({ name }) => name);
+}

@@ -5,6 +5,7 @@
  * read, and bills with several rows. Only the rows of such bills stay in memory.
  */
 
+import { findAnswer, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domain/imports/doubt.ts';
 import type { ImportStatements } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
@@ -67,6 +68,7 @@ export async function* checkResults(
     claimedBy,
     keys,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
+    takesOtherHouseholds: findAnswer(OTHER_HOUSEHOLD_IN_RESULTS, statements.answers) === 'take',
     now: isoInstant((await readClock(db)).now),
   };
   const ofRepeated = await judgeRepeated(db, check, table, repeated);
@@ -80,6 +82,9 @@ export async function* checkResults(
     const ofRows = Map.groupBy(readings, ({ fileRow }) => fileRow);
     yield group.map((row) => ({
       row,
+      ...(ofRows.get(fileRowOf(row))!.some((one) => one.hasOtherHousehold) && {
+        question: OTHER_HOUSEHOLD_IN_RESULTS,
+      }),
       verdict: joinVerdicts(
         ofRows
           .get(fileRowOf(row))!

@@ -1,5 +1,6 @@
 /** The kind of import `earlier-payments`: each row is the total that was paid for one month of a station (PAY-13). */
 
+import { leftOutNote, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { consequencesOfBill } from '../../../domain/imports/outlook.ts';
 import { maskLongNumbers } from '../../../domain/masked.ts';
@@ -11,19 +12,18 @@ import {
   withoutOurStation,
 } from '../../../domain/payments/results/earlier-payment.ts';
 import { fileRowOf } from '../../../domain/payments/results/report.ts';
-import { asKept, paidButFailed } from '../../../domain/payments/results/result-refusals.ts';
-import { deniesPayment, findResultMeaning } from '../../../domain/payments/results/result-words.ts';
+import { asKept } from '../../../domain/payments/results/result-refusals.ts';
 import { isActive } from '../../../domain/stations/mapping-period.ts';
 import { monthNotMapped } from '../../../domain/stations/naming-faults.ts';
-import type { Table, TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
+import type { Table, TableColumns, TableRow } from '../../../files/table.ts';
 import { readMonthTimeMs } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { cycleOf, type NamedMapping } from '../../../store/stations/named.ts';
-import type { CheckedRow, StepwiseKind } from '../../imports/import-kind.ts';
+import type { CheckedRow, DoubtedRow, StepwiseKind } from '../../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../../ledger/bill-columns.ts';
 import { addConsequences } from '../../ledger/row-consequences.ts';
 import { cellFaultsOf, findMappings, type Named, refusalOf } from '../../stations/find-named.ts';
-import { NAMING_COLUMNS } from '../../stations/station-columns.ts';
+import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from '../../stations/station-columns.ts';
 import { judgeEarlierPayments, recordEarlierPayments } from './earlier-payments.ts';
 import { keepEarlierPayments, undoEarlierPayments } from './undo-earlier-payments.ts';
 
@@ -75,7 +75,7 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
       en: 'Give the partner’s station number or ours.',
       zh: '合作方站号和我方站号填写其一即可。',
     },
-    householdName: { en: 'For information only.', zh: '仅供查看。' },
+    householdName: COMPARED_HOUSEHOLD_HINT,
     amount: {
       en: 'The total that was paid for the month. If it is less than the bill, the rest stays payable.',
       zh: '该账期已付的总额。少于账单金额时，其余部分仍可付款。',
@@ -91,9 +91,7 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
     const rowCounts = await countRowsByMonth(store, partnerOrgId, table);
     for await (const rows of table.rows()) {
       const mappings = await findMappingsOf(store, partnerOrgId, rows);
-      const read = rows.map((row, at) =>
-        readRow(row, mappings[at]!, { nowMs, rowCounts, layout: table.layout }),
-      );
+      const read = rows.map((row, at) => readRow(row, mappings[at]!, { nowMs, rowCounts }));
       yield await addConsequences(store, await checkRows(store, read), ({ amount }, bill) =>
         consequencesOfBill(null, bill.pushed, bill.paymentBasis, amount),
       );
@@ -141,7 +139,7 @@ function monthKey(platformStationId: string, month: string): string {
 }
 
 interface ReadRow {
-  readonly row: TableRow<Name>;
+  readonly row: DoubtedRow<Name>;
   readonly mapping: NamedMapping | null;
   /** Null if the row lacks a value that a payment needs. Then it has a fault. */
   readonly payment: NewEarlierPayment | null;
@@ -151,27 +149,17 @@ interface ReadRow {
 interface FileState {
   readonly nowMs: number;
   readonly rowCounts: ReadonlyMap<string, number>;
-  readonly layout: TableLayout<Name>;
-}
-
-/** A bank's or a clerk's list of payments also has those that failed or are still to be made. */
-function faultsOfResult({ cells, written }: TableRow<Name>, { columns }: TableLayout<Name>): RowRefusal[] {
-  const denial = [cells.remark, ...written.filter((_, at) => columns[at]?.name === null)].find(
-    (cell) => cell !== null && (deniesPayment(cell) || findResultMeaning(cell) === 'PENDING'),
-  );
-  return denial == null ? [] : [paidButFailed(denial)];
 }
 
 function readRow(
-  row: TableRow<Name>,
+  row: DoubtedRow<Name>,
   { found: mapping, faults: namingFaults }: Named<NamedMapping>,
-  { nowMs, rowCounts, layout }: FileState,
+  { nowMs, rowCounts }: FileState,
 ): ReadRow {
   const { billYearMonth, amount, paidTime, remark } = row.cells;
   const faults = [
     ...cellFaultsOf(row),
     ...faultsOfValues(row.cells, nowMs, cycleOf(mapping)),
-    ...faultsOfResult(row, layout),
     ...namingFaults,
   ];
   const incomplete = { row, mapping, payment: null, faults };
@@ -185,6 +173,7 @@ function readRow(
   const rowCount = rowCounts.get(monthKey(platformStationId, billYearMonth)) ?? 1;
   if (amount === null && rowCount > 1) faults.push(monthInSeveralRows(billYearMonth, rowCount));
   if (amount === null) return incomplete;
+  const doubt = refusalOfDoubts(row.doubts);
   const payment = {
     partnerOrgId,
     partnerStationNo,
@@ -194,6 +183,7 @@ function readRow(
     paidTime,
     remark: remark && maskLongNumbers(remark),
     fileRow: fileRowOf(row),
+    ...(doubt && { doubt }),
     ...(rowCount > 1 ? { rowsOfMonth: rowCount } : {}),
   };
   return { row, mapping, payment, faults };
@@ -205,6 +195,10 @@ async function checkRows(db: Db, rows: readonly ReadRow[]): Promise<CheckedRow<N
   const verdicts = await judgeEarlierPayments(db, payments);
   const verdictOf = new Map(payments.map((payment, at) => [payment, verdicts[at]!]));
   return rows.map(({ row, mapping, payment, faults }) => {
+    // The row still counts among the rows of its month: another one may be the payment that came back.
+    const returned = row.doubts?.find(({ answer }) => answer === 'returned');
+    if (returned !== undefined)
+      return { row, verdict: { outcome: 'UNCHANGED', note: leftOutNote(returned) } };
     const judged = payment === null ? null : verdictOf.get(payment)!;
     const allFaults = judged?.outcome === 'REFUSED' ? [...faults, judged.refusal] : faults;
     const shown = { amount: row.cells.amount, found: namesOf(mapping) };

@@ -58,6 +58,8 @@ export interface Check extends RowSource {
   /** False if no row names a bill. Such a file is most likely the wrong one. */
   readonly namesAnyBill: boolean;
   readonly isConfirmed: boolean;
+  /** A person has answered that rows with another household's name belong to their stations (IMP-10). */
+  readonly takesOtherHouseholds: boolean;
   readonly now: string;
 }
 
@@ -69,6 +71,7 @@ export interface Reading {
   readonly orderBillId: string | null;
   readonly bill: FoundOrderBill | null;
   readonly isPending: boolean;
+  readonly hasOtherHousehold: boolean;
   /** Null if the row is no report. Then it has a refusal. */
   readonly report: Report | null;
   /** Why the row is no report, or why its report is in doubt. */
@@ -104,7 +107,7 @@ export async function readRows(
     const holds = fitting.get(row);
     if (reading.report === null || (holds ?? row.referredBillId) === undefined) return reading;
     const isByAccount = row.byAccount !== undefined;
-    if (holds?.length === 0 && isByAccount && reading.report.outcome === 'UNCLEAR')
+    if (holds?.length === 0 && isByAccount && reading.report.outcome === 'UNCLEAR' && row.doubt === undefined)
       return { ...reading, report: null };
     if (holds?.length === 0 && isOtherBusiness(check, row))
       return { ...reading, report: null, refusal: why.OTHER_BUSINESS };
@@ -160,6 +163,7 @@ export function readRow(
     orderBillId: bill?.orderBillId ?? row.referredBillId ?? null,
     bill,
     isPending: claim.outcome === 'NONE',
+    hasOtherHousehold: bill !== null && findOtherNames(row, bill).household !== null,
     refusal: refusals.length === 0 ? null : why.joinRefusals(refusals),
     needsOrder,
     needsConfirmation: isOld || (bill !== null && byAccount !== 'FOUND'),
@@ -178,7 +182,7 @@ export function readRow(
   if (faults.length === 0)
     return { ...reading, report: newReport({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? null }) };
   const unreadable = { outcome: 'UNCLEAR', bankReason: cutBankReason(cells.paymentResult) } as const;
-  if (row.referredBillId !== undefined)
+  if (row.referredBillId !== undefined || (bill !== null && row.doubt !== undefined))
     return { ...reading, report: newReport({ ...unreadable, ...origin, doubt: 'UNREADABLE' }) };
   const unknown = bill === null ? readUnknown(check, row, claim, naming) : null;
   return { ...reading, report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }) };
@@ -210,8 +214,18 @@ function namesOf(row: ResultRow): Partial<Pick<Report, 'serialNo' | 'holder' | '
   };
 }
 
+/** A bill without a payee has only its household to compare the bank's holder with. */
+function findOtherNames({ cells }: ResultRow, bill: FoundOrderBill) {
+  const ours = [bill.holder, bill.householdName].filter((name) => name !== null);
+  const unlessAmong = (name: string | null, names: readonly string[]) =>
+    name === null || names.length === 0 || names.some((one) => isSameName(name, one)) ? null : name;
+  const holder = unlessAmong(cells.holder, ours.slice(0, 1));
+  const household = unlessAmong(cells.householdName, ours);
+  return bill.holder === null ? { holder: null, household: holder ?? household } : { holder, household };
+}
+
 function findDoubts(
-  { order, isConfirmed, keys, file }: Check,
+  { order, isConfirmed, takesOtherHouseholds, keys, file }: Check,
   row: ResultRow,
   claim: ResultClaim,
   bill: FoundOrderBill,
@@ -219,14 +233,13 @@ function findDoubts(
 ): (readonly [Mismatch, RowRefusal])[] {
   const { cells, referredBillId, assignedAs, byAccount = 'FOUND' } = row;
   const doubts: (readonly [Mismatch, RowRefusal])[] = [];
-  const ours = [bill.holder, bill.householdName].filter((name) => name !== null);
-  const fits = (name: string, names: readonly string[]) =>
-    names.length === 0 || names.some((one) => isSameName(name, one));
-  const other = [
-    cells.holder !== null && !fits(cells.holder, ours.slice(0, 1)) ? cells.holder : null,
-    cells.householdName !== null && !fits(cells.householdName, ours) ? cells.householdName : null,
-  ].find((name) => name !== null);
-  if (other !== undefined) doubts.push(['OTHER_PERSON', why.otherPerson(maskLongNumbers(other), ours[0]!)]);
+  const { holder, household } = findOtherNames(row, bill);
+  const other = holder ?? (takesOtherHouseholds ? null : household);
+  if (other !== null)
+    doubts.push([
+      'OTHER_PERSON',
+      why.otherPerson(maskLongNumbers(other), (bill.holder ?? bill.householdName)!),
+    ]);
   if (bill.sealedNumber) {
     const accountNo = cells.payeeAccountNo && openNumber(keys, bill.sealedNumber);
     if (accountNo && compareAccount(cells.payeeAccountNo, accountNo) === 'OTHER')
@@ -248,7 +261,18 @@ function findDoubts(
 }
 
 /** Any row with a reference of our form is a report. Without one, only a result for a payee is, or a clear payment in a file of this order (RES-8). */
-function readUnknown(check: Check, row: ResultRow, claim: ResultClaim, naming: readonly RowRefusal[]) {
+function readUnknown(
+  check: Check,
+  row: ResultRow,
+  claim: ResultClaim,
+  naming: readonly RowRefusal[],
+): (Pick<Report, 'outcome' | 'namedAs'> & Partial<Report>) | null {
+  const { doubt, ...undoubted } = row;
+  if (doubt !== undefined) {
+    const paid = { ...undoubted, isPaidStated: true };
+    const read = readUnknown(check, paid, readClaim(paid, check.file), naming);
+    return read && { outcome: 'UNCLEAR', namedAs: read.namedAs };
+  }
   const isSound =
     findFutureTime(claim, check.now).length + findMissingAmount(row, claim, check.file).length === 0;
   if (row.byAccount !== undefined) {

@@ -2,10 +2,19 @@
  * The columns of a file of payment results, and what its headings say about the whole file (PAY-14). The main headings
  * are those of an order's downloaded list, so that it can be filled in and uploaded.
  */
+
+import { refusalOfDoubts, STRUCK_THROUGH } from '../../../domain/imports/doubt.ts';
 import type { ResultColumn, ResultFile, ResultRow } from '../../../domain/payments/results/result-claim.ts';
-import { looksLikeResultHeading } from '../../../domain/payments/results/result-words.ts';
+import {
+  findResultMeaning,
+  isFailureReason,
+  looksLikeResultHeading,
+  splitResult,
+} from '../../../domain/payments/results/result-words.ts';
+import { resultOfFlag } from '../../../domain/payments/results/unpaid-marks.ts';
 import type { TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
-import { NAMING_COLUMNS } from '../../stations/station-columns.ts';
+import type { DoubtedRow } from '../../imports/import-kind.ts';
+import { COMPARED_HOUSEHOLD_COLUMN, NAMING_COLUMNS } from '../../stations/station-columns.ts';
 
 export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   reference: { kind: 'code', heading: { en: 'Payment reference', zh: '付款参考号' } },
@@ -17,7 +26,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   },
   partnerStationNo: NAMING_COLUMNS.partnerStationNo,
   platformStationNo: NAMING_COLUMNS.platformStationNo,
-  householdName: { kind: 'text', heading: NAMING_COLUMNS.householdName.heading },
+  householdName: COMPARED_HOUSEHOLD_COLUMN,
   billYearMonth: {
     kind: 'month',
     heading: { en: 'Month', zh: '账期' },
@@ -90,6 +99,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
       '对方户名',
       '户名',
       '姓名',
+      '收款人户名',
     ],
   },
   // A number that the bank has masked or a spreadsheet has rounded is no fault (PYT-6).
@@ -133,15 +143,34 @@ export function isFreeText(column: Layout['columns'][number] | undefined): boole
   );
 }
 
-export function resultRowOf(
-  { cells, written, faults }: TableRow<ResultColumn>,
-  { columns }: Layout,
-): ResultRow {
+/** The result as one known word, if the cell has 是 or 否, or a failure with its reason. */
+export function resultCellsOf({ cells, written }: TableRow, { columns }: Pick<TableLayout, 'columns'>) {
+  const { paymentResult = null, failureReason = null } = cells;
+  if (paymentResult === null || findResultMeaning(paymentResult) !== null)
+    return { paymentResult, failureReason };
+  const column = columns.find(({ name }, at) => name === 'paymentResult' && written[at]);
+  const split = splitResult(paymentResult);
+  return {
+    paymentResult: split?.word ?? resultOfFlag(column?.heading ?? '', paymentResult) ?? paymentResult,
+    failureReason: isFailureReason(failureReason) ? failureReason : (split?.reason ?? null),
+  };
+}
+
+export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout): ResultRow {
+  const { cells, written, faults, doubts } = row;
+  const doubt = refusalOfDoubts(doubts);
+  const answer = doubts?.find(({ question }) => question !== STRUCK_THROUGH)?.answer;
   const unread = written.flatMap((cell, at) =>
     cell !== null && isFreeText(columns[at]) ? meaningOfFlag(columns[at]!.heading, cell) : [],
   );
   return {
-    cells,
+    cells: {
+      ...cells,
+      ...resultCellsOf(row, { columns }),
+      ...(answer === 'returned' && { paymentResult: '退票' }),
+    },
+    ...(doubt && { doubt }),
+    isPaidStated: answer === 'take',
     unread,
     faults: faults.filter(
       ({ column }) => column === null || !(RESULT_COLUMNS[column].isSecret || column === 'serialNo'),

@@ -13,6 +13,7 @@ import type { Requester } from '../orders/second-person.ts';
 import { type CheckedResult, checkResults } from './check-results.ts';
 import type { PublishedOrder } from './published-order.ts';
 import { describeHeadings, isFreeText, RESULT_COLUMNS } from './result-columns.ts';
+import { withOpenDoubts } from './unpaid-rows.ts';
 import { type ResultSource, writeResults } from './write-results.ts';
 
 /** The answer has a receipt for each row, and the sender waits for it. */
@@ -40,7 +41,7 @@ export async function takeResultFile(
     store,
     order,
     { fileDigest, statements: { ...statements, allPaid } },
-    table,
+    withOpenDoubts(table),
     store.secretKeys,
   );
   const confirmedBecause = statements.resultsConfirmedBecause ?? null;

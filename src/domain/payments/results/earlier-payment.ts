@@ -30,6 +30,8 @@ export interface NewEarlierPayment {
   readonly fileRow?: string;
   /** Set if its file has several rows for the month. */
   readonly rowsOfMonth?: number;
+  /** The row's unanswered question (IMP-7). */
+  readonly doubt?: RowRefusal;
 }
 
 type GivenValues = Readonly<Record<'billYearMonth' | 'amount' | 'paidTime' | 'remark', string | null>>;
@@ -87,6 +89,7 @@ export type EarlierPaymentVerdict =
 export function judgeEarlierPayment(payment: NewEarlierPayment, state: MonthState): EarlierPaymentVerdict {
   if (state.partnerStationNo !== payment.partnerStationNo)
     return { outcome: 'REFUSED', refusal: MAPPING_CHANGED };
+  if (payment.doubt !== undefined) return { outcome: 'REFUSED', refusal: payment.doubt };
   if (payment.rowsOfMonth !== undefined)
     return { outcome: 'REFUSED', refusal: monthInSeveralRows(payment.billYearMonth, payment.rowsOfMonth) };
   // This comes before the lock, so that a file can be sent again while an order pays the remainder.
@@ -102,6 +105,9 @@ export const EARLIER_MISMATCHES: Readonly<Record<string, Mismatch | undefined>> 
   MONTH_PAID_TO_OTHER_PARTNER: 'SECOND_PAYMENT',
   PAYMENT_LOCKED: 'MONTH_IN_PAYMENT',
   DUPLICATE_IN_FILE: 'CONTRADICTED',
+  RESULT_UNCLEAR: 'MARKED_UNPAID',
+  STRUCK_THROUGH: 'MARKED_UNPAID',
+  OTHER_HOUSEHOLD: 'OTHER_HOUSEHOLD',
 };
 
 function refuseIfPaid(payment: NewEarlierPayment, state: MonthState): RowRefusal | null {

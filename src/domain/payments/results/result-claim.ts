@@ -35,6 +35,10 @@ export interface ResultRow {
   readonly cells: Readonly<Record<ResultColumn, string | null>>;
   /** The cells of the columns that were not read. */
   readonly unread: readonly string[];
+  /** The row's unanswered question (IMP-7). */
+  readonly doubt?: RowRefusal;
+  /** A person has answered that the row was paid, whatever its further columns say. */
+  readonly isPaidStated?: boolean;
   /** The order bill of the row's reference. */
   readonly referredBillId?: string;
   /** A reference that no payment list has. If it stands in its own column, it is also one of the faults. */
@@ -75,7 +79,7 @@ export interface ResultClaim {
 }
 
 export function readClaim(row: ResultRow, file: ResultFile): ResultClaim {
-  const [outcome, refusal] = readOutcome(row, file);
+  const [outcome, refusal] = withDoubt(readOutcome(row, file), row);
   const faults = row.faults.map(({ message }) => ({ code: 'INVALID_ROW', message }));
   return {
     outcome,
@@ -112,6 +116,11 @@ export function isWrong({ faults }: ResultRow, ...columns: readonly ResultColumn
 
 type Outcome = readonly [ResultClaim['outcome'], RowRefusal?];
 
+/** A doubtful payment must not vanish as the repeat of one that is booked, so it claims no outcome. */
+function withDoubt(read: Outcome, { doubt }: ResultRow): Outcome {
+  return doubt !== undefined && read[1] === undefined ? ['UNCLEAR', doubt] : read;
+}
+
 function readOutcome(row: ResultRow, file: ResultFile): Outcome {
   const { paymentResult: word, failureReason } = row.cells;
   if (isWrong(row, 'paymentResult')) return ['UNCLEAR'];
@@ -124,7 +133,8 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
   if (meaning === 'PENDING') return ['NONE', why.resultPending(word)];
   if (meaning === 'FAILED') return ['FAILED'];
   // A payment that the bank has made and then taken back often shows this in a further column.
-  const failure = isFailureReason(failureReason) ? failureReason : row.unread.find(deniesPayment);
+  const denial = row.isPaidStated || row.doubt !== undefined ? undefined : row.unread.find(deniesPayment);
+  const failure = isFailureReason(failureReason) ? failureReason : denial;
   return failure === undefined ? ['PAID'] : ['UNCLEAR', why.paidButFailed(failure)];
 }
 

@@ -62,7 +62,9 @@ function partsOf(text: string): string[] {
 
 /** Whether a remark or a further column says that a payment has not arrived or has come back. */
 export function deniesPayment(text: string): boolean {
-  return partsOf(text).some((part) => MEANINGS.get(part) === 'FAILED' || TAKEN_BACK.test(part));
+  return partsOf(text.replace(/退[票汇][:：][无否](?!\p{L})/gu, '')).some(
+    (part) => MEANINGS.get(part) === 'FAILED' || TAKEN_BACK.test(part),
+  );
 }
 
 /** Whether the title of a list or the name of its sheet may mean that its rows were not paid. */
@@ -83,9 +85,31 @@ export function looksLikeResultHeading(heading: string): boolean {
   return /结果|状态|成功|失败|错误|返回码|响应码|status|result|outcome|succe|fail|error/iu.test(heading);
 }
 
-const NO_REASON: ReadonlySet<string> = new Set(['', '无', '-', '--', '—', '/', '0', 'n/a', 'none', 'null']);
+const NO_REASON =
+  /^([\p{P}\p{S}0]*|暂?无|无(错误|异常|失败)?(原因|信息)?|空|(交易|处理|状态)?(正常|已?完成)|n\/?a|none|null|nil|normal|noerror)$/u;
 
 /** Some banks fill the column for the reason of a failure in every row, with a dash or a word for success. */
 export function isFailureReason(text: string | null): text is string {
-  return text !== null && !NO_REASON.has(normalise(text)) && findResultMeaning(text) !== 'PAID';
+  return (
+    text !== null && !partsOf(text).every((part) => NO_REASON.test(part) || MEANINGS.get(part) === 'PAID')
+  );
+}
+
+/** Beside these words, a failure may not be the end of the payment. */
+const NOT_FINAL =
+  /成功|[重补][发付试汇]|重新|再次|部分|已付|未知|超时|处理中|待|\?|^(无|否|0|not?)$|succe|retr|resent|paid|part|pending|time/iu;
+
+/** Splits `失败：户名不符` into the result and its reason. Null unless the cell has one clear result. */
+export function splitResult(text: string): { readonly word: string; readonly reason: string | null } | null {
+  const parts = text
+    .normalize('NFKC')
+    .split(/[\s:,;。、/|()[\]【】—_-]+/u)
+    .filter((part) => part !== '');
+  const meanings = parts.map(findResultMeaning);
+  if (parts.length > 0 && meanings.every((one) => one === 'PAID')) return { word: parts[0]!, reason: null };
+  const word = parts.find(isReturnWord) ?? parts[meanings.indexOf('FAILED')];
+  const others = parts.filter((_, at) => meanings[at] !== 'FAILED');
+  if (word === undefined || others.some((part) => NOT_FINAL.test(part) || findResultMeaning(part) !== null))
+    return null;
+  return { word, reason: others.join(' ') || null };
 }

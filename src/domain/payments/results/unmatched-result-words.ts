@@ -57,5 +57,10 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   OTHER_AMOUNT: { en: 'Not the amount of the transfer', zh: '金额与转账金额不符' },
   ASSIGNED: { en: 'Its months were named by a person', zh: '已由人工指定账期' },
   IN_STATEMENT: { en: 'The account statement differs from the books', zh: '银行流水与账上不符' },
+  MARKED_UNPAID: {
+    en: 'Marked as not paid or returned, or struck through',
+    zh: '文件中标为未付、退回或带删除线',
+  },
+  OTHER_HOUSEHOLD: { en: 'The row names another household', zh: '该行的户主与电站不符' },
   REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
 };

@@ -42,6 +42,8 @@ export const MISMATCHES = [
   'OTHER_AMOUNT',
   'ASSIGNED',
   'IN_STATEMENT',
+  'MARKED_UNPAID',
+  'OTHER_HOUSEHOLD',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 

@@ -1,0 +1,95 @@
+/**
+ * Reads the headings whose meaning depends on the other headings of the file (IMP-12). These are known only once the
+ * file is read, so such a file is read twice. A person's choice for a heading comes first.
+ */
+import { findAnswer } from '../../domain/imports/doubt.ts';
+import type { ImportKindName } from '../../domain/imports/import.ts';
+import type { Question } from '../../domain/imports/question.ts';
+import type { Text } from '../../domain/text.ts';
+import { normaliseHeading } from '../../files/read-table.ts';
+import type { FileTable, ReadOptions, TableLayout } from '../../files/table.ts';
+
+const PLAIN_NUMBER = /^((电站|站点)(编号|编码|号)|站号|station(number|no\.?))$/u;
+const PLAIN_NAME = /^(户名|姓名|name)$/u;
+const PARTNERS_ID = /^合作方电站编号$/u;
+
+const PARTNER_NUMBER_HEADING: Question = {
+  code: 'PARTNER_NUMBER_HEADING',
+  text: { en: 'What does the column “合作方电站编号” hold?', zh: '“合作方电站编号”列填写的是什么？' },
+  options: [
+    {
+      value: 'number',
+      label: {
+        en: 'The station number under which the partner sends its bills',
+        zh: '合作方站号，即合作方账单所用的站号',
+      },
+    },
+    { value: 'id', label: { en: 'A further id in the partner’s system', zh: '合作方系统内部的另一个编号' } },
+  ],
+};
+
+const OUR_NUMBER_STANDS_IN: Text = {
+  en: '“合作方电站编号” is read as an id, not as the partner’s station number. New mappings get our number instead. Answer the question before you confirm.',
+  zh: '“合作方电站编号”被读作内部编号，而不是合作方站号，新映射将使用我方站号。请先回答问题，再确认导入。',
+};
+
+export async function readInContext(
+  kind: ImportKindName,
+  options: ReadOptions,
+  read: (options: ReadOptions) => Promise<FileTable>,
+): Promise<FileTable & { readonly warnings?: readonly Text[] }> {
+  let table = await read(options);
+  const { meanings, isAsked } = findMeanings(kind, table.layout, options);
+  if (meanings.size > 0) {
+    await table[Symbol.asyncDispose]();
+    table = await read({
+      ...options,
+      assignments: { ...options.assignments, ...Object.fromEntries(meanings) },
+    });
+  }
+  if (!isAsked) return table;
+  const isOpen = findAnswer(PARTNER_NUMBER_HEADING, options.answers) === null;
+  const questions = [...(table.layout.questions ?? []), PARTNER_NUMBER_HEADING];
+  return {
+    ...table,
+    layout: { ...table.layout, questions },
+    warnings: isOpen && kind === 'stations' ? [OUR_NUMBER_STANDS_IN] : [],
+  };
+}
+
+function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLayout, options: ReadOptions) {
+  const meanings = new Map<string, string | null>();
+  const chosen = { ...options.remembered, ...options.assignments };
+  const has = (name: string) =>
+    [...columns, ...ambiguous].some((one) => one.name === name) || [...meanings.values()].includes(name);
+  const matching = (pattern: RegExp, headings = columns.map(({ heading }) => heading)) =>
+    headings
+      .map(normaliseHeading)
+      .filter((key) => !Object.hasOwn(chosen, key) && pattern.test(key.replace(/\([^()]*\)$/, '')));
+
+  const [id] = matching(PARTNERS_ID);
+  const needsNumber =
+    has('partnerStationId') || !(has('platformStationNo') || kind === 'results' || kind === 'bank-lines');
+  const isAsked = id !== undefined && !has('partnerStationNo') && needsNumber;
+  if (isAsked && findAnswer(PARTNER_NUMBER_HEADING, options.answers) === 'number')
+    meanings.set(id, 'partnerStationNo');
+
+  if (kind === 'mappings' && has('partnerStationNo') && !has('platformStationNo'))
+    for (const heading of matching(PLAIN_NUMBER)) meanings.set(heading, 'platformStationNo');
+
+  /** The plain headings among those that mean this column, if a more exact one stands beside them. */
+  const outranked = (name: string, pattern: RegExp) => {
+    const rivals = ambiguous.find((one) => one.name === name)?.headings ?? [];
+    const plain = matching(pattern, [...rivals]);
+    const exact = rivals.map(normaliseHeading).filter((key) => !plain.includes(key));
+    return exact.length === 1 && !Object.hasOwn(chosen, exact[0]!) ? plain : [];
+  };
+  for (const heading of outranked('partnerStationNo', PLAIN_NUMBER)) meanings.set(heading, null);
+  for (const heading of [...outranked('householdName', /^户名$/u), ...outranked('householdName', PLAIN_NAME)])
+    if (!meanings.has(heading))
+      meanings.set(
+        heading,
+        kind === 'stations' && heading.startsWith('户名') && !has('holder') ? 'holder' : null,
+      );
+  return { meanings, isAsked };
+}

@@ -1,0 +1,41 @@
+/** Finds the rows that would count as paid although their file says otherwise (IMP-8). */
+import { CAME_BACK, type Doubt, doubtsOfStrike } from '../../../domain/imports/doubt.ts';
+import { findResultMeaning } from '../../../domain/payments/results/result-words.ts';
+import { markOfTitle, marksUnder } from '../../../domain/payments/results/unpaid-marks.ts';
+import type { FileTable, Table, TableRow } from '../../../files/table.ts';
+import type { DoubtFinder } from '../../imports/import-kind.ts';
+import { resultCellsOf } from './result-columns.ts';
+
+export const unpaidRows: DoubtFinder = async (_store, _partnerOrgId, table) => {
+  const marksOf = marksIn(table);
+  return async (rows) => rows.map(marksOf);
+};
+
+/** For a file that is recorded in one request, where nobody can be asked. */
+export function withOpenDoubts<Name extends string>(table: FileTable<Name>): Table<Name> {
+  const marksOf = marksIn(table);
+  const doubtsOf = (row: TableRow) =>
+    [...doubtsOfStrike(row), ...marksOf(row)].map((one) => ({ ...one, answer: null }));
+  return {
+    ...table,
+    async *rows() {
+      for await (const rows of table.rows()) yield rows.map((row) => ({ ...row, doubts: doubtsOf(row) }));
+    },
+  };
+}
+
+function marksIn({ layout, titles, headingRow }: FileTable): (row: TableRow) => Doubt[] {
+  const ofColumns = layout.columns.map(({ name, heading }) =>
+    name === null || name === 'remark' ? marksUnder(heading) : null,
+  );
+  const hasResult = layout.columns.some(({ name }) => name === 'paymentResult');
+  const ofSheets = new Map([[headingRow.sheet, titles.map((title) => markOfTitle(title, hasResult))]]);
+  return (row) => {
+    const { sheet, written } = row;
+    if (hasResult && findResultMeaning(resultCellsOf(row, layout).paymentResult ?? '') !== 'PAID') return [];
+    if (!ofSheets.has(sheet)) ofSheets.set(sheet, [markOfTitle(sheet ?? '', hasResult)]);
+    const ofCells = written.map((cell, at) => (cell === null ? null : ofColumns[at]?.(cell, hasResult)));
+    const marks = [...ofCells, ...ofSheets.get(sheet)!].filter((mark) => mark != null);
+    return marks.length === 0 ? [] : [marks.find(({ question }) => question === CAME_BACK) ?? marks[0]!];
+  };
+}

@@ -1,0 +1,137 @@
+/** The marks by which a list of payments says that a row was not paid, or that its money came back (IMP-8). */
+import { CAME_BACK, type Doubt, NOT_PAID } from '../../imports/doubt.ts';
+import { REFUSAL_HEADING } from '../../imports/import-words.ts';
+import type { Question } from '../../imports/question.ts';
+import { maskLongNumbers } from '../../masked.ts';
+import { deniesPayment, findResultMeaning, isFailureReason } from './result-words.ts';
+
+const PAY = '(?:发放|支付|付款|打款|打卡|转账|汇款|到账|到帐|入账|兑付|拨付|领取|付|发(?![票电生现送]))';
+const BACK = '退票|退汇|退回|退款|被退|冲正|冲销|冲回|returned|reversed|bounced|refunded';
+const UNPAID = `(?:未能?|没有?|暂不|不予|暂停|暂缓|停止|无法|待)${PAY}|[缓停欠拒止][发付]|[未不]成功|unpaid|not ?(?:yet )?paid|on hold`;
+
+const YES = /^(是|有|y|yes|true|1|[√✓✔])$/u;
+const NO = /^(否|不是?|未|无|没有?|n|no|false|0|[x×✗✘✕❌])([,:( ].*)?$/u;
+const PAID_FLAG = new RegExp(
+  `是否已?经?(实际|完成)?(${PAY}|(交易|处理)?成功)(成功|完成|到位|租金)?$|^(租金)?已?(${PAY}|成功)(成功|与?否|标[志记识])?$|^(is ?)?(paid|success(ful)?)$`,
+  'u',
+);
+const PAID_STATE = new RegExp(`${PAY}(状态|情况|结果)$`, 'u');
+const BACK_FLAG = new RegExp(`${BACK}|失败|作废|failed`, 'u');
+const BACK_DETAIL = new RegExp(`^${PAY}?(${BACK}|失败)(原因|日期|时间|金额)$`, 'u');
+const UNPAID_FLAG = new RegExp(`^(是否)?(${UNPAID})(标[志记识])?$`, 'u');
+const UNPAID_REASON = new RegExp(`^(${UNPAID})原因$`, 'u');
+const DIRECTION = /借\/?贷|收\/?[支付]|方向|来往|交易类型|direction|debit|d\/?c|dr\/?cr/u;
+const CREDIT = /^(贷[方记]?|来账|收入?|转入|入账?|cr?|credit)$/u;
+const CREDIT_AMOUNT = /^(贷方(发生额|金额)?|转入金额|credit( amount)?)$/u;
+
+const BACK_WORD = new RegExp(`${BACK}|(?:${PAY}|交易)失败|payment failed`, 'u');
+const UNPAID_WORD = new RegExp(`${UNPAID}|^暂缓$`, 'u');
+/** 无退票, 如有退票, 补发上月退票 */
+const HARMLESS_BEFORE = /(无|未|非|没|不|如|若)(有|遇|被|予|发生|出现|存在)?$|\b(not?|never) $|[重补][发付]/u;
+/** The words are about the rest of a partial payment, or about other money. */
+const OTHER_MONEY = /余款|其余|剩余|尾款|差额|押金|保证金|手续费|电费|发票|合同|资料/u;
+const PAID_AGAIN = /(?<![待未需将拟再]|[下次]月)([重补][发付打汇]|重新|再次)(?!.*(失败|退))|re-?(sent|paid)/u;
+
+const plain = (text: string) =>
+  text
+    .slice(0, 500)
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/\p{Cf}|(?<![a-z])\s|\s(?![a-z])/gu, '');
+const plainHeading = (heading: string) => plain(heading).replace(/\([^()]*\)|[*?:]/g, '');
+
+/**
+ * Returns a function for the cells of one column of free text.
+ * Its `hasResult` says that the row reports a success in words. A mere "not yet" beside these is out of date.
+ */
+export function marksUnder(heading: string): (cell: string, hasResult: boolean) => Doubt | null {
+  if (Object.values(REFUSAL_HEADING).some((one) => heading.startsWith(one))) return markOfRefusal;
+  const key = plainHeading(heading);
+  const cases: [RegExp, (cell: string) => boolean, Question][] = [
+    [PAID_FLAG, (cell) => NO.test(cell) || UNPAID_WORD.test(cell), NOT_PAID],
+    // As a code of a state, 0 often means success.
+    [PAID_STATE, (cell) => cell !== '0' && NO.test(cell), NOT_PAID],
+    [UNPAID_FLAG, (cell) => YES.test(cell), NOT_PAID],
+    [UNPAID_REASON, isFailureReason, NOT_PAID],
+    [BACK_FLAG, (cell) => YES.test(cell), CAME_BACK],
+    [BACK_DETAIL, isFailureReason, CAME_BACK],
+    [DIRECTION, (cell) => CREDIT.test(cell), CAME_BACK],
+    [CREDIT_AMOUNT, (cell) => /[1-9]/.test(cell), CAME_BACK],
+  ];
+  const own = cases.filter(([headings]) => headings.test(key));
+  const column = maskLongNumbers(heading).slice(0, 60).toWellFormed();
+  // The cell may be private, so only a known word of it is quoted (SEC-2).
+  const doubt = (question: Question, word?: string): Doubt => ({
+    question,
+    finding:
+      word === undefined
+        ? {
+            en: `The column “${column}” says that the household did not get this money.`,
+            zh: `“${column}”列表明农户未收到这笔款。`,
+          }
+        : { en: `The column “${column}” says “${word}”.`, zh: `“${column}”列写有“${word}”。` },
+  });
+  return (written, hasResult) => {
+    const cell = plain(written);
+    const flagged = own.find(([, marks]) => marks(cell));
+    if (flagged !== undefined) return doubt(flagged[2], cell.length === 1 ? cell : undefined);
+    const back = findWord(cell, BACK_WORD);
+    if (back !== undefined) return doubt(CAME_BACK, back);
+    const unpaid = findWord(cell, UNPAID_WORD);
+    if (deniesPayment(written)) return doubt(unpaid === undefined ? CAME_BACK : NOT_PAID, unpaid);
+    if (hasResult) return /到账|入账|成功/u.test(unpaid ?? '') ? doubt(NOT_PAID, unpaid) : null;
+    return unpaid !== undefined || findResultMeaning(cell) === 'PENDING' ? doubt(NOT_PAID, unpaid) : null;
+  };
+}
+
+function findWord(cell: string, words: RegExp): string | undefined {
+  if (!words.test(cell)) return undefined;
+  const clauses = cell.split(/[,;。]/u);
+  for (const [at, clause] of clauses.entries()) {
+    const found = words.exec(clause);
+    if (found === null || OTHER_MONEY.test(clause)) continue;
+    const after = [clause.slice(found.index + found[0].length), ...clauses.slice(at + 1)].join();
+    const isDenied = HARMLESS_BEFORE.test(clause.slice(0, found.index)) || /^:(无|否|0)(,|$)/u.test(after);
+    if (!isDenied && !PAID_AGAIN.test(after)) return found[0];
+  }
+  return undefined;
+}
+
+/** A title of a mixed list, a count, or an instruction. */
+const OTHER_TITLE = new RegExp(
+  `已${PAY}|(?<![未不])成功|含|注|说明|笔数|金额|合计|(失败|退票|未付):?\\d`,
+  'u',
+);
+
+/** @param title the name of a sheet, or a line above its headings */
+export function markOfTitle(title: string, hasResult: boolean): Doubt | null {
+  const text = plain(title);
+  if (OTHER_TITLE.test(text)) return null;
+  const back = findWord(text, BACK_FLAG);
+  const word = back ?? findWord(text, UNPAID_WORD);
+  // A clerk may fill the results into the list of what was to be paid.
+  if (word === undefined || (hasResult && word.startsWith('待'))) return null;
+  return {
+    question: back === undefined ? NOT_PAID : CAME_BACK,
+    finding: {
+      en: `The name or title of the sheet says “${word}”.`,
+      zh: `工作表的名称或标题写有“${word}”。`,
+    },
+  };
+}
+
+/** In a download of refused rows, the cells may be corrected by now. But only the reason still tells of the row's sheet. */
+function markOfRefusal(reason: string, hasResult: boolean): Doubt | null {
+  return markOfTitle(/(?:of the sheet says |标题写有)“([^”]+)”/u.exec(reason)?.[1] ?? '', hasResult);
+}
+
+/** The result that 是 or 否 means under this heading. "Not paid" is no failure: the bank may still pay. */
+export function resultOfFlag(heading: string, cell: string): string | null {
+  const key = plainHeading(heading);
+  // Banks disagree about which of 0 and 1 is the success.
+  if (!PAID_FLAG.test(key) || /\d|无/u.test(plain(cell))) return null;
+  if (YES.test(plain(cell))) return '成功';
+  const no = NO.exec(plain(cell));
+  if (no === null || no[2] !== undefined) return null;
+  return /成功|succe/u.test(key) ? '失败' : '未付';
+}

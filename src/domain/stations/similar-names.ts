@@ -1,0 +1,46 @@
+/** Which station numbers and company names are so similar that they may mean the same (IMP-11). */
+import type { Text } from '../text.ts';
+
+/** Equal for numbers that differ only in case, width, or the zeros before a group of digits. */
+export function numberKey(stationNo: string): string {
+  return stationNo
+    .normalize('NFKC')
+    .toUpperCase()
+    .replace(/(?<!\d)0+(?=\d)/g, '');
+}
+
+export function companyKey(name: string): string {
+  return name
+    .normalize('NFKC')
+    .toUpperCase()
+    .replace(/[\s\p{Cf}\p{Ps}\p{Pe}<>]/gu, '');
+}
+
+const ZEROS_MAX = 12;
+const SPELLINGS_MAX = 600;
+
+/** The usual spellings with the same key, for a look-up by index. Of a number with many parts, only the last ones vary. */
+export function spellingsOf(stationNo: string): string[] {
+  const plain = stationNo.normalize('NFKC');
+  let spellings = [''];
+  for (const part of (plain.match(/\d+|[a-z]+|[^\da-z]+/gi) ?? []).reverse()) {
+    const forms = [...new Set([part, ...formsOf(part)])];
+    const chosen = spellings.length * forms.length > SPELLINGS_MAX ? [part] : forms;
+    spellings = spellings.flatMap((end) => chosen.map((form) => form + end));
+  }
+  const wide = plain.replace(/[!-~]/g, (one) => String.fromCharCode(one.charCodeAt(0) + 0xfee0));
+  return [...new Set([...spellings, plain.toUpperCase(), plain.toLowerCase(), wide, wide.toUpperCase()])];
+}
+
+function formsOf(part: string): string[] {
+  const key = numberKey(part);
+  if (/^\d/.test(part)) return Array.from({ length: ZEROS_MAX + 1 }, (_, zeros) => '0'.repeat(zeros) + key);
+  return [key, key.toLowerCase(), key.slice(0, 1) + key.slice(1).toLowerCase()];
+}
+
+export function similarStationExists(stationNo: string): Text {
+  return {
+    en: `The station ${stationNo} exists already. Its number differs only in leading zeros, case or width. A second station for the same roof could be paid twice.`,
+    zh: `已有电站 ${stationNo}，站号仅前导零、大小写或全半角不同。同一屋顶重复建站可能导致重复付款。`,
+  };
+}

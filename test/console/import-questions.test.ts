@@ -1,0 +1,53 @@
+/** A question in the preview of an import, and the warning in the form of a new station. */
+import { expect } from 'chai';
+import { checkAtOnce, importAtOnce } from '../../src/actions/imports/import-at-once.ts';
+import { KINDS } from '../../src/actions/imports/kinds.ts';
+import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
+
+/** The first start on a machine may have to download a browser. */
+const START_TIMEOUT_MS = 10 * 60_000;
+
+const uploadOf = (rows: string) => ({
+  kind: KINDS.stations,
+  partner: null,
+  order: null,
+  fileName: '电站.csv',
+  content: [Buffer.from(`站号,户主姓名\n${rows}\n`)],
+  importer: { name: '林会计', isAdminToken: false },
+});
+
+describe('console: questions of an import', () => {
+  let world: ConsoleWorld;
+
+  before(async function () {
+    this.timeout(START_TIMEOUT_MS);
+    world = await startConsoleWorld({ withPushes: false });
+    await importAtOnce(world.system.store, uploadOf('000731,孟庆山'), null);
+  });
+  after(() => world.stop());
+
+  for (const [locale, same, skip, leftOut] of [
+    ['zh-CN', '是同一电站', '不导入这些行', '此行不导入'],
+    ['en-GB', 'The same station', 'Leave these rows out', 'The row is left out'],
+  ] as const)
+    it(`IMP-7 a person answers a question, and changes the answer (${locale})`, async () => {
+      const importId = await checkAtOnce(world.system.store, uploadOf('731,孟庆山\n000732,韩玉兰'));
+      const { page, open, browserErrors } = await world.visit({ locale });
+      await open(`/imports/${importId}`);
+      await page.getByText('“000731”').waitFor();
+      await page.getByRole('radio', { name: skip }).click();
+      await page.getByText(leftOut).waitFor();
+      await page.getByRole('radio', { name: same }).click();
+      await page.getByRole('cell', { name: '000731', exact: true }).waitFor();
+      expect(await page.getByRole('radio', { name: same }).isChecked()).to.equal(true);
+      expect(browserErrors).to.deep.equal([]);
+    });
+
+  it('IMP-11 the form warns of a similar number before the station is created', async () => {
+    const { page, open } = await world.visit({ locale: 'zh-CN' });
+    await open('/own-stations');
+    await page.getByRole('button', { name: '新建电站' }).click();
+    await page.getByRole('dialog').getByRole('textbox').first().fill('731');
+    await page.getByText('已有电站 000731').waitFor();
+  });
+});
