@@ -116,7 +116,7 @@ const LANGUAGES = [
     passes: 'Approve',
     rejects: 'Reject',
     noReason: 'Please give a reason.',
-    byOther: /another clerk must record/,
+    byOther: /another clerk must audit/,
     voided: 'The payment order is void. Its bills can be paid with a new order.',
   },
 ] as const;

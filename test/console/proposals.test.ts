@@ -120,7 +120,8 @@ describe('console: a quarterly partner with proposals', () => {
 
   /** Opens the details of a row, which must leave its table as wide as it was. */
   async function expectDetailsToFit(row: Locator): Promise<void> {
-    const widthOfRow = async () => (await row.boundingBox())!.width;
+    // Unlike the bounding box, this is not scaled while a dialog opens.
+    const widthOfRow = () => row.evaluate((one) => (one as unknown as { offsetWidth: number }).offsetWidth);
     const before = await widthOfRow();
     await row.locator('.ant-table-row-expand-icon').click();
     await row.locator('+ .ant-table-expanded-row').waitFor();
