@@ -312,6 +312,18 @@ describe('mistakes with imports', function () {
     );
   });
 
+  it('IMP-14 a row whose number has lost its zeros is told the known number', async () => {
+    const office = await openOffice(world);
+    await office.run('stations', STATIONS, '0072,户主,#公司,0085,2024-01');
+    for (const [kind, headings, no] of [
+      ['earlier-payments', '我方站号,账期,已付金额', '72'],
+      ['bills', BILLS, '85'],
+    ] as const) {
+      const { id } = await office.run(kind, headings, `${no},${AUGUST},1`);
+      expect((await office.imports.rowsOf(id))[0]!.message).to.contain(`there is “00${no}”`);
+    }
+  });
+
   it('IMP-14 a file of another partner or another kind is named once, and no row advises a new mapping', async () => {
     const [office, other] = [await openOffice(world), await openOffice(world)];
     for (const [kind, heading, prefix] of [
@@ -329,6 +341,9 @@ describe('mistakes with imports', function () {
     }
     const warningOf = async (kind: string, ...lines: string[]) =>
       (await office.check(kind, ...lines)).warnings.join();
+    expect(await warningOf('earlier-payments', '站号,户主姓名,账期,金额', `#1,户主1,${AUGUST},1`)).to.equal(
+      '',
+    );
     expect(await warningOf('stations', '电站编号,账期,租金', `#1,${AUGUST},1`)).to.contain('Our bills');
     expect(await warningOf('bills', '合作方站号,账期,已付金额', `#1,${AUGUST},1`)).to.contain(
       'Earlier payments',

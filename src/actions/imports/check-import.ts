@@ -24,10 +24,11 @@ import { NO_SECRET_KEY } from '../payees/refusals.ts';
 import { findDoubts } from './doubted-table.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
-import { findMixUp, withoutBadAdvice } from './mix-ups.ts';
+import { findMixUp } from './mix-ups.ts';
 import { removeImportFile } from './remove-file.ts';
 import { sealSamples } from './samples.ts';
 import { previewUndo } from './undo-rows.ts';
+import { withBetterAdvice } from './unknown-stations.ts';
 
 /** A person has asked for another check. */
 class ReplacedError extends Error {}
@@ -110,7 +111,7 @@ async function checkTable(
   const toRow = rowNumbering(stored, table);
   let checkedCount = 0;
   for await (const checked of doubted.check(run.store, contextOf(stored))) {
-    const rows = checked.map((one) => (mixUp === null ? toRow(one) : withoutBadAdvice(toRow(one))));
+    const rows = await withBetterAdvice(run.store, stored, mixUp, checked.map(toRow));
     for (const [at, row] of rows.entries()) outlook.add(row, checked[at]!.verdict.consequences);
     checkedCount += rows.length;
     await write(async (tx) => {

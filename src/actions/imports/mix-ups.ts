@@ -7,25 +7,9 @@ import type { Text } from '../../domain/text.ts';
 import { HeadingMatcher } from '../../files/headings.ts';
 import type { Table, TableLayout } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
-import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import { listMappingsNamed, listStationsNamed } from '../../store/stations/named.ts';
 import { KINDS } from './kinds.ts';
-
-/** Their usual advice, to add a mapping or a station, would make the mistake worse. */
-const MISLEADING = /UNKNOWN_STATION|NO_SUCH_\w*STATION|NOT_MAPPED|MAPPING_OVERLAP|FIELDS_MISSING/;
-
-const SEE_THE_TOP: Text = {
-  en: 'The row does not fit the chosen partner or kind. See the warning about the whole file.',
-  zh: '此行与所选的合作方或类型不符，见关于整个文件的提示。',
-};
-
-export function withoutBadAdvice(row: NewImportRow): NewImportRow {
-  const { refusal } = row;
-  return refusal !== null && MISLEADING.test(refusal.code)
-    ? { ...row, refusal: { ...refusal, message: SEE_THE_TOP } }
-    : row;
-}
 
 export async function findMixUp(db: Db, stored: StoredImport, table: Table): Promise<Text | null> {
   return findOtherKind(stored.kind, table.layout) ?? (await findOtherPartner(db, stored, table));
@@ -39,7 +23,10 @@ function findOtherKind(chosen: ImportKindName, { columns, missing }: TableLayout
     const required = Object.keys(matcher.columns).filter((one) => matcher.columns[one]!.required);
     const needsUnread =
       missing.length > 0 || required.some((one) => columns[meanings.indexOf(one)]?.name === null);
-    const fits = needsUnread && required.every((one) => meanings.includes(one));
+    // The bank's results require so little that any list of amounts would fit.
+    const isDistinct =
+      name !== 'results' || meanings.includes('paymentResult') || meanings.includes('reference');
+    const fits = isDistinct && needsUnread && required.every((one) => meanings.includes(one));
     return fits ? { name, read: new Set(meanings.filter((one) => one !== null)).size } : [];
   });
   const most = Math.max(0, ...fitting.map(({ read }) => read));

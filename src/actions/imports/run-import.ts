@@ -20,6 +20,7 @@ import { findDoubts } from './doubted-table.ts';
 import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
 import { changedSinceCheck } from './refusals.ts';
+import { withBetterAdvice } from './unknown-stations.ts';
 
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
 const ROWS_PER_STEP = 100;
@@ -84,7 +85,12 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
     await using table = await readImportTable(run.store, stored, { signal: run.signal }, 'as-checked');
     const toRow = rowNumbering(stored, table);
     const record = async (checked: readonly CheckedRow<string, unknown>[]) => {
-      const rows = checked.map(toRow);
+      const rows = await withBetterAdvice(
+        run.store,
+        stored,
+        stored.outlook?.mixUp ?? null,
+        checked.map(toRow),
+      );
       const rowNos = rows.map(({ rowNo }) => rowNo);
       recordedCount += rows.filter(({ outcome }) => outcome !== 'REFUSED').length;
       await write(async (tx) => {

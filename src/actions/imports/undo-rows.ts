@@ -10,6 +10,7 @@ import { forgetChanges, listChangesOf, listKeptChanges } from '../../store/impor
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import { lockImport, type StoredImport } from '../../store/imports/imports.ts';
 import { listStationsNamed } from '../../store/stations/named.ts';
+import { listOwnerChanges } from '../../store/stations/periods.ts';
 import type { RowEnd, UndoEnd } from './import-kind.ts';
 import { contextOf } from './import-table.ts';
 import { KINDS } from './kinds.ts';
@@ -81,12 +82,19 @@ export async function* previewUndo(run: LongWork, stored: StoredImport): AsyncGe
       [],
       changes.flatMap(({ cells }) => cells.platformStationId ?? []),
     );
-    const names = new Map<unknown, object>(
-      stations.map(({ id, stationNo, householdName }) => [
-        id,
-        { platformStationNo: stationNo, householdName },
-      ]),
+    const sales = await listOwnerChanges(
+      run.store,
+      stations.map(({ id }) => id),
     );
+    const byId = new Map(stations.map((station) => [station.id, station]));
+    const namesOf = (id: string, month: string) => {
+      const { stationNo = null, householdName = null } = byId.get(id) ?? {};
+      const sale = sales.get(id)?.find(({ fromMonth }) => fromMonth > month);
+      return {
+        platformStationNo: stationNo,
+        householdName: sale === undefined ? householdName : sale.formerName,
+      };
+    };
     yield changes.map(({ subject, cells: { platformStationId, ...cells } }, at) => {
       const end = ends[at]!;
       return {
@@ -94,7 +102,7 @@ export async function* previewUndo(run: LongWork, stored: StoredImport): AsyncGe
         sheet: null,
         sheetRowNo: null,
         written: [],
-        cells: { ...cells, ...names.get(platformStationId) },
+        cells: { ...cells, ...namesOf(platformStationId ?? '', cells.billYearMonth ?? '9999-12') },
         amount: cells.rent ?? cells.amount ?? null,
         outcome: end.outcome,
         requested: end.outcome === 'CHANGED' ? { subject } : null,

@@ -292,8 +292,8 @@ async function restoreStations(
     created.map(({ id, stationNo, householdName }) => ({
       ...author,
       action: 'PLATFORM_STATION_WITHDRAW',
-      target: id,
-      before: { stationNo, householdName },
+      target: stationNo,
+      before: { id, stationNo, householdName },
       after: null,
     })),
   );

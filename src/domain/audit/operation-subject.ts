@@ -26,6 +26,8 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['FULL_REFRESH', 'PARTNER'],
   ['STATION_MAPPING_', 'STATION'],
   ['EARLIER_PAYMENT_', 'STATION'],
+  // The station is gone, so the target is its number.
+  ['PLATFORM_STATION_WITHDRAW', 'OTHER'],
   ['PLATFORM_STATION_', 'OWN_STATION'],
   ['PROJECT_COMPANY_', 'COMPANY'],
   ['PAYEE_', 'OWN_STATION'],
