@@ -83,7 +83,12 @@ export function ImportsPage() {
             render: (_, one) => (
               <>
                 <Link to={importPath(one.id)}>{one.fileName ?? words.kindNames[one.kind]}</Link>
-                <div className="soft">{words.uploaded(one.createdBy, formats.time(one.createTime))}</div>
+                <div className="soft">
+                  {(one.undoesImportId === null ? words.uploaded : undo.requested)(
+                    one.createdBy,
+                    formats.time(one.createTime),
+                  )}
+                </div>
               </>
             ),
           },
@@ -104,7 +109,9 @@ export function ImportsPage() {
           {
             title: labels.state,
             render: (_, one) => {
-              if (one.undoId !== null || (one.undoesImportId !== null && one.state === 'DONE'))
+              if (one.undoesImportId !== null && one.state === 'DONE')
+                return <StateTag tone="good">{undo.ended}</StateTag>;
+              if (one.undoId !== null)
                 return (
                   <StateTag tone="neutral">
                     {one.undo === 'POSSIBLE' ? undo.partlyUndone : undo.undone}

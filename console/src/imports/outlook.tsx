@@ -30,7 +30,9 @@ export function OutlookLines({ one }: { one: Import }) {
             value: partnerName === null ? partners.map(line) : <strong>{partnerName}</strong>,
           },
         ]),
-    ...(months.length === 0 ? [] : [{ label: words.months, value: ofMonths }]),
+    ...(months.length === 0
+      ? []
+      : [{ label: one.undoesImportId === null ? words.months : words.monthsImported, value: ofMonths }]),
   ];
   const changesPaid = consequences.some(({ name }) => name === 'PAID_BILLS_CHANGE');
   return (

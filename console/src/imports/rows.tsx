@@ -78,7 +78,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
         rowKey={({ sheet, rowNo, values }) => `${sheet} ${rowNo} ${values.billYearMonth}`}
         columns={[
           {
-            title: words.row,
+            title: one.undoesImportId === null ? words.row : undo.position,
             render: (_, { sheet, rowNo }) => (sheet === null ? rowNo : `${sheet} ${rowNo}`),
           },
           {

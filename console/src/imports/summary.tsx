@@ -57,7 +57,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
         <Verdict one={one} />
         <KeptRows one={one} />
         <Repeats one={one} />
-        {state === 'REFUSED' || (one.startedBy === null && !isPreview) ? null : <Totals one={one} />}
+        {isPreview || state === 'DONE' ? <Totals one={one} /> : null}
         {isPreview &&
         hasRole &&
         one.fileRemovedBy === null &&
@@ -186,11 +186,22 @@ function Verdict({ one }: { one: Import }) {
 }
 
 /** Rows of a bank's file that do not fit the books. */
-function KeptRows({ one: { keptRows, state } }: { one: Import }) {
-  const { unmatched: words } = useTexts();
+function KeptRows({ one: { keptRows, state, questions } }: { one: Import }) {
+  const { unmatched: words, imports } = useTexts();
   const rows = useFormats().count(keptRows);
   if (keptRows === 0) return null;
-  if (state !== 'DONE') return <Alert type="warning" showIcon title={words.keptRows(rows)} />;
+  if (state !== 'DONE')
+    return (
+      <Alert
+        type="warning"
+        showIcon
+        title={
+          questions.some(({ answer }) => answer === null)
+            ? imports.keptUnanswered(rows)
+            : words.keptRows(rows)
+        }
+      />
+    );
   const action = <LinkButton to={unmatchedResultsPath()}>{words.handle}</LinkButton>;
   return <Alert type="warning" showIcon title={words.rowsKept(rows)} action={action} />;
 }

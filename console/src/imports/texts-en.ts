@@ -122,6 +122,8 @@ export const imports: typeof zh.imports = {
   checked: (extent) => `Nothing is saved yet. Confirm to import ${extent}.`,
   done: (extent) => `Imported ${extent}.`,
   nothingToDo: 'There is nothing new to import.',
+  keptUnanswered: (rows) =>
+    `Answer the questions above first. If you confirm now, ${counted(rows, 'row')} will count as refused, and wait under “Bank reports”.`,
   refusedToo: (rows) =>
     `${counted(rows, 'row')} refused and left out. Download the refused rows, correct them and upload them again.`,
   refused: 'This file cannot be imported. Nothing was saved.',

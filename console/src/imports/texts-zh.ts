@@ -112,6 +112,8 @@ export const imports = {
   checked: (extent: string) => `检查完毕，尚未写入。确认后将导入 ${extent}。`,
   done: (extent: string) => `已导入 ${extent}。`,
   nothingToDo: '没有可以导入的新内容。',
+  keptUnanswered: (rows: string) =>
+    `请先回答上方的问题。现在确认的话，有 ${rows} 行不会入账（计入“拒绝”），而是在“银行结果”中等待处理。`,
   refusedToo: (rows: string) => `有 ${rows} 行被拒绝，不会导入。可以下载这些行，按说明更正后重新上传。`,
   refused: '无法导入此文件，没有写入任何内容。',
   needsHeadings: '请在下方指定各列的含义。',
