@@ -4,7 +4,8 @@ import { importActor } from '../../actors/import.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { NewEvent } from '../../src/store/entities/event.ts';
 import { FileImport } from '../../src/store/entities/import.ts';
-import { alias, pick, sql } from '../../src/store/statement.ts';
+import { PaymentStop } from '../../src/store/entities/order-audit.ts';
+import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { ask, openPayments, type Payments, submitAll, verify } from '../support/worlds/payments.ts';
 import { AUGUST, BILLS, OCTOBER, openOffice, SEPTEMBER, STATIONS } from './office.ts';
@@ -130,6 +131,63 @@ describe('mistakes with imports', function () {
         'CHANGED_SINCE',
       ]);
     expect((await get(`/payment-orders/${orderId}/bills`)).items).to.have.length(1);
+  });
+
+  it('IMP-13 a preview from before a payment imports nothing, and an undo names the overpayment that it brings back', async () => {
+    const office = await openOffice(world);
+    await office.bill(AUGUST);
+    const old = await office.check('bills', BILLS, `#1,${AUGUST},60`);
+    await office.pay(AUGUST);
+    expect((await office.start(old)).refusal?.code).to.equal('CHANGED_MEANWHILE');
+    await office.run('bills', BILLS, `#1,${AUGUST},60`);
+    const { consequences } = await office.preview(await office.run('bills', BILLS, `#1,${AUGUST},100`));
+    expect(consequences).to.deep.include({ name: 'OVERPAYMENTS_ARISE', rows: 1, amount: '40.00' });
+  });
+
+  it('UND-2 the right rows of a wrong file stay if the corrected file was imported first', async () => {
+    const office = await openOffice(world);
+    for (const [kind, headings] of [
+      ['own-bills', BILLS],
+      ['earlier-payments', '合作方站号,账期,已付金额'],
+    ] as const) {
+      const wrong = await office.run(kind, headings, `#1,${AUGUST},100`, `#2,${AUGUST},100`);
+      await office.run(kind, headings, `#1,${AUGUST},100`, `#3,${AUGUST},100`);
+      expect(await office.codesOf(await office.undo(wrong)), kind).to.deep.equal([
+        'IN_LATER_IMPORT',
+        'WITHDRAWN',
+      ]);
+    }
+  });
+
+  it('UND-4 a new station with a payment stop stays', async () => {
+    const office = await openOffice(world);
+    const [mapping] = await office.list('/station-mappings');
+    await world.store.change(
+      insertInto(PaymentStop, {
+        platformStationId: mapping!.platformStationId!,
+        reason: 'Dispute',
+        stoppedBy: 'Lin',
+      }),
+    );
+    expect(await office.codesOf(await office.undo(office.stations))).to.have.members([
+      'PAYMENT_STOPPED',
+      'WITHDRAWN',
+      'WITHDRAWN',
+    ]);
+  });
+
+  it('UND-5 AUD-1 the auditor sees that a proposal passes because a deduction was withdrawn', async () => {
+    const office = await openOffice(world, { paymentBasis: 'PROPOSAL' });
+    await office.run('own-bills', BILLS, `#1,${AUGUST},100`, `#1,${SEPTEMBER},100`);
+    const deducting = await office.run('bills', `${BILLS},preRent,deductionAmount`, `#1,${AUGUST},100,0,100`);
+    await office.run('bills', `${BILLS},preRent`, `#1,${SEPTEMBER},100,200`);
+    for (const month of [AUGUST, SEPTEMBER]) await verify(world, await office.billsOf(month));
+    expect((await office.undo(deducting)).consequences).to.deep.equal([
+      { name: 'DEDUCTIONS_FALL', rows: 1, amount: '100.00' },
+    ]);
+    const { orderId } = await submitAll(world, { ...office, months: [SEPTEMBER] });
+    await office.settle();
+    expect(JSON.stringify(await get(`/payment-orders/${orderId}/audit`))).to.contain('TERMS_CHANGED');
   });
 
   it('UND-4 earlier payments are reversed, and those that wait are dismissed', async () => {

@@ -34,7 +34,8 @@ export function OutlookLines({ one }: { one: Import }) {
       ? []
       : [{ label: one.undoesImportId === null ? words.months : words.monthsImported, value: ofMonths }]),
   ];
-  const changesPaid = consequences.some(({ name }) => name === 'PAID_BILLS_CHANGE');
+  const changesPaid =
+    one.undoesImportId === null && consequences.some(({ name }) => name === 'PAID_BILLS_CHANGE');
   return (
     <>
       {facts.length === 0 ? null : (

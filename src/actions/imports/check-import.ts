@@ -4,7 +4,7 @@
  */
 
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
-import { consequencesOfUndo, OutlookSums } from '../../domain/imports/outlook.ts';
+import { OutlookSums } from '../../domain/imports/outlook.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
@@ -129,7 +129,7 @@ async function checkUndo(run: LongWork, stored: StoredImport, write: Write): Pro
   await write((tx) => recordLayoutIfChecking(tx, stored, null, count));
   const outlook = new OutlookSums();
   for await (const rows of previewUndo(run, stored)) {
-    for (const row of rows) outlook.add(row, consequencesOfUndo(stored.kind, row));
+    for (const row of rows) outlook.add(row, row.consequences);
     await write(async (tx) => {
       await insertImportRows(tx, stored.id, rows);
       await recordProgress(tx, stored.id, rows.at(-1)!.rowNo);

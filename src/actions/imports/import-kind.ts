@@ -94,7 +94,9 @@ export interface UndoContext {
 }
 
 /** What was changed back, or why the change stays. */
-export type UndoEnd = ShownChanges | UndoObstacle;
+export type UndoEnd =
+  | { readonly changes?: ShownChanges; readonly consequences?: Consequences }
+  | UndoObstacle;
 
 interface KindBase<Name extends string, Request> {
   readonly name: ImportKindName;

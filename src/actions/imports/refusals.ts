@@ -43,6 +43,13 @@ export function changedSinceCheck(rowNo: number): RefusedError {
   });
 }
 
+export function paidSinceCheck(): RefusedError {
+  return new RefusedError('conflict', 'CHANGED_MEANWHILE', {
+    en: 'Nothing was imported: months of this file were paid since the check, so it has consequences that were not shown. Upload the file again.',
+    zh: '未导入任何内容：检查之后，此文件中的账期已有付款，导入的影响将与预览不同。请重新上传文件。',
+  });
+}
+
 export function fileNotKept(): RefusedError {
   return new RefusedError('not-found', 'FILE_NOT_KEPT', {
     en: 'The file of this import was not kept. Upload it again.',

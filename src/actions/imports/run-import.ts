@@ -1,5 +1,6 @@
 /** Writes the rows of an import that was started: step by step, or all as one push (IMP-4). */
 import { type RowRefusal, type ShownChanges, WRITING_OUTCOMES } from '../../domain/imports/import.ts';
+import { exceeds, OutlookSums } from '../../domain/imports/outlook.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, toFailure } from '../../errors/errors.ts';
@@ -19,7 +20,7 @@ import type { Transaction } from '../../store/transaction.ts';
 import { findDoubts } from './doubted-table.ts';
 import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
-import { changedSinceCheck } from './refusals.ts';
+import { changedSinceCheck, paidSinceCheck } from './refusals.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
 
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
@@ -81,6 +82,7 @@ export async function writeInHalves(
 export async function pushImport(run: LongWork, stored: StoredImport, kind: PushKind): Promise<void> {
   const write = <T>(work: (tx: Transaction) => Promise<T>) => run.transaction('push import', work);
   let recordedCount = 0;
+  const outlook = new OutlookSums();
   try {
     await using table = await readImportTable(run.store, stored, { signal: run.signal }, 'as-checked');
     const toRow = rowNumbering(stored, table);
@@ -91,10 +93,12 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
         stored.outlook?.mixUp ?? null,
         checked.map(toRow),
       );
+      for (const [at, row] of rows.entries()) outlook.add(row, checked[at]!.verdict.consequences);
       const rowNos = rows.map(({ rowNo }) => rowNo);
       recordedCount += rows.filter(({ outcome }) => outcome !== 'REFUSED').length;
       await write(async (tx) => {
         await requireAsChecked(tx, stored.id, rows);
+        if (stored.outlook !== null && exceeds(outlook.result(null), stored.outlook)) throw paidSinceCheck();
         await deleteImportRows(tx, stored.id, rowNos);
         await insertImportRows(tx, stored.id, rows);
         await recordProgress(tx, stored.id, recordedCount);

@@ -3,12 +3,17 @@
  * and rolls it back, so the two cannot differ in their rules.
  */
 
-import type { ShownChanges } from '../../domain/imports/import.ts';
+import type { Consequences } from '../../domain/imports/outlook.ts';
 import { type KeptChange, refusalOfObstacle, WITHDRAWN } from '../../domain/imports/undo.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
-import { forgetChanges, listChangesOf, listKeptChanges } from '../../store/imports/import-changes.ts';
+import {
+  forgetChanges,
+  listChangesOf,
+  listKeptChanges,
+  listRowsOfLaterImports,
+} from '../../store/imports/import-changes.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
-import { lockImport, type StoredImport } from '../../store/imports/imports.ts';
+import { findImport, lockImport, type StoredImport } from '../../store/imports/imports.ts';
 import { listStationsNamed } from '../../store/stations/named.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
 import type { RowEnd, UndoEnd } from './import-kind.ts';
@@ -18,7 +23,7 @@ import { type RowWriter, writeInHalves } from './run-import.ts';
 
 const CHANGES_PER_STEP = 200;
 
-type Undone = RowEnd & { readonly changes?: ShownChanges };
+type Undone = RowEnd & Exclude<UndoEnd, string>;
 
 /** The request of a row is the subject of its change. */
 export function undoWriterOf({ kind, undoesImportId }: StoredImport): RowWriter {
@@ -56,13 +61,21 @@ export function undoWriterOf({ kind, undoesImportId }: StoredImport): RowWriter 
 
 function endOf({ former }: KeptChange, result: UndoEnd): Undone {
   if (typeof result === 'string') return { outcome: 'REFUSED', refusal: refusalOfObstacle(result) };
-  return { outcome: 'CHANGED', changes: result, ...(former === null && { note: WITHDRAWN }) };
+  return { outcome: 'CHANGED', ...result, ...(former === null && { note: WITHDRAWN }) };
 }
 
 /** Thrown to roll the preview back. */
 class Rollback extends Error {}
 
-export async function* previewUndo(run: LongWork, stored: StoredImport): AsyncGenerator<NewImportRow[]> {
+export async function* previewUndo(
+  run: LongWork,
+  stored: StoredImport,
+): AsyncGenerator<(NewImportRow & { readonly consequences: Consequences })[]> {
+  // A corrected file is often imported before the wrong one is undone. Its equal rows write nothing, unless it is a push.
+  const repeated =
+    stored.kind === 'bills'
+      ? new Set()
+      : await listRowsOfLaterImports(run.store, (await findImport(run.store, stored.undoesImportId!))!);
   let rowNo = 0;
   for (let after = ''; ; ) {
     run.signal.throwIfAborted();
@@ -95,19 +108,27 @@ export async function* previewUndo(run: LongWork, stored: StoredImport): AsyncGe
         householdName: sale === undefined ? householdName : sale.formerName,
       };
     };
-    yield changes.map(({ subject, cells: { platformStationId, ...cells } }, at) => {
-      const end = ends[at]!;
+    yield changes.map(({ subject, former, cells: { platformStationId, ...cells } }, at) => {
+      const { billYearMonth: month } = cells;
+      const names = namesOf(platformStationId ?? '', month ?? '9999-12');
+      // A later row of a station may lack the columns that this import has changed.
+      const stays =
+        ends[at]!.outcome === 'CHANGED' &&
+        (month !== undefined || former === null) &&
+        repeated.has(`${names.platformStationNo}/${month ?? ''}`);
+      const end = stays ? endOf(changes[at]!, 'IN_LATER_IMPORT') : ends[at]!;
       return {
         rowNo: ++rowNo,
         sheet: null,
         sheetRowNo: null,
         written: [],
-        cells: { ...cells, ...namesOf(platformStationId ?? '', cells.billYearMonth ?? '9999-12') },
+        cells: { ...cells, ...names },
         amount: cells.rent ?? cells.amount ?? null,
         outcome: end.outcome,
         requested: end.outcome === 'CHANGED' ? { subject } : null,
         refusal: 'refusal' in end ? end.refusal : (end.note ?? null),
         changes: end.changes ?? null,
+        consequences: end.consequences ?? {},
       };
     });
   }

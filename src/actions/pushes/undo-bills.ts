@@ -1,5 +1,6 @@
 /** Undoes an import of a partner's bills. The station stage has kept what its push replaced (UND-3). */
 
+import { consequencesOfBill, consequencesOfDeduction } from '../../domain/imports/outlook.ts';
 import { changesBack, type KeptChange, type UndoObstacle } from '../../domain/imports/undo.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import {
@@ -37,11 +38,16 @@ export async function undoBills(
   return plans.map((plan) => {
     if (typeof plan === 'string') return plan;
     const [was, now] = [plan.bill, after.get(keyOfAccountMonth(plan.bill))];
-    return now === undefined
-      ? {}
-      : {
-          ...changesBack([...BILL_AMOUNTS, 'dataVersion'], was.pushed, now.pushed),
-          ...changesBack(['partnerQueryStatus'], was, now),
-        };
+    if (now === undefined)
+      return {
+        consequences: was.paymentBasis === 'PROPOSAL' ? consequencesOfDeduction(was.pushed, null) : {},
+      };
+    return {
+      changes: {
+        ...changesBack([...BILL_AMOUNTS, 'dataVersion'], was.pushed, now.pushed),
+        ...changesBack(['partnerQueryStatus'], was, now),
+      },
+      consequences: consequencesOfBill(was.pushed, now.pushed, was.paymentBasis, was.paidAmount),
+    };
   });
 }

@@ -108,13 +108,13 @@ export async function undoOwnBills(
     const after = await readTheirs();
     for (const change of allowed) {
       const { written, former } = change;
+      const [was, now] = [before.get(keyOf(written)), after.get(keyOf(written))];
       ends.set(change, {
-        ...(former && changesBack(BILL_AMOUNTS, written.amounts, former)),
-        ...changesBack(
-          ['partnerQueryStatus'],
-          before.get(keyOf(written)) ?? {},
-          after.get(keyOf(written)) ?? {},
-        ),
+        changes: {
+          ...(former && changesBack(BILL_AMOUNTS, written.amounts, former)),
+          ...changesBack(['partnerQueryStatus'], was ?? {}, now ?? {}),
+        },
+        consequences: (was?.paidAmount ?? '0.00') === '0.00' ? {} : { PAID_BILLS_CHANGE: null },
       });
     }
   }

@@ -24,6 +24,7 @@ import {
   deleteStations,
   listOrderedSince,
   listPayeesOfStations,
+  listStoppedAmong,
   listUsedMappings,
 } from '../../store/stations/withdrawals.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -115,7 +116,7 @@ export async function undoRoofs(
   ))
     await deleteCompanyIfUnused(tx, id as string);
 
-  return changes.map((change, at) => obstacles[at] ?? showChanges(change, companies));
+  return changes.map((change, at) => obstacles[at] ?? { changes: showChanges(change, companies) });
 }
 
 async function findObstacles(
@@ -127,6 +128,7 @@ async function findObstacles(
   const stationIds = changes.flatMap(stationIdsOf);
   const ordered = await listOrderedSince(tx, stationIds, undone.startTime!);
   const payees = Map.groupBy(await listPayeesOfStations(tx, stationIds), (one) => one.subjectId);
+  const stopped = await listStoppedAmong(tx, stationIds);
   const mappingsOf = Map.groupBy(present.mappings.values(), (one) => one.platformStationId);
   const cutOff = changes
     .flatMap(pairsOf)
@@ -162,6 +164,7 @@ async function findObstacles(
       return 'CHANGED_SINCE';
     if (isNew && (mappingsOf.get(id)?.length ?? 0) > mappings.length) return 'CHANGED_SINCE';
     if (ordered.has(id)) return 'ORDERED_SINCE';
+    if (isNew && stopped.has(id)) return 'PAYMENT_STOPPED';
     const standing = itsPayees.filter(({ status }) => status !== 'REJECTED');
     if (standing.some((one) => one.importId === undone.id && one.status !== 'WAITING'))
       return 'PAYEE_APPROVED';

@@ -5,12 +5,13 @@ import { worthOf } from '../ledger/worth.ts';
 import { amount, BILL_AMOUNTS, maxOfZeroAnd, moneyText } from '../money.ts';
 import type { Text } from '../text.ts';
 import type { Words } from '../words.ts';
-import { type ImportKindName, type RowOutcome, type ShownChanges, WRITING_OUTCOMES } from './import.ts';
+import { type RowOutcome, type ShownChanges, WRITING_OUTCOMES } from './import.ts';
 
 export const CONSEQUENCES = [
   'PAID_BILLS_CHANGE',
   'OVERPAYMENTS_ARISE',
   'PAID_BILLS_GROW',
+  'DEDUCTIONS_FALL',
   'VERDICTS_END',
   'PAYMENTS_REVERSED',
   'COMPANIES_CHANGE',
@@ -24,6 +25,7 @@ export const CONSEQUENCE_WORDS: Words<Consequence> = {
   PAID_BILLS_CHANGE: { en: 'Bills of paid months change', zh: '已付款账期的账单将被更改' },
   OVERPAYMENTS_ARISE: { en: 'Overpayments arise', zh: '将产生多付' },
   PAID_BILLS_GROW: { en: 'More becomes owed for paid months', zh: '已付款账期将增加应付金额' },
+  DEDUCTIONS_FALL: { en: 'Deductions fall, so more can be paid', zh: '抵扣金额减少，可付金额将增加' },
   VERDICTS_END: { en: 'Verified or rejected bills lose their verdict', zh: '已校核或不合格的账单须重新校核' },
   PAYMENTS_REVERSED: {
     en: 'Earlier payments are reversed, so their months can be paid again',
@@ -69,7 +71,9 @@ export function consequencesOfBill(
   paymentBasis: PaymentBasis,
   paid: string,
 ): Consequences {
-  if (!amount(paid).greaterThan(0) || BILL_AMOUNTS.every((name) => before?.[name] === after[name])) return {};
+  const ofDeduction = consequencesOfDeduction(before, after);
+  if (!amount(paid).greaterThan(0) || BILL_AMOUNTS.every((name) => before?.[name] === after[name]))
+    return ofDeduction;
   const openOf = (bill: Amounts) =>
     worthOf({
       paymentBasis,
@@ -83,14 +87,25 @@ export function consequencesOfBill(
   const overpaid = maxOfZeroAnd(now.negated()).minus(maxOfZeroAnd(was.negated()));
   const owed = maxOfZeroAnd(now).minus(maxOfZeroAnd(was));
   return {
+    ...ofDeduction,
     ...(before !== null && { PAID_BILLS_CHANGE: null }),
     ...(overpaid.greaterThan(0) && { OVERPAYMENTS_ARISE: moneyText(overpaid) }),
     ...(before !== null && owed.greaterThan(0) && { PAID_BILLS_GROW: moneyText(owed) }),
   };
 }
 
-export function consequencesOfUndo(kind: ImportKindName, row: Receipt): Consequences {
-  return kind === 'earlier-payments' ? { PAYMENTS_REVERSED: row.amount } : {};
+/** @param after null if the bill is withdrawn */
+export function consequencesOfDeduction(before: Amounts | null, after: Amounts | null): Consequences {
+  const fall = amount(before?.deductionAmount).minus(amount(after?.deductionAmount));
+  return fall.greaterThan(0) ? { DEDUCTIONS_FALL: moneyText(fall) } : {};
+}
+
+/** Whether more would happen to money than was shown. A verdict that ends pays nothing. */
+export function exceeds(now: Outlook, shown: Outlook): boolean {
+  return now.consequences.some(
+    ({ name, rows }) =>
+      name !== 'VERDICTS_END' && rows > (shown.consequences.find((one) => one.name === name)?.rows ?? 0),
+  );
 }
 
 const BY_FIELD: Readonly<Record<string, Consequence>> = {

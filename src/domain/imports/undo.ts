@@ -39,6 +39,14 @@ const OBSTACLES = {
     en: 'It was changed again after the import. If a later import did so, undo that one first.',
     zh: '导入之后又有更改。如果是后来的导入所改，请先撤销后来的导入。',
   },
+  IN_LATER_IMPORT: {
+    en: 'A later import has the same row, so it stays. If that file was wrong too, undo it first.',
+    zh: '后来的导入也包含此行，因此保持不变。如果那个文件也有误，请先撤销它。',
+  },
+  PAYMENT_STOPPED: {
+    en: 'The station has a payment stop, which would be lost with it. Lift the stop first.',
+    zh: '该电站已止付，撤回会使止付失效。请先解除止付。',
+  },
   IN_ORDER: {
     en: 'The month is in a payment order. Take it out or void the order, and try again.',
     zh: '该账期已在付款单中。请先将其移出或作废付款单，然后重试。',

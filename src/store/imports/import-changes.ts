@@ -2,9 +2,11 @@
 
 import type { KeptChange } from '../../domain/imports/undo.ts';
 import type { Db } from '../db.ts';
+import { FileImport, FileImportRow } from '../entities/import.ts';
 import { FormerVerdict, ImportChange } from '../entities/import-change.ts';
 import { AS, alias, insertInto, joined, narrowed, pick, type Statement, sql } from '../statement.ts';
-import { jsonOrNull } from '../text-in-sql.ts';
+import { jsonOrNull, memberText } from '../text-in-sql.ts';
+import type { StoredImport } from './imports.ts';
 
 const change = alias(ImportChange);
 const verdict = alias(FormerVerdict);
@@ -78,4 +80,23 @@ export async function deleteKeptChanges(db: Db, importId: string): Promise<void>
     const some = sql`DELETE FROM ${table} WHERE ${table.importId} = ${importId} LIMIT ${DELETED_AT_ONCE}`;
     while ((await db.change(some)) === DELETED_AT_ONCE);
   }
+}
+
+/** As `our station number/month`: the rows that other files of this kind have brought or repeated since, and that stand. */
+export async function listRowsOfLaterImports(db: Db, undone: StoredImport): Promise<Set<string>> {
+  const [later, undo, row] = [
+    alias(FileImport, 'later'),
+    alias(FileImport, 'its_undo'),
+    alias(FileImportRow, 'r'),
+  ];
+  const month = sql`COALESCE(${memberText(row.cells, 'billYearMonth')}, '')`;
+  const rows = await db.many(
+    sql`SELECT CONCAT(${memberText(row.cells, 'platformStationNo')}, '/', ${month}) ${AS.text('name')}
+          FROM ${later} STRAIGHT_JOIN ${row} FORCE INDEX (PRIMARY) ON ${row.importId} = ${later.id}
+         WHERE ${later.kind} = ${undone.kind} AND ${later.startTime} > ${undone.startTime} AND ${later.undoesImportId} IS NULL
+           AND (SELECT COUNT(${undo.startTime}) FROM ${undo} WHERE ${undo.undoesImportId} = ${later.id}) = 0
+           AND ${row.code} IS NULL AND (${row.outcome} <> 'UNCHANGED' OR ${later.fileDigest} <> ${undone.fileDigest})
+           AND ${month} IN (${['', ...(undone.outlook?.months ?? []).map(({ name }) => name)]})`,
+  );
+  return new Set(rows.map(({ name }) => name));
 }

@@ -53,6 +53,7 @@ const ourAccount = alias(PlatformAccount, 'our_account');
 const ours = alias(PlatformBill, 'ours');
 const period = alias(StatementPeriod, 'period');
 const report = alias(UnmatchedResult, 'u');
+const stop = alias(PaymentStop);
 const task = alias(Task, 't');
 
 const PAYEE = pick(bankAccount, 'id', 'subjectId', 'importId', 'status');
@@ -64,6 +65,13 @@ export async function listPayeesOfStations(
   if (stationIds.length === 0) return [];
   return db.many(sql`SELECT ${PAYEE} FROM ${bankAccount} FORCE INDEX (idx_bank_account_subject)
     WHERE ${bankAccount.kind} = 'PAYEE' AND ${bankAccount.subjectId} IN (${stationIds})`);
+}
+
+export async function listStoppedAmong(db: Db, stationIds: readonly string[]): Promise<Set<string>> {
+  const rows = await db.many(
+    sql`SELECT ${pick(stop, 'platformStationId')} FROM ${stop} WHERE ${stop.platformStationId} IN (${stationIds})`,
+  );
+  return new Set(rows.map((row) => row.platformStationId));
 }
 
 /** The stations with a month that was ordered after this time, and is still in an order or paid. */
@@ -174,7 +182,6 @@ export async function deleteStations(db: Db, ids: readonly string[]): Promise<vo
   if (ids.length === 0) return;
   assert((await deleteRows(db, PropStation, { id: ids })) === ids.length, 'each withdrawn station exists');
   await deleteRows(db, OwnerChange, { platformStationId: ids });
-  await deleteRows(db, PaymentStop, { platformStationId: ids });
   await deleteRows(db, BankAccount, { kind: 'PAYEE', subjectId: ids, status: 'REJECTED' });
   await deleteRows(db, StationGuard, { ...platformStationGuard(ids[0]!), platformStationId: ids });
 }

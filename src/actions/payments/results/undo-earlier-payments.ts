@@ -54,7 +54,9 @@ export async function undoEarlierPayments(
     monthKey,
   );
   const ends = months.map((month, at): UndoEnd => {
-    if (payments.has(monthKey(month))) return obstacles[at]!.toChange ?? {};
+    const [payment] = payments.get(monthKey(month)) ?? [];
+    if (payment !== undefined)
+      return obstacles[at]!.toChange ?? { consequences: { PAYMENTS_REVERSED: payment.amount } };
     return waiting.has(monthKey(month)) ? {} : 'CHANGED_SINCE';
   });
   const keys = months.filter((_, at) => typeof ends[at] !== 'string').map(monthKey);

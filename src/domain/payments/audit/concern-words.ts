@@ -13,7 +13,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   UNUSUAL_RENT: { en: 'Unusually high rent', zh: '租金异常偏高' },
   VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异校核' },
   APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '暂缓后获批准' },
-  TERMS_CHANGED: { en: 'Opening balance or cycle changed', zh: '期初余额或付款周期有改动' },
+  TERMS_CHANGED: { en: 'Opening balance, cycle or deduction changed', zh: '期初余额、付款周期或抵扣有改动' },
   EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit', zh: '曾被审核人排除' },
   SHARED_ACCOUNT: { en: 'Shared account', zh: '多个电站共用账户' },
   OTHER_HOLDER: { en: 'The holder is not the household', zh: '户名不是户主' },
@@ -47,7 +47,7 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   },
   TERMS_CHANGED: {
     en: 'These decide how much may be paid, and were changed since the station’s last payment. Check them against the old ledger or the contract.',
-    zh: '这两项决定可付金额，在该电站上次付款后有改动。请对照原台账或合同确认。',
+    zh: '这几项决定可付金额，在该电站上次付款后有改动。请对照原台账或合同确认。',
   },
   EXCLUDED_BEFORE: {
     en: 'An auditor did not want this month paid. Check that the cause is gone.',
@@ -117,6 +117,10 @@ const CAUSE_WORDS: Words<ConcernCause> = {
   DIFFERENCE: { en: 'Partner’s rent {now}, ours {was}', zh: '合作方租金 {now}，我方租金 {was}' },
   EXCESS: { en: 'Excess: {now}', zh: '超出 {now}' },
   OPENING_BALANCE: { en: 'Opening balance: {was} → {now}', zh: '期初余额：{was} → {now}' },
+  DEDUCTION: {
+    en: 'A deduction was taken back with its bill: {was} → {now}',
+    zh: '抵扣随账单被撤销：{was} → {now}',
+  },
   CYCLE: { en: 'Payment cycle: {was} → {now}', zh: '付款周期：{was} → {now}' },
   ACCOUNT: { en: '{subject}, ending in {now}', zh: '{subject}，尾号 {now}' },
   REVISED_ACCOUNT: ACCOUNT_NOTICE_WORDS.CHANGED_IN_REVISION,

@@ -37,6 +37,7 @@ export const CONCERN_CAUSES = [
   'EXCESS',
   'OPENING_BALANCE',
   'CYCLE',
+  'DEDUCTION',
   'ACCOUNT',
   'REVISED_ACCOUNT',
   'OBSTACLE',
