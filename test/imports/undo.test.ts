@@ -187,7 +187,7 @@ describe('mistakes with imports', function () {
     ]);
     const { orderId } = await submitAll(world, { ...office, months: [SEPTEMBER] });
     await office.settle();
-    expect(JSON.stringify(await get(`/payment-orders/${orderId}/audit`))).to.contain('TERMS_CHANGED');
+    expect(JSON.stringify(await get(`/payment-orders/${orderId}`))).to.contain('TERMS_CHANGED');
   });
 
   it('UND-4 earlier payments are reversed, and those that wait are dismissed', async () => {
