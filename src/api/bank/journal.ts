@@ -117,7 +117,7 @@ const listLines = list('GET /payment-journal', {
 const listDays = list('GET /payment-journal/days', {
   id: 'listJournalDays',
   summary: 'Add up the journal by project company and day',
-  filters: { ...SCOPE, month: filter.month('Default: the current month.') },
+  filters: { ...SCOPE, month: filter.month('Without any filter: the current month.') },
   item: namedSchema('JournalDay', z.strictObject({ day, ...company, ...sums })),
   pageName: 'JournalDays',
   file: {
@@ -129,7 +129,9 @@ const listDays = list('GET /payment-journal/days', {
     return pageOf(
       await sumJournalDays(
         store,
-        { ...given, month: given.month ?? (await readToday(store)).slice(0, 7) },
+        Object.values(given).some((value) => value !== null)
+          ? given
+          : { month: (await readToday(store)).slice(0, 7) },
         dayPage(page),
       ),
       page.limit,
