@@ -5,6 +5,7 @@
 import { expect } from 'chai';
 import type { Random } from '../../examples/generator/random.ts';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
+import { keyOfConcern } from '../../src/domain/payments/audit/concern.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
 import { BillLock, OrderBill } from '../../src/store/entities/payment.ts';
@@ -304,23 +305,30 @@ export class Play {
       order.lines,
       order.lines.filter(({ orderBillId }) => amounts.has(orderBillId)),
     ];
-    // AUD-3: a rent that was corrected after the audit can be a new reason.
+    // AUD-3: a rent that was corrected after the audit can be a new reason, and so can the exclusion of another month.
     const concerns = await listConcerns(
       this.#world.store,
       ordered.map((one) => one.orderBillId),
     );
-    const late = concerns.filter(
-      (one) => one.isLate === 1 && ['UNUSUAL_RENT', 'OUR_BILL_CHANGED'].includes(one.reason),
-    );
-    const hasLateConcern = ({ station, orderBillId }: (typeof ordered)[number]) =>
-      corrected.some((place) => place.station === station) &&
-      late.some((one) => one.orderBillId === orderBillId);
+    const hasLateConcern = ({ station, orderBillId }: (typeof ordered)[number]) => {
+      const isAt = (one: { readonly station: unknown }) => one.station === station;
+      const reasons = [
+        ...(corrected.some(isAt) ? ['UNUSUAL_RENT', 'OUR_BILL_CHANGED'] : []),
+        ...(excluded.some(isAt) ? ['MAY_BE_PAID', 'UNUSUAL_RENT'] : []),
+      ];
+      // A list without lines is refused, and stores no concern.
+      if (status === 409) return reasons.length > 0;
+      return concerns.some(
+        (one) => one.isLate === 1 && one.orderBillId === orderBillId && reasons.includes(one.reason),
+      );
+    };
     const others = this.#orders.filter(({ isListed }) => isListed);
     this.#expectWithinEarnings(listed, [...others, { lines: listed }]);
     for (const one of ordered)
-      expect(amounts.get(one.orderBillId), `the line of ${nameOf(one)}\n${this.#tell(one.station)}`).to.equal(
-        passed.includes(one) && !hasLateConcern(one) ? one.amount : undefined,
-      );
+      expect(
+        amounts.get(one.orderBillId),
+        `the line of ${nameOf(one)}, with the late concerns [${concerns.filter(({ isLate, orderBillId }) => isLate === 1 && orderBillId === one.orderBillId).map(keyOfConcern)}]\n${this.#tell(one.station)}`,
+      ).to.equal(passed.includes(one) && !hasLateConcern(one) ? one.amount : undefined);
     if (listed.length === 0) return this.#void(order);
     order.isListed = true;
     await this.#release(

@@ -6,6 +6,7 @@
  */
 
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
+import { PASSED } from '../../../domain/ledger/pre-rent-check.ts';
 import { addMonths } from '../../../domain/month.ts';
 import {
   type Concern,
@@ -75,12 +76,16 @@ export async function gatherConcerns(
   return plan.concerns;
 }
 
-/** What has arisen since the audit. For an order that an earlier release has approved, only a payment stop counts. */
+/**
+ * What has arisen since the audit. For an order that an earlier release has approved, only a payment stop counts.
+ * @param passedProposals have just passed their check under the guards; their snapshots may still show an older result
+ */
 export async function findLateConcerns(
   tx: Transaction,
   order: OrderRow,
   version: VersionRow,
   bills: readonly AuditedBill[],
+  passedProposals: ReadonlySet<string>,
 ): Promise<Concern[]> {
   const isOfThisRelease = (await listAudits(tx, version.id)).length > 0;
   const isEnabled = (await findPartner(tx, order.partnerOrgId))?.paymentFlow === 'ENABLED';
@@ -89,7 +94,14 @@ export async function findLateConcerns(
     order.partnerOrgId,
     bills.map((bill) => bill.partnerBillId),
   );
-  const toSelect = new Map(named.map((bill) => [bill.partnerBillId, bill]));
+  const isFreed = ({ partnerBillId, paymentStatus }: (typeof named)[number]) =>
+    passedProposals.has(partnerBillId) && ['PRE_RENT_FAILED', 'NOT_DUE'].includes(paymentStatus);
+  const toSelect = new Map(
+    named.map((bill) => [
+      bill.partnerBillId,
+      isFreed(bill) ? { ...bill, paymentStatus: 'PAYABLE', preRentCheckResult: PASSED.result } : bill,
+    ]),
+  );
   const obstacleOf = (bill: BillToSelect | undefined) => {
     if (Number(bill?.stopped) === 1) return 'PAYMENT_STOPPED';
     if (!isOfThisRelease) return null;

@@ -198,10 +198,13 @@ async function sortBills(
   const ids = locked.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
   await lockGuardsOfBills(tx, locked);
-  const stopped = await findStoppedBills(tx, order, locked);
+  const { stopped, passedProposals } = await judgeAgain(tx, order, locked);
   const changes = await findChangedAccounts(tx, order, locked);
   const unchanged = locked.filter((bill) => !changes.has(bill.orderBillId));
-  const late = Map.groupBy(await findLateConcerns(tx, order, version, unchanged), (one) => one.orderBillId);
+  const late = Map.groupBy(
+    await findLateConcerns(tx, order, version, unchanged, passedProposals),
+    (one) => one.orderBillId,
+  );
   const isHeld = ({ partnerBillId, orderBillId }: BillToList) =>
     stopped.has(partnerBillId) || changes.has(orderBillId) || late.has(orderBillId);
   const { toPay = [], others = [] } = Object.groupBy(
@@ -221,13 +224,13 @@ async function sortBills(
 }
 
 /** The station's books may have changed since its bills were reserved, so they are judged once more (AMT-6). */
-async function findStoppedBills(
+async function judgeAgain(
   tx: Transaction,
   order: OrderRow,
   bills: readonly BillToList[],
-): Promise<Set<string>> {
+): Promise<Record<'stopped' | 'passedProposals', Set<string>>> {
   const terms = await findPartnerTerms(tx, order.partnerOrgId);
-  if (terms?.cycleMonth == null) return new Set();
+  if (terms?.cycleMonth == null) return { stopped: new Set(), passedProposals: new Set() };
   const judged = await checkStations(
     tx,
     terms,
@@ -238,7 +241,11 @@ async function findStoppedBills(
     // The check has covered the bill's rest, so the order must not pay more than that.
     return judgement == null || isStopped(judgement.result) || amount(ordered).greaterThan(judgement.rest);
   };
-  return new Set(bills.filter(isToLeave).map(({ partnerBillId }) => partnerBillId));
+  const idsOf = (some: readonly BillToList[]) => new Set(some.map(({ partnerBillId }) => partnerBillId));
+  const passed = bills.filter(
+    (bill) => !isToLeave(bill) && judged.get(bill.partnerBillId)!.paymentBasis === 'PROPOSAL',
+  );
+  return { stopped: idsOf(bills.filter(isToLeave)), passedProposals: idsOf(passed) };
 }
 
 /** The audit has approved the accounts that the order has kept. A bill is paid with those, or not at all (PYT-4). */
