@@ -75,7 +75,7 @@ export function keyOfAccountMonth({ customerAccountId, billYearMonth }: AccountM
   return `${billYearMonth}/${customerAccountId.padStart(20, '0')}`;
 }
 
-export function isAnyImported(pushIds: readonly string[] | Statement): Statement {
+export function isAnyImported(pushIds: readonly string[]): Statement {
   return sql`EXISTS (SELECT 1 FROM ${fileImport} FORCE INDEX (idx_import_push) WHERE ${fileImport.pushId} IN (${pushIds}))`;
 }
 

@@ -14,6 +14,7 @@ import {
 import { stationTaskCode } from '../../../domain/tasks/task-codes.ts';
 import { BillSnapshot, IncomeDifference } from '../../../store/entities/difference.ts';
 import { Task } from '../../../store/entities/engine.ts';
+import { FileImport } from '../../../store/entities/import.ts';
 import { WithdrawnBill } from '../../../store/entities/import-change.ts';
 import { PartnerBill } from '../../../store/entities/income.ts';
 import { DiffHandover, PushedRow, PushedRowPlace } from '../../../store/entities/push.ts';
@@ -21,7 +22,6 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { PLACES } from '../../../store/inspection/scan-keys.ts';
-import { isAnyImported } from '../../../store/ledger/former-bills.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
 import { wroteBill } from '../../../store/pushes/station-units.ts';
 import { AS, alias, joined, pick, picked, type Statement, sql } from '../../../store/statement.ts';
@@ -38,6 +38,8 @@ const pushedRow = alias(PushedRow, 'r');
 const snapshot = alias(BillSnapshot, 's');
 const snapshotTask = alias(Task, 'sn');
 const stationTask = alias(Task, 'st');
+const overtaking = alias(FileImport, 'overtaking');
+const undo = alias(FileImport, 'its_undo');
 const withdrawn = alias(WithdrawnBill, 'withdrawn');
 const rowPlace = alias(PushedRowPlace, 'w');
 /** The columns of the subquery `rowsWithFault`, under the names that `pick` gives them there. */
@@ -87,7 +89,9 @@ const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
 /** The rows that wrote a withdrawn bill keep their places (UND-5). */
 const NOT_WITHDRAWN = sql`(SELECT COUNT(*) FROM ${withdrawn} WHERE ${withdrawn.id} = ${rowPlace.billId}) = 0`;
 /** The undo of an import gives a bill back to the row that the import had overtaken. */
-const NOT_GIVEN_BACK = sql`NOT ${isAnyImported(rowPlace.supersededByPushId)}`;
+const NOT_GIVEN_BACK = sql`(SELECT COUNT(${undo.startTime}) FROM ${overtaking} FORCE INDEX (idx_import_push)
+  STRAIGHT_JOIN ${undo} FORCE INDEX (idx_import_undone) ON ${undo.undoesImportId} = ${overtaking.id}
+  WHERE ${overtaking.pushId} = ${rowPlace.supersededByPushId}) = 0`;
 const NO_BILL = sql`${partnerBill.id} IS NULL`;
 const NO_DIFFERENCE = sql`${difference.id} IS NULL OR NOT (${difference.partnerBillId} <=> ${rowPlace.billId})`;
 const WROTE_THE_BILL = wroteBill(rowPlace, partnerBill);
