@@ -1,10 +1,6 @@
-/**
- * Gives each request a trace id: the one that the client sent (W3C `traceparent`) or a new one. Logs, problem documents
- * and the header `X-Trace-Id` contain it.
- */
-import { randomBytes } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { TRACEPARENT } from '../domain/parent-trace.ts';
+import { newTraceId } from '../telemetry/tracing/trace-id.ts';
 
 /** The standard forbids a trace id of zeros. */
 const INVALID_TRACE_ID = '0'.repeat(32);
@@ -15,7 +11,7 @@ export function traceIdOf(request: IncomingMessage): string {
   const known = traceIds.get(request);
   if (known !== undefined) return known;
   const sent = TRACEPARENT.exec(String(request.headers.traceparent ?? ''))?.[1];
-  const traceId = sent !== undefined && sent !== INVALID_TRACE_ID ? sent : randomBytes(16).toString('hex');
+  const traceId = sent !== undefined && sent !== INVALID_TRACE_ID ? sent : newTraceId();
   traceIds.set(request, traceId);
   return traceId;
 }

@@ -6,6 +6,7 @@
 import { Failure } from '../errors/errors.ts';
 import type { Db } from './db.ts';
 import { StageControlTable } from './entities/engine.ts';
+import { ignoreRollback, Rollback } from './rollback.ts';
 import { findRowLockFaults, LOCK_PROBE_TABLE } from './row-locks.ts';
 import { AS, alias, insertInto, sql } from './statement.ts';
 import type { Store } from './transaction.ts';
@@ -141,9 +142,6 @@ export async function readIsolationLevel(db: Db): Promise<string | undefined> {
   return variable?.Value;
 }
 
-/** Thrown to roll a transaction back on purpose. */
-class Rollback extends Error {}
-
 /**
  * Conditional updates rely on the number of matched rows, not of changed rows (FOUND_ROWS, ENG-10). So an UPDATE that
  * sets a column to its own value must report one row.
@@ -161,9 +159,7 @@ async function findRowCountFaults(store: Store): Promise<string[]> {
       );
       throw new Rollback();
     })
-    .catch((error) => {
-      if (!(error instanceof Rollback)) throw error;
-    });
+    .catch(ignoreRollback);
   return matched === 1
     ? []
     : ['the driver counts changed instead of matched rows (the connection flag FOUND_ROWS is off)'];

@@ -59,7 +59,7 @@ export type RowVerdict<Request> = (
 ) & {
   /** The money of the row, for the import's totals. */
   readonly amount?: string | null;
-  /** What follows for money, besides what `changes` shows (IMP-13). */
+  /** The consequences for money, besides those that `changes` shows (IMP-13). */
   readonly consequences?: Consequences;
   /** Values by column name that the check has found out, such as the household of a bill. They are shown with the row. */
   readonly found?: Readonly<Record<string, string | null>>;
@@ -93,7 +93,7 @@ export interface UndoContext {
   readonly author: { readonly actor: string; readonly reason: string };
 }
 
-/** What was changed back, or why the change stays. */
+/** The restored values, or the reason why the change stays. */
 export type UndoEnd =
   | { readonly changes?: ShownChanges; readonly consequences?: Consequences }
   | UndoObstacle;

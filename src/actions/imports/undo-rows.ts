@@ -5,6 +5,7 @@
 
 import type { Consequences } from '../../domain/imports/outlook.ts';
 import { type KeptChange, refusalOfObstacle, WITHDRAWN } from '../../domain/imports/undo.ts';
+import { changeAfter } from '../../domain/stations/periods.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import {
   forgetChanges,
@@ -14,6 +15,7 @@ import {
 } from '../../store/imports/import-changes.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import { findImport, lockImport, type StoredImport } from '../../store/imports/imports.ts';
+import { ignoreRollback, Rollback } from '../../store/rollback.ts';
 import { listStationsNamed } from '../../store/stations/named.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
 import type { RowEnd, UndoEnd } from './import-kind.ts';
@@ -64,9 +66,6 @@ function endOf({ former }: KeptChange, result: UndoEnd): Undone {
   return { outcome: 'CHANGED', ...result, ...(former === null && { note: WITHDRAWN }) };
 }
 
-/** Thrown to roll the preview back. */
-class Rollback extends Error {}
-
 export async function* previewUndo(
   run: LongWork,
   stored: StoredImport,
@@ -87,9 +86,7 @@ export async function* previewUndo(
       ends = await writeInHalves(tx, undoWriterOf(stored), contextOf(stored), changes);
       throw new Rollback();
     });
-    await trying.catch((error) => {
-      if (!(error instanceof Rollback)) throw error;
-    });
+    await trying.catch(ignoreRollback);
     const stations = await listStationsNamed(
       run.store,
       [],
@@ -102,10 +99,10 @@ export async function* previewUndo(
     const byId = new Map(stations.map((station) => [station.id, station]));
     const namesOf = (id: string, month: string) => {
       const { stationNo = null, householdName = null } = byId.get(id) ?? {};
-      const sale = sales.get(id)?.find(({ fromMonth }) => fromMonth > month);
+      const sale = changeAfter(sales.get(id) ?? [], month);
       return {
         platformStationNo: stationNo,
-        householdName: sale === undefined ? householdName : sale.formerName,
+        householdName: sale === null ? householdName : sale.formerName,
       };
     };
     yield changes.map(({ subject, former, cells: { platformStationId, ...cells } }, at) => {

@@ -1,12 +1,17 @@
 /** Replaces the advice for rows of unknown stations, if the cause is more likely in the file (IMP-14). */
 
+import { inSteps } from '../../domain/in-steps.ts';
 import { numberKey } from '../../domain/stations/similar-names.ts';
 import { STATION_NO_LENGTH_MAX } from '../../domain/stations/station.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
-import { findSimilarNumbers, findStoredNumbers } from '../../store/stations/similar-numbers.ts';
+import {
+  findSimilarNumbers,
+  findStoredNumbers,
+  SPELLED_NUMBERS_MAX,
+} from '../../store/stations/similar-numbers.ts';
 
 /** Their usual advice, to add a mapping or a station, would make the mistake worse. */
 const MISLEADING = /UNKNOWN_STATION|NO_SUCH_\w*STATION|NOT_MAPPED|MAPPING_OVERLAP|FIELDS_MISSING/;
@@ -15,9 +20,6 @@ const SEE_THE_TOP: Text = {
   en: 'The row does not fit the chosen partner or kind. See the warning about the whole file.',
   zh: '此行与所选的合作方或类型不符，见关于整个文件的提示。',
 };
-
-/** So many are looked up by their spellings, without a pass through all numbers. */
-const NUMBERS_AT_ONCE = 200;
 
 export async function withBetterAdvice(
   db: Db,
@@ -34,10 +36,9 @@ export async function withBetterAdvice(
     const open = unknown.filter(
       (row) => !advice.has(row) && (row.cells[name]?.length ?? Infinity) <= STATION_NO_LENGTH_MAX,
     );
-    while (open.length > 0) {
-      const some = open.splice(0, NUMBERS_AT_ONCE);
+    for (const some of inSteps(open, SPELLED_NUMBERS_MAX)) {
       const numbers = some.map(({ cells }) => cells[name]!);
-      const known = new Set(await findStoredNumbers(db, owner, numbers));
+      const known = await findStoredNumbers(db, owner, numbers);
       const stored = Map.groupBy(await findSimilarNumbers(db, owner, numbers), numberKey);
       for (const [at, written] of numbers.entries()) {
         const [similar] = stored.get(numberKey(written)) ?? [];

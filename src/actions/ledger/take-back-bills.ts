@@ -1,10 +1,3 @@
-/**
- * Withdraws a partner's bills, or gives them the values that they had before an import (UND-3, UND-5). The comparison
- * follows as after a change of our own bill, and until then no verdict or payment relies on the old difference.
- *
- * Protected by: the guards of the partner's stations and of ours.
- */
-import { randomBytes } from 'node:crypto';
 import { refusalOfObstacle } from '../../domain/imports/undo.ts';
 import type { Side } from '../../domain/ledger/difference.ts';
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
@@ -41,6 +34,7 @@ import {
   platformStationGuard,
 } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
+import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import { bookWithdrawalsAtEnd } from '../statements/book-bills.ts';
 import { readPlatformBillState, refuseFaults } from './platform-bill-state.ts';
 import { findOutdatedChecks, requestChecks } from './recheck-pre-rent.ts';
@@ -121,7 +115,7 @@ export async function takeBackBills(
   );
   await requestComparisons(
     tx,
-    { partnerOrgId, traceId: randomBytes(16).toString('hex') },
+    { partnerOrgId, traceId: newTraceId() },
     bills
       .filter(isMapped)
       .map((bill) => ({ outcome: 'CHANGED', billId: bill.partnerBillId, requested: bill })),
@@ -225,7 +219,7 @@ export function withdrawBill(store: Store, side: Side, month: PartnerMonth, auth
       ...author,
       partnerOrgId,
       requests: [{ ...month, amounts: null, pointer: '' }],
-      traceId: randomBytes(16).toString('hex'),
+      traceId: newTraceId(),
     };
     const state = await readPlatformBillState(tx, command, shanghaiMonth(nowMs));
     if (state.billOf(month)?.deleted !== 0) throw new RefusedError('not-found', 'NO_SUCH_BILL', NO_BILL);

@@ -7,7 +7,6 @@
  * - Protected by: the push's identity, which is made from the id of the import.
  */
 
-import { randomBytes } from 'node:crypto';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { monthRulesOf } from '../../domain/pushes/check-row.ts';
 import { assert } from '../../errors/errors.ts';
@@ -18,6 +17,7 @@ import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { lockIdentity } from '../../store/pushes/push-identities.ts';
 import type { Store } from '../../store/transaction.ts';
+import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import type { ImportContext, PushKind } from '../imports/import-kind.ts';
 import { warningsOfBasis } from '../ledger/bill-table.ts';
 import { acceptPush } from './accept/accept-push.ts';
@@ -145,7 +145,7 @@ async function accept(
     partnerOrgId,
     idempotencyKey,
     identityDays: IDENTITY_DAYS,
-    traceId: randomBytes(16).toString('hex'),
+    traceId: newTraceId(),
     push,
     order,
     rowResults,

@@ -3,7 +3,6 @@
  * stays as it is stored; an empty cell removes it.
  */
 
-import { randomBytes } from 'node:crypto';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
 import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
@@ -22,6 +21,7 @@ import type { Db } from '../../store/db.ts';
 import type { StandingBill } from '../../store/ledger/former-bills.ts';
 import { cycleOf } from '../../store/stations/named.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import type { CheckedRow, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../ledger/bill-columns.ts';
 import {
@@ -118,7 +118,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
         requests: allowed.map((bill) => ({ ...bill, pointer: '' })),
         actor: importer.name,
         reason,
-        traceId: randomBytes(16).toString('hex'),
+        traceId: newTraceId(),
       };
       await keepOwnBills(
         tx,

@@ -8,6 +8,7 @@ import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import { companyNotUnique } from '../../domain/stations/naming-faults.ts';
 import type { StationRequest } from '../../domain/stations/station.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
+import { ignoreRollback, Rollback } from '../../store/rollback.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
@@ -100,9 +101,6 @@ async function writeStations(
 
 const CONFLICTS_MAX = 3;
 
-/** Thrown to roll a savepoint back on purpose. */
-class Rollback extends Error {}
-
 /** Either writes all rows and adds their ends, or writes nothing and adds the ends of the refused rows. */
 async function writeOrRefuse(
   tx: Transaction,
@@ -116,9 +114,7 @@ async function writeOrRefuse(
     await writeRows(savepoint, rows, context, attempt);
     if (refused().length > 0) throw new Rollback();
   });
-  await writing.catch((error) => {
-    if (!(error instanceof Rollback)) throw error;
-  });
+  await writing.catch(ignoreRollback);
   for (const [row, end] of refused().length > 0 ? refused() : attempt) ends.set(row, end);
 }
 

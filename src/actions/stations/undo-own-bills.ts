@@ -1,5 +1,3 @@
-/** Keeps what an import of our own bills replaces, and brings it back (UND-3). */
-import { randomBytes } from 'node:crypto';
 import { changesBack, type KeptChange } from '../../domain/imports/undo.ts';
 import type { PlatformBillAmounts } from '../../domain/ledger/platform-bill.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
@@ -11,6 +9,7 @@ import { keepVerdicts } from '../../store/ledger/former-verdicts.ts';
 import { listMonthObstacles } from '../../store/ledger/month-obstacles.ts';
 import type { PartnerMonth } from '../../store/payments/results/paid-amounts.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import type { UndoContext, UndoEnd } from '../imports/import-kind.ts';
 import {
   keyOf,
@@ -98,12 +97,7 @@ export async function undoOwnBills(
         ]),
       );
     const before = await readTheirs();
-    await applyPlatformBills(
-      tx,
-      { ...author, partnerOrgId, requests, traceId: randomBytes(16).toString('hex') },
-      state,
-      nowMs,
-    );
+    await applyPlatformBills(tx, { ...author, partnerOrgId, requests, traceId: newTraceId() }, state, nowMs);
     await giveBackVerdicts(tx, [...before.values()]);
     const after = await readTheirs();
     for (const change of allowed) {

@@ -12,7 +12,7 @@ export interface MonthHeading {
   readonly year: number | null;
   /** Counted from the year of the first column. */
   readonly yearsLater: number;
-  /** What the heading says besides its month, such as 租金; often empty. */
+  /** The heading without its month, such as 租金; often empty. */
   readonly label: string;
 }
 

@@ -1,4 +1,6 @@
 /** A table without a column for the month is read as it stands, and passed on as if it had one (FIL-12, FIL-13). */
+
+import { findAnswer } from '../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../domain/imports/question.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import type { Text } from '../../domain/text.ts';
@@ -52,8 +54,7 @@ export class FileQuestions {
   }
 
   ask(question: Question): Asked {
-    const given = this.#answers[question.code];
-    return { question, answer: question.options.find(({ value }) => value === given)?.value ?? null };
+    return { question, answer: findAnswer(question, this.#answers) };
   }
 
   /** For a doubt that each table has for itself. The second code ends in `_2`. */

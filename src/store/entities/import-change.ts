@@ -1,4 +1,4 @@
-/** What is needed to undo an import, and what stays of a withdrawn bill (UND). */
+/** Former values for the undo of an import, and the records of withdrawn bills (UND). */
 import { defineEntity } from '@mikro-orm/core';
 import { digest, flag, id, instant, json, month, text } from './columns.ts';
 

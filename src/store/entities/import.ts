@@ -56,7 +56,7 @@ export const FileImport = defineEntity({
     isMasked: flag(),
     fileRemovedBy: text(80).nullable(),
     fileRemovedTime: instant().nullable(),
-    /** What the checked rows would do (IMP-13). */
+    /** The sums and consequences of the checked rows (IMP-13). */
     outlook: json().nullable(),
     /** 0: an earlier release has started it, and has kept no former values (UND-1). */
     keepsChanges: flag(),

@@ -19,6 +19,7 @@ const TO_BE_KEPT = 2;
 /** All values of `isDone`. */
 export const ROW_PROGRESSES = [0, 1, TO_BE_KEPT] as const;
 const KEPT_OUTCOMES: readonly RowOutcome[] = ['REFUSED', 'UNCHANGED'];
+const IS_PENDING = sql`(${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0 OR ${r.isDone} = ${TO_BE_KEPT})`;
 const IS_KEPT = sql`(${r.outcome} IN (${KEPT_OUTCOMES}) AND ${r.requested} IS NOT NULL)`;
 
 const REFUSAL_TEXT_LENGTH_MAX = 1000;
@@ -146,7 +147,7 @@ export async function endImportRows(db: Db, importId: string, ends: readonly End
             ${r.message} = ${cut(refusal?.message.en, REFUSAL_TEXT_LENGTH_MAX)},
             ${r.messageZh} = ${cut(refusal?.message.zh, REFUSAL_TEXT_LENGTH_MAX)}
       WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${group.map((end) => end.rowNo)})
-        AND (${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0 OR ${r.isDone} = ${TO_BE_KEPT})`,
+        AND ${IS_PENDING}`,
     );
   }
 }
@@ -176,5 +177,5 @@ export async function refusePendingRows(
     messageZh: message.zh,
   };
   await db.change(sql`UPDATE ${r} SET ${assign(r, values)} WHERE ${r.importId} = ${importId}
-    AND (${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0 OR ${r.isDone} = ${TO_BE_KEPT})`);
+    AND ${IS_PENDING}`);
 }

@@ -6,6 +6,7 @@
  * restore like all others (IDS-1), and an offset is added to it.
  */
 import { GeneratedId } from '../entities/installation.ts';
+import { ignoreRollback, Rollback } from '../rollback.ts';
 import { alias, type Column, insertInto, pick, type Statement, sql } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
@@ -39,9 +40,6 @@ export async function generateIds(
   return ids;
 }
 
-/** Thrown to roll a savepoint back on purpose. */
-class Rollback extends Error {}
-
 /** The rows are rolled back, and the counter keeps its value. So a transaction sees no rows but its own. */
 async function draw(tx: Transaction, count: number): Promise<string[]> {
   let ids: string[] = [];
@@ -54,8 +52,6 @@ async function draw(tx: Transaction, count: number): Promise<string[]> {
     ids = rows.map(({ id }) => String(OFFSET + BigInt(id))).reverse();
     throw new Rollback();
   });
-  await drawing.catch((error) => {
-    if (!(error instanceof Rollback)) throw error;
-  });
+  await drawing.catch(ignoreRollback);
   return ids;
 }

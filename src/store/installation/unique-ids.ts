@@ -21,6 +21,7 @@ import { baseOfInstallation, findIdAboveAll } from '../../domain/id-range.ts';
 import { BusyError, Failure } from '../../errors/errors.ts';
 import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
+import { ignoreRollback, Rollback } from '../rollback.ts';
 import { AS, identifier, joined, sql } from '../statement.ts';
 import { type IdTable, listIdTables } from './id-tables.ts';
 import {
@@ -252,9 +253,6 @@ async function idAboveAll(db: Db, installation: number, highestIds: readonly big
   throw new Failure('IDS_EXHAUSTED', text, { affects: 'platform' });
 }
 
-/** Thrown to roll a savepoint back on purpose. */
-class Rollback extends Error {}
-
 /** A table that is locked as a whole is skipped after this time. */
 const LOCKED_TABLE_WAIT_S = 1;
 
@@ -276,9 +274,7 @@ async function raiseCounters(
     for (const table of tables) if (await tryInsertDummyRow(inner, table, id)) raised.add(table.name);
     throw new Rollback();
   });
-  await inserting.catch((error) => {
-    if (!(error instanceof Rollback)) throw error;
-  });
+  await inserting.catch(ignoreRollback);
   await tx.change(sql`SET SESSION lock_wait_timeout = ${Number(waitS)}`);
   return raised;
 }

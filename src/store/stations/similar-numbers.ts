@@ -10,7 +10,7 @@ const mapping = alias(StationMappingTable, 'm');
 
 const NUMBERS_AT_ONCE = 2000;
 /** For more numbers, one pass through the index costs less than a look-up of each spelling. */
-const SPELLED_NUMBERS_MAX = 200;
+export const SPELLED_NUMBERS_MAX = 200;
 
 /** @param partnerOrgId null for our own numbers */
 async function listNumbers(

@@ -1,4 +1,4 @@
-/** What an import would do, its undo, and the withdrawal of a bill. */
+/** Texts for the consequences of an import, its undo, and the withdrawal of a bill. */
 import { CONSEQUENCE_WORDS } from '../../../../src/domain/imports/outlook.ts';
 import { wordsIn } from '../../../../src/domain/words.ts';
 

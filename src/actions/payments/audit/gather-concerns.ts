@@ -77,7 +77,7 @@ export async function gatherConcerns(
 }
 
 /**
- * What has arisen since the audit. For an order that an earlier release has approved, only a payment stop counts.
+ * The concerns since the audit. For an order that an earlier release has approved, only a payment stop counts.
  * @param passedProposals have just passed their check under the guards; their snapshots may still show an older result
  */
 export async function findLateConcerns(

@@ -242,7 +242,7 @@ async function requireReversible(tx: Transaction, payment: StoredEarlierPayment)
   if (refusal !== null) throw new RefusedError('conflict', refusal.code, refusal.message);
 }
 
-function lockStations(tx: Transaction, months: readonly PartnerMonth[]): Promise<void> {
+export function lockStations(tx: Transaction, months: readonly PartnerMonth[]): Promise<void> {
   return lockGuards(
     tx,
     months.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),

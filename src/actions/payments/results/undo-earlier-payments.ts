@@ -8,11 +8,10 @@ import { listMonthObstacles } from '../../../store/ledger/month-obstacles.ts';
 import { listPaymentsOfImport } from '../../../store/payments/results/earlier-payments.ts';
 import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.ts';
 import { listEarlierReports } from '../../../store/payments/results/reports.ts';
-import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import type { RowEnd, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
 import { decideStep } from './decide-reports.ts';
-import { monthKey, reverseEarlierPayments } from './earlier-payments.ts';
+import { lockStations, monthKey, reverseEarlierPayments } from './earlier-payments.ts';
 
 /** @param ends of `recordEarlierPayments`, which are passed on */
 export async function keepEarlierPayments(
@@ -41,10 +40,7 @@ export async function undoEarlierPayments(
   changes: readonly KeptChange<never, PartnerMonth>[],
 ): Promise<UndoEnd[]> {
   const months = changes.map(({ written }) => written);
-  await lockGuards(
-    tx,
-    months.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
-  );
+  await lockStations(tx, months);
   const obstacles = await listMonthObstacles(tx, months, undone);
   const payments = Map.groupBy(await listPaymentsOfImport(tx, undone.id, months), monthKey);
   const waiting = Map.groupBy(
