@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { PROJECT_FOLDER } from './launch.mjs';
 
@@ -99,6 +99,10 @@ async function takeLock() {
       closeSync(file);
       return () => rmSync(LOCK, { force: true });
     } catch (error) {
+      if (error.code === 'EACCES')
+        throw new InstallError(
+          `${dirname(LOCK)} belongs to another user; run this command as that user, or take the folder over with chown -R.`,
+        );
       if (error.code !== 'EEXIST') throw error;
     }
     if (isOwnerGone()) rmSync(LOCK, { force: true });

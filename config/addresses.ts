@@ -5,7 +5,7 @@
  * Otherwise an operator could write `?ssl-mode=REQUIRED` and believe that it works. An address contains a password, so
  * messages repeat only the names of its parameters.
  */
-import { X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
@@ -111,17 +111,25 @@ function redisAdvice(name: string): string {
 
 /** Reads a file with PEM certificates at once, so that a wrong file is reported together with all other mistakes. */
 export function certificateFile() {
+  return pemFile('certificate', (text) => new X509Certificate(text));
+}
+
+export function privateKeyFile() {
+  return pemFile('unencrypted private key', createPrivateKey);
+}
+
+/** @param parse throws if the text is not what the file must hold */
+function pemFile(what: string, parse: (text: string) => unknown) {
   return z.string().transform((file, context) => {
     try {
       const text = readFileSync(file, 'utf8');
-      // Throws if the text is not a certificate.
-      new X509Certificate(text);
+      parse(text);
       return text;
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // The file system has codes such as ENOENT; those of the certificate parser begin with ERR_.
+      // The file system has codes such as ENOENT; those of the parser begin with ERR_.
       const isFileError = code?.startsWith('E') && !code.startsWith('ERR_');
-      const why = isFileError ? `cannot be read (${code})` : 'holds no certificate in PEM';
+      const why = isFileError ? `cannot be read (${code})` : `holds no ${what} in PEM`;
       context.addIssue({ code: 'custom', message: `the file ${file} ${why}` });
       return z.NEVER;
     }

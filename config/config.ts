@@ -8,6 +8,7 @@ import { hostname } from 'node:os';
 import type { z } from 'zod';
 import { namesSentinels } from './addresses.ts';
 import { formerSettingWarnings, withoutReplacedNames } from './former-settings.ts';
+import { httpsFaults, httpsOf } from './https.ts';
 import { nearestName } from './nearest-name.ts';
 import { environmentSchema } from './settings.ts';
 import { tracingFaults, tracingOf } from './tracing.ts';
@@ -103,6 +104,7 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
       port: env.ROOFTALLY_PORT,
       /** Undefined if metrics are served on the same port as everything else. */
       metricsPort: env.ROOFTALLY_METRICS_PORT,
+      tls: httpsOf(env),
       trustProxy: env.ROOFTALLY_TRUST_PROXY,
       adminToken: env.ROOFTALLY_ADMIN_TOKEN,
     },
@@ -220,7 +222,7 @@ function crossChecks(config: Config, env: z.infer<typeof environmentSchema>): st
   if (config.tasks.sliceContendedMs > config.tasks.sliceMs) {
     faults.push('ROOFTALLY_SLICE_CONTENDED_MS must not be longer than ROOFTALLY_SLICE_MS');
   }
-  return [...faults, ...messageFaults(env), ...tracingFaults(env)];
+  return [...faults, ...httpsFaults(env), ...messageFaults(env), ...tracingFaults(env)];
 }
 
 const PREFIX = 'ROOFTALLY_';

@@ -6,7 +6,7 @@ import { createSecretKey } from 'node:crypto';
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
-import { certificateFile, databaseAddress, redisAddress } from './addresses.ts';
+import { certificateFile, databaseAddress, privateKeyFile, redisAddress } from './addresses.ts';
 import { tracingVariables } from './tracing.ts';
 import { callbackNetworks, publicAddress, webhookAddresses, webhookSecrets } from './webhooks.ts';
 
@@ -76,8 +76,16 @@ const processes = {
   ROOFTALLY_METRICS_PORT: between(0, 65_535)
     .optional()
     .describe(
-      'Separate port for `/metrics`; the normal port then does not serve it. Without it, an API process refuses requests for `/metrics` that come through a proxy, because the metrics contain data of all partners.',
+      'Separate port for `/metrics`; the normal port then does not serve it. Without it, an API process refuses requests for `/metrics` that come through a proxy, because the metrics contain data of all partners; `start` also refuses those of other machines.',
     ),
+  ROOFTALLY_TLS_CERT_FILE: certificateFile()
+    .optional()
+    .describe(
+      'File with the certificate and its chain (PEM). With it, `ROOFTALLY_PORT` speaks only [HTTPS](unattended.md#https). The health checks of the image and the chart need plain HTTP, so use a proxy there.',
+    ),
+  ROOFTALLY_TLS_KEY_FILE: privateKeyFile()
+    .optional()
+    .describe('File with the private key of this certificate (PEM, without a passphrase).'),
   ROOFTALLY_PUBLIC_URL: publicAddress()
     .optional()
     .describe(

@@ -54,11 +54,13 @@ import { scanDueWork } from './engine/scheduler/scan-due-work.ts';
 import { type SchedulerJob, startScheduler } from './engine/scheduler/scheduler.ts';
 import type { HandlerRegistry, StageHandler } from './engine/stage-handler.ts';
 import type { Pingable } from './http/health.ts';
+import { refuseOtherMachines } from './http/refuse-proxied.ts';
 import { type HttpServer, listen } from './http/server.ts';
 import { claimInstallation } from './store/installation/claim-installation.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from './store/open-store.ts';
 import { checkDatabase } from './store/schema-check.ts';
 import type { Store } from './store/transaction.ts';
+import type { DiskReader } from './telemetry/disk.ts';
 import { createLog } from './telemetry/log/log.ts';
 import { metricsHandler } from './telemetry/metrics/scrape.ts';
 
@@ -73,6 +75,10 @@ export interface StartOptions {
   readonly skippedJobs?: readonly string[];
   /** Where the log is written. Default: standard output. */
   readonly logTo?: DestinationStream;
+  /** Measures the disk of the embedded database (RUN-51). */
+  readonly readDisk?: DiskReader | undefined;
+  /** True for `rooftally start`, whose port people reach directly, and which commands on its machine look for. */
+  readonly isStandalone?: boolean;
 }
 
 export interface Running {
@@ -82,6 +88,8 @@ export interface Running {
   readonly address: string;
   /** The address of the metrics. It is the same, unless metrics have a port of their own. */
   readonly metricsAddress: string;
+  /** Plain HTTP on loopback, for commands on this machine. Only a standalone process with a certificate has it. */
+  readonly commandAddress: string | null;
   /** The first-account link without the address. Null if there was a user at the start, or without the role `api`. */
   readonly firstAccountPath: string | null;
   /**
@@ -110,7 +118,7 @@ interface Cleanup {
 }
 
 async function start(
-  { config, roles, stages = STAGES, skippedJobs = [], logTo }: StartOptions,
+  { config, roles, stages = STAGES, skippedJobs = [], logTo, readDisk, isStandalone = false }: StartOptions,
   cleanups: Cleanup[],
 ): Promise<Running> {
   const { logger: log, close } = createLog({ level: config.logLevel, worker: config.workerName, to: logTo });
@@ -119,7 +127,7 @@ async function start(
   await startTracesIfWanted(config, log, cleanups);
   const stopping = new AbortController();
   cleanups.push({ what: 'checks in the background', step: async () => stopping.abort() });
-  const parts = await openParts(config, roles, log, stopping.signal, cleanups);
+  const parts = await openParts({ config, roles, readDisk }, log, stopping.signal, cleanups);
   // Workers and scheduler have their own list, because a normal stop ends them before the HTTP server.
   const work: Cleanup[] = [];
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
@@ -127,11 +135,11 @@ async function start(
   if (roles.includes('scheduler')) startSchedulerRole({ config, skippedJobs }, parts, log, work);
   const served = { ...parts, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
-  const { server, firstAccountPath } = await startHttp(config, roles, served, log);
+  const { server, ...links } = await startHttp({ config, roles, isStandalone }, served, log, cleanups);
   const metricsAddress = metricsServer?.url ?? server.url;
   log.info({ roles, ...(actors === null ? {} : { stages }), metricsAddress, address: server.url }, 'started');
   const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: cleanups }));
-  return { address: server.url, metricsAddress, firstAccountPath, stop };
+  return { address: server.url, metricsAddress, ...links, stop };
 }
 
 interface Started {
@@ -176,6 +184,7 @@ interface Parts {
   readonly waker: Waker;
   readonly monitoring: Monitoring;
   readonly engine: Engine;
+  readonly readDisk?: DiskReader | undefined;
 }
 
 interface ServedParts extends Parts {
@@ -227,8 +236,7 @@ async function startTracesIfWanted(
 }
 
 async function openParts(
-  config: Config,
-  roles: readonly Role[],
+  { config, roles, readDisk }: StartOptions,
   log: Logger,
   stopping: AbortSignal,
   cleanups: Cleanup[],
@@ -307,7 +315,7 @@ async function openParts(
     worker: config.workerName,
     stopping,
   };
-  return { store, redis, waker, monitoring, engine };
+  return { store, redis, waker, monitoring, engine, readDisk };
 }
 
 export function buildActors(config: Config, store: Store, redis: Redis): HandlerRegistry {
@@ -460,21 +468,26 @@ async function startMetricsHttp(
 }
 
 async function startHttp(
-  config: Config,
-  roles: readonly Role[],
+  { config, roles, isStandalone }: StartOptions,
   parts: ServedParts,
   log: Logger,
-): Promise<{ server: HttpServer; firstAccountPath: string | null }> {
-  const metricsMounts = config.http.metricsPort === undefined ? [metricsMount(parts)] : [];
+  cleanups: Cleanup[],
+): Promise<{ server: HttpServer } & Pick<Running, 'firstAccountPath' | 'commandAddress'>> {
+  const { host, port, metricsPort, tls } = config.http;
+  const guards = isStandalone ? [{ path: '/metrics', handler: refuseOtherMachines() }] : [];
+  const metricsMounts = metricsPort === undefined ? [...guards, metricsMount(parts)] : [];
   const { app, firstAccountPath } = roles.includes('api')
     ? await (await import('./control/api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
     : { app: createOpsAppOf(parts, log, metricsMounts), firstAccountPath: null };
-  const server = await listen(app, {
-    host: config.http.host,
-    port: config.http.port,
-    requestTimeoutMs: config.ingest.receiveTimeoutMs + REQUEST_GRACE_MS,
-  });
-  return { server, firstAccountPath };
+  const requestTimeoutMs = config.ingest.receiveTimeoutMs + REQUEST_GRACE_MS;
+  // A certificate names the public host, and its authority may be unknown to Node. So commands could not verify it.
+  const forCommands =
+    isStandalone && tls !== undefined
+      ? await listen(app, { host: '127.0.0.1', port: 0, requestTimeoutMs })
+      : null;
+  cleanups.push({ what: 'HTTP for commands', step: async () => forCommands?.close() });
+  const server = await listen(app, { host, port, tls, requestTimeoutMs });
+  return { server, firstAccountPath, commandAddress: forCommands?.url ?? null };
 }
 
 /** An application with only the health checks and the given routes. */

@@ -8,6 +8,7 @@ import { givenSecretKeys, givenServers, readLocalConfig } from '../../config/loc
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
 import { withFolderSecretKey } from '../../src/cli/data-folder.ts';
+import { requireUsableFolder } from '../../src/cli/folder-owner.ts';
 import { STACK_FOLDER } from '../../src/cli/folders.ts';
 import type { Say } from '../../src/cli/output/say.ts';
 import { startRooftally } from '../../src/main.ts';
@@ -59,6 +60,7 @@ async function buildWorld(
   { fresh, say }: WorldOptions,
   undo: (() => Promise<void>)[],
 ): Promise<Omit<World, 'stop'>> {
+  requireUsableFolder(STACK_FOLDER);
   const stack = await startStack({
     ...givenServers(),
     purpose: 'demo',

@@ -38,7 +38,10 @@ export function dataFolderOf({ data }: DataOptions): string {
 
 export interface StartState extends Pick<Config, 'databaseUrl' | 'databaseTls'> {
   readonly pid: number;
+  /** The address for commands on this machine. */
   readonly url: string;
+  /** The address for people. The demo has only `url`. */
+  readonly browserUrl?: string;
   readonly adminToken: string | null;
   /** See `keyCheckOf`. The demo has none. */
   readonly keyCheck?: string | null;

@@ -15,6 +15,7 @@ import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
 import { refuseProxied } from '../http/refuse-proxied.ts';
 import type { Store } from '../store/transaction.ts';
+import type { DiskReader } from '../telemetry/disk.ts';
 import { createApp, type Mount } from './app.ts';
 import { createControlRouter } from './router.ts';
 import { CONSOLE_PATH, consoleRouter } from './serve-console.ts';
@@ -29,6 +30,7 @@ export interface ApiDependencies {
   readonly wakePath: Pingable;
   readonly engine: Engine;
   readonly monitoring: Monitoring;
+  readonly readDisk?: DiskReader | undefined;
   /** The route `/metrics`; empty if metrics have a port of their own. */
   readonly metricsMounts: readonly Mount[];
 }
@@ -51,6 +53,7 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
     store,
     redis: dependencies.wakePath,
     limits: config.ingest,
+    readDisk: dependencies.readDisk,
     signing: config.signing,
     trustProxy: config.http.trustProxy,
     stopping: engine.stopping,

@@ -7,6 +7,7 @@ import type { Logger } from 'pino';
 import { answerErrors, answerUnknownRoutes } from '../http/answer-errors.ts';
 import { checkRedis, checkWritable, healthRouter, type Pingable } from '../http/health.ts';
 import { discardRestOfBody } from '../http/linger.ts';
+import { refuseOnFullDisk } from '../http/refuse-full-disk.ts';
 import { logRequests } from '../http/request-log.ts';
 import { securityHeaders } from '../http/security-headers.ts';
 import { traceRequests } from '../http/trace-requests.ts';
@@ -16,6 +17,7 @@ import { isSpoolWritable } from '../partner-api/push/check-spool.ts';
 import type { IngestDependencies } from '../partner-api/push/post-push.ts';
 import type { SigningSettings } from '../partner-api/verify-signature.ts';
 import { isWritable } from '../store/writable.ts';
+import type { DiskReader } from '../telemetry/disk.ts';
 import type { RequestCounter } from '../telemetry/metrics/http.ts';
 import { docsRouter } from './docs-router.ts';
 
@@ -23,6 +25,7 @@ export interface AppDependencies extends IngestDependencies {
   readonly log: Logger;
   readonly redis: Pingable;
   readonly signing: SigningSettings;
+  readonly readDisk?: DiskReader | undefined;
   /** The proxies whose `X-Forwarded-For` is trusted (Express's `trust proxy`). Default: none. */
   readonly trustProxy?: number | readonly string[] | undefined;
   /** Aborted when the process is asked to stop. */
@@ -51,7 +54,8 @@ export function createApp(dependencies: AppDependencies): Express {
   app.use(healthRouter(readinessOf(dependencies)));
   app.get('/openapi.json', serveOpenApi(openApiDocument));
   app.use('/docs', docsRouter());
-  const { homePath } = dependencies;
+  const { homePath, readDisk } = dependencies;
+  if (readDisk !== undefined) app.use(['/api', '/admin'], refuseOnFullDisk(readDisk));
   if (homePath !== undefined) app.get('/', (_request, response) => response.redirect(303, homePath));
   for (const mount of dependencies.mounts ?? []) app.use(mount.path, mount.handler);
   const onWarning = (where: string, error: unknown) =>
@@ -67,11 +71,12 @@ export function createApp(dependencies: AppDependencies): Express {
  * pushes are kept while they arrive. Redis only wakes the workers; after its outage, the scheduler finds their tasks
  * in the database.
  */
-function readinessOf({ store, redis, limits, stopping }: AppDependencies) {
+function readinessOf({ store, redis, limits, stopping, readDisk }: AppDependencies) {
   return {
     needed: {
       database: checkWritable(() => isWritable(store)),
       spool: checkWritable(() => isSpoolWritable(limits.spoolDir)),
+      ...(readDisk === undefined ? {} : { disk: checkWritable(async () => readDisk()?.state !== 'FULL') }),
     },
     useful: { redis: checkRedis(redis) },
     stopping,

@@ -18,3 +18,14 @@ export function refuseProxied(): RequestHandler {
     });
   };
 }
+
+/** For a process that people reach without a proxy (RUN-52). A connection within a machine has one address at both ends. */
+export function refuseOtherMachines(): RequestHandler {
+  return ({ socket }, _response, next) => {
+    if (socket.remoteAddress === socket.localAddress) return next();
+    throw new RefusedError('forbidden', 'NOT_FROM_THIS_MACHINE', {
+      en: 'Metrics contain data of all partners and are not served to other machines on this port. Give them a port of their own (ROOFTALLY_METRICS_PORT).',
+      zh: '指标包含所有合作方的数据，此端口不向其他机器提供。请设置单独的端口（ROOFTALLY_METRICS_PORT）。',
+    });
+  };
+}

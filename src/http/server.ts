@@ -1,5 +1,6 @@
 /** Starts the HTTP server, and stops it without cutting off answers. */
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 
 /** The headers of a request must arrive within this time. For bodies each route has its own limit. */
@@ -28,6 +29,8 @@ export interface ListenOptions {
   readonly host: string;
   /** 0 means any free port. */
   readonly port: number;
+  /** Certificate and key in PEM. With them, the port speaks only HTTPS. */
+  readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   /** Must be longer than the longest time that a route allows for a body. */
   readonly requestTimeoutMs: number;
   /** Replaces `UNREAD_TIMEOUT_MS`. */
@@ -36,14 +39,16 @@ export interface ListenOptions {
 
 /** @throws the system's error if the address cannot be used */
 export async function listen(app: RequestListener, options: ListenOptions): Promise<HttpServer> {
-  const server = createServer(
-    {
-      headersTimeout: HEADERS_TIMEOUT_MS,
-      requestTimeout: options.requestTimeoutMs,
-      keepAliveTimeout: IDLE_TIMEOUT_MS,
-    },
-    app,
-  );
+  const { tls } = options;
+  const limits = {
+    headersTimeout: HEADERS_TIMEOUT_MS,
+    requestTimeout: options.requestTimeoutMs,
+    keepAliveTimeout: IDLE_TIMEOUT_MS,
+  };
+  const server =
+    tls === undefined
+      ? createServer(limits, app)
+      : createHttpsServer({ ...limits, ...tls, handshakeTimeout: HEADERS_TIMEOUT_MS }, app);
   endUnreadAnswers(server, options.unreadTimeoutMs ?? UNREAD_TIMEOUT_MS);
   const answers = new OpenAnswers(server);
   await new Promise<void>((resolve, reject) => {
@@ -56,7 +61,7 @@ export async function listen(app: RequestListener, options: ListenOptions): Prom
   const { address, family, port } = server.address() as AddressInfo;
   return {
     server,
-    url: `http://${family === 'IPv6' ? `[${address}]` : address}:${port}`,
+    url: `${tls === undefined ? 'http' : 'https'}://${family === 'IPv6' ? `[${address}]` : address}:${port}`,
     drain: () => answers.closeAfterAnswers(),
     close: (graceMs = CLOSE_GRACE_MS) => closeServer(server, answers, graceMs),
   };

@@ -26,6 +26,11 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   { page: BACKUP, part: 'mysqldump', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'DROP DATABASE', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'renumber', test: OWN_SERVERS_TEST },
+  ...['reverse_proxy', '[Service]'].map((part) => ({
+    page: 'docs/operations/unattended.md',
+    part,
+    test: 'test/deploy/office-server.deploy.ts',
+  })),
   { page: KUBERNETES, part: 'CREATE USER', test: OWN_SERVERS_TEST },
   { page: KUBERNETES, part: 'create secret', test: CHART_TEST },
   ...[

@@ -1,6 +1,7 @@
 /** Finds the Rooftally that a command means if it is given no address: that of `npm start`, or the demo. */
 import { Failure } from '../../errors/errors.ts';
 import { type DataOptions, dataFolderOf, findStartState, type StartState } from '../data-folder.ts';
+import { requireUsableFolder } from '../folder-owner.ts';
 import { findDemoState } from './running-demo.ts';
 
 /**
@@ -14,6 +15,8 @@ export function findRunning(options: DataOptions & { readonly url?: string }): S
   const demoState = options.data === undefined ? findDemoState() : null;
   const demo = demoState === null ? null : { ...demoState, databaseTls: null };
   if (options.url !== undefined) return options.url.replace(/\/+$/, '') === started?.url ? started : demo;
+  // The state file of another user cannot be read, although Rooftally may be running.
+  if (started === null && demo === null) requireUsableFolder(folder);
   if (started === null || demo === null) return started ?? demo;
   throw new Failure('WHERE', {
     en: `Both Rooftally (${started.url}) and the demo (${demo.url}) are running. Stop one of them, or choose Rooftally with --data ${folder}`,

@@ -7,10 +7,8 @@ import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Command } from 'commander';
-import { destination } from 'pino';
 import type { Config } from '../../../config/config.ts';
 import { givenSecretKeys, givenServers, readLocalConfig } from '../../../config/local-config.ts';
 import { textOf } from '../../errors/error-text.ts';
@@ -18,6 +16,8 @@ import { Failure } from '../../errors/errors.ts';
 import { type Running, startRooftally } from '../../main.ts';
 import { type Stack, startStack } from '../../stack/embedded-stack.ts';
 import { type FolderLock, lockOwner, tryLock } from '../../stack/folder-lock.ts';
+import { findDiskSpace } from '../../telemetry/disk.ts';
+import { rotatingFile } from '../../telemetry/log/log-file.ts';
 import {
   type DataOptions,
   dataFolderOf,
@@ -28,16 +28,19 @@ import {
   withFolderSecretKey,
   writeStartState,
 } from '../data-folder.ts';
+import { requireOwnEntry, requireUsableFolder } from '../folder-owner.ts';
 import { PROJECT_FOLDER, STACK_FOLDER } from '../folders.ts';
 import { exitCodeOf, untilInterrupted } from '../interruption.ts';
+import { findConnectionWarning } from '../output/connection-warning.ts';
 import { browserAddress, firstAccountLines, localAddress } from '../output/first-account-link.ts';
 import { print, printError } from '../output/print.ts';
 import { say } from '../output/say.ts';
+import { requireDiskSpace, watchServers } from '../watch-servers.ts';
 
-/** No load balancer has to notice a stop, and nothing rotates the log file. */
+/** No load balancer has to notice a stop, and lines for requests would soon push the warnings out of the log. */
 const DEFAULTS = { ROOFTALLY_DRAIN_MS: '0', ROOFTALLY_LOG_LEVEL: 'warn' };
 const LOG_FILE = 'rooftally.log';
-const SERVER_CHECK_MS = 1_000;
+const LOCK_FILE = 'start.lock';
 
 export function startCommand(): Command {
   return new Command('start')
@@ -69,7 +72,9 @@ async function start(folder: string): Promise<void> {
     // Interrupted during the start: the servers that were already started end with this process.
     if (typeof started === 'string') process.exit(exitCodeOf(started));
     for (const line of welcome(folder, started)) print(line);
-    await Promise.race([interrupted, failWhenServerEnds(started.stack)]);
+    const watching = new AbortController();
+    undo.push(() => watching.abort());
+    await Promise.race([interrupted, watchServers(started.stack, folder, watching.signal)]);
     print(say({ en: 'Stopping…', zh: '正在停止…' }));
   } finally {
     for (const step of undo.reverse()) await step();
@@ -83,6 +88,7 @@ async function bringUp(folder: string, undo: Undo): Promise<Started> {
   // Settings and ports are checked first, because starting the servers may take minutes.
   const { http, warnings } = readSettings(null);
   for (const warning of warnings) printError(`rooftally: ${warning}`);
+  checkFolders(folder);
   const lock = lockDataFolder(folder);
   undo.push(() => lock.release());
   removeStartState(folder);
@@ -93,12 +99,18 @@ async function bringUp(folder: string, undo: Undo): Promise<Started> {
   const stack = await startServers(folder);
   undo.push(() => stack?.stop());
   const config = readSettings(stack === null ? null : { stack, folder });
-  const logTo = destination({ dest: join(folder, LOG_FILE), sync: true, mode: 0o600 });
-  const running = await startRooftally({ config, roles: ['api', 'worker', 'scheduler'], logTo });
+  const running = await startRooftally({
+    config,
+    roles: ['api', 'worker', 'scheduler'],
+    logTo: rotatingFile(join(folder, LOG_FILE)),
+    readDisk: stack === null || stack.origin === 'given' ? undefined : () => findDiskSpace(folder),
+    isStandalone: true,
+  });
   undo.push(() => running.stop());
   writeStartState(folder, {
     pid: process.pid,
-    url: localAddress(running),
+    url: running.commandAddress ?? localAddress(running),
+    browserUrl: browserAddress(config, running),
     databaseUrl: config.databaseUrl,
     databaseTls: config.databaseTls,
     adminToken: config.http.adminToken ?? null,
@@ -122,8 +134,18 @@ function readSettings(embedded: { readonly stack: Stack; readonly folder: string
   return readLocalConfig({ defaults, overrides: { ROOFTALLY_SECRET_KEYS: keys } });
 }
 
+function checkFolders(folder: string): void {
+  requireUsableFolder(folder);
+  // The lock file belongs to the user who has started Rooftally on this folder before.
+  requireOwnEntry(folder, LOCK_FILE);
+  const { databaseUrl, redisUrl } = givenServers();
+  if (databaseUrl !== undefined && redisUrl !== undefined) return;
+  requireUsableFolder(STACK_FOLDER);
+  requireDiskSpace(folder);
+}
+
 function lockDataFolder(folder: string): FolderLock {
-  const file = join(folder, 'start.lock');
+  const file = join(folder, LOCK_FILE);
   let lock: FolderLock | null;
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -135,7 +157,8 @@ function lockDataFolder(folder: string): FolderLock {
     });
   }
   if (lock !== null) return lock;
-  const url = findStartState(folder)?.url;
+  const state = findStartState(folder);
+  const url = state?.browserUrl ?? state?.url;
   const pid = lockOwner(file);
   throw new Failure('ALREADY_RUNNING', {
     en: `Rooftally is already ${url === undefined ? 'starting' : `running at ${url}`} with the data in ${folder} (process ${pid}).`,
@@ -196,26 +219,11 @@ async function startServers(folder: string): Promise<Stack | null> {
   return startStack({ ...given, purpose: 'start', fresh: false, root: STACK_FOLDER, folder });
 }
 
-/** Without its servers Rooftally could only answer with errors. A service manager starts a process again that fails. */
-async function failWhenServerEnds(stack: Stack | null): Promise<never> {
-  // A given server has no log file here, and never a process id.
-  const servers = stack === null ? [] : [stack.mysql, stack.redis].filter(({ logFile }) => logFile !== '');
-  for (;;) {
-    await pause(SERVER_CHECK_MS, undefined, { ref: false });
-    const ended = servers.find(({ pid }) => pid === null);
-    if (ended === undefined) continue;
-    const name = ended === stack?.mysql ? 'MySQL' : 'Redis';
-    throw new Failure('SERVER_ENDED', {
-      en: `${name} has ended unexpectedly, so Rooftally has stopped; see ${ended.logFile}, then start it again.`,
-      zh: `${name} 意外退出，Rooftally 因此停止；请查看 ${ended.logFile}，然后重新启动。`,
-    });
-  }
-}
-
 function welcome(folder: string, { config, running, stack }: Started): string[] {
   const address = browserAddress(config, running);
   const log = join(folder, LOG_FILE);
   const firstAccount = firstAccountLines(config, running);
+  const warning = findConnectionWarning(config.http);
   return [
     '',
     say({ en: `Rooftally is running at ${address}`, zh: `Rooftally 已启动：${address}` }),
@@ -228,6 +236,7 @@ function welcome(folder: string, { config, running, stack }: Started): string[] 
       ? firstAccount
       : [say({ en: 'Open this address in a browser and sign in.', zh: '请在浏览器中打开该地址并登录。' })]),
     '',
+    ...(warning === null ? [] : [say(warning), '']),
     say({ en: 'Ctrl-C stops Rooftally and keeps the data.', zh: '按 Ctrl-C 停止 Rooftally，数据会保留。' }),
   ];
 }

@@ -5,7 +5,7 @@ import { say } from './say.ts';
 
 /** A server may listen on "all addresses", which is not an address that a browser can open. */
 export function localAddress({ address }: Running): string {
-  return address.replace(/^http:\/\/(0\.0\.0\.0|\[::\]):/, 'http://127.0.0.1:');
+  return address.replace(/\/\/(0\.0\.0\.0|\[::\]):/, '//127.0.0.1:');
 }
 
 export function browserAddress(config: Config, running: Running): string {

@@ -5,6 +5,7 @@
 import { type DestinationStream, type LogFn, type Logger, pino } from 'pino';
 import { type ErrorReport, reportError } from '../../errors/error-text.ts';
 import { monotonicMs } from '../clock.ts';
+import { redirectedOutput } from './log-file.ts';
 import { RepeatedWarnings } from './repeats.ts';
 
 export interface LogOptions {
@@ -26,7 +27,7 @@ const COUNT_EVERY_MS = 60_000;
 /** Pino's number for `warn`. Only repeated warnings are counted; lines of the level `error` are always written. */
 const WARN_LEVEL = 40;
 
-export function createLog({ level, worker, to }: LogOptions): Log {
+export function createLog({ level, worker, to = redirectedOutput() }: LogOptions): Log {
   const repeats = new RepeatedWarnings();
   const options = {
     name: 'rooftally',
