@@ -16,7 +16,7 @@ import {
   resolveBySystem,
 } from '../../src/actions/events/post-callback.ts';
 import { isAllowedAddress, namesForbiddenAddress } from '../../src/domain/events/address.ts';
-import { retryDelayMs } from '../../src/domain/events/delivery.ts';
+import { receiverPauseMs, retryDelayMs } from '../../src/domain/events/delivery.ts';
 import { makeAuthority } from '../support/servers/certificates.ts';
 import { type CallbackReceiver, LOOPBACK, refusing, startCallbackReceiver } from './receiver.ts';
 
@@ -38,6 +38,8 @@ describe('events: decisions about callbacks', () => {
     ],
     // IPv4 inside IPv6: mapped, compatible, translated, NAT64 (two prefixes), 6to4 and Teredo.
     ...['::ffff:169.254.1.1', '::a02:304', '::ffff:0:a02:304', '64:ff9b::a02:304', '64:ff9b:1::a02:304'],
+    // The metadata services of Alibaba Cloud and AWS, which lie in internal ranges.
+    ...['100.100.100.200', '::ffff:6464:64c8', 'fd00:ec2::254', 'FD00:0EC2:0::254'],
     ...['2002:a02:304::', '2001:0:a02:304::', 'nonsense', ''],
   ];
   const allowedWith = (networks: readonly string[]) =>
@@ -84,6 +86,29 @@ describe('events: decisions about callbacks', () => {
     expect(seconds.slice(0, 5)).to.deep.equal([0, 5, 10, 20, 40]);
     expect(seconds.at(-1)! - seconds.at(-2)!).to.equal(3_600);
     expect(seconds.at(-1)! / 3_600).to.be.within(72, 73);
+  });
+
+  it('EVT-5 a random part of up to a fifth spreads the retries, also the hourly ones', () => {
+    expect([retryDelayMs(0, 0.5), retryDelayMs(0, 1), retryDelayMs(86_400_000, 1)]).to.deep.equal([
+      5_500, 6_000, 4_320_000,
+    ]);
+  });
+
+  it('EVT-5 an overloaded receiver gets a pause: as long as it asks for, up to an hour', () => {
+    const nowMs = Date.parse('2027-01-01T00:00:00Z');
+    for (const [status, retryAfter, seconds] of [
+      [429, undefined, 30],
+      [502, undefined, 30],
+      [504, 'soon', 30],
+      [429, '-1', 30],
+      [500, undefined, 0],
+      [503, '120', 120],
+      [429, '2', 2],
+      [429, '9'.repeat(400), 3_600],
+      [503, 'Fri, 01 Jan 2027 00:05:00 GMT', 300],
+      [503, 'Thu, 31 Dec 2026 00:00:00 GMT', 0],
+    ] as const)
+      expect(receiverPauseMs(status, retryAfter, nowMs), `${status} ${retryAfter}`).to.equal(seconds * 1_000);
   });
 });
 
@@ -140,6 +165,12 @@ describe('events: the request of a callback', () => {
       setDefaultCACertificates(trusted);
       authority.remove();
     }
+  });
+
+  it('EVT-4 a request has a User-Agent, without which some firewalls refuse it', async () => {
+    receiver.intercept = (response) =>
+      response.req.headers['user-agent'] !== 'Rooftally' && refusing(403)(response);
+    expect(await post('127.0.0.1', { networks: [LOOPBACK] })).to.equal('HTTP 204');
   });
 
   it('EVT-5 a silent name server takes none of the threads that other look-ups need', async () => {

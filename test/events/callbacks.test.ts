@@ -161,6 +161,25 @@ describe('events: feeds and callbacks', () => {
     expect((await plane.ask('POST', `/callback-deliveries/${delivered!.id}/replay`)).status).to.equal(404);
   });
 
+  it('EVT-5 Retry-After postpones all waiting events of this receiver, until an admin replays them', async () => {
+    const feed = await newFeed();
+    const [busy, other] = [await newCallback(feed), await newCallback(feed)];
+    busy.receiver.intercept = refusing(429, { 'retry-after': '1800' });
+    await publish(feed, '1', '2');
+    await send();
+    await send();
+    const waiting = await deliveriesOf(busy.id);
+    expect(waiting.map(({ attempts }) => attempts)).to.deep.equal([1, 0]);
+    for (const { nextTime } of waiting)
+      expect(Date.parse(nextTime!) - Date.parse(waiting[0]!.lastAttemptTime!)).to.be.at.least(1_800_000);
+    expect(other.receiver.received).to.have.length(2);
+
+    busy.receiver.intercept = null;
+    await plane.ask('POST', `/callbacks/${busy.id}/replay`);
+    await send();
+    expect(billsOf(busy.receiver.received)).to.deep.equal(['1', '2']);
+  });
+
   it('EVT-5 EVT-7 a test shows the status; no list, audit entry or row shows the secret or the path', async () => {
     const feed = await newFeed();
     const { id, receiver } = await newCallback(feed);

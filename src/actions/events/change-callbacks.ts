@@ -94,7 +94,8 @@ export async function testCallback(db: Db, settings: CallbackSettings, id: strin
   const callback = await findCallback(db, id);
   if (callback === null) throw noSuchCallback(id);
   const event = { id: `test-${randomUUID()}`, type: 'test', timestamp: new Date().toISOString(), data: {} };
-  return postCallback(callback, event, settings);
+  const { isDelivered, answer } = await postCallback(callback, event, settings);
+  return { isDelivered, answer };
 }
 
 /** Makes all waiting and given-up deliveries due. @returns their number. @throws RefusedError `NO_SUCH_CALLBACK` */

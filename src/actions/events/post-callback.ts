@@ -4,7 +4,7 @@
  *
  * People outside the company choose these addresses, so the request is guarded (EVT-6). It uses `node:http`, because
  * `fetch` does not let its caller check the address that it connects to. It follows no redirect, uses no proxy, and
- * reads nothing but the status of the response.
+ * reads nothing but the status and `Retry-After` of the response.
  */
 import { lookup, Resolver, TIMEOUT } from 'node:dns/promises';
 import { once } from 'node:events';
@@ -12,13 +12,17 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 import { isAllowedAddress, namesForbiddenAddress } from '../../domain/events/address.ts';
+import { receiverPauseMs } from '../../domain/events/delivery.ts';
 import { Failure } from '../../errors/errors.ts';
 import type { StoredCallback } from '../../store/events/callbacks.ts';
 import type { SecretKey } from '../../store/secret-box.ts';
-import { SEND_TIMEOUT_MS } from '../messages/deliver.ts';
 import { FORMATS, type Request, standardRequest } from '../messages/formats.ts';
 import { openTarget } from './callback-target.ts';
 
+/** Standard Webhooks recommends 15 to 30 seconds. */
+const SEND_TIMEOUT_MS = 15_000;
+/** Longer than sending takes, so that there is time to store the result. */
+export const CALLBACK_LEASE_MS = 2 * SEND_TIMEOUT_MS;
 const NAME_SERVER_WAIT_MS = 2_000;
 
 export interface CallbackSettings {
@@ -39,7 +43,7 @@ export async function postCallback(
   { feedId, target }: Pick<StoredCallback, 'feedId' | 'target'>,
   event: { readonly id: string },
   settings: CallbackSettings,
-): Promise<CallbackResult> {
+): Promise<CallbackResult & { readonly pauseMs: number }> {
   const signal = AbortSignal.timeout(SEND_TIMEOUT_MS);
   try {
     const request = standardRequest(
@@ -48,21 +52,26 @@ export async function postCallback(
       openTarget(settings.secretKeys, feedId, target),
       Date.now(),
     );
-    const { outcome, answer } = FORMATS.json.judge(await postGuarded(request, settings, signal), '');
-    return { isDelivered: outcome === 'delivered', answer };
+    const { status, retryAfter } = await postGuarded(request, settings, signal);
+    const { outcome, answer } = FORMATS.json.judge(status, '');
+    const isDelivered = outcome === 'delivered';
+    return {
+      isDelivered,
+      answer,
+      pauseMs: isDelivered ? 0 : receiverPauseMs(status, retryAfter, Date.now()),
+    };
   } catch (error) {
     const { code } = error as { readonly code?: unknown };
     const answer = typeof code === 'string' && /^\w{1,64}$/.test(code) ? code : 'NO_RESPONSE';
-    return { isDelivered: false, answer: signal.aborted ? 'TIMEOUT' : answer };
+    return { isDelivered: false, answer: signal.aborted ? 'TIMEOUT' : answer, pauseMs: 0 };
   }
 }
 
-/** @returns the status of the response */
 async function postGuarded(
   { url, headers, body }: Request,
   settings: CallbackSettings,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<{ readonly status: number; readonly retryAfter: string | undefined }> {
   const address = new URL(url);
   // Node calls `lookup` only for a host name.
   if (namesForbiddenAddress(address, settings.networks)) throw addressNotAllowed();
@@ -70,7 +79,7 @@ async function postGuarded(
   // Without an agent, each request has a new connection, whose address is checked.
   const request = send(address, {
     method: 'POST',
-    headers,
+    headers: { ...headers, 'User-Agent': 'Rooftally' },
     agent: false,
     lookup: checkedLookup(settings),
     signal,
@@ -83,7 +92,7 @@ async function postGuarded(
     const [response] = (await Promise.race([once(request.end(body), 'response'), closed])) as [
       IncomingMessage,
     ];
-    return response.statusCode!;
+    return { status: response.statusCode!, retryAfter: response.headers['retry-after'] };
   } finally {
     request.destroy();
   }

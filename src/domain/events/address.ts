@@ -4,6 +4,8 @@ import ipaddr from 'ipaddr.js';
 /** The kinds of addresses that the settings can allow. Link-local ones, such as a cloud's metadata, are not among them. */
 const INTERNAL_RANGES = new Set(['private', 'loopback', 'uniqueLocal', 'carrierGradeNat']);
 const GLOBAL_IPV6 = ipaddr.parseCIDR('2000::/3');
+/** The metadata services of Alibaba Cloud and of AWS over IPv6 hand out credentials, and lie in internal ranges. */
+const METADATA = ['100.100.100.200/32', 'fd00:ec2::254/128'].map((network) => ipaddr.parseCIDR(network));
 
 /**
  * An IPv4-mapped address is judged as its IPv4 address. Other ways to put IPv4 into IPv6 (NAT64, 6to4, Teredo) are
@@ -15,6 +17,7 @@ export function isAllowedAddress(address: string, networks: readonly string[]): 
   const ip = ipaddr.process(address);
   const isIn = ([base, bits]: ReturnType<typeof ipaddr.parseCIDR>) =>
     base.kind() === ip.kind() && ip.match(base, bits);
+  if (METADATA.some(isIn)) return false;
   if (ip.range() === 'unicast') return ip.kind() === 'ipv4' || isIn(GLOBAL_IPV6);
   return INTERNAL_RANGES.has(ip.range()) && networks.some((network) => isIn(ipaddr.parseCIDR(network)));
 }

@@ -90,6 +90,13 @@ export async function endAttemptIfLatest(
   return changed === 1;
 }
 
+export async function postponeDeliveries(tx: Db, callbackId: string, pauseMs: number): Promise<void> {
+  await tx.change(
+    sql`UPDATE ${d} FORCE INDEX (idx_delivery_due) SET ${d.nextTime} = ${after(pauseMs)}
+         WHERE ${d.callbackId} = ${callbackId} AND ${d.state} = 'PENDING' AND ${d.nextTime} < ${after(pauseMs)}`,
+  );
+}
+
 const RESTART = sql`${d.state} = 'PENDING', ${d.startTime} = NOW(3), ${d.nextTime} = NOW(3)`;
 
 export async function restartDelivery(tx: Db, id: string): Promise<void> {

@@ -14,10 +14,10 @@ import {
   beginAttempt,
   endAttemptIfLatest,
   listCallbacksWithDueDeliveries,
+  postponeDeliveries,
 } from '../../../store/events/deliveries.ts';
 import { findEvent } from '../../../store/events/events.ts';
-import { SEND_LEASE_MS } from '../../messages/deliver.ts';
-import { type CallbackSettings, postCallback } from '../post-callback.ts';
+import { CALLBACK_LEASE_MS, type CallbackSettings, postCallback } from '../post-callback.ts';
 
 export function sendCallbacks(everyMs: number, settings: CallbackSettings): BackgroundJob {
   const sending = new Map<string, Promise<void>>();
@@ -53,17 +53,19 @@ async function deliverNext(
   const callback = await findCallback(store, callbackId);
   if (callback === null) return false;
   const attempt = await store.transaction('begin delivery', (tx) =>
-    beginAttempt(tx, callbackId, SEND_LEASE_MS),
+    beginAttempt(tx, callbackId, CALLBACK_LEASE_MS),
   );
   const event = attempt === null ? null : await findEvent(store, callback.feedId, attempt.eventId);
   if (attempt === null || event === null) return false;
-  const { isDelivered, answer } = await postCallback(callback, event, settings);
+  const { isDelivered, answer, pauseMs } = await postCallback(callback, event, settings);
   if (!isDelivered) observer.warn(`callback ${callbackId}`, new Failure('CALLBACK_FAILED', answer));
-  const delayMs = retryDelayMs(attempt.ageMs);
+  const delayMs = retryDelayMs(attempt.ageMs, Math.random());
   const state = isDelivered ? 'DELIVERED' : delayMs === null ? 'FAILED' : 'PENDING';
   observer.callbackSent(callbackId, state);
-  const isLatest = await store.transaction('end delivery', (tx) =>
-    endAttemptIfLatest(tx, attempt, { state, answer, delayMs: delayMs ?? 0 }),
-  );
+  const isLatest = await store.transaction('end delivery', async (tx) => {
+    // The others are postponed first, so that they are due before this delivery.
+    if (pauseMs > 0) await postponeDeliveries(tx, callbackId, pauseMs);
+    return endAttemptIfLatest(tx, attempt, { state, answer, delayMs: Math.max(pauseMs, delayMs ?? 0) });
+  });
   return isDelivered && isLatest;
 }
