@@ -136,7 +136,7 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
     const text = `Migrating needs ${MIGRATION_CONNECTIONS} connections, the pool has ${poolMax}; set ROOFTALLY_DATABASE_POOL to ${MIGRATION_CONNECTIONS} or more`;
     throw new Failure('DATABASE_NOT_READY', text, { retryable: false, affects: 'platform' });
   }
-  // Refuses TiDB, which speaks MySQL's protocol but ignores SKIP LOCKED.
+  // Refuses products that speak MySQL's protocol but behave differently.
   const productFault = await findProductFault(store);
   if (productFault !== null)
     throw new Failure('DATABASE_NOT_READY', productFault, { retryable: false, affects: 'platform' });

@@ -87,6 +87,13 @@ describe('store: row locks', () => {
     expect(refusal.message).to.match(/TiDB.*SKIP LOCKED.*MySQL 8\.4/);
   });
 
+  it('RUN-3 OceanBase is refused before a schema is created', async () => {
+    store.rewrite = (statement) => statement.replace('VERSION()', "'5.7.25-OceanBase_CE-v4.3.5.0'");
+    const refusal = await refusalOf(migrate(store));
+    expect(refusal).to.include({ code: 'DATABASE_NOT_READY', retryable: false });
+    expect(refusal.message).to.match(/^OceanBase.*MySQL 8\.4/);
+  });
+
   it('a migration gives up after waiting five minutes for another one', async () => {
     // The wait ends at once, with the result for a timeout.
     store.rewrite = (statement) => statement.replace('GET_LOCK(?, ?)', '? IS NULL OR ? <> 300');
