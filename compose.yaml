@@ -68,12 +68,16 @@ x-settings: &settings
   OTEL_EXPORTER_OTLP_HEADERS:
   OTEL_RESOURCE_ATTRIBUTES:
   OTEL_SERVICE_NAME:
+  HTTPS_PROXY:
+  NO_PROXY:
+  NODE_USE_ENV_PROXY:
+  NODE_EXTRA_CA_CERTS:
   ROOFTALLY_KICK_ENABLED:
   ROOFTALLY_KICK_SHARE:
 
-x-rooftally: &rooftally
-  build: .
+x-rooftally: &rooftally # The service "migrate" builds it. Parallel builds of one image can fail with "already exists".
   image: rooftally
+  pull_policy: never
   restart: unless-stopped
   init: true
   # Keep it longer than ROOFTALLY_DRAIN_MS and ROOFTALLY_SHUTDOWN_TIMEOUT_MS together, so that open work is finished.
@@ -141,6 +145,7 @@ services:
 
   migrate:
     <<: *rooftally
+    build: .
     command: ["migrate"]
     restart: "no"
     healthcheck: { disable: true }

@@ -44,6 +44,7 @@ api:
     requests: { cpu: 500m, memory: 512Mi }
     limits: { memory: 1Gi }
   # Replaces `replicas`. Needs the cluster's metrics server.
+  # Turning an autoscaler on in a running release stops all its pods but one, once.
   autoscaling: { enabled: false, minReplicas: 2, maxReplicas: 4, cpuPercent: 70 }
 
 # Runs every stage that no entry of workerGroups has.

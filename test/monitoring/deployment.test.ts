@@ -163,6 +163,15 @@ describe('deployment of the monitoring', () => {
     }
   });
 
+  it('RUN-33 compose.yaml builds the image once, pulls none of that name, and passes on the proxy', () => {
+    expect(Object.keys(services).filter((name) => 'build' in services[name]!)).to.deep.equal(['migrate']);
+    for (const name of [...OUR_SERVICES, 'migrate']) {
+      expect(services[name]).to.include({ image: 'rooftally', pull_policy: 'never' });
+      for (const variable of ['HTTPS_PROXY', 'NO_PROXY', 'NODE_USE_ENV_PROXY', 'NODE_EXTRA_CA_CERTS'])
+        expect(services[name]!.environment).to.have.property(variable, null);
+    }
+  });
+
   it('RUN-31 the Helm chart has the version of the package, which is the default tag of its image', () => {
     const { version } = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
     expect(readYaml('deploy/Chart.yaml')).to.include({ version, appVersion: version });
