@@ -34,6 +34,7 @@ import { moveCutOffs } from './actions/ledger/jobs/move-cut-offs.ts';
 import { announceFindings, announcePush } from './actions/messages/announce.ts';
 import { forgetMessages } from './actions/messages/jobs/forget-messages.ts';
 import { sendMessages } from './actions/messages/jobs/send-messages.ts';
+import { warnOfDisk } from './actions/messages/jobs/warn-of-disk.ts';
 import { createMonitoring, type Monitoring } from './actions/monitoring/monitoring.ts';
 import { countMonths } from './actions/overview/jobs/count-months.ts';
 import { forgetNonces } from './actions/partners/jobs/forget-nonces.ts';
@@ -287,6 +288,7 @@ async function openParts(
   monitoring = createMonitoring({
     store,
     monitoringStore,
+    readDisk,
     redis,
     redisPrefix: config.redisPrefix,
     worker: config.workerName,
@@ -388,7 +390,11 @@ function startSchedulerRole(
 }
 
 /** The scheduler's jobs, in the order in which they run. */
-export function buildJobs(config: Config, { engine, store, monitoring }: Parts, log: Logger): SchedulerJob[] {
+export function buildJobs(
+  config: Config,
+  { engine, store, monitoring, readDisk }: Parts,
+  log: Logger,
+): SchedulerJob[] {
   const { scanIntervalMs, inspectIntervalMs } = config.scheduler;
   const { webhooks } = config.messages;
   const hasWebhooks = webhooks.length > 0;
@@ -436,6 +442,7 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
     reconcileRegularly(),
     inspection,
     ...(config.retention.enabled ? [retention, forgetEvents()] : []),
+    ...(hasWebhooks && readDisk !== undefined ? [warnOfDisk(readDisk, webhooks)] : []),
     ...(hasWebhooks ? [messages, forgetMessages()] : []),
     ...monitoring.jobs,
   ];

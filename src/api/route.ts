@@ -30,6 +30,7 @@ import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { setLanguage } from '../http/language.ts';
 import type { Answer, DeepReadonly, ParameterNames } from '../http/route-parts.ts';
 import type { SecretKey } from '../store/secret-box.ts';
+import type { DiskReader } from '../telemetry/disk.ts';
 import { getOperator } from './access/authenticate.ts';
 import type { SessionKeys } from './access/session.ts';
 import type { Operator } from './access/signed-in.ts';
@@ -47,6 +48,8 @@ export interface Services {
   readonly secretKeys?: readonly SecretKey[] | undefined;
   /** The private and loopback networks to which callbacks may connect (EVT-6). Default: none. */
   readonly callbackNetworks?: readonly string[] | undefined;
+  /** Undefined unless the database is the embedded one of `rooftally start`. */
+  readonly readDisk?: DiskReader | undefined;
   /** How long a manual run of tasks waits for their results (ENG-4). Default: the engine's 30 s. */
   readonly runWaitMaxMs?: number | undefined;
   /** If undefined, the API has no list of leases. */

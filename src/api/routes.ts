@@ -17,6 +17,7 @@ import { UNDO_ROUTES } from './imports/undo.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
 import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
+import { showDisk } from './overview/disk.ts';
 import { showErrands } from './overview/errands.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { listMissingStationsRoute } from './overview/missing-stations.ts';
@@ -94,6 +95,7 @@ const DECLARED = [
   ...APPROVAL_ROUTES,
   ...PAYMENT_STOP_ROUTES,
   showFirstSteps,
+  showDisk,
   checkResultFile,
   importResultFile,
   ...UNMATCHED_RESULT_ROUTES,

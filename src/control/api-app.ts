@@ -73,7 +73,7 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
 
 function mountOperatorsApi(
   config: Config,
-  { engine, redis, waker }: ApiDependencies,
+  { engine, redis, waker, readDisk }: ApiDependencies,
   consoleSecret: ConsoleSecret,
 ): Mount {
   const handler = createControlRouter({
@@ -84,6 +84,7 @@ function mountOperatorsApi(
     callbackNetworks: config.callbackNetworks,
     homePath: HOME_PATH,
     leases: { redis, prefix: config.redisPrefix },
+    readDisk,
     wakeQueues: waker.queues,
     inspection: {
       rules,

@@ -1,10 +1,8 @@
 /** When the disk of the embedded database counts as nearly full or full, and what people are told (RUN-51). */
 import type { Text } from './text.ts';
 
-export const DISK_STATES = ['OK', 'LOW', 'FULL'] as const;
-
 export interface DiskSpace {
-  readonly state: (typeof DISK_STATES)[number];
+  readonly state: 'OK' | 'LOW' | 'FULL';
   readonly freeBytes: number;
 }
 

@@ -29,7 +29,7 @@ function listJobsInSources(): { name: string; everyMs: number | null }[] {
 
 describe('the jobs of a scheduler process', () => {
   function jobsOf(settings: Record<string, string>) {
-    const parts = { monitoring: { jobs: [{ name: 'figures', everyMs: 1 }] } };
+    const parts = { readDisk: () => null, monitoring: { jobs: [{ name: 'figures', everyMs: 1 }] } };
     return buildJobs(configOf(settings), parts as never, {} as never);
   }
   const intervalsOf = (settings: Record<string, string>) =>

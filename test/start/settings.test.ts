@@ -69,6 +69,7 @@ const SETTINGS: readonly [path: string, name: string, text: string, value?: unkn
 ];
 /** These have tests of their own: TLS, keys for signing secrets, messages, traces and former settings. */
 const TESTED_ELSEWHERE = [
+  'http.tls',
   'warnings',
   'databaseTls',
   'redisCa',

@@ -21,6 +21,7 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import type { AttentionCode, BillPart } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
+import { DiskNotice } from './disk-notice.tsx';
 import { ErrandsCard } from './errands.tsx';
 import { FirstStepsGuide, useFirstSteps } from './first-steps.tsx';
 import { TwelveMonths } from './twelve-months.tsx';
@@ -53,6 +54,7 @@ export function TodayPage() {
         </>
       }
     >
+      <DiskNotice />
       <ErrandsCard />
       {firstSteps.data === undefined ? null : <FirstStepsGuide known={firstSteps.data} />}
       <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>

@@ -33,7 +33,7 @@ export function LoadingFailed({ error, retry }: { error: unknown; retry: () => u
       title={isClientError ? refused.title : states.failed}
       description={
         <>
-          <div>{isClientError ? refused.message : states.unavailable}</div>
+          <div>{isClientError || refused?.code === 'DISK_FULL' ? refused.message : states.unavailable}</div>
           {traceId === null ? null : <small>{states.traceId(traceId)}</small>}
         </>
       }

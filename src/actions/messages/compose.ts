@@ -7,10 +7,12 @@
  *
  * A bill has an exception if it was refused, failed, skipped or cancelled.
  */
+
+import { describeDiskSpace, diskSpaceOf } from '../../domain/disk-space.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import type { Language, Text } from '../../domain/text.ts';
 import { rules as inspectionRules } from '../inspection/all.ts';
-import type { FindingsNews, News, PushNews, RuleNews } from './news.ts';
+import type { DiskNews, FindingsNews, News, PushNews, RuleNews } from './news.ts';
 
 export interface Line {
   readonly text: string;
@@ -32,8 +34,10 @@ export interface Wording {
 /** How many pushes or rules a message names. The others are only counted. */
 export const LISTED_MAX = 10;
 
-/** @param news the events to report, oldest first: either pushes with exceptions, or findings of inspections */
+/** @param news the events to report, all of one kind, oldest first */
 export function composeMessage(news: readonly News[], wording: Wording, listedMax = LISTED_MAX): Message {
+  const disk = news.findLast((one) => one.kind === 'DISK');
+  if (disk !== undefined) return composeDiskMessage(disk, wording);
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
   const findings = news.filter((one) => one.kind === 'FINDINGS');
   const [firstPush] = pushes;
@@ -67,6 +71,14 @@ export function repeatedLine({ language }: Wording): Line {
 /** Keeps only the latest news of each push, because a retried push may have several. */
 export function latestOfEach(pushes: readonly PushNews[]): PushNews[] {
   return [...new Map(pushes.map((push) => [push.pushId, push])).values()];
+}
+
+function composeDiskMessage({ freeBytes }: DiskNews, wording: Wording): Message {
+  const { translate, link } = wordsOf(wording);
+  return {
+    title: translate({ en: 'Rooftally: disk space is low', zh: 'Rooftally：磁盘空间不足' }),
+    lines: [{ text: translate(describeDiskSpace(diskSpaceOf(freeBytes))), url: link('/today') }],
+  };
 }
 
 function composePushMessage(push: PushNews, wording: Wording): Message {

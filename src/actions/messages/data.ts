@@ -3,12 +3,14 @@ import { disclosableAmount, latestOfEach, sumUpFindings } from './compose.ts';
 import type { News } from './news.ts';
 
 export interface Content {
-  readonly type: 'push.exceptions' | 'inspection.findings' | 'test';
+  readonly type: 'push.exceptions' | 'inspection.findings' | 'disk.low' | 'test';
   readonly data: Readonly<Record<string, unknown>>;
 }
 
-/** @param news the events to report, oldest first: either pushes with exceptions, or findings of inspections */
+/** @param news the events to report, all of one kind, oldest first */
 export function contentOf(news: readonly News[]): Content {
+  const disk = news.findLast((one) => one.kind === 'DISK');
+  if (disk !== undefined) return { type: 'disk.low', data: { freeBytes: disk.freeBytes } };
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
   if (pushes.length === 0) {
     const rules = sumUpFindings(news.filter((one) => one.kind === 'FINDINGS'));

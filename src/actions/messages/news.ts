@@ -36,5 +36,11 @@ export interface RuleNews {
   readonly broken: boolean;
 }
 
-export type News = PushNews | FindingsNews;
+/** The disk of the embedded database is nearly full (RUN-51). */
+export interface DiskNews {
+  readonly kind: 'DISK';
+  readonly freeBytes: number;
+}
+
+export type News = PushNews | FindingsNews | DiskNews;
 export type NewsKind = News['kind'];

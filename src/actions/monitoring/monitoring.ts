@@ -7,6 +7,7 @@ import { readPoolFigures } from '../../store/pool-figures.ts';
 import { findLeader } from '../../store/tasks/leaders.ts';
 import type { Store } from '../../store/transaction.ts';
 import { isWritable } from '../../store/writable.ts';
+import type { DiskReader } from '../../telemetry/disk.ts';
 import type { Leadership } from '../../telemetry/metrics/cluster-figures.ts';
 import { createRequestCounter, type RequestCounter } from '../../telemetry/metrics/http.ts';
 import { createMetrics, type Metrics } from '../../telemetry/metrics/metrics.ts';
@@ -39,6 +40,7 @@ export interface MonitoringDependencies {
   readonly monitoringStore: Db;
   readonly redis: Redis;
   readonly redisPrefix: string;
+  readonly readDisk?: DiskReader | undefined;
   /** The name under which this process can lead the scheduler. */
   readonly worker: string;
   /** Names of the webhooks that receive messages. */
@@ -71,6 +73,7 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
   registerPlatform(metrics.registry, {
     isDatabaseUp: async () => (await askWritable()) ?? false,
     isRedisUp: async () => (await ping()) !== null,
+    readDisk: dependencies.readDisk,
     readPool: () => readPoolFigures(dependencies.store),
   });
   return {

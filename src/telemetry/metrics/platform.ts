@@ -3,6 +3,7 @@
  * in use.
  */
 import type { Registry } from 'prom-client';
+import type { DiskReader } from '../disk.ts';
 import { gaugeAtScrape } from './gauges.ts';
 
 export interface PoolFigures {
@@ -16,6 +17,7 @@ export interface PoolFigures {
 export interface PlatformMetricsOptions {
   readonly isDatabaseUp: () => Promise<boolean>;
   readonly isRedisUp: () => Promise<boolean>;
+  readonly readDisk?: DiskReader | undefined;
   readonly readPool: () => Promise<PoolFigures>;
 }
 
@@ -32,6 +34,17 @@ export function registerPlatform(registry: Registry, options: PlatformMetricsOpt
     'rooftally_redis_up',
     '1 if Redis answers this process within a second and takes writes',
     options.isRedisUp,
+  );
+  gaugeAtScrape(
+    registry,
+    {
+      name: 'rooftally_disk_free_bytes',
+      help: 'Free space on the disk of the embedded MySQL; missing with your own MySQL',
+    },
+    () => {
+      const space = options.readDisk?.();
+      return space == null ? [] : [[space.freeBytes]];
+    },
   );
   gaugeAtScrape(
     registry,

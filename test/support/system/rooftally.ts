@@ -8,6 +8,7 @@ import { type Config, readConfig } from '../../../config/config.ts';
 import { type Role, type Running, startRooftally } from '../../../src/main.ts';
 import { AS, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
+import type { DiskReader } from '../../../src/telemetry/disk.ts';
 import type { BodyOf, OrRefusal, UnknownBody } from '../api/answer-types.ts';
 import { checkPlaces } from '../checks/recompute-places.ts';
 import { assertNoFindings } from '../checks/verify.ts';
@@ -45,10 +46,11 @@ export interface TestSystemOptions extends Pick<TestStoreOptions, 'isNew'> {
   readonly environment?: Readonly<Record<string, string>>;
   /** A database that the caller has opened. Stopping the system then leaves it open. */
   readonly database?: TestStore;
+  readonly readDisk?: DiskReader;
 }
 
 export async function startTestSystem(options: TestSystemOptions = {}): Promise<TestSystem> {
-  const { stack, skippedJobs = [], isNew = false } = options;
+  const { stack, skippedJobs = [], isNew = false, readDisk } = options;
   const database =
     options.database ??
     (await openTestStore({}, stack === undefined ? { isNew } : { serverUrl: stack.databaseUrl }));
@@ -68,7 +70,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
   };
   const config: Config = readConfig(environment);
   const roles = options.roles ?? ['api', 'worker', 'scheduler'];
-  let running: Running = await startRooftally({ config, roles, skippedJobs });
+  let running: Running = await startRooftally({ config, roles, skippedJobs, readDisk });
   return {
     store: database.store,
     database,
@@ -79,7 +81,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
     restart: async (meanwhile) => {
       await running.stop();
       await meanwhile();
-      running = await startRooftally({ config, roles, skippedJobs });
+      running = await startRooftally({ config, roles, skippedJobs, readDisk });
     },
     stop: async () => {
       await running.stop();
