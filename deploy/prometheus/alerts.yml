@@ -109,7 +109,8 @@ groups:
           runbook: docs/operations/runbooks/tasks-failed.md
 
       - alert: RooftallyTotalsDoNotMatch
-        expr: max by (rule) (last_over_time(rooftally_inspection_findings{rule!="TASK_STUCK"}[2m])) > 0
+        # An overpayment is the ordinary result of a correction. Clerks find it on the page "Today".
+        expr: max by (rule) (last_over_time(rooftally_inspection_findings{rule!~"TASK_STUCK|OVERPAID"}[2m])) > 0
         for: 1m
         labels: { severity: page }
         annotations:
@@ -150,3 +151,23 @@ groups:
           summary: "Requests to {{ $labels.route }} fail with an internal error"
           summary_zh: "对 {{ $labels.route }} 的请求因系统内部错误失败"
           runbook: docs/operations/runbooks/requests-fail.md
+
+      - alert: RooftallyCallbackFails
+        expr: >-
+          max by (callback) (last_over_time(rooftally_callback_waiting_seconds[2m])) > 3600
+          and on () rooftally:servers_up == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "An event has been waiting for the receiver of callback {{ $labels.callback }} for {{ $value | humanizeDuration }}"
+          summary_zh: "回调 {{ $labels.callback }} 有事件已等待 {{ $value | humanizeDuration }}，仍未送达"
+          runbook: docs/operations/runbooks/callback-fails.md
+
+      - alert: RooftallyDiskLow
+        expr: rooftally_disk_free_bytes < 2e9
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has only {{ $value | humanize }}B left"
+          summary_zh: "{{ $labels.instance }} 的磁盘仅剩 {{ $value | humanize }}B"
+          runbook: docs/operations/runbooks/disk-low.md

@@ -37,7 +37,10 @@ const OUTAGE_TASKS = stageSeries('outage_waiting_tasks');
 const UNMATCHED = leaderSeries('unmatched_results');
 const PAUSED = stageSeries('stage_paused_seconds');
 const PAUSED_PARTNER = stageSeries('paused_partner_oldest_waiting_seconds');
-const FINDINGS = leaderSeries('inspection_findings', ',rule="OVERPAID"');
+const FINDINGS = leaderSeries('inspection_findings', ',rule="MONTH_PAID_TWICE"');
+const OVERPAID = leaderSeries('inspection_findings', ',rule="OVERPAID"');
+const CALLBACK_WAIT = leaderSeries('callback_waiting_seconds', ',callback="7"');
+const DISK_FREE = leaderSeries('disk_free_bytes');
 const STUCK = leaderSeries('inspection_findings', ',rule="TASK_STUCK"');
 const BROKEN = leaderSeries('inspection_broken', ',rule="OVERPAID"');
 /** The simulated clock begins at 0. So `growing(30)` means that an inspection has always just ended. */
@@ -94,14 +97,15 @@ interface AlertCases {
  * - SchedulerMissing (2): no process has exported `rooftally_tasks` for two minutes.
  * - StageStandsStill (2): a task has been due for more than 600 s, and none has succeeded for ten minutes.
  * - PauseForgotten (0): more than an hour for a stage, or a day for the work of a partner.
- * - TasksFailed (15): a failed or stuck task. TotalsDoNotMatch (1): any finding except TASK_STUCK.
+ * - TasksFailed (15): a failed or stuck task. TotalsDoNotMatch (1): any finding except TASK_STUCK and OVERPAID.
  * - ResultsUnmatched (15): any open unmatched result.
  * - InspectionMissing (15): a rule could not be checked, or no inspection has ended for more than an hour.
  * - RequestsFail (0): a request got status 500 in the last ten minutes.
+ * - CallbackFails (5): an event has waited for more than an hour. DiskLow (1): less than 2 GB are free.
  *
  * Consequences raise no alert of their own. While MySQL or Redis is down, DatabaseRefusesWork, DatabasePoolFull,
- * SchedulerMissing, StageStandsStill and InspectionMissing do not fire. While tasks wait in an outage, their stage does
- * not count as standing still, and stuck tasks are not reported.
+ * SchedulerMissing, StageStandsStill, InspectionMissing and CallbackFails do not fire. While tasks wait in an outage,
+ * their stage does not count as standing still, and stuck tasks are not reported.
  */
 const CASES: Readonly<Record<string, AlertCases>> = {
   RooftallyProcessDown: {
@@ -137,6 +141,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
         series: {
           ...ofPods('rooftally_database_up', always(0)),
           [OUTAGE_S]: always(900),
+          [CALLBACK_WAIT]: always(5_000),
           [BROKEN]: always(1),
           [WAITING]: '',
           [FAILED]: '',
@@ -318,7 +323,10 @@ const CASES: Readonly<Record<string, AlertCases>> = {
   },
   RooftallyTotalsDoNotMatch: {
     fires: [{ what: 'the inspection found something', series: { [FINDINGS]: always(1) }, atMinute: 2 }],
-    silent: [{ what: 'the inspection found nothing', series: {}, atMinute: 60 }],
+    silent: [
+      { what: 'the inspection found nothing', series: {}, atMinute: 60 },
+      { what: 'a correction has left a bill overpaid', series: { [OVERPAID]: always(3) }, atMinute: 60 },
+    ],
   },
   RooftallyResultsUnmatched: {
     fires: [
@@ -351,6 +359,20 @@ const CASES: Readonly<Record<string, AlertCases>> = {
         atMinute: 120,
       },
     ],
+  },
+  RooftallyCallbackFails: {
+    fires: [{ what: 'a receiver is down', series: { [CALLBACK_WAIT]: growing(30) }, atMinute: 66 }],
+    silent: [
+      {
+        what: 'a receiver was down for an hour',
+        series: { [CALLBACK_WAIT]: `0+30x120 ${always(0)}` },
+        atMinute: 66,
+      },
+    ],
+  },
+  RooftallyDiskLow: {
+    fires: [{ what: '1 GB is free', series: { [DISK_FREE]: always(1e9) }, atMinute: 2 }],
+    silent: [{ what: '2 GB are free', series: { [DISK_FREE]: always(2e9) }, atMinute: 30 }],
   },
   RooftallyRequestsFail: {
     fires: [
@@ -416,11 +438,13 @@ const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: s
   ['PauseForgotten', 0, `${TICKET},${OF_STAGE}`, { [PAUSED]: withGap(3_601) }],
   ['PauseForgotten', 0, `${TICKET},${OF_STAGE}`, { [PAUSED_PARTNER]: withGap(86_401) }],
   ['TasksFailed', 15, `${TICKET},${OF_STAGE}`, { [FAILED]: withGap(1), [OUTAGE_TASKS]: always(1) }],
-  ['TotalsDoNotMatch', 1, `${PAGE},rule="OVERPAID"`, { [FINDINGS]: withGap(1) }],
+  ['TotalsDoNotMatch', 1, `${PAGE},rule="MONTH_PAID_TWICE"`, { [FINDINGS]: withGap(1) }],
   ['ResultsUnmatched', 15, TICKET, { [UNMATCHED]: withGap(1) }],
   ['InspectionMissing', 15, `${TICKET},rule="OVERPAID"`, { [BROKEN]: withGap(1) }],
   // At minute 0 the inspection is exactly an hour old. It exceeds the limit one sample later.
   ['InspectionMissing', 15.5, TICKET, { [INSPECTED]: withGap(-3_600) }],
+  ['CallbackFails', 5, `${TICKET},callback="7"`, { [CALLBACK_WAIT]: withGap(3_601) }],
+  ['DiskLow', 1, `${TICKET},instance="a"`, { [DISK_FREE]: always(2e9 - 1) }],
   ['RequestsFail', 0, `${TICKET},route="/api/v1/pushes"`, { [requestsWithStatus(500)]: always(1) }],
 ];
 

@@ -6,6 +6,8 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { dashboards } from '../../deploy/grafana/source/all.ts';
+import { diskSpaceOf } from '../../src/domain/disk-space.ts';
+import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import {
@@ -27,7 +29,11 @@ import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 const DEADLINE_MS = 45_000;
 /** Long enough for the start of four processes. */
 const PUSH_DEADLINE_MS = 120_000;
-const ENVIRONMENT = { ROOFTALLY_FIGURES_INTERVAL_MS: '250', ROOFTALLY_INSPECT_INTERVAL_MS: '1000' };
+const ENVIRONMENT = {
+  ROOFTALLY_FIGURES_INTERVAL_MS: '250',
+  ROOFTALLY_INSPECT_INTERVAL_MS: '1000',
+  ROOFTALLY_CALLBACK_NETWORKS: LOOPBACK,
+};
 /** Figures that always differ between two runs: times, rates, connections, processes. */
 const NOT_COMPARABLE = /rate\(|_seconds|_bytes|connection|history_length|\bup\b/;
 /**
@@ -44,7 +50,9 @@ interface Installation {
 }
 
 async function startInstallation(processes: number): Promise<Installation> {
-  const system = await startTestSystem({ environment: ENVIRONMENT });
+  const system = await startTestSystem({ environment: ENVIRONMENT, readDisk: () => diskSpaceOf(5e9) });
+  const receiver = await startCallbackReceiver();
+  await askControlOrThrow(system.url, 'POST', '/callbacks', { partnerOrgId: null, url: receiver.url });
   const others = Array.from({ length: processes - 1 }, (_, index) =>
     spawnServe(system, `process ${index + 2}`, { role: 'all' }),
   );
@@ -62,6 +70,7 @@ async function startInstallation(processes: number): Promise<Installation> {
       await exited;
     }
     await system.stop();
+    await receiver.close();
   };
   return { system, addresses, prometheus, stop };
 }

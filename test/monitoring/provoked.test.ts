@@ -9,10 +9,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
+import { diskSpaceOf } from '../../src/domain/disk-space.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import type { Db } from '../../src/store/db.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {
@@ -35,7 +37,7 @@ import { noteFigure } from '../support/run/figures.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import { RULES_FILE, startTestPrometheus, type TestPrometheus } from '../support/servers/prometheus.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
-import { ADMIN_TOKEN, push, until } from '../support/system/rooftally.ts';
+import { ADMIN_TOKEN, askControlOrThrow, push, startTestSystem, until } from '../support/system/rooftally.ts';
 import { type ServeOptions, spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
@@ -130,6 +132,7 @@ if (FULL_RUN)
         DATABASE_URL: database.databaseUrl,
         REDIS_URL: stack.redisUrl,
         ROOFTALLY_DRAIN_MS: '0',
+        ROOFTALLY_CALLBACK_NETWORKS: LOOPBACK,
         ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
         ROOFTALLY_LEADER_LEASE_MS: '3000',
         ROOFTALLY_SLOT_LEASE_MS: '5000',
@@ -401,6 +404,44 @@ if (FULL_RUN)
         provoke: async () => {
           await refuseWrites(store, InspectionResults);
           return () => acceptWrites(store).then(() => repair('inspection-missing.md'));
+        },
+      },
+      {
+        alert: 'RooftallyCallbackFails',
+        dueAfterS: 80,
+        runbook: 'callback-fails.md',
+        what: 'the receiver has another secret',
+        expectedOutput: () => /"lastAnswer":"HTTP 401"/,
+        provoke: async () => {
+          const receiver = await startCallbackReceiver();
+          const callback = { partnerOrgId: steadyRoofs.partner.partnerOrgId, url: receiver.url };
+          const { id } = await askControlOrThrow(api.address, 'POST', '/callbacks', callback);
+          return () => askControlOrThrow(api.address, 'DELETE', `/callbacks/${id}`).finally(receiver.close);
+        },
+      },
+      {
+        alert: 'RooftallyDiskLow',
+        dueAfterS: 20,
+        runbook: 'disk-low.md',
+        what: 'a process measures 1 GB of free space',
+        expectedOutput: () => /"isLow":true/,
+        provoke: async () => {
+          const usual = api;
+          const readDisk = () => diskSpaceOf(1e9);
+          const system = await startTestSystem({
+            roles: ['api'],
+            stack,
+            database,
+            environment: { ROOFTALLY_REDIS_PREFIX: 'rooftally' },
+            readDisk,
+          });
+          api = { ...usual, address: system.url };
+          await scrape();
+          return async () => {
+            api = usual;
+            await scrape();
+            await system.stop();
+          };
         },
       },
       {

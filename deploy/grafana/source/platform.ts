@@ -10,7 +10,7 @@ const JOB = 'job="rooftally"';
 export const platform = dashboard({
   uid: 'rooftally-platform',
   title: 'Rooftally: Platform',
-  description: 'Processes, MySQL, Redis and HTTP.',
+  description: 'Processes, MySQL, Redis, HTTP and callbacks.',
   from: 'now-3h',
   sections: [
     {
@@ -77,6 +77,12 @@ export const platform = dashboard({
             ['max(rooftally_redis_memory_max_bytes)', 'limit'],
           ],
         }),
+        linesPanel({
+          title: 'Free disk space',
+          description: 'Only for the embedded MySQL of "rooftally start".',
+          unit: 'bytes',
+          queries: [['max(rooftally_disk_free_bytes)', 'free']],
+        }),
       ],
     },
     {
@@ -106,6 +112,21 @@ export const platform = dashboard({
               '{{route}}',
             ],
           ],
+        }),
+      ],
+    },
+    {
+      title: 'Callbacks',
+      panels: [
+        linesPanel({
+          title: 'Waiting events, by callback',
+          queries: [['max by (callback) (rooftally_callback_waiting_events)', '{{callback}}']],
+        }),
+        linesPanel({
+          title: 'Age of the oldest waiting event, by callback',
+          description: 'Above an hour, the receiver is down or refuses an event.',
+          unit: 's',
+          queries: [['max by (callback) (rooftally_callback_waiting_seconds)', '{{callback}}']],
         }),
       ],
     },
