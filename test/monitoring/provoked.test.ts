@@ -411,7 +411,7 @@ if (FULL_RUN)
         dueAfterS: 80,
         runbook: 'callback-fails.md',
         what: 'the receiver has another secret',
-        expectedOutput: () => /"lastAnswer":"HTTP 401"/,
+        expectedOutput: () => /"last_answer":"HTTP 401"/,
         provoke: async () => {
           const receiver = await startCallbackReceiver();
           const callback = { partnerOrgId: steadyRoofs.partner.partnerOrgId, url: receiver.url };
