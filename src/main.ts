@@ -38,6 +38,7 @@ import { createMonitoring, type Monitoring } from './actions/monitoring/monitori
 import { countMonths } from './actions/overview/jobs/count-months.ts';
 import { forgetNonces } from './actions/partners/jobs/forget-nonces.ts';
 import { findInvalidSessions } from './actions/payments/jobs/find-invalid-sessions.ts';
+import { noticeRestore } from './actions/payments/jobs/notice-restore.ts';
 import { findForgottenPushes } from './actions/pushes/jobs/find-forgotten-pushes.ts';
 import { numberCompletions } from './actions/pushes/jobs/number-completions.ts';
 import { removeOldRows } from './actions/retention/jobs/remove-old-rows.ts';
@@ -56,6 +57,7 @@ import type { HandlerRegistry, StageHandler } from './engine/stage-handler.ts';
 import type { Pingable } from './http/health.ts';
 import { type HttpServer, listen } from './http/server.ts';
 import { claimInstallation } from './store/installation/claim-installation.ts';
+import { type FolderIdentity, noticeRestoreAtStart } from './store/installation/payment-holds.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from './store/open-store.ts';
 import { checkDatabase } from './store/schema-check.ts';
 import type { Store } from './store/transaction.ts';
@@ -73,6 +75,8 @@ export interface StartOptions {
   readonly skippedJobs?: readonly string[];
   /** Where the log is written. Default: standard output. */
   readonly logTo?: DestinationStream;
+  /** Of the data folder that has the database. */
+  readonly folderIdentity?: FolderIdentity;
 }
 
 export interface Running {
@@ -110,7 +114,7 @@ interface Cleanup {
 }
 
 async function start(
-  { config, roles, stages = STAGES, skippedJobs = [], logTo }: StartOptions,
+  { config, roles, stages = STAGES, skippedJobs = [], logTo, folderIdentity }: StartOptions,
   cleanups: Cleanup[],
 ): Promise<Running> {
   const { logger: log, close } = createLog({ level: config.logLevel, worker: config.workerName, to: logTo });
@@ -120,6 +124,7 @@ async function start(
   const stopping = new AbortController();
   cleanups.push({ what: 'checks in the background', step: async () => stopping.abort() });
   const parts = await openParts(config, roles, log, stopping.signal, cleanups);
+  await noticeRestoreAtStart(parts.store, folderIdentity);
   // Workers and scheduler have their own list, because a normal stop ends them before the HTTP server.
   const work: Cleanup[] = [];
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
@@ -409,6 +414,7 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
   return [
     keepSlots(),
+    noticeRestore(),
     moveCutOffs(),
     scanDueWork(scanIntervalMs),
     mendDueTimes(),

@@ -29,6 +29,7 @@ import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
 import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
 import { IMPORTED_PAYEE_ROUTES } from './payees/imported-payees.ts';
+import { PAYMENT_HOLD_ROUTES } from './payments/hold/payment-hold.ts';
 import { BANK_TEMPLATE_ROUTES } from './payments/lists/bank-templates.ts';
 import { BATCH_ROUTES } from './payments/lists/batches.ts';
 import { ORDER_ROUTES } from './payments/orders/payment-orders.ts';
@@ -97,6 +98,7 @@ const DECLARED = [
   checkResultFile,
   importResultFile,
   ...UNMATCHED_RESULT_ROUTES,
+  ...PAYMENT_HOLD_ROUTES,
   ...BATCH_ROUTES,
   ...BANK_TEMPLATE_ROUTES,
   ...EARLIER_PAYMENT_ROUTES,

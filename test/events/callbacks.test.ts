@@ -73,6 +73,22 @@ describe('events: feeds and callbacks', () => {
     return { id: body.id, receiver };
   }
 
+  it('HLD-1 HLD-6 events about payments wait until payments are resumed, and others pass', async () => {
+    const feed = await newFeed();
+    const { receiver } = await newCallback(feed);
+    await plane.ask('POST', '/payment-hold', { reason: 'Snapshot' });
+    await publish(feed, '1');
+    await store.transaction('cause', (tx) =>
+      insertEvent(tx, feed, { type: 'bills.rejected', data: { bills: 1, billIds: ['2'] } }),
+    );
+    await publish(feed);
+    await send();
+    const whileHeld = billsOf(receiver.received);
+    await plane.ask('POST', '/payment-hold/end', { reason: 'Compared' });
+    await send();
+    expect([whileHeld, billsOf(receiver.received)]).to.deep.equal([['2'], ['2', '1']]);
+  });
+
   it('EVT-1 EVT-2 an event that commits late comes after the cursor, and one that is rolled back never comes', async () => {
     const feed = await newFeed();
     const rolledBack = store.transaction('cause', async (tx) => {

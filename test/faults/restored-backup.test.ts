@@ -94,7 +94,10 @@ describe('ids after the database has lost data', function () {
    * The payment of one household is lost, and another one is ordered afterwards. Their ids must not be mixed up.
    * `backup` makes the backup, and returns the function that restores it.
    */
-  async function proveNothingIsAssignedAgain(backup: () => Promise<Backup['restore']>): Promise<void> {
+  async function proveNothingIsAssignedAgain(
+    backup: () => Promise<Backup['restore']>,
+    holdCause: string | null = 'LOADED_DUMP',
+  ): Promise<void> {
     const lostRoofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
     const otherRoofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
     const restore = await backup();
@@ -103,6 +106,12 @@ describe('ids after the database has lost data', function () {
     const idsBeforeRestore = await listIds(system.store);
 
     await restore();
+    const { body } = await until('the database to answer', DEADLINE_MS, async () => {
+      const answer = await askControl(system.url, 'GET', '/payment-hold');
+      return answer.status === 200 ? answer : null;
+    });
+    expect(body.hold?.cause ?? null).to.equal(holdCause);
+    if (holdCause !== null) await ask('POST', '/payment-hold/end', { reason: 'Nothing was paid' });
     const other = await orderPayment(otherRoofs, otherRoofs.pushOf());
     const assignedTwice = [...(await listIds(system.store))].filter(
       (id) => idsBeforeRestore.has(id) && !idsInBackup.has(id),
@@ -125,12 +134,12 @@ describe('ids after the database has lost data', function () {
     expect(BigInt(bill.acceptNo) > BigInt(lost.acceptNo), 'later in the order of its pushes').to.equal(true);
   }
 
-  it('IDS-1 a dump is imported while Rooftally is running: no id is assigned again', async () => {
+  it('IDS-1 HLD-2 a dump is imported while Rooftally is running: no id is assigned again', async () => {
     system = await startTestSystem();
     await proveNothingIsAssignedAgain(async () => (await dumpDatabase(system.store)).restore);
   });
 
-  it('IDS-1 a dump is restored while Rooftally is stopped: no id is assigned again', async () => {
+  it('IDS-1 HLD-2 a dump is restored while Rooftally is stopped: no id is assigned again', async () => {
     system = await startTestSystem();
     await proveNothingIsAssignedAgain(async () => {
       const dump = await dumpDatabase(system.store);
@@ -139,9 +148,9 @@ describe('ids after the database has lost data', function () {
   });
 
   if (FULL_RUN)
-    it('IDS-1 an outdated replica takes over while Rooftally is running: no id is assigned again', async () => {
+    it('IDS-1 HLD-2 an outdated replica takes over while Rooftally is running: no id is assigned again', async () => {
       stack = await startSmallStack(INSTANCE);
       system = await startTestSystem({ stack });
-      await proveNothingIsAssignedAgain(async () => (await copyDataFolder(stack!)).restoreAsReplica);
+      await proveNothingIsAssignedAgain(async () => (await copyDataFolder(stack!)).restoreAsReplica, null);
     });
 });

@@ -69,6 +69,8 @@ describe('control: roles', () => {
     const subjects: readonly [RegExp, ...UserRole[]][] = [
       [/\/(bank-files|bank-template-checks|payment-stop)$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
+      [/ \/payment-hold\b/, 'admin'],
+      [/ \/unknown-payments\b/, 'clerk'],
       [
         / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|bill-withdrawals|snapshots|(bulk-)?verifications|(double-)?payment-)/,
         'clerk',

@@ -11,6 +11,7 @@ import type { Db } from '../../store/db.ts';
 import { countWaitingDeliveries } from '../../store/events/deliveries.ts';
 import { findHistoryLength } from '../../store/history-length.ts';
 import { findLatestInspection, listInspectionResults } from '../../store/inspection/inspections.ts';
+import { findPaymentHold } from '../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
 import { listWaitingMessages } from '../../store/messages/messages.ts';
@@ -101,8 +102,13 @@ export async function readInspection(db: Db): Promise<Pick<FigureParts, 'inspect
   };
 }
 
-export async function readUnmatchedResults(db: Db): Promise<Pick<FigureParts, 'unmatchedResults'>> {
-  return { unmatchedResults: (await sumOpenResults(db)).results };
+export async function readUnmatchedResults(
+  db: Db,
+): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsHeld'>> {
+  return {
+    unmatchedResults: (await sumOpenResults(db)).results,
+    paymentsHeld: (await findPaymentHold(db)) !== null,
+  };
 }
 
 /** InnoDB's history length: the number of undo records that are not purged yet. */

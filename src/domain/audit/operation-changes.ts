@@ -17,6 +17,7 @@ import {
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS, PROPOSAL_RESULT_WORDS } from '../ledger/term-words.ts';
 import { isMonth } from '../month.ts';
 import { ACCOUNT_WARNING_WORDS } from '../payees/account-words.ts';
+import { HOLD_CAUSE_WORDS } from '../payments/hold/payment-hold.ts';
 import { OFFSET_WARNING_WORDS, SETTLEMENT_KIND_WORDS } from '../payments/overpayments/overpayment-words.ts';
 import {
   APPROVAL_STATUS_WORDS,
@@ -111,6 +112,8 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   bankCode: field('bank code', '联行号'),
   bankName: field('bank', '开户行'),
   bankLines: field('lines of the statement', '流水记录'),
+  holdCause: field('cause', '起因', HOLD_CAUSE_WORDS),
+  missingSince: field('data is missing since', '数据缺失起始时间'),
   closingBalance: money('closing balance', '期末余额'),
   firstDay: field('first day', '起始日期'),
   lastDay: field('last day', '截止日期'),

@@ -77,6 +77,8 @@ const WORDS = {
   PAYMENT_BATCH_RELEASE: { en: 'Release the bills of a withdrawn batch', zh: '移出已撤回批次的账单' },
   PAYMENT_BATCH_REWRITE: { en: 'Write a bank file again', zh: '重新生成银行文件' },
   PAYMENT_BATCH_WITHDRAW: { en: 'Withdraw a batch', zh: '撤回批次' },
+  PAYMENTS_HOLD: { en: 'Hold all payments', zh: '暂停全部付款' },
+  PAYMENTS_RESUME: { en: 'Resume payments', zh: '恢复付款' },
   PAYMENT_LIST_DOWNLOAD: { en: 'Download a payment list', zh: '下载付款清单' },
   PAYMENT_LIST_MAKE: { en: 'Make a payment list', zh: '生成付款清单' },
   PAYMENT_LIST_WITHDRAW: { en: 'State that the bank has not paid', zh: '确认银行未付款' },

@@ -1,6 +1,7 @@
 /** The installation that the database belongs to, and the state of its id counters (IDS-1, IDS-2). */
 import { defineEntity, p } from '@mikro-orm/core';
-import { createdAt, id, text } from './columns.ts';
+import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
+import { createdAt, id, instant, text } from './columns.ts';
 
 /** One row, with the id 1. */
 export const Installation = defineEntity({
@@ -26,4 +27,28 @@ export const GeneratedId = defineEntity({
   name: 'GeneratedId',
   tableName: 'generated_id',
   properties: { id: id().primary() },
+});
+
+/**
+ * One row, with the id 1: the hold of all payments, and the signs by which a restore is noticed (HLD-2).
+ * **No migration may alter this table.** That can renew its creation time, which means "loaded from a dump".
+ */
+export const PaymentHold = defineEntity({
+  name: 'PaymentHold',
+  tableName: 'payment_hold',
+  properties: {
+    id: p.tinyint().unsigned().primary().autoincrement(false),
+    /** Null: payments are not held. The next four columns then describe the last hold. */
+    cause: text(16).$type<HoldCause>().nullable(),
+    missingSince: instant().nullable(),
+    heldTime: instant().nullable(),
+    heldBy: text(80).nullable(),
+    reason: text(500).nullable(),
+    /** When Rooftally last ran on this data, on which server, and when that server had created this table. */
+    aliveTime: createdAt(),
+    serverId: text(64).nullable(),
+    tableTime: instant().nullable(),
+    /** Of the data folder of `rooftally start`. */
+    folderIdentity: text(160).nullable(),
+  },
 });

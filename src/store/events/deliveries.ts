@@ -1,9 +1,21 @@
 /** Statements on the deliveries of events to callbacks (EVT-5). */
 import { type DeliveryState, RETRY_DELAY_MAX_MS } from '../../domain/events/delivery.ts';
+import type { EventType } from '../../domain/events/event.ts';
 import type { Db } from '../db.ts';
 import { Callback, CallbackDelivery, PublishedEvent } from '../entities/event.ts';
+import { findPaymentHold } from '../installation/payment-holds.ts';
 import type { IdPageRequest } from '../lists/id-page.ts';
-import { AS, alias, columnNames, pick, type RowOf, sql, tableName, where } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+  tableName,
+  where,
+} from '../statement.ts';
 
 const delivery = alias(CallbackDelivery);
 const c = alias(Callback, 'c');
@@ -25,6 +37,14 @@ const after = (delayMs: number) => sql`NOW(3) + INTERVAL ${delayMs * 1_000} MICR
 const IS_DUE = sql`${d.state} = 'PENDING'
   AND (${d.nextTime} <= NOW(3) OR ${d.nextTime} > ${after(2 * RETRY_DELAY_MAX_MS)})`;
 
+const NOT_ABOUT_PAYMENTS: readonly EventType[] = ['push.completed', 'bills.rejected', 'bills.withdrawn'];
+
+/** The condition that no hold of payments keeps the delivery back (HLD-1). */
+async function isNotHeld(db: Db): Promise<Statement> {
+  if ((await findPaymentHold(db)) === null) return sql`TRUE`;
+  return sql`(SELECT ${e.type} FROM ${e} WHERE ${e.id} = ${d.publishedEventId}) IN (${NOT_ABOUT_PAYMENTS})`;
+}
+
 export async function listCallbacksWithDueDeliveries(db: Db): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(c, 'id')} FROM ${c}
@@ -35,12 +55,13 @@ export async function listCallbacksWithDueDeliveries(db: Db): Promise<string[]> 
 }
 
 /** Has a row for each callback. */
-export function countWaitingDeliveries(db: Db) {
+export async function countWaitingDeliveries(db: Db) {
   return db.many(
     sql`SELECT ${pick(c, 'id')}, COUNT(${d.id}) ${AS.numeric('waiting')},
                COALESCE(TIMESTAMPDIFF(SECOND, MIN(${d.startTime}), NOW(3)), 0) ${AS.numeric('oldestS')}
           FROM ${c} LEFT JOIN ${d} FORCE INDEX (idx_delivery_due)
             ON ${d.callbackId} = ${c.id} AND ${d.state} = 'PENDING'
+           AND ${await isNotHeld(db)}
          GROUP BY ${c.id}`,
   );
 }
@@ -59,7 +80,7 @@ export async function beginAttempt(tx: Db, callbackId: string, leaseMs: number):
   const due = await tx.maybeOne(
     sql`SELECT ${pick(d, 'id', 'publishedEventId', 'attempts')},
                TIMESTAMPDIFF(SECOND, ${d.startTime}, NOW(3)) ${AS.numeric('ageSeconds')}
-          FROM ${d} FORCE INDEX (idx_delivery_due) WHERE ${d.callbackId} = ${callbackId} AND ${IS_DUE}
+          FROM ${d} FORCE INDEX (idx_delivery_due) WHERE ${d.callbackId} = ${callbackId} AND ${IS_DUE} AND ${await isNotHeld(tx)}
          ORDER BY ${d.nextTime}, ${d.id} LIMIT 1`,
   );
   if (due === null) return null;
@@ -102,6 +123,11 @@ export function restartUndelivered(tx: Db, callbackId: string): Promise<number> 
     sql`UPDATE ${d} FORCE INDEX (idx_delivery_due) SET ${RESTART}
          WHERE ${d.callbackId} = ${callbackId} AND ${d.state} IN ('PENDING', 'FAILED')`,
   );
+}
+
+/** Their time of retries begins anew. */
+export async function restartWaitingDeliveries(tx: Db): Promise<void> {
+  await tx.change(sql`UPDATE ${d} SET ${RESTART} WHERE ${d.state} = 'PENDING'`);
 }
 
 export async function removeDeliveriesOfEvents(tx: Db, eventIds: readonly string[]): Promise<void> {

@@ -74,7 +74,7 @@ export async function setInstallationNumber(db: Db, number: number): Promise<voi
 
 // MySQL executes only the first of these comments, and MariaDB only the second. MariaDB has `@@server_uid` only from
 // 10.11.9 on. Its `server_id` differs among the servers that replicate each other.
-const SERVER_ID = sql`/*!80000 @@server_uuid *//*M! MD5(CONCAT_WS(':', @@hostname, @@port, @@server_id)) */`;
+export const SERVER_ID = sql`/*!80000 @@server_uuid *//*M! MD5(CONCAT_WS(':', @@hostname, @@port, @@server_id)) */`;
 const GLOBAL_STATUS = sql`/*!80000 performance_schema.global_status *//*M! information_schema.global_status */`;
 const SERVER_START_TIME = sql`MAX(IF(variable_name = 'Uptime', UNIX_TIMESTAMP() - CAST(variable_value AS SIGNED), NULL))`;
 

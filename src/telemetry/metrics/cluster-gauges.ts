@@ -46,6 +46,7 @@ export interface FigureParts {
   readonly stages: readonly StageFigures[];
   readonly pausedPartners: number;
   readonly unmatchedResults: number;
+  readonly paymentsHeld: boolean;
   readonly largestBacklogs: readonly { readonly partner: string; readonly tasks: number }[];
   readonly inspection: {
     /** Unix time; null before the first inspection has ended. */
@@ -169,6 +170,11 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
     name: 'rooftally_unmatched_results',
     help: 'Payment results that did not fit the books and wait for a clerk',
     samplesOf: ({ unmatchedResults }) => (unmatchedResults === undefined ? undefined : [[unmatchedResults]]),
+  },
+  {
+    name: 'rooftally_payments_held',
+    help: '1 while all payments are held, after a restore or on request',
+    samplesOf: ({ paymentsHeld }) => (paymentsHeld === undefined ? undefined : [[Number(paymentsHeld)]]),
   },
   {
     name: 'rooftally_innodb_history_length',

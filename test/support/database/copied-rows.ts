@@ -37,8 +37,10 @@ export async function fillOnce<Result>(
     }
     const result = await make();
     const inserts: string[] = [];
+    // With its row of the hold, the copy would count as a restore.
     for (const table of (await rowsOf(database, 'SHOW TABLES')).flatMap(Object.values))
-      if (!FILLED_TABLES.includes(table)) inserts.push(...(await listInserts(database, table)));
+      if (![...FILLED_TABLES, 'payment_hold'].includes(table))
+        inserts.push(...(await listInserts(database, table)));
     writeFileSync(file, JSON.stringify({ result, inserts }));
     return result;
   } finally {

@@ -6,6 +6,7 @@
 import { shanghaiTime } from '../../../domain/month.ts';
 import { rowsOfBatch } from '../../../domain/payments/lists/batch-rows.ts';
 import { writeForm } from '../../../files/write/form.ts';
+import { isListBeforeHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { openNumber } from '../../../store/payees/account-numbers.ts';
 import { findLayout } from '../../../store/payments/lists/bank-templates.ts';
@@ -18,6 +19,7 @@ import {
   takeTemplateIfLive,
 } from '../../../store/payments/lists/batches.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
+import { requireNoHold } from '../hold/require-no-hold.ts';
 import { refuse } from '../refusals.ts';
 import { auditBatch, lockBatches } from './change-batch.ts';
 import { batchWithdrawn } from './sent-to-bank.ts';
@@ -37,6 +39,7 @@ export function beginBatchDownload(
   { paymentOrderId, batchNo, isAgain, actor }: BatchDownload,
 ): Promise<{ orderNo: string; batches: Batch[] }> {
   return store.transaction('download batches', async (tx) => {
+    await requireNoHold(tx);
     const { orderNo, batches } = await lockBatches(tx, paymentOrderId, batchNo);
     const live = batches.filter(({ withdrawnBy }) => withdrawnBy === null);
     if (live.length === 0) throw batchWithdrawn(batches[0]!);
@@ -70,13 +73,21 @@ export function beginBatchDownload(
 async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): Promise<void> {
   const warned: Batch[] = [];
   const stopped = new Set<string>();
+  // The download of a list from before a restore may be lost.
+  const isOld = await isListBeforeHold(tx, batches[0]!.paymentOrderVersionId);
   for (const batch of batches) {
     const bills = await listBillsOfBatch(tx, batch);
-    if (batch.downloads > 0 || bills.some((bill) => bill.isAnswered || bill.isHeld)) warned.push(batch);
+    if (isOld || batch.downloads > 0 || bills.some((bill) => bill.isAnswered || bill.isHeld))
+      warned.push(batch);
     for (const { stoppedStationNo } of bills) if (stoppedStationNo !== null) stopped.add(stoppedStationNo);
   }
   if (warned.length + stopped.size === 0) return;
   const causes = warned.map(({ batchNo, downloadedBy, downloadTime }) => {
+    if (downloadTime === null && isOld)
+      return {
+        en: `Batch ${batchNo} is from before the last hold of payments, and may have gone to the bank already. `,
+        zh: `第 ${batchNo} 批生成于上次暂停付款之前，可能已提交银行。`,
+      };
     if (downloadTime === null)
       return {
         en: `The bank has reported on months of batch ${batchNo}. `,

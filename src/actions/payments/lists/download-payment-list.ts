@@ -11,6 +11,7 @@ import {
 } from '../../../store/payments/lists/payment-list-lines.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/transaction.ts';
+import { requireNoHold } from '../hold/require-no-hold.ts';
 import { noSuchOrder } from '../refusals.ts';
 import { batchWithdrawn, getPayableList } from './sent-to-bank.ts';
 
@@ -37,6 +38,7 @@ export async function beginListDownload(
 ): Promise<ListToSend> {
   const order = await findOrder(store, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
+  await requireNoHold(store);
   const { orderNo } = order;
   const list = await getPayableList(store, order);
   const { paymentOrderVersionId, language, fileVersion } = list;

@@ -46,6 +46,7 @@ import type { Store, Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
 import { checkStations } from '../../ledger/check-stations.ts';
 import { findLateConcerns } from '../audit/gather-concerns.ts';
+import { requireNoHold } from '../hold/require-no-hold.ts';
 import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import { lockGuardsOfBills, lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
@@ -101,6 +102,7 @@ async function writeStep(tx: Transaction, request: ListRequest, reached: Reached
   const { paymentOrderId, paymentOrderVersionId, language, actor, billsPerStep = BILLS_PER_STEP } = request;
   const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
   requirePublishedVersion(version, order);
+  await requireNoHold(tx);
   const list = await findPaymentList(tx, order);
   if (list === null) await requireReadyForBank(tx, order, version.id);
   else if (list.withdrawals.length > 0) throw listWithdrawn(order);

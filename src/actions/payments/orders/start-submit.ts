@@ -23,6 +23,7 @@ import { forgetDrops } from '../../../store/payments/selection/session-bills.ts'
 import { findSession, type SessionRow } from '../../../store/payments/selection/sessions.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { requireNoApprover } from '../audit/named-approvers.ts';
+import { requireNoHold } from '../hold/require-no-hold.ts';
 import { requireNotAtBank } from '../lists/sent-to-bank.ts';
 import { noSuchOrder, noSuchSession, refuse, requireOpenOrder } from '../refusals.ts';
 import { storeSelectionFigures } from '../selection/session-figures.ts';
@@ -42,6 +43,7 @@ export async function submitSession(
   options: { readonly batchSize?: number | undefined; readonly expected?: SelectionTotal | undefined } = {},
 ): Promise<StartedSubmit> {
   const outcome = await store.transaction('start submit', async (tx) => {
+    await requireNoHold(tx);
     // 1. Lock and check the session. `order` is null at the first submit of a new order.
     const { session, order } = await lockForSubmit(tx, sessionId);
     requireSubmittable(session, order);

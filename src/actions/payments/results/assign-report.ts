@@ -7,8 +7,15 @@
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { standingPayments } from '../../../domain/payments/results/result-history.ts';
 import { RefusedError } from '../../../errors/errors.ts';
+import type { Db } from '../../../store/db.ts';
+import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
+import { findHeldOrderBillId } from '../../../store/payments/hold/recovery.ts';
 import { listMonthStates } from '../../../store/payments/results/earlier-payments.ts';
-import { listListedBills } from '../../../store/payments/results/named-order-bills.ts';
+import {
+  type BillWithOrder,
+  listListedBills,
+  listOrdersOfBills,
+} from '../../../store/payments/results/named-order-bills.ts';
 import {
   insertReport,
   listReportsBy,
@@ -28,6 +35,8 @@ const NO_IMPORT = '0';
 interface Assignment extends Pick<Decision, 'reason' | 'requester'> {
   readonly partnerOrgId: string;
   readonly platformStationId: string;
+  /** Each amount must be all that is unpaid of its month. */
+  readonly isExact?: boolean;
   /** Different months. Amounts are above 0. */
   readonly months: readonly { readonly billYearMonth: string; readonly amount?: string | undefined }[];
 }
@@ -37,11 +46,7 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
   const { partnerOrgId, platformStationId, months, reason, requester } = assignment;
   const station = { partnerOrgId, platformStationId };
   return store.transaction('assign report', async (tx) => {
-    const listed = await listListedBills(
-      tx,
-      station,
-      months.map((one) => one.billYearMonth),
-    );
+    const listed = await listTakingBills(tx, assignment);
     const payments = await lockPayments(
       tx,
       listed.map((one) => one.orderBillId),
@@ -57,11 +62,13 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
     );
     const ids: string[] = [];
     for (const [at, { billYearMonth, amount = null }] of months.entries()) {
+      const { billAmount, paid } = states[at]!;
+      if (assignment.isExact && !sumOf([paid, amount]).equals(billAmount ?? 0)) throw MONTHS_CHANGED;
       const own = listed
         .filter((one) => one.billYearMonth === billYearMonth)
         .map((one) => payments.get(one.orderBillId)!);
       const payment = choosePayment(report, own);
-      if (payment === undefined && (report.outcome !== 'PAID' || states[at]!.billAmount === null))
+      if (payment === undefined && (report.outcome !== 'PAID' || billAmount === null))
         throw noBill(billYearMonth);
       const subject: Partial<NewReport> =
         payment === undefined
@@ -104,6 +111,21 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
   });
 }
 
+/** Oldest first. After a restore, an order may have lost its list, so the bill that holds a month counts too (HLD-5). */
+async function listTakingBills(db: Db, assignment: Assignment): Promise<BillWithOrder[]> {
+  const months = assignment.months.map((one) => one.billYearMonth);
+  const listed = await listListedBills(db, assignment, months);
+  if ((await findPaymentHold(db)) === null) return listed;
+  const heldIds: (string | null)[] = [];
+  for (const month of months)
+    heldIds.push(await findHeldOrderBillId(db, assignment.platformStationId, month));
+  const held = await listOrdersOfBills(
+    db,
+    heldIds.filter((id) => id !== null),
+  );
+  return [...listed, ...held.filter(({ partnerOrgId }) => partnerOrgId === assignment.partnerOrgId)];
+}
+
 /** A return goes to the last payment that stands, and anything else to the month's last list. */
 function choosePayment(
   { outcome }: StoredReport,
@@ -121,6 +143,11 @@ function requireSum({ amount }: StoredReport, months: Assignment['months']): voi
     zh: `每个账期都须填写金额，合计须为 ${amount}，现为 ${moneyText(sum)}。`,
   });
 }
+
+const MONTHS_CHANGED = refuse('MONTHS_CHANGED', {
+  en: 'The unpaid amount of a month has just changed. Try again.',
+  zh: '账期的未付金额刚刚发生变化，请重试。',
+});
 
 const NOT_UNKNOWN = refuse('NOT_UNKNOWN', {
   en: 'Only a waiting report of an unknown payment can be given months.',

@@ -21,6 +21,7 @@ import { looksLikeResult } from '../../../domain/payments/results/result-words.t
 import type { Table } from '../../../files/table.ts';
 import { readClock } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
+import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import { instantOrNull, isoInstant } from '../../../store/instant.ts';
 import { listBatches, listTransfers } from '../../../store/payments/lists/batches.ts';
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
@@ -67,6 +68,7 @@ export async function* checkResults(
     ...survey,
     claimedBy,
     keys,
+    isHeld: (await findPaymentHold(db)) !== null,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
     takesOtherHouseholds: findAnswer(OTHER_HOUSEHOLD_IN_RESULTS, statements.answers) === 'take',
     now: isoInstant((await readClock(db)).now),

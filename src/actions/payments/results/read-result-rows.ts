@@ -3,7 +3,9 @@
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { maskedAccount, maskLongNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
+import { NO_RESULT_YET } from '../../../domain/payments/hold/payment-hold.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
+import { findPurposeMonths } from '../../../domain/payments/lists/transfer.ts';
 import {
   amountIn,
   compareAccount,
@@ -61,6 +63,8 @@ export interface Check extends RowSource {
   /** A person has answered that rows with another household's name belong to their stations (IMP-10). */
   readonly takesOtherHouseholds: boolean;
   readonly now: string;
+  /** Payments are held (HLD-4). */
+  readonly isHeld?: boolean;
 }
 
 /** A row about a transfer has one for each bill. */
@@ -168,8 +172,6 @@ export function readRow(
     needsOrder,
     needsConfirmation: isOld || (bill !== null && byAccount !== 'FOUND'),
   };
-  if (reading.isPending || barriers.length > 0 || faults.includes(why.ALL_PAID_NOT_STATED))
-    return { ...reading, report: null };
 
   const origin = {
     source: 'FILE',
@@ -178,6 +180,19 @@ export function readRow(
     ...namesOf(row),
     wholeAmount: row.whole?.reported?.replace('-', '') ?? null,
   } as const;
+  const [namedAs] = check.isHeld && bill === null ? findReferences(row.unknownReference ?? '') : [];
+  const isUnanswered = reading.isPending || faults.includes(why.ALL_PAID_NOT_STATED);
+  // No list holds the months of a lost transfer, and the bank may still pay it.
+  if (isUnanswered && namedAs !== undefined) {
+    const pending = {
+      outcome: 'UNCLEAR',
+      bankReason: NO_RESULT_YET,
+      namedAs,
+      doubt: 'UNKNOWN_BILL',
+    } as const;
+    return { ...reading, report: newReport({ ...pending, ...origin }) };
+  }
+  if (isUnanswered || barriers.length > 0) return { ...reading, report: null };
   const clear = reportOfRow(row, claim);
   if (faults.length === 0)
     return { ...reading, report: newReport({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? null }) };
@@ -284,6 +299,12 @@ function readUnknown(
   const namedAs = isSound ? unknownNameOf(row, claim, naming) : null;
   const clear = namedAs === null ? null : reportOfRow(row, claim);
   const [reference] = findReferences(row.unknownReference ?? '');
+  if (reference !== undefined && clear?.outcome === 'PAID')
+    return {
+      ...clear,
+      namedAs,
+      bankReason: findPurposeMonths(reference, [...row.unread, row.cells.failureReason]),
+    };
   if (reference !== undefined)
     return { ...(clear ?? { outcome: 'UNCLEAR' as const }), namedAs: namedAs ?? reference };
   return check.namesAnyBill && clear?.outcome === 'PAID' ? { ...clear, namedAs } : null;

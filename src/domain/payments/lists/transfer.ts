@@ -37,3 +37,8 @@ export function sharesOf(reported: string, ordered: readonly string[]): string[]
     return moneyText(amount(String(share)).dividedBy(100));
   });
 }
+
+/** The part of a purpose that names its months, such as `7-9月租金`, if a bank has returned it in one of these cells. */
+export function findPurposeMonths(reference: string, cells: readonly (string | null)[]): string | null {
+  return new RegExp(`${reference} ?([\\d年月、等个-]{2,30}租金)`).exec(cells.join('|'))?.[1] ?? null;
+}

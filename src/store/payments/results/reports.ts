@@ -7,7 +7,7 @@ import type { Db } from '../../db.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { AS, alias, assign, insertInto, pick, type Statement, sql } from '../../statement.ts';
-import { toDatetime } from '../../text-in-sql.ts';
+import { beginningWith, toDatetime } from '../../text-in-sql.ts';
 
 const report = alias(UnmatchedResult, 'u');
 
@@ -27,14 +27,19 @@ export interface StoredReport extends PlacedReport, ReportSubject {
   readonly createTime: string;
 }
 
-async function read(db: Db, index: Statement, condition: Statement): Promise<StoredReport[]> {
+async function read(
+  db: Db,
+  index: Statement,
+  condition: Statement,
+  limit: Statement = sql``,
+): Promise<StoredReport[]> {
   const rows = await db.many(
     sql`SELECT ${pick(report, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
                ${pick(report, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
                ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
                ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount')},
                ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
-          FROM ${report} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${report.id}`,
+          FROM ${report} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${report.id} ${limit}`,
   );
   return rows.map(({ resultTime, createTime, doubt, ...row }) => ({
     ...row,
@@ -177,4 +182,27 @@ export async function sumOpenResults(db: Db): Promise<{ results: number; amount:
           FROM ${report} FORCE INDEX (idx_unmatched_status) WHERE ${report.status} = 'OPEN'`,
   );
   return { results: Number(results), amount };
+}
+
+const IS_OPEN_AND_UNKNOWN = sql`${report.status} = 'OPEN' AND ${report.namedAs} IS NOT NULL`;
+
+/** Waiting reports of unknown payments, oldest first. */
+export function listUnknownReports(db: Db, afterId: string, limit: number): Promise<StoredReport[]> {
+  return read(
+    db,
+    sql`idx_unmatched_status`,
+    sql`${IS_OPEN_AND_UNKNOWN} AND ${report.id} > ${afterId}`,
+    sql`LIMIT ${limit}`,
+  );
+}
+
+export async function countUnknownReports(db: Db): Promise<number> {
+  const { reports } = await db.one(
+    sql`SELECT COUNT(*) ${AS.numeric('reports')} FROM ${report} FORCE INDEX (idx_unmatched_status) WHERE ${IS_OPEN_AND_UNKNOWN}`,
+  );
+  return Number(reports);
+}
+
+export function listReportsNamedLike(db: Db, beginning: string): Promise<StoredReport[]> {
+  return read(db, INDEXES.namedAs, sql`${report.namedAs} LIKE ${beginningWith(beginning)}`);
 }

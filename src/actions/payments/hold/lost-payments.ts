@@ -1,0 +1,78 @@
+/**
+ * Finds the months of the unknown payments that wait after a restore, and books those that fit (HLD-5). Each report is
+ * decided in a transaction of its own, as if a clerk had done it by hand.
+ */
+
+import { type LostPaymentPlan, planLostPayment } from '../../../domain/payments/hold/lost-payment.ts';
+import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
+import type { Text } from '../../../domain/text.ts';
+import { RefusedError } from '../../../errors/errors.ts';
+import type { Db } from '../../../store/db.ts';
+import { findPaymentHold, type Hold } from '../../../store/installation/payment-holds.ts';
+import { listPayableMonths } from '../../../store/payments/hold/recovery.ts';
+import { listHolds, listPayeesEndingIn } from '../../../store/payments/results/report-holds.ts';
+import {
+  listReportsNamedLike,
+  listUnknownReports,
+  type StoredReport,
+} from '../../../store/payments/results/reports.ts';
+import type { Store } from '../../../store/transaction.ts';
+import { refuse } from '../refusals.ts';
+import { assignReport } from '../results/assign-report.ts';
+import { type Decision, decideReports } from '../results/decide-reports.ts';
+
+const REPORTS_PER_REQUEST = 100;
+
+export const NOT_HELD = refuse('PAYMENTS_NOT_HELD', { en: 'Payments are not held.', zh: '付款未暂停。' });
+
+export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<LostPaymentPlan> {
+  const named = await listReportsNamedLike(db, findReferences(report.namedAs!)[0] ?? report.namedAs!);
+  const held = (await listHolds(db, [report.id])).map((one) => one.platformStationId);
+  // The payee may have been lost too, and entered again since the report came.
+  const payees = await listPayeesEndingIn(db, held.length === 0 ? [report.accountLastFour ?? ''] : []);
+  const entered = payees.flatMap(({ holder, subjectId }) => (holder === report.holder ? subjectId : []));
+  return planLostPayment({
+    report,
+    others: named.filter(({ id }) => id !== report.id),
+    months: await listPayableMonths(db, [...held, ...entered]),
+    missingSince: hold?.missingSince ?? null,
+  });
+}
+
+interface BookingRequest extends Pick<Decision, 'reason' | 'requester'> {
+  readonly afterId: string;
+  readonly takesOldest: boolean;
+}
+
+interface Step extends Record<'booked' | 'dismissed' | 'left', number> {
+  readonly refused: { readonly id: string; readonly code: string; readonly message: Text }[];
+  readonly nextCursor: string | null;
+}
+
+/** @throws RefusedError `PAYMENTS_NOT_HELD` */
+export async function bookLostPayments(
+  store: Store,
+  { afterId, takesOldest, ...decision }: BookingRequest,
+): Promise<Step> {
+  const hold = await findPaymentHold(store);
+  if (hold === null) throw NOT_HELD;
+  const reports = await listUnknownReports(store, afterId, REPORTS_PER_REQUEST);
+  const nextCursor = reports[REPORTS_PER_REQUEST - 1]?.id ?? null;
+  const step: Step = { booked: 0, dismissed: 0, left: 0, refused: [], nextCursor };
+  for (const report of reports) {
+    const { verdict, months } = await planReport(store, hold, report);
+    try {
+      if (verdict === 'FITS' || (verdict === 'OLDEST_FITS' && takesOldest)) {
+        await assignReport(store, report.id, { ...months[0]!, ...decision, months, isExact: true });
+        step.booked += 1;
+      } else if (verdict === 'MOVED_NOTHING') {
+        const undecided = await decideReports(store, { ...decision, ids: [report.id], decision: 'DISMISS' });
+        step.dismissed += 1 - undecided.length;
+      }
+    } catch (error) {
+      if (!(error instanceof RefusedError)) throw error;
+      step.refused.push({ id: report.id, code: error.code, message: error.detail });
+    }
+  }
+  return { ...step, left: reports.length - step.booked - step.dismissed };
+}

@@ -1,0 +1,173 @@
+/** The hold of all payments after a restore, and the way out of it (HLD). */
+import { z } from 'zod';
+import { bookLostPayments, planReport } from '../../../actions/payments/hold/lost-payments.ts';
+import { resumePayments } from '../../../actions/payments/hold/resume-payments.ts';
+import {
+  HOLD_CAUSES,
+  LOST_PAYMENT_WORDS,
+  type LostPaymentVerdict,
+} from '../../../domain/payments/hold/payment-hold.ts';
+import { findPaymentHold, holdPayments } from '../../../store/installation/payment-holds.ts';
+import { listAccess, listUnansweredOrders } from '../../../store/payments/hold/recovery.ts';
+import { countUnknownReports, listUnknownReports } from '../../../store/payments/results/reports.ts';
+import * as fields from '../../body-fields.ts';
+import { count, id, instant, money, month, namedSchema, text } from '../../fields.ts';
+import { column } from '../../headings.ts';
+import { readIdCursor } from '../../list-parameters.ts';
+import { reasonForAudit } from '../../reason-body.ts';
+import { command, list, show } from '../../route.ts';
+
+const paymentHold = namedSchema(
+  'PaymentHold',
+  z.strictObject({
+    hold: z
+      .strictObject({
+        cause: z.enum(HOLD_CAUSES),
+        missingSince: instant.nullable().meta({ description: 'Later changes may be lost. Null: not known.' }),
+        heldTime: instant,
+        heldBy: text,
+        reason: text.nullable(),
+      })
+      .nullable()
+      .meta({ description: 'Null: payments are not held.' }),
+  }),
+);
+
+const showHold = show('GET /payment-hold', {
+  id: 'showPaymentHold',
+  summary: 'Show whether all payments are held',
+  answer: paymentHold,
+  read: async ({ store }) => ({ hold: await findPaymentHold(store) }),
+});
+
+const beginHold = command('POST /payment-hold', {
+  id: 'holdPayments',
+  summary: 'Hold all payments, for example after the restore of a snapshot',
+  role: 'admin',
+  body: z.strictObject({ reason: reasonForAudit, missingSince: z.iso.datetime({ offset: true }).optional() }),
+  answer: paymentHold,
+  async run({ store }, { reason, missingSince }, { operator }) {
+    const since =
+      missingSince === undefined
+        ? null
+        : new Date(Math.max(0, Math.min(Date.parse(missingSince), Date.now())));
+    await holdPayments(store, { cause: 'REQUEST', missingSince: since, actor: operator.name, reason });
+    return { hold: await findPaymentHold(store) };
+  },
+});
+
+const endHold = command('POST /payment-hold/end', {
+  id: 'resumePayments',
+  summary: 'Confirm that the books have all payments of the bank, and resume payments',
+  role: 'admin',
+  body: z.strictObject({ reason: reasonForAudit }),
+  answer: paymentHold,
+  async run({ store }, { reason }, { operator }) {
+    await resumePayments(store, operator.name, reason);
+    return { hold: null };
+  },
+});
+
+const names = z.array(text);
+
+const showOpenItems = show('GET /payment-hold/open-items', {
+  id: 'showHoldItems',
+  summary:
+    'Show the orders that may have gone to the bank, the number of unknown payments, and who has access',
+  answer: namedSchema(
+    'HoldItems',
+    z.strictObject({
+      orders: z.array(z.strictObject({ id, orderNo: text, partnerName: text })),
+      unknownReports: count,
+      access: z.strictObject({ users: names, tokens: names, keys: names, callbacks: names }),
+    }),
+  ),
+  read: async ({ store }) => ({
+    orders: await listUnansweredOrders(store),
+    unknownReports: await countUnknownReports(store),
+    access: await listAccess(store),
+  }),
+});
+
+const listUnknown = list('GET /unknown-payments', {
+  id: 'listUnknownPayments',
+  summary: 'List the waiting reports of unknown payments, with the months that they fit',
+  filters: {},
+  item: namedSchema(
+    'UnknownPayment',
+    z.strictObject({
+      id,
+      namedAs: text,
+      holder: text.nullable(),
+      amount: money.nullable(),
+      verdict: z.enum(Object.keys(LOST_PAYMENT_WORDS) as LostPaymentVerdict[]),
+      platformStationId: id.nullable(),
+      months: z.array(month),
+    }),
+  ),
+  pageName: 'UnknownPayments',
+  file: {
+    name: { en: 'unknown-payments', zh: '找不到账单的付款' },
+    columns: [
+      column('id', 'Report', '结果编号'),
+      column('namedAs', 'Unknown bill or reference', '找不到的账单或参考号'),
+      column('holder', 'Name in the row', '该行的姓名'),
+      'amount',
+      column('months', 'Months that fit', '吻合的账期'),
+      column('verdict', 'Finding', '核对结果'),
+    ],
+    words: { verdict: LOST_PAYMENT_WORDS },
+  },
+  async read({ store }, _, { cursor, limit }) {
+    const hold = await findPaymentHold(store);
+    const reports = await listUnknownReports(store, readIdCursor(cursor) ?? '0', limit + 1);
+    const items = [];
+    for (const report of reports.slice(0, limit)) {
+      const { verdict, months } = await planReport(store, hold, report);
+      const { namedAs, holder, amount } = report;
+      const found = {
+        platformStationId: months[0]?.platformStationId ?? null,
+        months: months.map((one) => one.billYearMonth),
+      };
+      items.push({ id: report.id, namedAs: namedAs!, holder, amount, verdict, ...found });
+    }
+    return { items, nextCursor: reports.length > limit ? items.at(-1)!.id : null };
+  },
+});
+
+const bookUnknown = command('POST /unknown-payments/bookings', {
+  id: 'bookUnknownPayments',
+  summary: 'While payments are held, book those of the next 100 unknown payments that fit',
+  role: 'clerk',
+  body: z.strictObject({
+    reason: reasonForAudit,
+    takesOldest: z
+      .boolean()
+      .optional()
+      .meta({ description: 'True: also those with the verdict OLDEST_FITS.' }),
+    cursor: fields.id.optional().meta({ description: '`nextCursor` of the last answer.' }),
+  }),
+  answer: namedSchema(
+    'UnknownPaymentBookings',
+    z.strictObject({
+      booked: count,
+      dismissed: count,
+      left: count,
+      refused: z.array(z.strictObject({ id, code: text, message: text })),
+      nextCursor: id.nullable(),
+    }),
+  ),
+  async run({ store }, { reason, takesOldest = false, cursor = '0' }, { operator, language }) {
+    const step = await bookLostPayments(store, { reason, takesOldest, afterId: cursor, requester: operator });
+    return { ...step, refused: step.refused.map((one) => ({ ...one, message: one.message[language] })) };
+  },
+});
+
+export const PAYMENT_HOLD_ROUTES = [
+  showHold,
+  beginHold,
+  endHold,
+  showOpenItems,
+  listUnknown,
+  bookUnknown,
+] as const;

@@ -1,0 +1,100 @@
+/** Decides which months a payment of a lost list has paid, or why a person must say it (HLD-5). */
+
+import { amount, sumOf } from '../../money.ts';
+import { dayOf } from '../../month.ts';
+import { findReferences } from '../lists/payment-reference.ts';
+import { purposeOf } from '../lists/transfer.ts';
+import type { PlacedReport } from '../results/report.ts';
+import { type LostPaymentVerdict, NO_RESULT_YET } from './payment-hold.ts';
+
+export interface PayableMonth {
+  readonly partnerOrgId: string;
+  readonly platformStationId: string;
+  readonly billYearMonth: string;
+  /** Still unpaid; above 0. */
+  readonly amount: string;
+  /** Of the month's payee; null without one. */
+  readonly lastFour: string | null;
+  readonly isOnList: boolean;
+}
+
+export interface LostPayment {
+  readonly report: PlacedReport;
+  /** The other reports with its reference, or else with its name. */
+  readonly others: readonly PlacedReport[];
+  /** Of the stations that it fits, oldest first. */
+  readonly months: readonly PayableMonth[];
+  readonly missingSince: string | null;
+}
+
+export interface LostPaymentPlan {
+  readonly verdict: LostPaymentVerdict;
+  /** Empty unless the verdict is `FITS` or `OLDEST_FITS`. */
+  readonly months: readonly PayableMonth[];
+}
+
+export function planLostPayment(payment: LostPayment): LostPaymentPlan {
+  const verdict = findObstacle(payment);
+  if (verdict !== null) return { verdict, months: [] };
+  const runs = listFittingRuns(payment);
+  const [first] = runs;
+  if (first === undefined) return { verdict: 'NO_MONTHS', months: [] };
+  if (runs.some(([one]) => stationOf(one!) !== stationOf(first[0]!)))
+    return { verdict: 'SEVERAL_STATIONS', months: [] };
+  return { verdict: runs.length === 1 ? 'FITS' : 'OLDEST_FITS', months: first };
+}
+
+/** The first case that fits applies. */
+function findObstacle({ report, others, months, missingSince }: LostPayment): LostPaymentVerdict | null {
+  const { outcome, time, namedAs, doubt } = report;
+  const hasReference = findReferences(namedAs!).length > 0;
+  const clear = others.filter((one) => one.outcome !== 'UNCLEAR' && !namesOtherMonth(one, report));
+  const standing = clear.filter((one) => one.status === 'OPEN' || one.mismatch === 'ASSIGNED');
+  if (doubt === 'REOPENED') return 'OTHER_REPORTS';
+  if (isPending(report)) return clear.length > 0 ? 'MOVED_NOTHING' : 'UNANSWERED';
+  if (outcome === 'UNCLEAR') return 'UNANSWERED';
+  if (standing.some((one) => one.outcome !== 'FAILED' || outcome !== 'FAILED')) return 'OTHER_REPORTS';
+  if (outcome === 'FAILED' && hasReference) return 'MOVED_NOTHING';
+  if (outcome !== 'PAID') return 'NO_PAYMENT';
+  // Without a reference, only its day tells the payment from one that the books have.
+  if (!hasReference && (time === null || missingSince === null || dayOf(time) < dayOf(missingSince)))
+    return 'MAY_BE_OLD';
+  return months.some(({ isOnList }) => isOnList) ? 'LIST_AT_BANK' : null;
+}
+
+function isPending({ outcome, bankReason }: PlacedReport): boolean {
+  return outcome === 'UNCLEAR' && bankReason === NO_RESULT_YET;
+}
+
+/** A row of our own list is named by reference, station and month. */
+function monthIn({ namedAs }: PlacedReport): string | undefined {
+  return / (\d{4}-\d\d)$/.exec(namedAs!)?.[1];
+}
+
+function namesOtherMonth(one: PlacedReport, other: PlacedReport): boolean {
+  return new Set([one, other].flatMap((report) => monthIn(report) ?? [])).size > 1;
+}
+
+const stationOf = (month: PayableMonth): string => `${month.partnerOrgId}/${month.platformStationId}`;
+
+/** The runs of a station's payable months that have the report's payee and sum, and the months that its row names. */
+function listFittingRuns({ report, months }: LostPayment): PayableMonth[][] {
+  const { accountLastFour, bankReason, namedAs } = report;
+  const [reference] = findReferences(namedAs!);
+  const own = months.filter(
+    ({ lastFour, billYearMonth }) =>
+      (accountLastFour ?? lastFour) === lastFour && (monthIn(report) ?? billYearMonth) === billYearMonth,
+  );
+  const hasPurpose = (run: readonly PayableMonth[]): boolean =>
+    reference === undefined ||
+    bankReason === null ||
+    purposeOf(
+      reference,
+      run.map((one) => one.billYearMonth),
+    ) === `${reference} ${bankReason}`;
+  return [...Map.groupBy(own, stationOf).values()]
+    .flatMap((all) =>
+      all.flatMap((_, from) => all.slice(from).map((_, at) => all.slice(from, from + at + 1))),
+    )
+    .filter((run) => sumOf(run.map((one) => one.amount)).equals(amount(report.amount)) && hasPurpose(run));
+}

@@ -1,0 +1,51 @@
+/** Why all payments are held (HLD-2). */
+
+import type { Text } from '../../text.ts';
+export const HOLD_CAUSES = ['RESTORE', 'LOADED_DUMP', 'COPIED_FOLDER', 'REQUEST'] as const;
+export type HoldCause = (typeof HOLD_CAUSES)[number];
+
+export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
+  RESTORE: { en: 'A backup was restored', zh: '已从备份恢复数据' },
+  LOADED_DUMP: { en: 'The database was loaded from a dump', zh: '数据库已由导出文件重新载入' },
+  COPIED_FOLDER: { en: 'The data folder is a copy', zh: '数据目录是一份副本' },
+  REQUEST: { en: 'An admin has asked for it', zh: '管理员要求暂停' },
+};
+
+/** Stands as the bank's reason in the report of a pending row (HLD-4). */
+export const NO_RESULT_YET = '尚无最终结果 / No final result yet';
+
+/** What becomes of the report of an unknown payment, or what a person has to do first (HLD-5). */
+export const LOST_PAYMENT_WORDS = {
+  FITS: { en: 'Fits exactly', zh: '完全吻合' },
+  OLDEST_FITS: { en: 'Several months fit; these are the oldest', zh: '多个账期吻合，所列为最早的账期' },
+  MOVED_NOTHING: {
+    en: 'A failure or an outdated row; it will be dismissed',
+    zh: '付款失败或该行已过时，将被忽略',
+  },
+  UNANSWERED: {
+    en: 'No clear result: import the bank’s final file',
+    zh: '没有明确结果：请导入银行的最终回盘',
+  },
+  OTHER_REPORTS: {
+    en: 'It has further reports, or was reopened: decide by hand',
+    zh: '同一笔还有其他结果，或被重新打开：请手工处理',
+  },
+  NO_PAYMENT: { en: 'A return or a failure: decide by hand', zh: '退票或付款失败：请手工处理' },
+  MAY_BE_OLD: {
+    en: 'No reference, and may be booked already: decide by hand',
+    zh: '没有参考号，可能早已入账：请手工处理',
+  },
+  LIST_AT_BANK: {
+    en: 'The station is on an unanswered list: import its results first',
+    zh: '该电站在尚无结果的付款清单中：请先导入它的回盘',
+  },
+  NO_MONTHS: {
+    en: 'No payable months fit: enter the lost payee, bills or verification first',
+    zh: '没有吻合的可付账期：请先补录收款账户、账单或校核',
+  },
+  SEVERAL_STATIONS: {
+    en: 'Several stations fit: name the months by hand',
+    zh: '多个电站吻合：请手工指定账期',
+  },
+} as const;
+export type LostPaymentVerdict = keyof typeof LOST_PAYMENT_WORDS;

@@ -1,0 +1,164 @@
+/**
+ * Stores the hold of all payments, and notices a database that was loaded from a dump (HLD-2).
+ *
+ * A dump and a replica both have newly created tables. But a replica has got writes since then, while everything in a
+ * dump is older than its tables. So Rooftally notes regularly that it runs, and compares that time with the table's.
+ */
+import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
+import { recordOperation } from '../audit/operation-audit.ts';
+import type { Db } from '../db.ts';
+import { PaymentHold } from '../entities/installation.ts';
+import { PaymentList } from '../entities/payment-list.ts';
+import { instantOrNull, isoInstant } from '../instant.ts';
+import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { toDatetime } from '../text-in-sql.ts';
+import type { Store, Transaction } from '../transaction.ts';
+import { SERVER_ID } from './installations.ts';
+
+const h = alias(PaymentHold, 'payment_hold');
+const list = alias(PaymentList, 'list');
+const SYSTEM = 'system';
+const TABLE_TIME = sql`(SELECT create_time FROM information_schema.tables
+  WHERE table_schema = DATABASE() AND table_name = ${PaymentHold.meta.tableName})`;
+const IS_LOADED = sql`(${TABLE_TIME} <> ${h.tableTime}
+  AND (${TABLE_TIME} > ${h.aliveTime} OR ${h.serverId} = CAST(${SERVER_ID} AS BINARY)))`;
+const ALIVE = assign(h, { aliveTime: sql`NOW(3)`, serverId: SERVER_ID, tableTime: TABLE_TIME });
+
+export interface Hold {
+  readonly cause: HoldCause;
+  /** Null if the person who asked for the hold did not say. */
+  readonly missingSince: string | null;
+  readonly heldTime: string;
+  readonly heldBy: string;
+  readonly reason: string | null;
+}
+
+/** A dump that was loaded a moment ago counts already, before `noticeLoadedDump` has stored its hold. */
+export async function findPaymentHold(db: Db): Promise<Hold | null> {
+  const row = await db.maybeOne(
+    sql`SELECT ${pick(h, 'cause', 'missingSince', 'heldTime', 'heldBy', 'reason', 'aliveTime')},
+               IF(${IS_LOADED}, NOW(3), NULL) ${AS.textOrNull('loadedTime')} FROM ${h} WHERE ${h.id} = 1`,
+  );
+  if (row === null) return null;
+  const { cause, heldBy, reason, loadedTime } = row;
+  if (cause !== null)
+    return {
+      cause,
+      missingSince: instantOrNull(row.missingSince),
+      heldTime: isoInstant(row.heldTime!),
+      heldBy: heldBy!,
+      reason,
+    };
+  if (loadedTime === null) return null;
+  return {
+    cause: 'LOADED_DUMP',
+    missingSince: isoInstant(row.aliveTime),
+    heldTime: isoInstant(loadedTime),
+    heldBy: SYSTEM,
+    reason: null,
+  };
+}
+
+/** Whether the version's payment list was begun before the last hold. */
+export async function isListBeforeHold(db: Db, versionId: string): Promise<boolean> {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(h, 'id')} FROM ${h} JOIN ${list} ON ${list.createTime} < ${h.heldTime}
+         WHERE ${h.id} = 1 AND ${list.paymentOrderVersionId} = ${versionId}`,
+  );
+  return found !== null;
+}
+
+interface NewHold {
+  readonly cause: HoldCause;
+  readonly missingSince: Date | null;
+  readonly actor?: string;
+  readonly reason?: string;
+}
+
+export function holdPayments(store: Store, hold: NewHold): Promise<void> {
+  return store.transaction('hold payments', async (tx) => {
+    await insertRowIfNew(tx);
+    if (hold.cause === 'REQUEST') await noticeLoadedDump(tx);
+    await writeHold(tx, hold);
+  });
+}
+
+/** The data folder of `rooftally start`, as it is now. */
+export interface FolderIdentity {
+  /** Those of the folder's markers. A copy has other ones. */
+  readonly found: readonly string[];
+  /** The one that the next start must find. */
+  readonly next: string;
+}
+
+/** Runs at every start, before any work. */
+export function noticeRestoreAtStart(store: Store, folder?: FolderIdentity): Promise<void> {
+  return store.transaction('notice restore', async (tx) => {
+    await insertRowIfNew(tx);
+    if (folder !== undefined) await noticeCopiedFolder(tx, folder);
+    await noticeLoadedDump(tx);
+  });
+}
+
+async function noticeCopiedFolder(tx: Transaction, { found, next }: FolderIdentity): Promise<void> {
+  const { folderIdentity, aliveTime, cause } = (await lockRow(tx))!;
+  if (folderIdentity !== null && !found.includes(folderIdentity) && cause !== 'RESTORE')
+    await writeHold(tx, { cause: 'COPIED_FOLDER', missingSince: new Date(isoInstant(aliveTime)) });
+  await changeRow(tx, 'noting the data folder', assign(h, { folderIdentity: next }));
+}
+
+/** Locks the hold. A missing row is not made here: a dump that is being loaded would fail on it. */
+export async function noticeLoadedDump(tx: Transaction): Promise<void> {
+  const row = await lockRow(tx);
+  if (row === null) return;
+  const { isLoaded } = await tx.one(
+    sql`SELECT ${IS_LOADED} ${AS.numericOrNull('isLoaded')} FROM ${h} WHERE ${h.id} = 1`,
+  );
+  if (Number(isLoaded) === 1)
+    await writeHold(tx, { cause: 'LOADED_DUMP', missingSince: new Date(isoInstant(row.aliveTime)) });
+  else await changeRow(tx, 'noting that Rooftally runs', ALIVE);
+}
+
+export function clearHold(tx: Transaction): Promise<void> {
+  return changeRow(tx, 'ending the hold of payments', assign(h, { cause: null }));
+}
+
+/** If payments are held already, data is missing since the earlier of the two times. */
+async function writeHold(tx: Transaction, { cause, actor = SYSTEM, ...given }: NewHold): Promise<void> {
+  const before = (await lockRow(tx))!;
+  const times = [before.cause && instantOrNull(before.missingSince), given.missingSince?.toISOString()];
+  const [missingSince = null] = times.filter((time) => time != null).sort();
+  const reason = given.reason ?? null;
+  const hold = {
+    cause,
+    missingSince: missingSince && toDatetime(missingSince),
+    heldTime: sql`NOW(3)`,
+    heldBy: actor,
+    reason,
+  };
+  await changeRow(tx, 'holding payments', sql`${assign(h, hold)}, ${ALIVE}`);
+  await recordOperation(tx, {
+    actor,
+    action: 'PAYMENTS_HOLD',
+    target: 'payments',
+    before: null,
+    after: { holdCause: cause, missingSince },
+    reason,
+  });
+}
+
+async function insertRowIfNew(tx: Transaction): Promise<void> {
+  await tx.change(sql`${insertInto(PaymentHold, { id: 1 })} ON DUPLICATE KEY UPDATE ${h.id} = ${h.id}`);
+}
+
+function lockRow(
+  tx: Transaction,
+): Promise<Picked<typeof h, 'cause' | 'missingSince' | 'aliveTime' | 'folderIdentity'> | null> {
+  return tx.maybeOne(
+    sql`SELECT ${pick(h, 'cause', 'missingSince', 'aliveTime', 'folderIdentity')} FROM ${h} WHERE ${h.id} = 1 FOR UPDATE`,
+  );
+}
+
+async function changeRow(tx: Transaction, what: string, values: Statement): Promise<void> {
+  await tx.changeExactly(1, what, sql`UPDATE ${h} SET ${values} WHERE ${h.id} = 1`);
+}

@@ -1,0 +1,177 @@
+/** A dump is loaded after the bank has paid. */
+import { expect } from 'chai';
+import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
+import { newReference } from '../../../src/domain/payments/lists/payment-reference.ts';
+import { PaymentHold } from '../../../src/store/entities/installation.ts';
+import { noticeRestoreAtStart } from '../../../src/store/installation/payment-holds.ts';
+import { alias, sql } from '../../../src/store/statement.ts';
+import { dumpDatabase } from '../../support/servers/backups.ts';
+import { ask } from '../../support/worlds/payments.ts';
+import {
+  type Company,
+  codeOf,
+  type Order,
+  openTreasury,
+  QUARTER,
+  type Row,
+  type Treasury,
+  transfersOf,
+} from '../lists/transfers-set-up.ts';
+
+const Hold = alias(PaymentHold);
+const [ALL, NONE] = [
+  [110, 110, 110],
+  [0, 0, 0],
+];
+
+describe('the hold of payments', function () {
+  this.timeout(240_000);
+  let t: Treasury;
+  before(async () => {
+    t = await openTreasury();
+    await noticeRestoreAtStart(t.world.store);
+  });
+  after(() => t.world.close());
+  afterEach(async () => {
+    await t.decide(await t.waiting(), 'DISMISS');
+    await resume();
+  });
+
+  const hold = (body = {}) => t.world.plane.ask('POST', '/payment-hold', { reason: 'Snapshot', ...body });
+  const resume = async () =>
+    codeOf(await t.world.plane.ask('POST', '/payment-hold/end', { reason: 'Compared' }));
+  const cause = async () => (await t.get('/payment-hold')).hold?.cause ?? null;
+  const verdicts = async () => (await t.get('/unknown-payments')).items.map(({ verdict }) => verdict);
+  const book = async (body = {}) => (await t.post('Lin', '/unknown-payments/bookings', body)).body;
+
+  async function send(order: Order) {
+    await order.makeList();
+    return transfersOf((await order.download()).bytes);
+  }
+
+  function lostRow({ payees }: Company, at: number, amount: string, months = ''): Row {
+    const reference = newReference();
+    return {
+      accountNo: payees[at]!.accountNo,
+      holder: '刘䶮𠮷',
+      amount,
+      reference,
+      purpose: `${reference} ${months}`,
+    };
+  }
+
+  it('HLD-1 HLD-2 HLD-5 HLD-6 no month is paid twice, whether its order, its list or its download was lost', async () => {
+    const companies = [await t.addCompany(), await t.addCompany(), await t.addCompany()] as const;
+    for (const company of companies) await company.saveTemplate();
+    const [unordered] = companies;
+    const [approved, listed] = [await companies[1].approveOrder(), await companies[2].approveOrder()];
+    await listed.makeList();
+    const backup = await dumpDatabase(t.world.store);
+    const sent = [await send(await unordered.approveOrder()), await send(approved), await send(listed)];
+    // The bank pays only the first household of each list.
+    const paid = sent.map(([first]) => first!);
+    expect(await t.upload(paid)).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
+
+    await backup.restore();
+    expect(await cause()).to.equal('LOADED_DUMP');
+    expect((await readUnmatchedResults(t.world.store)).paymentsHeld).to.equal(true);
+    const session = await ask(t.world, '/payment-sessions', {
+      partnerOrgId: unordered.partnerOrgId,
+      months: QUARTER,
+    });
+    expect([
+      codeOf(await t.world.plane.ask('POST', `/payment-sessions/${session.id}/submit`, {})),
+      codeOf(await t.world.plane.ask('POST', `${approved.path}/payment-list`, approved.version)),
+      (await t.download(`${listed.path}/payment-list`)).code,
+      (await listed.download('batchNo=1&again=true')).code,
+    ]).to.deep.equal(Array(4).fill('PAYMENTS_HELD'));
+    expect((await t.get('/payment-hold/open-items')).orders.map(({ id }) => id)).to.include.members([
+      approved.id,
+      listed.id,
+    ]);
+
+    const file = [
+      '付款参考号,账号,户名,金额',
+      ...paid.map((one) => [one.reference, one.accountNo, one.holder, one.amount].join()),
+    ].join('\n');
+    await t.upload(file);
+    expect(await verdicts(), 'nobody has said that the rows are paid').to.deep.equal([
+      'UNANSWERED',
+      'UNANSWERED',
+    ]);
+    await t.upload(file, undefined, { allPaid: true });
+    expect(await resume()).to.equal('UNKNOWN_PAYMENTS_WAIT');
+    expect(await book()).to.deep.include({ booked: 2, left: 0, refused: [] });
+    await t.upload(paid);
+    expect(await resume()).to.equal(200);
+
+    for (const company of companies) expect(await company.paid()).to.deep.equal([ALL, NONE]);
+    const again = [...(await send(await unordered.approveOrder())), ...(await send(approved))];
+    expect(again.map(({ accountNo }) => accountNo)).to.deep.equal([
+      sent[0]![1]!.accountNo,
+      sent[1]![1]!.accountNo,
+    ]);
+    for (const action of ['PAYMENTS_HOLD', 'PAYMENTS_RESUME'])
+      expect((await t.get(`/operations?action=${action}`)).items, action).to.not.be.empty;
+    await t.expectSoundBooks();
+  });
+
+  it('HLD-2 on another server, a table that was written since its creation is a replica, and any other a dump', async () => {
+    const { store } = t.world;
+    const moveTo = (aliveTime: ReturnType<typeof sql>) =>
+      store.change(
+        sql`UPDATE ${Hold} SET ${Hold.serverId} = 'former', ${Hold.tableTime} = '2026-01-01', ${Hold.aliveTime} = ${aliveTime}`,
+      );
+    await moveTo(sql`NOW(3)`);
+    await noticeRestoreAtStart(store);
+    expect(await cause()).to.equal(null);
+    await moveTo(sql`'2026-02-01'`);
+    await noticeRestoreAtStart(store);
+    expect(await cause()).to.equal('LOADED_DUMP');
+    expect((await hold({ missingSince: '2026-03-01T00:00:00Z' })).body.hold!.missingSince).to.equal(
+      '2026-02-01T00:00:00.000Z',
+    );
+  });
+
+  it('HLD-5 equal months are told apart by the purpose, or taken from the oldest on request', async () => {
+    const company = await t.addCompany(3);
+    await hold();
+    await t.upload([
+      lostRow(company, 0, '110.00', '2月租金'),
+      lostRow(company, 1, '110.00'),
+      lostRow(company, 1, '110.00'),
+      lostRow(company, 2, '110.00', '4月租金'),
+    ]);
+    expect(await verdicts()).to.deep.equal(['FITS', 'OLDEST_FITS', 'OLDEST_FITS', 'NO_MONTHS']);
+    expect(await book()).to.include({ booked: 1, left: 3 });
+    expect(await book({ takesOldest: true })).to.include({ booked: 2, left: 1 });
+    expect(await company.paid()).to.deep.equal([[0, 110, 0], [110, 110, 0], NONE]);
+  });
+
+  it('HLD-4 HLD-5 a pending transfer keeps the hold until its result comes, and a returned one needs a person', async () => {
+    const company = await t.addCompany(3);
+    const rows = [0, 1, 2].map((at) => lostRow(company, at, '330.00'));
+    await hold();
+    await t.upload(rows.map((row) => ({ ...row, result: '处理中' })));
+    expect(await book()).to.include({ left: 3 });
+    expect(await resume()).to.equal('UNKNOWN_PAYMENTS_WAIT');
+    await t.upload([rows[0]!, { ...rows[1]!, result: '失败' }, rows[2]!, { ...rows[2]!, result: '退票' }]);
+    expect(await book()).to.include({ booked: 1, dismissed: 4 });
+    expect(await verdicts()).to.deep.equal(['OTHER_REPORTS', 'OTHER_REPORTS']);
+    expect(await company.paid()).to.deep.equal([ALL, NONE, NONE]);
+  });
+
+  it('HLD-5 HLD-6 a list from before the hold takes no unknown payment, and its first download warns', async () => {
+    const company = await t.addCompany(1);
+    await company.saveTemplate();
+    const order = await company.approveOrder();
+    await order.makeList();
+    await hold();
+    await t.upload([lostRow(company, 0, '330.00')]);
+    expect(await verdicts()).to.deep.equal(['LIST_AT_BANK']);
+    await t.decide(await t.waiting(), 'DISMISS');
+    await resume();
+    expect((await order.download()).code).to.equal('MAY_BE_AT_BANK');
+    expect((await book()).code).to.equal('PAYMENTS_NOT_HELD');
+  });
+});
