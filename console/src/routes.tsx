@@ -96,6 +96,10 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'payment-hold',
+          lazy: async () => ({ Component: (await import('./payments/hold/hold-page.tsx')).HoldPage }),
+        },
+        {
           path: 'earlier-payments',
           lazy: async () => ({
             Component: (await import('./payments/results/earlier-payments.tsx')).EarlierPaymentsPage,

@@ -17,6 +17,7 @@ const EXPLAINS: Readonly<Record<string, readonly string[]>> = {
   statement: ['statements'],
   reconcile: ['bank'],
   rent: ['stations', 'household-accounts'],
+  mistakes: ['payment-hold'],
   files: ['imports'],
 };
 

@@ -31,6 +31,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { Link, NavLink, Outlet, useLocation } from 'react-router';
 import type { UserRole } from '../api/client.ts';
 import { ManualLink } from '../manual/manual-link.tsx';
+import { HoldBanner } from '../payments/hold/hold-banner.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import type { Texts } from '../texts/zh.ts';
 import { useMe } from '../use-has-role.ts';
@@ -113,6 +114,7 @@ export function Shell() {
         <Preferences />
       </header>
       <main id="content" tabIndex={-1}>
+        <HoldBanner />
         <Outlet />
       </main>
     </div>

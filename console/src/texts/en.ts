@@ -12,6 +12,7 @@ import * as partners from '../partners/texts-en.ts';
 import * as payees from '../payees/texts-en.ts';
 import * as paying from '../payments/accounts/texts-en.ts';
 import * as auditing from '../payments/audit/texts-en.ts';
+import * as hold from '../payments/hold/texts-en.ts';
 import * as paymentList from '../payments/lists/texts-en.ts';
 import * as overpayments from '../payments/overpayments/texts-en.ts';
 import * as results from '../payments/results/texts-en.ts';
@@ -143,6 +144,7 @@ export const en: Texts = {
   ...paymentList,
   ...payments,
   ...results,
+  ...hold,
   ...pushes,
   ...statements,
   ...bank,

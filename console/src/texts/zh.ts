@@ -15,6 +15,7 @@ import * as partners from '../partners/texts-zh.ts';
 import * as payees from '../payees/texts-zh.ts';
 import * as paying from '../payments/accounts/texts-zh.ts';
 import * as auditing from '../payments/audit/texts-zh.ts';
+import * as hold from '../payments/hold/texts-zh.ts';
 import * as paymentList from '../payments/lists/texts-zh.ts';
 import * as overpayments from '../payments/overpayments/texts-zh.ts';
 import * as results from '../payments/results/texts-zh.ts';
@@ -144,6 +145,7 @@ export const zh = {
   ...paymentList,
   ...payments,
   ...results,
+  ...hold,
   ...pushes,
   ...statements,
   ...bank,

@@ -1,0 +1,57 @@
+/** English texts for the hold of payments. */
+import { HOLD_CAUSE_WORDS, LOST_PAYMENT_WORDS } from '../../../../src/domain/payments/hold/payment-hold.ts';
+import { wordsIn } from '../../../../src/domain/words.ts';
+import type * as zh from './texts-zh.ts';
+
+export const paymentHold: typeof zh.paymentHold = {
+  title: 'Payment hold',
+  about:
+    'After a restore, paid months may look unpaid. So nothing is submitted, no list or bank file is given out, and no callback about payments is sent, until the books have all payments of the bank.',
+  held: 'All payments are held',
+  whatToDo: 'What to do',
+  notHeld: 'Payments are not held.',
+  whenToHold:
+    'Hold them if data may be missing, for example after a disk or a machine was set back to a snapshot.',
+  hold: 'Hold payments',
+  since: 'Data is missing since (Shanghai time; optional)',
+  missingSince: (time) => `Everything that was entered after ${time} may be missing.`,
+  stop: '1. Stop the files that are on their way',
+  stopAbout:
+    'Ask the cashier which files have gone to the bank since then. Files that were made since then, and have not gone, must be deleted.',
+  orders: 'These orders may have been paid meanwhile:',
+  enter: '2. Enter again what was lost',
+  enterAbout:
+    'Ask the partners to push again. Enter changes of owners, payees and payment stops again, and our bills. Then verify the bills, and audit the waiting orders, as before.',
+  import: '3. Import the bank’s files since then',
+  importAbout:
+    'Import every result file, without choosing an order, and then the statement of each paying account. Rows of lost lists show as refused: confirm the import anyway. The statement shows whether a file is missing.',
+  results: 'Import payment results',
+  statement: 'Import an account statement',
+  reconciliation: 'Look at the reconciliation',
+  book: '4. Book the unknown payments',
+  none: 'No unknown payment waits.',
+  payment: 'Payment',
+  amount: 'Amount',
+  months: 'Months that fit',
+  verdict: 'Finding',
+  byHand: 'Decide by hand',
+  bookFitting: 'Book those that fit',
+  bookAbout:
+    'Each payment that fits exactly is booked to its months. Failures and outdated rows are dismissed. All others keep waiting.',
+  takeOldest: 'If several months fit, take the oldest ones',
+  done: (booked, dismissed, left) => `Booked: ${booked}. Dismissed: ${dismissed}. Still waiting: ${left}.`,
+  access: '5. Check who has access',
+  accessAbout:
+    'These work now, with the passwords and roles of that time. Disable or revoke again what was taken away since then.',
+  users: 'Users',
+  tokens: 'Program tokens',
+  keys: 'Partners’ keys',
+  callbacks: 'Callbacks',
+  end: '6. An admin resumes payments',
+  waiting: (reports) => `Unknown payments that must be decided first: ${reports}.`,
+  resume: 'Resume payments',
+  resumeAbout:
+    'Rooftally cannot know of a file that nobody has imported. Resume only if the books have every payment of the bank. Otherwise those households are paid twice.',
+  causes: wordsIn('en', HOLD_CAUSE_WORDS),
+  verdicts: wordsIn('en', LOST_PAYMENT_WORDS),
+};

@@ -1,0 +1,107 @@
+/** The way out of a hold: in Chinese, in a real browser. */
+import { expect } from 'chai';
+import type { Page } from 'playwright-core';
+import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { addUser } from '../../support/api/users.ts';
+import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
+import { settle, signIn } from '../../support/browser/console-world.ts';
+import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
+import { makeMapping } from '../../support/rows/factory.ts';
+import { givePayees, TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
+import {
+  askControlOrThrow,
+  push,
+  startTestSystem,
+  type TestSystem,
+  until,
+  untilDone,
+} from '../../support/system/rooftally.ts';
+
+const STEP_TIMEOUT_MS = 60_000;
+
+describe('console: the hold of payments', function () {
+  this.timeout(10 * 60_000);
+  let system: TestSystem;
+  let page: Page;
+  let accountNo: string;
+  const ask: AskOrThrow = (method, path, body) => askControlOrThrow(system.url, method, path, body);
+  const untilBillIs = (status: string) =>
+    until(
+      `the bill to be ${status}`,
+      STEP_TIMEOUT_MS,
+      async () =>
+        (await ask('GET', '/partner-bills')).items.find(({ paymentStatus }) => paymentStatus === status) ??
+        null,
+    );
+
+  before(async () => {
+    system = await startTestSystem({ environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING } });
+    const { store, url } = system;
+    const { partnerOrgId } = await ask('POST', '/partners', {
+      orgCode: 'JIYANG',
+      name: '季阳能源',
+      paymentFlow: 'ENABLED',
+    });
+    const { key } = await ask('POST', `/partners/${partnerOrgId}/credentials`, {});
+    const { platformStationId, partnerStationNo, partnerStationId } = await makeMapping(store, partnerOrgId);
+    accountNo = (await givePayees(store, [platformStationId!], { holder: '农户甲' }))[0]!.accountNo;
+    const { body } = await push(url, key, [
+      { partnerStationNo, partnerStationId, bills: [{ billYearMonth: '2026-01', rent: '100.00' }] },
+    ]);
+    await untilDone(url, key, body.pushId, STEP_TIMEOUT_MS);
+    const { id, acceptNo } = await untilBillIs('NOT_VERIFIED');
+    await ask('POST', '/verifications', {
+      verifications: [{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: '按合同' }],
+    });
+    await untilBillIs('PAYABLE');
+    await addUser(store, '林会计', ['clerk', 'admin']);
+    const context = await (await getBrowser()).newContext({
+      locale: 'zh-CN',
+      reducedMotion: 'reduce',
+      baseURL: url,
+    });
+    context.setDefaultTimeout(STEP_TIMEOUT_MS);
+    page = await context.newPage();
+    await page.goto('/');
+    await signIn(page, '林会计');
+    await page.waitForURL(/\/console\/today/);
+  });
+  after(async () => {
+    await closeContexts();
+    await system?.stop();
+  });
+
+  async function act(name: string): Promise<void> {
+    await page.getByRole('button', { name, exact: true }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('原因').fill('磁盘回滚到了快照');
+    await dialog.getByRole('button', { name, exact: true }).click();
+    await dialog.waitFor({ state: 'hidden' });
+  }
+
+  it('HLD-3 the page leads from the bank’s file to resumed payments', async () => {
+    await page.goto('/console/payment-hold');
+    await act('暂停付款');
+    await page.getByText(/^季阳能源 #/).waitFor();
+    await page.getByRole('link', { name: '导入付款结果' }).click();
+    const buffer = Buffer.from(
+      `付款参考号,账号,户名,金额,交易状态\nRT0000000000ZZ,${accountNo},农户甲,100.00,成功`,
+    );
+    await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
+    await page.getByRole('button', { name: '确认导入' }).click();
+    await until(
+      'the import to end',
+      STEP_TIMEOUT_MS,
+      async () => (await ask('GET', '/imports')).items[0]!.endTime,
+    );
+    await page.getByRole('link', { name: '查看处理步骤' }).click();
+    await page.getByRole('cell', { name: '完全吻合' }).waitFor();
+    await page.getByRole('button', { name: '恢复付款', disabled: true }).waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await act('将吻合的付款入账');
+    await act('恢复付款');
+    await page.getByText('付款未暂停。').waitFor();
+    expect((await untilBillIs('PAID')).paidAmount).to.equal('100.00');
+  });
+});
