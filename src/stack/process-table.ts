@@ -16,13 +16,28 @@ export function isAlive(pid: number): boolean {
 
 /** A zombie has ended, but keeps its id until its parent collects it. In some containers this never happens. */
 function isZombie(pid: number): boolean {
+  return findState(pid) === 'Z';
+}
+
+/** A letter, as `ps` shows it. Null without the process, or without /proc. */
+function findState(pid: number): string | null {
   try {
     // The format is "<pid> (<name>) <state> …". The name itself may contain brackets and spaces.
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    return stat.slice(stat.lastIndexOf(')')).startsWith(') Z');
+    return stat.charAt(stat.lastIndexOf(')') + 2);
   } catch {
-    return false;
+    return null;
   }
+}
+
+const FREEZE_WAIT_MS = 5_000;
+
+/** Blocks until the process stands still. One thread takes the signal, and until it runs, the others go on answering. */
+export function freezeProcess(pid: number): void {
+  signalIfAlive(pid, 'SIGSTOP');
+  const never = new Int32Array(new SharedArrayBuffer(4));
+  for (let ms = 0; ms < FREEZE_WAIT_MS && /[RSD]/.test(findState(pid) ?? ''); ms++)
+    Atomics.wait(never, 0, 0, 1);
 }
 
 /** Returns false if no process has this id. */

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { type GuardedCommand, type GuardedProcess, startGuarded, stopGuarded } from './guarded-process.ts';
 import { findFreePort, isFree } from './ports.ts';
-import { signalIfAlive } from './process-table.ts';
+import { freezeProcess, signalIfAlive } from './process-table.ts';
 import { StackError } from './stack-error.ts';
 
 /** How long a server may take to shut down before it is killed. */
@@ -62,9 +62,6 @@ export async function startServer(specification: ServerSpecification): Promise<S
     isEndExpected = true;
     if (running) await stopGuarded(running, graceMs);
   };
-  const signal = (name: NodeJS.Signals) => {
-    if (running) signalIfAlive(running.pid, name);
-  };
   const stop = () => end(STOP_GRACE_MS);
   const kill = () => end(KILL_GRACE_MS);
 
@@ -82,8 +79,12 @@ export async function startServer(specification: ServerSpecification): Promise<S
       await stop();
       await start();
     },
-    freeze: () => signal('SIGSTOP'),
-    thaw: () => signal('SIGCONT'),
+    freeze: () => {
+      if (running) freezeProcess(running.pid);
+    },
+    thaw: () => {
+      if (running) signalIfAlive(running.pid, 'SIGCONT');
+    },
   };
 }
 
