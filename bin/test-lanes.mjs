@@ -89,7 +89,8 @@ export function printSum(results) {
   const passed = results.reduce((total, result) => total + result.passed, 0);
   const failed = results.reduce((total, result) => total + result.failed, 0);
   console.log();
-  for (const result of results) if (result.failed > 0) console.log(`Failed in ${result.file}`);
+  for (const { file, firstFailure } of results.filter((result) => result.failed > 0))
+    console.log(`Failed in ${file}${firstFailure === undefined ? '' : `\n  ${firstFailure}`}`);
   console.log(`${passed} passed, ${failed} failed`);
   return { code: failed === 0 && passed > 0 ? 0 : 1, passed, failed };
 }

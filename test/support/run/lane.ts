@@ -11,6 +11,8 @@ import { mochaGlobalTeardown, shared, startServersIfWanted } from './stack.ts';
 interface FileResult {
   passed: number;
   failed: number;
+  /** The title of the first failure, and the beginning of its message. */
+  firstFailure?: string;
   /** Loading the file, and its hooks. */
   setUpS: number;
   testsS: number;
@@ -45,6 +47,7 @@ async function runFile(file: string): Promise<FileResult> {
           })
           .on('fail', (failed, error) => {
             result.failed++;
+            result.firstFailure ??= `${failed.title}: ${String(error).slice(0, 1_000)}`;
             printFailure(file, failed, error);
           });
       }),
