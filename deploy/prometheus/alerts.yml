@@ -171,3 +171,12 @@ groups:
           summary: "The disk of {{ $labels.instance }} has only {{ $value | humanize }}B left"
           summary_zh: "{{ $labels.instance }} 的磁盘仅剩 {{ $value | humanize }}B"
           runbook: docs/operations/runbooks/disk-low.md
+
+      - alert: RooftallyPaymentsHeld
+        expr: max(last_over_time(rooftally_payments_held[2m])) > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: All payments are held, after a restore or on request, until an admin resumes them
+          summary_zh: 因数据恢复或人工操作，全部付款已暂停，须由管理员确认后恢复
+          runbook: docs/operations/runbooks/payments-held.md

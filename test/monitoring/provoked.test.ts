@@ -420,6 +420,20 @@ if (FULL_RUN)
         },
       },
       {
+        alert: 'RooftallyPaymentsHeld',
+        dueAfterS: 20,
+        runbook: 'payments-held.md',
+        what: 'an admin holds all payments',
+        expectedOutput: () => /"cause":"REQUEST"/,
+        provoke: async () => {
+          await askControlOrThrow(api.address, 'POST', '/payment-hold', {
+            reason: 'A snapshot was restored',
+          });
+          return () =>
+            askControlOrThrow(api.address, 'POST', '/payment-hold/end', { reason: 'Nothing is missing' });
+        },
+      },
+      {
         alert: 'RooftallyDiskLow',
         dueAfterS: 20,
         runbook: 'disk-low.md',
