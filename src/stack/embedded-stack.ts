@@ -11,6 +11,7 @@ import { type FolderLock, lockOwner, tryLock } from './folder-lock.ts';
 import { connectGivenDatabase, connectGivenRedis } from './given-servers.ts';
 import { listSources, locatePrograms, type Programs } from './locate.ts';
 import { DATABASE, type MysqlOptions, startMysql } from './mysql.ts';
+import { findSeriesOfData } from './mysql-series.ts';
 import { pollUntil } from './poll.ts';
 import { type DatabaseFlavour, nameWithVersion } from './programs.ts';
 import { startRedis } from './redis.ts';
@@ -45,6 +46,8 @@ export interface StackOptions {
   mayDownload?: boolean;
   /** Accept only this kind of database. */
   flavour?: DatabaseFlavour | undefined;
+  /** Open the data with a later series of MySQL. Otherwise only its own series is accepted. */
+  upgradeMysql?: boolean | undefined;
   /** Further settings of the database, by their long names without the dashes. */
   mysqlOptions?: MysqlOptions;
   /** Called with a message before each step that takes time. */
@@ -133,18 +136,22 @@ function findPrograms(
 ): Promise<Partial<Programs>> {
   const searchPath = options.searchPath ?? USUAL_FOLDERS;
   const packagesFolder = join(workspace.root, 'packages');
+  const flavour = options.flavour ?? (options.fresh ? null : findFlavourWithData(workspace.folder));
+  const opensMysqlData = flavour === 'mysql' && !options.fresh && options.databaseUrl === undefined;
+  const ofData = opensMysqlData ? findSeriesOfData(join(workspace.folder, flavour)) : null;
   return locatePrograms({
     searchPath: onlyDownloaded ? '' : searchPath,
     packagesFolder,
     sources: options.mayDownload === false ? [] : listSources(searchPath, packagesFolder),
-    flavour: options.flavour ?? (options.fresh ? null : findFlavourWithData(workspace.folder)),
+    flavour,
+    series: ofData === null ? undefined : { ofData, isUpgrade: options.upgradeMysql ?? false },
     needs: { database: options.databaseUrl === undefined, redis: options.redisUrl === undefined },
     log: workspace.log,
   });
 }
 
 /** Each kind of database has its own data. If another kind were installed later, it would start without this data. */
-function findFlavourWithData(folder: string): DatabaseFlavour | null {
+export function findFlavourWithData(folder: string): DatabaseFlavour | null {
   const flavours = ['mysql', 'mariadb'] as const;
   return flavours.find((flavour) => existsSync(join(folder, flavour, 'data', DATABASE))) ?? null;
 }
@@ -174,7 +181,9 @@ async function startDatabase(
     workspace.log(
       `${program.executable} does not work here, so another is looked for: ${(error as Error).message}`,
     );
-    return startDatabase(options, await findPrograms(options, workspace, true), workspace, started);
+    // Without another server, the first error is the one that helps.
+    const others = await findPrograms(options, workspace, true).catch(() => Promise.reject(error));
+    return startDatabase(options, others, workspace, started);
   }
 }
 

@@ -5,6 +5,7 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasCondaEnvironment, installationInEnvironment, prepareCondaEnvironment } from './conda-packages.ts';
 import { unpackPackages } from './debian-packages.ts';
+import { fitsSeries, seriesMissingText, type WantedSeries } from './mysql-series.ts';
 import { type OperatingSystem, readOperatingSystem } from './operating-system.ts';
 import {
   askVersion,
@@ -48,6 +49,8 @@ export interface LocateRequest {
   system?: OperatingSystem;
   /** Accept only this kind of database. Null: any. */
   flavour: DatabaseFlavour | null;
+  /** Limits MySQL to the versions that suit existing data. */
+  series?: WantedSeries | undefined;
   needs: { database: boolean; redis: boolean };
   log: (line: string) => void;
 }
@@ -72,6 +75,7 @@ export async function locatePrograms(request: LocateRequest): Promise<Partial<Pr
     if (request.flavour !== null && request.flavour !== source.database) continue;
     try {
       const unpacked = await programsOf(source, request);
+      if (!suitsData(unpacked.database!, request, rejections)) delete unpacked.database;
       // A program that was found earlier is kept.
       found = { ...unpacked, ...found };
     } catch (error) {
@@ -87,6 +91,12 @@ function hasAllNeeded(found: Partial<Programs>, { needs }: LocateRequest): boole
   return (!needs.database || found.database !== undefined) && (!needs.redis || found.redis !== undefined);
 }
 
+function suitsData(program: ProgramVersion, { series }: LocateRequest, rejections: string[]): boolean {
+  if (series === undefined || fitsSeries(program.version, series)) return true;
+  rejections.push(nameWithVersion(program));
+  return false;
+}
+
 async function databaseOnPath(
   request: LocateRequest,
   rejections: string[],
@@ -98,6 +108,7 @@ async function databaseOnPath(
   )) {
     if (flavour !== 'mysql' && flavour !== 'mariadb') continue;
     if (request.flavour !== null && request.flavour !== flavour) continue;
+    if (!suitsData({ flavour, version }, request, rejections)) continue;
     return { database: { ...invocation, flavour, version, installation: null, origin: 'path' } };
   }
   return null;
@@ -185,7 +196,10 @@ interface Downloaded {
   installation: Installation;
 }
 
-async function download(source: ServerSource, { packagesFolder, log }: LocateRequest): Promise<Downloaded> {
+export async function download(
+  source: ServerSource,
+  { packagesFolder, log }: Pick<LocateRequest, 'packagesFolder' | 'log'>,
+): Promise<Downloaded> {
   if ('micromamba' in source) {
     const root = await prepareCondaEnvironment(source, packagesFolder, log);
     const find = (command: string) => ({ executable: join(root, 'bin', command), leadingArgs: [] });
@@ -217,7 +231,7 @@ function notFoundText(found: Partial<Programs>, request: LocateRequest, rejectio
   ];
   const commands = [...DATABASE_COMMANDS, ...REDIS_COMMANDS].join(', ');
   const advice = installAdvice(request.system ?? readOperatingSystem());
-  const lines: StackText[] = [
+  const howToInstall: StackText[] = [
     {
       en: `No ${missing.join(' and no ')} was found. Any one of these helps:`,
       zh: `没有找到 ${missing.join(' 和 ')}。请任选一种做法：`,
@@ -229,6 +243,10 @@ function notFoundText(found: Partial<Programs>, request: LocateRequest, rejectio
     },
     ...COMPOSE_EXAMPLE.map((line) => ({ en: `      ${line}`, zh: `      ${line}` })),
     { en: `Looked for on the PATH: ${commands}`, zh: `已在 PATH 中查找：${commands}` },
+  ];
+  const { series } = request;
+  const lines = [
+    ...(series !== undefined && !found.database ? [seriesMissingText(series)] : howToInstall),
     ...rejections.map((line) => ({ en: `Not usable: ${line}`, zh: `无法使用：${line}` })),
   ];
   return { en: lines.map(({ en }) => en).join('\n'), zh: lines.map(({ zh }) => zh).join('\n') };

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { endFormerServer } from './former-server.ts';
 import { mysqlArguments } from './mysql-arguments.ts';
 import { readGreeting } from './mysql-greeting.ts';
+import { copyBeforeUpgrade } from './mysql-series.ts';
 import { copyTemplate, prepareTemplate } from './mysql-template.ts';
 import { readOrMakePassword } from './password.ts';
 import { pollUntil } from './poll.ts';
@@ -67,6 +68,7 @@ export async function startMysql(request: MysqlRequest): Promise<{ server: Serve
   await endFormerServer({ pidFile, folder, log: request.log });
 
   if (request.fresh) rmSync(dataFolder, { recursive: true, force: true });
+  copyBeforeUpgrade(folder, program.version);
   if (!existsSync(dataFolder)) {
     const template = await prepareTemplate(program, request.templatesFolder, request.log);
     copyTemplate(template, dataFolder);

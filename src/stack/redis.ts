@@ -1,6 +1,6 @@
 // Starts the embedded Redis or Valkey on a free loopback port, with a generated configuration file.
 
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endFormerServer } from './former-server.ts';
 import { readOrMakePassword } from './password.ts';
@@ -30,8 +30,11 @@ export async function startRedis(request: RedisRequest): Promise<{ server: Serve
   const pidFile = join(folder, 'redis.pid');
   await endFormerServer({ pidFile, folder, log: request.log });
 
-  if (request.fresh) rmSync(dataFolder, { recursive: true, force: true });
+  // Redis and Valkey refuse the files of other versions, and nothing in them is needed (BAK-8).
+  const marker = join(dataFolder, `written-by-${program.flavour}-${program.version}`);
+  if (request.fresh || !existsSync(marker)) rmSync(dataFolder, { recursive: true, force: true });
   mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
+  writeFileSync(marker, '');
   const password = readOrMakePassword(join(folder, 'redis.password'));
   const configuration = join(folder, 'redis.conf');
   const urlAt = (port: number) => `redis://:${password}@${LOOPBACK}:${port}/0`;
