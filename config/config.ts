@@ -146,6 +146,7 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
       pieceRows: env.ROOFTALLY_RETENTION_PIECE_ROWS,
       pauseMs: env.ROOFTALLY_RETENTION_PAUSE_MS,
     },
+    backupsKept: env.ROOFTALLY_BACKUPS_KEPT,
     leases: { stationLeaseMs: env.ROOFTALLY_STATION_LEASE_MS },
     ingest: {
       rowsMax: env.ROOFTALLY_PUSH_ROWS_MAX,

@@ -224,6 +224,18 @@ const retention = {
     .describe('Pause between two such transactions.'),
 };
 
+const backups = {
+  ROOFTALLY_BACKUP_DIR: z
+    .string()
+    .optional()
+    .describe(
+      'Folder for [backups](backup.md#back-up), best on another disk. Without it, `backups` in the data folder.',
+    ),
+  ROOFTALLY_BACKUPS_KEPT: between(0, 3_650)
+    .default(14)
+    .describe('How many daily backups `start` keeps. With 0 it makes none, not even before a migration.'),
+};
+
 const messages = {
   ROOFTALLY_WEBHOOKS: webhookAddresses()
     .optional()
@@ -266,6 +278,7 @@ export const SETTING_GROUPS: Readonly<Record<string, Readonly<Record<string, z.Z
   Pushes: pushes,
   'Workers and scheduler': work,
   Retention: retention,
+  Backups: backups,
   'Messages and callbacks': messages,
   Traces: tracingVariables,
   'Former names': formerNames,
@@ -279,6 +292,7 @@ export const environmentSchema = z.object({
   ...pushes,
   ...work,
   ...retention,
+  ...backups,
   ...messages,
   ...tracingVariables,
   ...formerNames,

@@ -46,6 +46,7 @@ import { closeStatementMonths } from './actions/statements/jobs/close-statement-
 import { forgetWrongPasswords } from './actions/users/jobs/forget-wrong-passwords.ts';
 import type { Mount } from './control/app.ts';
 import { createOpsApp } from './control/ops-app.ts';
+import type { BackupReporter } from './domain/backups/backup-status.ts';
 import { STAGES, type StageName } from './domain/tasks/stage.ts';
 import type { Engine } from './engine/engine.ts';
 import { checkRedis, checkRedisNowOrLater, openRedis } from './engine/leases/redis.ts';
@@ -79,6 +80,8 @@ export interface StartOptions {
   readonly logTo?: DestinationStream;
   /** Of the data folder that has the database. */
   readonly folderIdentity?: FolderIdentity;
+  /** Only `rooftally start` makes backups. */
+  readonly backups?: BackupReporter | undefined;
   /** Measures the disk of the embedded database (RUN-51). */
   readonly readDisk?: DiskReader | undefined;
   /** True for `rooftally start`, whose port people reach directly, and which commands on its machine look for. */
@@ -131,6 +134,7 @@ async function start(
     readDisk,
     isStandalone = false,
     folderIdentity,
+    backups,
   }: StartOptions,
   cleanups: Cleanup[],
 ): Promise<Running> {
@@ -147,7 +151,7 @@ async function start(
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   const actors = roles.includes('worker') ? startWorkers(config, stages, parts, work) : null;
   if (roles.includes('scheduler')) startSchedulerRole({ config, skippedJobs }, parts, log, work);
-  const served = { ...parts, wakePath: wakePathOf(parts, actors) };
+  const served = { ...parts, backups, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
   const { server, ...links } = await startHttp({ config, roles, isStandalone }, served, log, cleanups);
   const metricsAddress = metricsServer?.url ?? server.url;
@@ -201,7 +205,7 @@ interface Parts {
   readonly readDisk?: DiskReader | undefined;
 }
 
-interface ServedParts extends Parts {
+interface ServedParts extends Parts, Pick<StartOptions, 'backups'> {
   readonly wakePath: Pingable;
 }
 

@@ -20,9 +20,11 @@
  * `upload` takes a file. Each refuses query parameters that it does not declare. A handler begins no transaction; it
  * calls an action. For another status, a header or a cookie, it uses `call.response`.
  */
+
 import type { Request, RequestHandler, Response } from 'express';
 import { z } from 'zod';
 import type { Inspector } from '../actions/inspection/inspect-by-hand.ts';
+import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Language } from '../domain/text.ts';
 import type { UserRole } from '../domain/users/user-role.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -49,6 +51,8 @@ export interface Services {
   readonly callbackNetworks?: readonly string[] | undefined;
   /** How long a manual run of tasks waits for their results (ENG-4). Default: the engine's 30 s. */
   readonly runWaitMaxMs?: number | undefined;
+  /** Only `rooftally start` makes backups. */
+  readonly backups?: BackupReporter | undefined;
   /** If undefined, the API has no list of leases. */
   readonly leases?: Pick<LeaseOptions, 'redis' | 'prefix'>;
   /** If undefined, nobody can start an inspection, and findings are not shown. */

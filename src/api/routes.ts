@@ -1,6 +1,7 @@
 /** All routes of the operators' API, in the order of the OpenAPI document. */
 
 import { listAudit } from './audit/operations.ts';
+import { BACKUP_ROUTES } from './backups/backup-status.ts';
 import { BANK_LINE_ROUTES } from './bank/bank-lines.ts';
 import { JOURNAL_ROUTES } from './bank/journal.ts';
 import { RECONCILIATION_ROUTES } from './bank/reconciliation.ts';
@@ -116,6 +117,7 @@ const DECLARED = [
   ...IMPORT_ROUTES,
   ...IMPORT_ROW_ROUTES,
   ...UNDO_ROUTES,
+  ...BACKUP_ROUTES,
   ...IMPORT_FILE_ROUTES,
   ...MAPPING_IMPORT_ROUTES,
 ] as const;

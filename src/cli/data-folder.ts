@@ -2,11 +2,14 @@
  * The folder in which `rooftally start` keeps a company's data. It is outside `.stack`, whose contents the demo, the
  * tests and the benchmark delete. While Rooftally runs, a state file in it tells other commands the addresses.
  */
+
 import { createHmac, randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
+import type { GeneratedKey } from '../domain/backups/backup-status.ts';
+import { sha256Hex } from '../domain/sha256.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { WORK_FOLDER } from './folders.ts';
 import { say } from './output/say.ts';
@@ -43,6 +46,8 @@ export interface StartState extends Pick<Config, 'databaseUrl' | 'databaseTls'> 
   /** The address for people. The demo has only `url`. */
   readonly browserUrl?: string;
   readonly adminToken: string | null;
+  /** The demo has none. */
+  readonly backupFolder?: string;
   /** See `keyCheckOf`. The demo has none. */
   readonly keyCheck?: string | null;
 }
@@ -91,11 +96,23 @@ export function withFolderSecretKey(folder: string, given: string | undefined): 
   return [...(given === undefined ? [] : [given]), ...own].join(',');
 }
 
-/** Puts a new key before those of the folder. @returns its name, which no key in an older backup has */
+/** Puts a new key before those of the folder. @returns its name */
 export function addFolderSecretKey(folder: string): string {
-  const name = `folder-${randomBytes(4).toString('hex')}`;
-  writeFolderKeys(folder, [newKey(name), ...readFolderKeys(folder)]);
-  return name;
+  writeFolderKeys(folder, [newFolderKey(), ...readFolderKeys(folder)]);
+  return findGeneratedKey(folder)!.name;
+}
+
+/** The newest key of the folder. */
+export function findGeneratedKey(folder: string): GeneratedKey | null {
+  const [key] = hasFolderSecretKey(folder) ? readFolderKeys(folder) : [];
+  if (key === undefined) return null;
+  const name = key.split(':')[0]!;
+  return { name, id: `${name}/${sha256Hex(key).slice(0, 8)}`, file: secretKeyFile(folder) };
+}
+
+/** No key in an older backup has its name. */
+export function newFolderKey(): string {
+  return newKey(`folder-${randomBytes(4).toString('hex')}`);
 }
 
 function newKey(name: string): string {
@@ -107,7 +124,7 @@ function readFolderKeys(folder: string): string[] {
 }
 
 /** A crash must not leave half a file, because the data is lost with its key. */
-function writeFolderKeys(folder: string, keys: readonly string[]): void {
+export function writeFolderKeys(folder: string, keys: readonly string[]): void {
   const file = secretKeyFile(folder);
   writeFileSync(`${file}.new`, `${keys.join('\n')}\n`, { ...OWNER_ONLY, flush: true });
   renameSync(`${file}.new`, file);

@@ -3,7 +3,7 @@ import { type Config, readDatabaseConfig } from '../../config/config.ts';
 import { givenServers } from '../../config/local-config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Failure } from '../errors/errors.ts';
-import { closeStore, openStore } from '../store/open-store.ts';
+import { closeStore, type OpenOptions, openStore } from '../store/open-store.ts';
 import type { Store } from '../store/transaction.ts';
 import { findRunning } from './client/find-running.ts';
 import type { DataOptions } from './data-folder.ts';
@@ -15,8 +15,13 @@ export type DatabaseAddress = Pick<Config, 'databaseUrl' | 'databaseTls'>;
 export async function withStore<T>(
   { databaseUrl, databaseTls }: DatabaseAddress,
   work: (store: Store) => Promise<T>,
+  options: OpenOptions = {},
 ): Promise<T> {
-  const store = await openStore(mikroOrmOptions({ databaseUrl, databaseTls, poolMax: POOL_MAX }));
+  const store = await openStore(
+    mikroOrmOptions({ databaseUrl, databaseTls, poolMax: POOL_MAX }),
+    {},
+    options,
+  );
   try {
     return await work(store);
   } finally {

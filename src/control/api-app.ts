@@ -2,6 +2,7 @@
  * Builds the HTTP application of a process with the role "api": the partners' API, the operators' API and the console.
  * Other processes do not load this file, because its imports make a start take a third longer.
  */
+
 import type { Express } from 'express';
 import type { Redis } from 'ioredis';
 import type { Logger } from 'pino';
@@ -11,6 +12,7 @@ import { rules } from '../actions/inspection/all.ts';
 import { inspect } from '../actions/inspection/inspect.ts';
 import type { Monitoring } from '../actions/monitoring/monitoring.ts';
 import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
+import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
 import { refuseProxied } from '../http/refuse-proxied.ts';
@@ -31,6 +33,8 @@ export interface ApiDependencies {
   readonly engine: Engine;
   readonly monitoring: Monitoring;
   readonly readDisk?: DiskReader | undefined;
+  /** Only `rooftally start` makes backups. */
+  readonly backups?: BackupReporter | undefined;
   /** The route `/metrics`; empty if metrics have a port of their own. */
   readonly metricsMounts: readonly Mount[];
 }
@@ -73,7 +77,7 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
 
 function mountOperatorsApi(
   config: Config,
-  { engine, redis, waker }: ApiDependencies,
+  { engine, redis, waker, backups }: ApiDependencies,
   consoleSecret: ConsoleSecret,
 ): Mount {
   const handler = createControlRouter({
@@ -84,6 +88,7 @@ function mountOperatorsApi(
     callbackNetworks: config.callbackNetworks,
     homePath: HOME_PATH,
     leases: { redis, prefix: config.redisPrefix },
+    backups,
     wakeQueues: waker.queues,
     inspection: {
       rules,

@@ -1,10 +1,12 @@
 /** Opens and closes the database, and updates its schema. Commands that run no stages use this too. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { MikroORM, type Options } from '@mikro-orm/mysql';
 import { textOf } from '../errors/error-text.ts';
 import { Failure } from '../errors/errors.ts';
 import { tlsFaultOf } from '../errors/tls-fault.ts';
 import { monotonicMs } from '../telemetry/clock.ts';
+import { refuseUnfinishedRestore } from './backups/whole-database.ts';
 import { isDatabaseUnavailable } from './database-unavailable.ts';
 import { findProductFault } from './row-locks.ts';
 import { checkBinaryLog } from './schema-check.ts';
@@ -119,6 +121,8 @@ const TABLE_PAUSE_MS = 10_000;
 export interface MigrateOptions {
   /** Called each time a table is in use. */
   readonly onTableInUse?: () => void;
+  /** Only the restore itself migrates a database that it has not finished (BAK-4). */
+  readonly isRestore?: boolean;
   readonly attemptsMax?: number;
   readonly pauseMs?: number;
 }
@@ -141,6 +145,7 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
   if (productFault !== null)
     throw new Failure('DATABASE_NOT_READY', productFault, { retryable: false, affects: 'platform' });
   await checkBinaryLog(store);
+  if (!options.isRestore) await refuseUnfinishedRestore(store);
   // `GET_LOCK` belongs to a connection. The transaction only keeps these statements on the same one.
   return store.transaction('migrate', async (tx) => {
     await tx.change(sql`SET SESSION wait_timeout = ${MIGRATION_IDLE_TIMEOUT_S}`);

@@ -21,6 +21,14 @@ export interface SecretKey {
   readonly key: KeyObject;
 }
 
+/** An encrypted value on which the key of this name can be tried. */
+export interface KeySample {
+  readonly name: string;
+  readonly context: string;
+  /** The result of `sealBytes`, in base64. */
+  readonly sealed: string;
+}
+
 /**
  * @param keys the first one encrypts
  * @param context names the row that the secret belongs to; the secret can only be opened with the same context

@@ -70,6 +70,7 @@ describe('control: roles', () => {
       [/\/(bank-files|bank-template-checks|payment-stop)$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [/ \/payment-hold\b/, 'admin'],
+      [/ \/backup-status\b/, 'admin'],
       [/ \/unknown-payments\b/, 'clerk'],
       [
         / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|bill-withdrawals|snapshots|(bulk-)?verifications|(double-)?payment-)/,

@@ -1,10 +1,12 @@
 /** The start page: the month's amounts, the open work of all months, each partner, and twelve months in brief. */
+
 import { ArrowRightOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Col, Empty, Flex, Row, Statistic, Table, Typography } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { showTodayOptions, type Today } from '../api/client.ts';
+import { BackupNotices } from '../backups/backup-notices.tsx';
 import { UnreconciledMonths, useUnreconciledMonths } from '../bank/unreconciled-months.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
@@ -54,6 +56,7 @@ export function TodayPage() {
       }
     >
       <ErrandsCard />
+      <BackupNotices />
       {firstSteps.data === undefined ? null : <FirstStepsGuide known={firstSteps.data} />}
       <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>
     </Page>

@@ -1,5 +1,7 @@
 /** All English texts of the console; the entries are those of `zh.ts`. */
+
 import * as audit from '../audit/texts-en.ts';
+import * as backups from '../backups/texts-en.ts';
 import * as bank from '../bank/texts-en.ts';
 import * as bulk from '../bulk/texts-en.ts';
 import * as events from '../events/texts-en.ts';
@@ -137,6 +139,7 @@ export const en: Texts = {
   ...ledger,
   ...overpayments,
   ...overview,
+  ...backups,
   ...partners,
   ...paying,
   ...auditing,

@@ -2,7 +2,9 @@
  * All Chinese texts of the console: those that several subjects share, and those of each subject. Words are those of
  * docs/glossary.md. The Chinese texts define the entries and their types, which the English ones must match.
  */
+
 import * as audit from '../audit/texts-zh.ts';
+import * as backups from '../backups/texts-zh.ts';
 import * as bank from '../bank/texts-zh.ts';
 import * as bulk from '../bulk/texts-zh.ts';
 import * as events from '../events/texts-zh.ts';
@@ -138,6 +140,7 @@ export const zh = {
   ...ledger,
   ...overpayments,
   ...overview,
+  ...backups,
   ...partners,
   ...paying,
   ...auditing,

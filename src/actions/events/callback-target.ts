@@ -10,14 +10,16 @@ export interface Target {
   readonly secret: string;
 }
 
-const contextOf = (feedId: string) => `callback of feed ${feedId}`;
+export const contextOfTarget = (feedId: string) => `callback of feed ${feedId}`;
 
 export function sealTarget([key]: readonly SecretKey[], feedId: string, target: Target): string {
   const text = JSON.stringify(target);
-  return key === undefined ? text : sealSecret([key], Buffer.from(text), contextOf(feedId));
+  return key === undefined ? text : sealSecret([key], Buffer.from(text), contextOfTarget(feedId));
 }
 
 /** @throws Failure `SECRET_KEY_MISSING` */
 export function openTarget(keys: readonly SecretKey[], feedId: string, stored: string): Target {
-  return JSON.parse(stored.startsWith('{') ? stored : openSecret(keys, stored, contextOf(feedId)).toString());
+  return JSON.parse(
+    stored.startsWith('{') ? stored : openSecret(keys, stored, contextOfTarget(feedId)).toString(),
+  );
 }

@@ -3,44 +3,46 @@
  * the embedded ones, unless DATABASE_URL and REDIS_URL name others. The terminal shows only what a person needs; the
  * log goes to a file in the data folder.
  */
+
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Command } from 'commander';
 import type { Config } from '../../../config/config.ts';
 import { givenSecretKeys, givenServers, readLocalConfig } from '../../../config/local-config.ts';
-import { textOf } from '../../errors/error-text.ts';
 import { Failure } from '../../errors/errors.ts';
-import { type Running, startRooftally } from '../../main.ts';
+import { type Running, type StartOptions, startRooftally } from '../../main.ts';
 import { type Stack, startStack } from '../../stack/embedded-stack.ts';
-import { type FolderLock, lockOwner, tryLock } from '../../stack/folder-lock.ts';
 import { findDiskSpace } from '../../telemetry/disk.ts';
 import { rotatingFile } from '../../telemetry/log/log-file.ts';
+import { AutomaticBackups, printBackupFailure } from '../backups/automatic-backups.ts';
+import { backupFolderOf } from '../backups/make-backup.ts';
+import { watchInTerminal } from '../backups/progress.ts';
+import { settleRestore } from '../backups/restore-folder.ts';
 import {
   type DataOptions,
   dataFolderOf,
   dataOption,
-  findStartState,
   keyCheckOf,
   removeStartState,
   withFolderSecretKey,
   writeStartState,
 } from '../data-folder.ts';
-import { requireOwnEntry, requireUsableFolder } from '../folder-owner.ts';
+import { withFolderIdentity } from '../folder-identity.ts';
 import { PROJECT_FOLDER, STACK_FOLDER } from '../folders.ts';
 import { exitCodeOf, untilInterrupted } from '../interruption.ts';
+import { lockDataFolder } from '../lock-data-folder.ts';
 import { findConnectionWarning } from '../output/connection-warning.ts';
 import { browserAddress, firstAccountLines, localAddress } from '../output/first-account-link.ts';
 import { print, printError } from '../output/print.ts';
 import { say } from '../output/say.ts';
-import { requireDiskSpace, watchServers } from '../watch-servers.ts';
+import { watchServers } from '../watch-servers.ts';
 
 /** No load balancer has to notice a stop, and lines for requests would soon push the warnings out of the log. */
 const DEFAULTS = { ROOFTALLY_DRAIN_MS: '0', ROOFTALLY_LOG_LEVEL: 'warn' };
 const LOG_FILE = 'rooftally.log';
-const LOCK_FILE = 'start.lock';
 
 export function startCommand(): Command {
   return new Command('start')
@@ -51,7 +53,16 @@ export function startCommand(): Command {
       }),
     )
     .addOption(dataOption())
-    .action((options: DataOptions) => start(dataFolderOf(options)));
+    .option(
+      '--upgrade-mysql',
+      say({
+        en: 'let a later series of MySQL upgrade the data, after a copy of it',
+        zh: '先复制数据，再让更高版本的 MySQL 升级数据',
+      }),
+    )
+    .action((options: DataOptions & { readonly upgradeMysql?: true }) =>
+      start(dataFolderOf(options), options.upgradeMysql ?? false),
+    );
 }
 
 /** The steps that end what has been started. They run in reverse order. */
@@ -64,11 +75,11 @@ interface Started {
   readonly stack: Stack | null;
 }
 
-async function start(folder: string): Promise<void> {
+async function start(folder: string, upgradeMysql: boolean): Promise<void> {
   const interrupted = untilInterrupted();
   const undo: Undo = [];
   try {
-    const started = await Promise.race([bringUp(folder, undo), interrupted]);
+    const started = await Promise.race([bringUp(folder, upgradeMysql, undo), interrupted]);
     // Interrupted during the start: the servers that were already started end with this process.
     if (typeof started === 'string') process.exit(exitCodeOf(started));
     for (const line of welcome(folder, started)) print(line);
@@ -84,11 +95,10 @@ async function start(folder: string): Promise<void> {
   process.exit();
 }
 
-async function bringUp(folder: string, undo: Undo): Promise<Started> {
+async function bringUp(folder: string, upgradeMysql: boolean, undo: Undo): Promise<Started> {
   // Settings and ports are checked first, because starting the servers may take minutes.
   const { http, warnings } = readSettings(null);
   for (const warning of warnings) printError(`rooftally: ${warning}`);
-  checkFolders(folder);
   const lock = lockDataFolder(folder);
   undo.push(() => lock.release());
   removeStartState(folder);
@@ -96,17 +106,33 @@ async function bringUp(folder: string, undo: Undo): Promise<Started> {
   if (http.metricsPort !== undefined)
     await requireFreePort(http.host, http.metricsPort, 'ROOFTALLY_METRICS_PORT');
   await buildConsole();
-  const stack = await startServers(folder);
+  await settleRestore(folder);
+  const stack = await startServers(folder, upgradeMysql);
   undo.push(() => stack?.stop());
   const config = readSettings(stack === null ? null : { stack, folder });
-  const running = await startRooftally({
+  const isEmbedded = stack !== null && stack.origin !== 'given';
+  const backupFolder = backupFolderOf(folder);
+  const backups = new AutomaticBackups({
+    database: config,
+    dataFolder: folder,
+    isEmbedded,
+    folder: backupFolder,
+    kept: config.backupsKept,
+  });
+  await backups.backUpBeforeMigration(watchInTerminal());
+  const options: StartOptions = {
     config,
     roles: ['api', 'worker', 'scheduler'],
     logTo: rotatingFile(join(folder, LOG_FILE)),
-    readDisk: stack === null || stack.origin === 'given' ? undefined : () => findDiskSpace(folder),
+    readDisk: isEmbedded ? () => findDiskSpace(folder) : undefined,
     isStandalone: true,
-  });
+    backups,
+  };
+  const running = isEmbedded
+    ? await withFolderIdentity(folder, (folderIdentity) => startRooftally({ ...options, folderIdentity }))
+    : await startRooftally(options);
   undo.push(() => running.stop());
+  undo.push(await backups.runDaily(printBackupFailure));
   writeStartState(folder, {
     pid: process.pid,
     url: running.commandAddress ?? localAddress(running),
@@ -114,6 +140,7 @@ async function bringUp(folder: string, undo: Undo): Promise<Started> {
     databaseUrl: config.databaseUrl,
     databaseTls: config.databaseTls,
     adminToken: config.http.adminToken ?? null,
+    backupFolder,
     keyCheck: keyCheckOf(config.signing.secretKeys),
   });
   undo.push(() => removeStartState(folder));
@@ -132,38 +159,6 @@ function readSettings(embedded: { readonly stack: Stack; readonly folder: string
     return readLocalConfig({ defaults, overrides: {} });
   const keys = withFolderSecretKey(embedded.folder, givenSecretKeys());
   return readLocalConfig({ defaults, overrides: { ROOFTALLY_SECRET_KEYS: keys } });
-}
-
-function checkFolders(folder: string): void {
-  requireUsableFolder(folder);
-  // The lock file belongs to the user who has started Rooftally on this folder before.
-  requireOwnEntry(folder, LOCK_FILE);
-  const { databaseUrl, redisUrl } = givenServers();
-  if (databaseUrl !== undefined && redisUrl !== undefined) return;
-  requireUsableFolder(STACK_FOLDER);
-  requireDiskSpace(folder);
-}
-
-function lockDataFolder(folder: string): FolderLock {
-  const file = join(folder, LOCK_FILE);
-  let lock: FolderLock | null;
-  try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    lock = tryLock(file);
-  } catch (error) {
-    throw new Failure('DATA_FOLDER', {
-      en: `The data folder ${folder} cannot be used (${textOf(error)}); choose another one with --data.`,
-      zh: `无法使用数据目录 ${folder}（${textOf(error)}），请用 --data 指定其他目录。`,
-    });
-  }
-  if (lock !== null) return lock;
-  const state = findStartState(folder);
-  const url = state?.browserUrl ?? state?.url;
-  const pid = lockOwner(file);
-  throw new Failure('ALREADY_RUNNING', {
-    en: `Rooftally is already ${url === undefined ? 'starting' : `running at ${url}`} with the data in ${folder} (process ${pid}).`,
-    zh: `Rooftally ${url === undefined ? '正在启动' : `已在 ${url} 运行`}，使用的正是 ${folder} 中的数据（进程 ${pid}）。`,
-  });
 }
 
 async function requireFreePort(host: string, port: number, variable: string): Promise<void> {
@@ -207,7 +202,7 @@ async function buildConsole(): Promise<void> {
   }
 }
 
-async function startServers(folder: string): Promise<Stack | null> {
+async function startServers(folder: string, upgradeMysql: boolean): Promise<Stack | null> {
   const given = givenServers();
   if (given.databaseUrl !== undefined && given.redisUrl !== undefined) return null;
   print(
@@ -216,7 +211,7 @@ async function startServers(folder: string): Promise<Stack | null> {
       zh: '正在启动数据库…首次启动可能需要下载，约一两分钟。',
     }),
   );
-  return startStack({ ...given, purpose: 'start', fresh: false, root: STACK_FOLDER, folder });
+  return startStack({ ...given, purpose: 'start', fresh: false, root: STACK_FOLDER, folder, upgradeMysql });
 }
 
 function welcome(folder: string, { config, running, stack }: Started): string[] {
@@ -231,6 +226,12 @@ function welcome(folder: string, { config, running, stack }: Started): string[] 
       ? say({ en: '  data: in the database of DATABASE_URL', zh: '  数据：在 DATABASE_URL 指定的数据库中' })
       : say({ en: `  data: ${folder}`, zh: `  数据：${folder}` }),
     say({ en: `  log:  ${log}`, zh: `  日志：${log}` }),
+    config.backupsKept === 0
+      ? say({ en: '  backups: off', zh: '  备份：已关闭' })
+      : say({
+          en: `  backups: ${backupFolderOf(folder)} (daily; ${config.backupsKept} are kept)`,
+          zh: `  备份：${backupFolderOf(folder)}（每天一次，保留 ${config.backupsKept} 份）`,
+        }),
     '',
     ...(firstAccount.length > 0
       ? firstAccount

@@ -2,7 +2,9 @@
  * Formats errors for the terminal. An expected error has a message that says what to do; any other error is shown with
  * its stack trace. Passwords in addresses and values of SQL statements are removed.
  */
+
 import { ConfigError } from '../../../config/config.ts';
+import { sameText, type Text } from '../../domain/text.ts';
 import { hideCredentials, reportError, textOf } from '../../errors/error-text.ts';
 import { Failure, RefusedError } from '../../errors/errors.ts';
 import { StackError } from '../../stack/stack-error.ts';
@@ -10,9 +12,14 @@ import { say } from './say.ts';
 
 /** Returns the error without a stack trace. */
 export function errorLine(error: unknown): string {
-  if (error instanceof Failure || error instanceof StackError) return hideCredentials(say(error.text));
-  if (error instanceof RefusedError) return hideCredentials(say(error.detail));
-  return hasUserText(error) ? hideCredentials(error.message) : textOf(error);
+  return say(errorInBothLanguages(error));
+}
+
+export function errorInBothLanguages(error: unknown): Text {
+  const hidden = ({ en, zh }: Text) => ({ en: hideCredentials(en), zh: hideCredentials(zh) });
+  if (error instanceof Failure || error instanceof StackError) return hidden(error.text);
+  if (error instanceof RefusedError) return hidden(error.detail);
+  return sameText(hasUserText(error) ? hideCredentials(error.message) : textOf(error));
 }
 
 /** Returns the error with a stack trace, unless its message already says what to do. */

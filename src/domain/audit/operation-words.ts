@@ -108,6 +108,7 @@ const WORDS = {
   RETENTION_PAUSE: { en: 'Pause the removal of old data', zh: '暂停清理旧数据' },
   RETENTION_RESUME: { en: 'Resume the removal of old data', zh: '恢复清理旧数据' },
   SECRET_KEY_ROTATE: { en: 'Move the data to a new key', zh: '更换加密密钥' },
+  SECRET_KEY_SAVED: { en: 'Confirm that the key is saved', zh: '确认已另存加密密钥' },
   SIGN_IN: { en: 'Sign in', zh: '登录' },
   SNAPSHOT_CREATE: { en: 'Create bill snapshots', zh: '创建账单快照' },
   STAGE_PAUSE: { en: 'Pause a stage', zh: '暂停处理阶段' },

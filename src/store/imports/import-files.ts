@@ -2,7 +2,7 @@
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { Db } from '../db.ts';
 import { AssignedHeading, FileImportPiece } from '../entities/import.ts';
-import { openBytes, type SecretKey, sealBytes } from '../secret-box.ts';
+import { type KeySample, openBytes, type SecretKey, sealBytes } from '../secret-box.ts';
 import { alias, assign, insertInto, pick, sql } from '../statement.ts';
 
 const piece = alias(FileImportPiece);
@@ -49,6 +49,24 @@ export async function listPiecesNotUnder(db: Db, importId: string, { name }: Sec
          WHERE ${piece.importId} = ${importId} AND NOT (${piece.keyName} <=> ${name}) ORDER BY ${piece.pieceNo}`,
   );
   return rows.map(({ pieceNo }) => pieceNo);
+}
+
+export async function listKeysOfPieces(db: Db): Promise<string[]> {
+  const rows = await db.many(sql`SELECT DISTINCT ${pick(piece, 'keyName')} FROM ${piece}`);
+  return rows.flatMap(({ keyName }) => keyName ?? []);
+}
+
+export async function findPieceSample(db: Db, name: string): Promise<KeySample | null> {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(piece, 'importId', 'pieceNo', 'content')} FROM ${piece} WHERE ${piece.keyName} = ${name} LIMIT 1`,
+  );
+  return (
+    found && {
+      name,
+      context: contextOf(found.importId, found.pieceNo),
+      sealed: (found.content as Buffer).toString('base64'),
+    }
+  );
 }
 
 /** Stores a piece under the first key. It changes nothing if the file was removed meanwhile. */

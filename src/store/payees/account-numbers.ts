@@ -4,7 +4,7 @@ import { lastFourOf } from '../../domain/masked.ts';
 import { isSealedWith, openSecret, type SecretKey, sealSecret } from '../secret-box.ts';
 
 /** A number is encrypted before its row exists, when its file is checked. So it is bound to its purpose only. */
-const CONTEXT = 'account number';
+export const NUMBER_CONTEXT = 'account number';
 const KEY_BYTES = 32;
 
 export interface SealedNumber {
@@ -16,7 +16,7 @@ export interface SealedNumber {
 /** @param keys the first one encrypts */
 export function sealNumber(keys: readonly [SecretKey, ...SecretKey[]], accountNo: string): SealedNumber {
   return {
-    sealedNumber: sealSecret(keys, Buffer.from(accountNo), CONTEXT),
+    sealedNumber: sealSecret(keys, Buffer.from(accountNo), NUMBER_CONTEXT),
     fingerprint: fingerprintOf(keys[0], accountNo),
     lastFour: lastFourOf(accountNo),
   };
@@ -24,7 +24,7 @@ export function sealNumber(keys: readonly [SecretKey, ...SecretKey[]], accountNo
 
 /** @throws Failure `SECRET_KEY_MISSING` */
 export function openNumber(keys: readonly SecretKey[], sealedNumber: string): string {
-  return openSecret(keys, sealedNumber, CONTEXT).toString();
+  return openSecret(keys, sealedNumber, NUMBER_CONTEXT).toString();
 }
 
 /** @returns the number under the first key; null if it is under that key already @throws Failure `SECRET_KEY_MISSING` */

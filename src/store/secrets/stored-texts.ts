@@ -69,6 +69,18 @@ export function listTexts(
   );
 }
 
+/** An encrypted text begins with `v1:<key name>:`. */
+export function listOneTextPerKey(
+  db: Db,
+  { table, id, text, context }: TextColumn,
+): Promise<{ text: string; context: string }[]> {
+  return db.many(
+    sql`SELECT ${text} ${AS.text('text')}, ${context ?? ''} ${AS.text('context')} FROM ${table}
+          JOIN (SELECT MIN(${id}) oldest FROM ${table} WHERE ${text} LIKE 'v1:%'
+                 GROUP BY SUBSTRING_INDEX(${text}, ':', 2)) used ON ${id} = used.oldest`,
+  );
+}
+
 export async function countTexts(db: Db, { table }: TextColumn): Promise<number> {
   return Number((await db.one(sql`SELECT COUNT(*) ${AS.numeric('total')} FROM ${table}`)).total);
 }

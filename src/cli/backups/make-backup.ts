@@ -1,0 +1,114 @@
+/** Makes one backup of a database that may be in use (BAK-1). */
+import { randomBytes } from 'node:crypto';
+import { readFileSync, realpathSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { givenBackupFolder, givenServers } from '../../../config/local-config.ts';
+import { listKeySamples } from '../../actions/secrets/key-samples.ts';
+import { type BackupKind, backupName } from '../../domain/backups/backup-names.ts';
+import { sha256Hex } from '../../domain/sha256.ts';
+import { Failure } from '../../errors/errors.ts';
+import { type Clients, locateClients } from '../../stack/client-programs.ts';
+import { readDump } from '../../stack/dumps.ts';
+import { readOrMakePassword } from '../../stack/password.ts';
+import type { DatabaseFlavour } from '../../stack/programs.ts';
+import {
+  listDoneMigrations,
+  readServerVersion,
+  refuseUnfinishedRestore,
+} from '../../store/backups/whole-database.ts';
+import type { Db } from '../../store/db.ts';
+import { type DatabaseAddress, withStore } from '../database.ts';
+import { PROJECT_FOLDER, STACK_FOLDER } from '../folders.ts';
+import { errorInBothLanguages } from '../output/error-line.ts';
+import { print } from '../output/print.ts';
+import { type Manifest, type Watch, writeBackupFile } from './backup-file.ts';
+
+export interface BackupRequest {
+  readonly database: DatabaseAddress;
+  readonly folder: string;
+  readonly kind: BackupKind;
+  /** See `ownerOf`. Undefined for a database that belongs to no data folder. */
+  readonly owner?: string | undefined;
+}
+
+/** @throws Failure `BACKUP_FAILED`; no file is left then */
+export async function makeBackup(
+  { database, folder, kind, owner = randomBytes(4).toString('hex') }: BackupRequest,
+  watch: Watch,
+): Promise<Manifest & { readonly file: string }> {
+  try {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    return await withStore(database, async (store) => {
+      const clients = await getClients(await readServerVersion(store), watch);
+      const manifest = await readManifest(store);
+      async function* dump() {
+        yield* readDump({ ...database, clients }, watch.signal);
+        // A transaction does not hide changes of the schema.
+        if ((await listDoneMigrations(store)).length !== manifest.migrations.length)
+          throw new Failure('SCHEMA_CHANGED', {
+            en: 'The schema was updated meanwhile; try again.',
+            zh: '数据库结构在此期间已更新，请重试。',
+          });
+      }
+      const file = join(folder, backupName(new Date(manifest.time), kind, owner));
+      await writeBackupFile(file, manifest, dump(), watch);
+      return { ...manifest, file };
+    });
+  } catch (error) {
+    watch.signal.throwIfAborted();
+    const reason = errorInBothLanguages(error);
+    throw new Failure('BACKUP_FAILED', {
+      en: `No backup was made: ${reason.en}`,
+      zh: `备份失败：${reason.zh}`,
+    });
+  }
+}
+
+async function readManifest(db: Db): Promise<Manifest> {
+  await refuseUnfinishedRestore(db);
+  const migrations = await listDoneMigrations(db);
+  if (migrations.length === 0)
+    throw new Failure('NO_DATA', {
+      en: 'The database has no data of Rooftally.',
+      zh: '该数据库中没有 Rooftally 的数据。',
+    });
+  return {
+    release: JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8')).version,
+    time: new Date().toISOString(),
+    server: await readServerVersion(db),
+    migrations,
+    keys: await listKeySamples(db),
+  };
+}
+
+export function flavourOf(serverVersion: string): DatabaseFlavour {
+  return /mariadb/i.test(serverVersion) ? 'mariadb' : 'mysql';
+}
+
+/** The first call may download them. An interruption does not wait for that. */
+export async function getClients(serverVersion: string, { signal, onProgress }: Watch): Promise<Clients> {
+  signal.throwIfAborted();
+  const { promise, resolve: found, reject } = Promise.withResolvers<Clients>();
+  const giveUp = () => reject(signal.reason);
+  signal.addEventListener('abort', giveUp);
+  locateClients({
+    flavour: flavourOf(serverVersion),
+    searchPath: givenServers().searchPath ?? '',
+    root: STACK_FOLDER,
+    log: onProgress === undefined ? () => {} : print,
+  }).then(found, reject);
+  return promise.finally(() => signal.removeEventListener('abort', giveUp));
+}
+
+export function backupFolderOf(dataFolder: string): string {
+  return resolve(givenBackupFolder() ?? join(dataFolder, 'backups'));
+}
+
+/**
+ * Marks the backups of a data folder. A copy beside it has another mark, and so has an empty installation that was
+ * started after a loss. Neither of them deletes the original's backups.
+ */
+export function ownerOf(dataFolder: string): string {
+  return sha256Hex(readOrMakePassword(join(dataFolder, 'backup-id')) + realpathSync(dataFolder)).slice(0, 8);
+}
