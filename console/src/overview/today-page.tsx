@@ -271,7 +271,7 @@ function Partners({ answer }: { answer: Today }) {
       pagination={false}
       className="wide"
       dataSource={partners}
-      locale={{ emptyText: today.noPartners }}
+      locale={{ emptyText: <span className="soft">{today.noPartners}</span> }}
       columns={withHeadingsInCells<Today['partners'][number]>([
         {
           title: filters.partner,
