@@ -35,7 +35,7 @@ const CHECKS = [
 ];
 /** These need much data or time, so `npm test` leaves them to the full run. */
 const ONLY_IN_FULL_RUN = [
-  'test/examples/data-folder.test.ts',
+  'test/backups/data-folder.test.ts',
   'test/fairness/flood.test.ts',
   'test/pushes/large-push.test.ts',
   'test/start/package-install.test.ts',
@@ -57,7 +57,8 @@ const FULL_IN_LANES = [
   'test/chain/{any-order,combined-stages}.test.ts',
   'test/tasks/state-machine.test.ts',
   'test/start/redis-forms.test.ts',
-  'test/examples/{story,data-folder,own-servers}.test.ts',
+  'test/examples/{story,own-servers}.test.ts',
+  'test/backups/data-folder.test.ts',
   'test/stations/mapping-imports.test.ts',
   'test/pushes/formats.property.test.ts',
   'test/queues/stalled-start.test.ts',

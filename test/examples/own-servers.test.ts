@@ -6,11 +6,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { getClients } from '../../src/cli/backups/make-backup.ts';
 import { withStore } from '../../src/cli/database.ts';
-import { PROJECT_FOLDER, STACK_FOLDER } from '../../src/cli/folders.ts';
-import { MACHINE_SUITE, unpackPackages } from '../../src/stack/debian-packages.ts';
-import { findOnPath } from '../../src/stack/locate.ts';
-import { findInRoot } from '../../src/stack/unpacked-root.ts';
+import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { getBlock } from '../support/checks/pages.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
@@ -19,32 +17,14 @@ import { push, untilDone } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/system/served.ts';
 
 const BACKUP = 'docs/operations/backup.md';
-/** For each kind of server: Debian's package of its clients, and their names in it. */
-const CLIENTS = {
-  mysql: {
-    source: { name: 'mysql-client', label: "MySQL's clients", suite: 'sid', packages: ['mysql-client-core'] },
-    names: { mysql: 'mysql', mysqldump: 'mysqldump' },
-  },
-  mariadb: {
-    source: {
-      name: 'mariadb-client',
-      label: "MariaDB's clients",
-      suite: MACHINE_SUITE,
-      packages: ['mariadb-client'],
-    },
-    names: { mysql: 'mariadb', mysqldump: 'mariadb-dump' },
-  },
-};
 
-/** Adds the clients that the machine lacks to this folder. */
+/** Puts the server's clients into this folder, under the names that the manual uses. */
 async function provideClients(folder: string): Promise<void> {
-  const { source, names } = CLIENTS[getStack().databaseVersion.startsWith('MariaDB') ? 'mariadb' : 'mysql'];
-  for (const [client, name] of Object.entries(names)) {
-    if (findOnPath(client, process.env.PATH ?? '') !== null) continue;
-    const root = await unpackPackages(source, join(STACK_FOLDER, 'packages'), console.log);
-    const { executable, leadingArgs } = findInRoot(root, name)!;
+  const { dump, load } = await getClients(getStack().databaseVersion, {
+    signal: new AbortController().signal,
+  });
+  for (const [client, { executable, leadingArgs }] of Object.entries({ mysqldump: dump, mysql: load }))
     writeProgram(folder, client, `exec "${[executable, ...leadingArgs].join('" "')}" "$@"`);
-  }
 }
 
 describe("the manual's commands for a company's own MySQL", function () {

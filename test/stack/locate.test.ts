@@ -3,7 +3,17 @@
  * started: `plant` puts a script into the searched folder that only prints a version line.
  */
 
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
@@ -13,6 +23,7 @@ import { readOrMakePassword } from '../../src/stack/password.ts';
 import { isSupported, parseVersion } from '../../src/stack/programs.ts';
 import { tailOf } from '../../src/stack/server.ts';
 import { getStack } from '../support/run/servers.ts';
+import { smallStackOptions } from '../support/servers/small-stack.ts';
 
 const VERSION_LINES: [line: string, means: object | null][] = [
   ['/usr/sbin/mysqld  Ver 9.7.4-2 for Linux on x86_64 ((Debian))', { flavour: 'mysql', version: '9.7.4' }],
@@ -55,6 +66,43 @@ describe('stack: finding the servers', () => {
     expect(found.database).to.deep.include({ flavour: 'mysql', version: '9.1.0', origin: 'path' });
     expect(found.redis).to.deep.include({ flavour: 'valkey', version: '8.1.1', origin: 'path' });
     expect(found.database?.executable).to.equal(join(bin, 'mysqld'));
+  });
+
+  it('BAK-8 data is opened by its own series of MySQL, and by the next ones only on request', async () => {
+    for (const [ofData, version, isUpgrade, isUsed] of [
+      ['8.4', '8.4.9', false, true],
+      ['8.4', '9.7.1', false, false],
+      ['8.4', '9.7.1', true, true],
+      ['8.4', '10.0.0', true, false],
+      ['9.7', '10.0.0', true, true],
+      ['9.7', '8.4.9', false, false],
+      ['9.7', '8.4.9', true, false],
+    ] as const) {
+      plant('mysqld', `mysqld  Ver ${version} for Linux`);
+      const wanted = request({
+        flavour: 'mysql',
+        series: { ofData, isUpgrade },
+        needs: { database: true, redis: false },
+      });
+      const result = await locatePrograms(wanted).then(() => 'used', String);
+      expect(result, `${ofData} on ${version}`).to.contain(
+        isUsed ? 'used' : `The data is of MySQL ${ofData}`,
+      );
+    }
+  });
+
+  it('BAK-8 Redis keeps its data at a restart, and starts empty after another version', async () => {
+    const options = smallStackOptions('', { folder, fresh: false, databaseUrl: getStack().databaseUrl });
+    const restart = async () => (await startStack(options)).stop();
+    const data = join(folder, 'redis/data');
+    await restart();
+    writeFileSync(join(data, 'kept'), '');
+    await restart();
+    expect(readdirSync(data)).to.include('kept');
+    const marker = readdirSync(data).find((name) => name.startsWith('written-by-'))!;
+    renameSync(join(data, marker), join(data, 'written-by-valkey-1.0.0'));
+    await restart();
+    expect(readdirSync(data)).not.to.include('kept');
   });
 
   it('each server is supported from its lowest version on, and versions are compared as numbers', () => {

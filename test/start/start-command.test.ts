@@ -15,7 +15,7 @@ import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
-import { ADMIN_TOKEN } from '../support/system/rooftally.ts';
+import { ADMIN_TOKEN, askControlOrThrow } from '../support/system/rooftally.ts';
 import { spawnRooftally } from '../support/system/served.ts';
 import {
   START_DEADLINE_MS,
@@ -89,6 +89,7 @@ describe('rooftally start', function () {
     };
     started = await startAsCompany({ dataFolder, environment });
     expect(started.firstAccountLink).to.equal(null);
+    expect((await askControlOrThrow(started.url, 'GET', '/payment-hold')).hold, 'a restart').to.equal(null);
     expect(started.output()).to.contain('请在浏览器中打开该地址并登录');
     const body = new URLSearchParams({ name: 'Li', password: 'a new password' });
     const signedIn = await fetch(`${started.url}/admin/login`, { method: 'POST', redirect: 'manual', body });

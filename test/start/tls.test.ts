@@ -1,11 +1,15 @@
 /** TLS to MySQL and Redis: certificates and host names are verified, and an error explains what to change. */
+
 import { randomBytes } from 'node:crypto';
+import { text } from 'node:stream/consumers';
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { readConfig } from '../../config/config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
+import { getClients } from '../../src/cli/backups/make-backup.ts';
 import type { Failure } from '../../src/errors/errors.ts';
 import { type Role, startRooftally } from '../../src/main.ts';
+import { readDump } from '../../src/stack/dumps.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
@@ -98,6 +102,17 @@ describe('TLS to MySQL and Redis', function () {
       mikroOrmOptions({ databaseUrl, databaseTls, poolMax: 2, ...(silenceMaxMs ? { silenceMaxMs } : {}) }),
     );
   };
+
+  it('BAK-1 the dump program uses TLS, and checks the certificate', async () => {
+    const { signal } = new AbortController();
+    const clients = await getClients(stack.databaseVersion, { signal });
+    const dumpTrusting = ({ caFile }: Authority) => {
+      const config = readConfig(environment({ ROOFTALLY_DATABASE_CA_FILE: caFile }));
+      return text(readDump({ ...config, clients }, signal)).catch(String);
+    };
+    expect(await dumpTrusting(authority)).to.contain('Dump completed');
+    expect(await dumpTrusting(otherAuthority)).to.match(/ended with.*(SSL|TLS)/);
+  }).timeout(600_000);
 
   it('RUN-3 a push is processed completely with servers that require TLS, and every session is encrypted', async () => {
     const running = await start();

@@ -14,6 +14,7 @@ export interface StartOptions {
   readonly environment?: Readonly<Record<string, string>>;
   /** A data folder that the test removes itself. Default: a new one, which `stop` removes. */
   readonly dataFolder?: string;
+  readonly flags?: readonly string[];
 }
 
 export interface StartedRooftally extends Served {
@@ -31,7 +32,7 @@ export interface StartedRooftally extends Served {
 export async function startAsCompany(options: StartOptions = {}): Promise<StartedRooftally> {
   const dataFolder = options.dataFolder ?? mkdtempSync(join(tmpdir(), 'rooftally-start-'));
   const environment = { ROOFTALLY_PORT: '0', ...options.environment };
-  const served = spawnRooftally(['start', '--data', dataFolder], environment);
+  const served = spawnRooftally(['start', '--data', dataFolder, ...(options.flags ?? [])], environment);
   const stop = async () => {
     served.child.kill('SIGINT');
     const code = await served.exited;
