@@ -51,6 +51,15 @@ export function readSecretKeys(text: string | undefined): Config['signing']['sec
   return parsed.data.ROOFTALLY_SECRET_KEYS ?? [];
 }
 
+/** Reads the settings of backups, which only commands use. @throws ConfigError */
+export function readBackupConfig(environment: NodeJS.ProcessEnv = process.env) {
+  const parsed = environmentSchema
+    .pick({ ROOFTALLY_BACKUP_DIR: true, ROOFTALLY_BACKUPS_KEPT: true })
+    .safeParse(settingsIn(environment));
+  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
+  return { folder: parsed.data.ROOFTALLY_BACKUP_DIR, kept: parsed.data.ROOFTALLY_BACKUPS_KEPT };
+}
+
 /** Reads only the settings of messages, for commands that need no others. @throws ConfigError */
 export function readMessageConfig(environment: NodeJS.ProcessEnv = process.env): Config['messages'] {
   const parsed = environmentSchema
@@ -146,7 +155,6 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
       pieceRows: env.ROOFTALLY_RETENTION_PIECE_ROWS,
       pauseMs: env.ROOFTALLY_RETENTION_PAUSE_MS,
     },
-    backupsKept: env.ROOFTALLY_BACKUPS_KEPT,
     leases: { stationLeaseMs: env.ROOFTALLY_STATION_LEASE_MS },
     ingest: {
       rowsMax: env.ROOFTALLY_PUSH_ROWS_MAX,

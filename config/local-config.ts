@@ -21,10 +21,6 @@ export function givenSecretKeys(): string | undefined {
   return process.env.ROOFTALLY_SECRET_KEYS || undefined;
 }
 
-export function givenBackupFolder(): string | undefined {
-  return process.env.ROOFTALLY_BACKUP_DIR || undefined;
-}
-
 /** Settings by their names in the environment. `overrides` replace the environment, which replaces `defaults`. */
 export interface LocalSettings {
   readonly defaults: Readonly<Record<string, string>>;

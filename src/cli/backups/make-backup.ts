@@ -3,7 +3,8 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, realpathSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { givenBackupFolder, givenServers } from '../../../config/local-config.ts';
+import { readBackupConfig } from '../../../config/config.ts';
+import { givenServers } from '../../../config/local-config.ts';
 import { listKeySamples } from '../../actions/secrets/key-samples.ts';
 import { type BackupKind, backupName } from '../../domain/backups/backup-names.ts';
 import { sha256Hex } from '../../domain/sha256.ts';
@@ -102,7 +103,7 @@ export async function getClients(serverVersion: string, { signal, onProgress }: 
 }
 
 export function backupFolderOf(dataFolder: string): string {
-  return resolve(givenBackupFolder() ?? join(dataFolder, 'backups'));
+  return resolve(readBackupConfig().folder ?? join(dataFolder, 'backups'));
 }
 
 /**

@@ -10,7 +10,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Command } from 'commander';
-import type { Config } from '../../../config/config.ts';
+import { type Config, readBackupConfig } from '../../../config/config.ts';
 import { givenSecretKeys, givenServers, readLocalConfig } from '../../../config/local-config.ts';
 import { Failure } from '../../errors/errors.ts';
 import { type Running, type StartOptions, startRooftally } from '../../main.ts';
@@ -117,7 +117,7 @@ async function bringUp(folder: string, upgradeMysql: boolean, undo: Undo): Promi
     dataFolder: folder,
     isEmbedded,
     folder: backupFolder,
-    kept: config.backupsKept,
+    kept: readBackupConfig().kept,
   });
   await backups.backUpBeforeMigration(watchInTerminal());
   const options: StartOptions = {
@@ -217,6 +217,7 @@ async function startServers(folder: string, upgradeMysql: boolean): Promise<Stac
 function welcome(folder: string, { config, running, stack }: Started): string[] {
   const address = browserAddress(config, running);
   const log = join(folder, LOG_FILE);
+  const { kept } = readBackupConfig();
   const firstAccount = firstAccountLines(config, running);
   const warning = findConnectionWarning(config.http);
   return [
@@ -226,11 +227,11 @@ function welcome(folder: string, { config, running, stack }: Started): string[] 
       ? say({ en: '  data: in the database of DATABASE_URL', zh: '  数据：在 DATABASE_URL 指定的数据库中' })
       : say({ en: `  data: ${folder}`, zh: `  数据：${folder}` }),
     say({ en: `  log:  ${log}`, zh: `  日志：${log}` }),
-    config.backupsKept === 0
+    kept === 0
       ? say({ en: '  backups: off', zh: '  备份：已关闭' })
       : say({
-          en: `  backups: ${backupFolderOf(folder)} (daily; ${config.backupsKept} are kept)`,
-          zh: `  备份：${backupFolderOf(folder)}（每天一次，保留 ${config.backupsKept} 份）`,
+          en: `  backups: ${backupFolderOf(folder)} (daily; ${kept} are kept)`,
+          zh: `  备份：${backupFolderOf(folder)}（每天一次，保留 ${kept} 份）`,
         }),
     '',
     ...(firstAccount.length > 0
