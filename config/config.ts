@@ -51,6 +51,15 @@ export function readSecretKeys(text: string | undefined): Config['signing']['sec
   return parsed.data.ROOFTALLY_SECRET_KEYS ?? [];
 }
 
+/** Reads the settings of backups, which only commands use. @throws ConfigError */
+export function readBackupConfig(environment: NodeJS.ProcessEnv = process.env) {
+  const parsed = environmentSchema
+    .pick({ ROOFTALLY_BACKUP_DIR: true, ROOFTALLY_BACKUPS_KEPT: true })
+    .safeParse(settingsIn(environment));
+  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
+  return { folder: parsed.data.ROOFTALLY_BACKUP_DIR, kept: parsed.data.ROOFTALLY_BACKUPS_KEPT };
+}
+
 /** Reads only the settings of messages, for commands that need no others. @throws ConfigError */
 export function readMessageConfig(environment: NodeJS.ProcessEnv = process.env): Config['messages'] {
   const parsed = environmentSchema
