@@ -68,7 +68,7 @@ for (const [way, makeSource] of FULL_RUN ? Object.entries(WAYS) : [])
       mkdirSync(hidden, { recursive: true });
       // The tests run the last line themselves, because it does not end.
       const lines = getBlock('docs/operations/install.md', 'npm install', {
-        [`/path/to/rooftally-${version}.tgz`]: `--no-audit --prefer-offline '${await makeSource(parent)}'`,
+        [`/path/to/rooftally-${version}.tgz`]: `--no-audit --allow-git=root --prefer-offline '${await makeSource(parent)}'`,
         'npx rooftally start\n': '',
       });
       await runShell(lines, { cwd: hidden, environment: process.env });
