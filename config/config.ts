@@ -7,6 +7,7 @@
 import { hostname } from 'node:os';
 import type { z } from 'zod';
 import { namesSentinels } from './addresses.ts';
+import { companyLoginFaults, companyLoginOf } from './company-login.ts';
 import { formerSettingWarnings, withoutReplacedNames } from './former-settings.ts';
 import { nearestName } from './nearest-name.ts';
 import { environmentSchema } from './settings.ts';
@@ -157,6 +158,7 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
       identityDays: env.ROOFTALLY_IDENTITY_DAYS,
     },
     signing: { secretKeys: env.ROOFTALLY_SECRET_KEYS ?? [], windowMs: env.ROOFTALLY_SIGNATURE_WINDOW_MS },
+    companyLogin: companyLoginOf(env),
     messages: messagesOf(env),
     callbackNetworks: env.ROOFTALLY_CALLBACK_NETWORKS ?? [],
     tracing: tracingOf(env),
@@ -198,7 +200,7 @@ function databaseTlsOf(
 }
 
 function crossChecks(config: Config, env: z.infer<typeof environmentSchema>): string[] {
-  const faults: string[] = [];
+  const faults = companyLoginFaults(env);
   if (env.ROOFTALLY_DATABASE_TLS === 'off' && env.ROOFTALLY_DATABASE_CA_FILE !== undefined)
     faults.push(
       'ROOFTALLY_DATABASE_CA_FILE has no effect while ROOFTALLY_DATABASE_TLS is off; remove one of them',

@@ -2,11 +2,13 @@
  * Every variable of the environment, with its check, its default and its meaning. `npm run generate` makes
  * docs/operations/settings.md from them, so the meanings are Markdown.
  */
+
 import { createSecretKey } from 'node:crypto';
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
 import { certificateFile, databaseAddress, redisAddress } from './addresses.ts';
+import { companyLoginVariables } from './company-login.ts';
 import { tracingVariables } from './tracing.ts';
 import { callbackNetworks, publicAddress, webhookAddresses, webhookSecrets } from './webhooks.ts';
 
@@ -255,6 +257,7 @@ export const SETTING_GROUPS: Readonly<Record<string, Readonly<Record<string, z.Z
   'MySQL and Redis': servers,
   'The process': processes,
   Secrets: secrets,
+  'Company login': companyLoginVariables,
   Pushes: pushes,
   'Workers and scheduler': work,
   Retention: retention,
@@ -268,6 +271,7 @@ export const environmentSchema = z.object({
   ...servers,
   ...processes,
   ...secrets,
+  ...companyLoginVariables,
   ...pushes,
   ...work,
   ...retention,

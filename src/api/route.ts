@@ -20,10 +20,12 @@
  * `upload` takes a file. Each refuses query parameters that it does not declare. A handler begins no transaction; it
  * calls an action. For another status, a header or a cookie, it uses `call.response`.
  */
+
 import type { Request, RequestHandler, Response } from 'express';
 import { z } from 'zod';
 import type { Inspector } from '../actions/inspection/inspect-by-hand.ts';
 import type { Language } from '../domain/text.ts';
+import type { CompanyLogin } from '../domain/users/company-login.ts';
 import type { UserRole } from '../domain/users/user-role.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
@@ -43,6 +45,8 @@ export type { Answer };
 
 /** The parts of the process that only some routes use. */
 export interface Services {
+  /** If undefined, people sign in only with passwords. */
+  readonly companyLogin?: CompanyLogin | undefined;
   /** The keys that encrypt signing secrets. Without them, no API key can have a signing secret (ING-10). */
   readonly secretKeys?: readonly SecretKey[] | undefined;
   /** The private and loopback networks to which callbacks may connect (EVT-6). Default: none. */

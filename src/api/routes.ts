@@ -55,12 +55,14 @@ import { MANUAL_RUN_ROUTES } from './tasks/manual-runs.ts';
 import { STAGE_ROUTES } from './tasks/stages.ts';
 import { TASK_ROUTES } from './tasks/tasks.ts';
 import { WORKLOAD_ROUTES } from './tasks/workload.ts';
+import { IDENTITY_ROUTES } from './users/identities.ts';
 import { PROGRAM_TOKEN_ROUTES } from './users/program-tokens.ts';
 import { USER_ROUTES } from './users/users.ts';
 
 const DECLARED = [
   ...USER_ROUTES,
   ...PROGRAM_TOKEN_ROUTES,
+  ...IDENTITY_ROUTES,
   listAudit,
   showToday,
   showErrands,

@@ -2,6 +2,7 @@
  * Builds the HTTP application of a process with the role "api": the partners' API, the operators' API and the console.
  * Other processes do not load this file, because its imports make a start take a third longer.
  */
+
 import type { Express } from 'express';
 import type { Redis } from 'ioredis';
 import type { Logger } from 'pino';
@@ -10,6 +11,7 @@ import type { Waker } from '../../queues/wake.ts';
 import { rules } from '../actions/inspection/all.ts';
 import { inspect } from '../actions/inspection/inspect.ts';
 import type { Monitoring } from '../actions/monitoring/monitoring.ts';
+import { canBeEmergencyAdmin } from '../actions/users/identities.ts';
 import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
@@ -45,7 +47,7 @@ export interface ApiApp {
 export async function createApiApp(config: Config, dependencies: ApiDependencies): Promise<ApiApp> {
   const { log, store, monitoring, engine } = dependencies;
   const consoleSecret = await loadConsoleSecret(store);
-  const sessionKeys = sessionKeysOf(config.http.adminToken, consoleSecret);
+  const sessionKeys = sessionKeysOf(config.http.adminToken, consoleSecret, config.companyLogin ?? undefined);
   const app = createApp({
     log,
     store,
@@ -65,18 +67,28 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
     ],
     homePath: HOME_PATH,
   });
-  return { app, firstAccountPath: await findFirstAccountPath(store, consoleSecret) };
+  const firstAccountPath = await findFirstAccountPath(store, consoleSecret);
+  const user = config.companyLogin?.emergencyAdmin ?? null;
+  if (user !== null && firstAccountPath === null && !(await canBeEmergencyAdmin(store, user)))
+    log.warn(
+      { user },
+      'ROOFTALLY_EMERGENCY_ADMIN names no active admin with a password; see "rooftally users"',
+    );
+  return { app, firstAccountPath };
 }
 
 function mountOperatorsApi(
   config: Config,
-  { engine, redis, waker }: ApiDependencies,
+  { engine, redis, waker, log }: ApiDependencies,
   consoleSecret: ConsoleSecret,
 ): Mount {
   const handler = createControlRouter({
     engine,
     adminToken: config.http.adminToken,
     consoleSecret,
+    companyLogin: config.companyLogin ?? undefined,
+    webhooks: config.messages.webhooks,
+    log,
     secretKeys: config.signing.secretKeys,
     callbackNetworks: config.callbackNetworks,
     homePath: HOME_PATH,

@@ -5,6 +5,8 @@
  */
 
 import { type RequestHandler, Router } from 'express';
+import type { Logger } from 'pino';
+import type { Webhook } from '../actions/messages/formats.ts';
 import { AdminToken } from '../api/access/admin-token.ts';
 import { authenticateOperator } from '../api/access/authenticate.ts';
 import { type ConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
@@ -20,6 +22,7 @@ import { WrongTokens } from '../http/wrong-tokens.ts';
 import { serveOpenApi } from '../partner-api/openapi.ts';
 import { type BoardDependencies, boardRouter } from './board/router.ts';
 import { adminOpenApiDocument } from './openapi.ts';
+import { companyLoginRouter } from './sign-in/company-login.ts';
 import { firstAccountRouter } from './sign-in/first-account.ts';
 import { loginRouter } from './sign-in/login.ts';
 import { logoutRouter } from './sign-in/logout.ts';
@@ -35,22 +38,28 @@ export interface ControlDependencies extends Services {
   readonly wakeQueues?: NonNullable<BoardDependencies['wakeQueues']>;
   /** The page that opens after a sign-in, unless another page asked for the sign-in. Default: Bull Board. */
   readonly homePath?: string;
+  /** The receivers of the message about an emergency sign-in. */
+  readonly webhooks?: readonly Webhook[];
+  readonly log?: Logger;
 }
 
 export function createControlRouter(dependencies: ControlDependencies): Router {
   const router = Router({ caseSensitive: true });
   const token = dependencies.adminToken === undefined ? null : new AdminToken(dependencies.adminToken);
   const secret = dependencies.consoleSecret;
-  const keys = sessionKeysOf(dependencies.adminToken, secret);
+  const { companyLogin, webhooks = [], log } = dependencies;
+  const keys = sessionKeysOf(dependencies.adminToken, secret, companyLogin);
   const home = dependencies.homePath ?? BOARD_PATH;
   // Counts wrong tokens by address to limit guessing. The API and the sign-in share the counts.
   const wrongTokens = new WrongTokens();
   const { store } = dependencies.engine;
   const authenticate = authenticateOperator({ db: store, token, keys, wrongTokens });
   router.get('/', (_request, response) => response.redirect(303, home));
-  router.use('/login', loginRouter({ db: store, token, keys, wrongTokens, home }));
-  if (secret !== undefined)
-    router.use('/first-account', firstAccountRouter({ db: store, secret, keys, home }));
+  const signIn = { db: store, keys, home, companyLogin, webhooks, log };
+  if (companyLogin !== undefined)
+    router.use('/login/company', companyLoginRouter({ ...signIn, companyLogin }));
+  router.use('/login', loginRouter({ ...signIn, token, wrongTokens }));
+  if (secret !== undefined) router.use('/first-account', firstAccountRouter({ ...signIn, secret }));
   router.use('/logout', logoutRouter(store, keys));
   router.use('/board', boardRouter({ ...dependencies, keys, authenticate }));
   router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument));

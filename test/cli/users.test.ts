@@ -47,7 +47,7 @@ describe('the command rooftally users', () => {
     const refused = await users('add', '林会计', '--roles', 'clerk');
     expect([refused.code, refused.err]).to.deep.equal([
       1,
-      'rooftally: There is no admin yet. Create a user with the role "admin" first.\n',
+      'rooftally: There is no admin yet. Create a user with a password and the role "admin" first.\n',
     ]);
     const { code, out, err } = await users('add', 'Zhao', '--roles', 'admin,operator');
     expect([code, out, err]).to.deep.equal([0, 'Zhao can sign in now, as admin, operator\n', '']);
@@ -81,7 +81,8 @@ describe('the command rooftally users', () => {
   it('USR-5 USR-6 roles, passwords and access can be changed, but not for the last admin', async () => {
     await addUser(testStore.store, 'Zhao', ['admin', 'operator']);
     mock.getter(process, 'stdin', () => Readable.from(['eight yellow roofs\n']));
-    const lastAdmin = 'failed: This is the last admin. Give another user the role "admin" first.';
+    const lastAdmin =
+      'failed: This is the last admin with a password. Give another user a password and the role "admin" first.';
     for (const [args, output] of [
       ['roles zhao clerk', lastAdmin],
       ['disable zhao', lastAdmin],

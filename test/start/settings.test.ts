@@ -67,13 +67,14 @@ const SETTINGS: readonly [path: string, name: string, text: string, value?: unkn
   ['tasks.wakeShare', 'ROOFTALLY_WAKE_SHARE', '0.5'],
   ['workerName', 'ROOFTALLY_WORKER_NAME', 'worker-1'],
 ];
-/** These have tests of their own: TLS, keys for signing secrets, messages, traces and former settings. */
+/** These have tests of their own: TLS, keys for signing secrets, messages, traces, company login and former settings. */
 const TESTED_ELSEWHERE = [
   'warnings',
   'databaseTls',
   'redisCa',
   'signing.secretKeys',
   'tracing',
+  'companyLogin',
   'messages.language',
   'messages.publicUrl',
   'messages.webhooks',

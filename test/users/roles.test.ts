@@ -79,6 +79,7 @@ describe('control: roles', () => {
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
       [/ \/(own-stations|own-station-checks|station-numbers|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
+      [/ \/identities\b/, 'admin'],
       [/ \/(users|partners|program-tokens|callback)/, 'admin'],
       [/^POST \/imports\/.*\/file\/removal$/, 'admin'],
       [/^POST \/imports/, 'clerk', 'operator'],

@@ -440,6 +440,7 @@ describe('control: users', () => {
         id,
         name: 'Li',
         roles: ['viewer'],
+        signInMethods: ['PASSWORD'],
         createTime: '2020-01-01T00:00:00.000Z',
         lastSignInTime: '2020-01-02T00:00:00.000Z',
         disabledTime: '2020-01-03T00:00:00.000Z',

@@ -1,4 +1,5 @@
 /** The signed-in user's own page: name, roles, and a form to change the password. */
+
 import { Alert, Card, Descriptions, Flex } from 'antd';
 import { useState } from 'react';
 import { PASSWORD_LENGTH_MIN } from '../../../src/domain/text-lengths.ts';
@@ -8,15 +9,17 @@ import { Page } from '../parts/page.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
+import { useActiveUsers } from './use-clerks.ts';
 
 export function AccountPage() {
   const { people: words } = useTexts();
   const me = useMe();
+  const methods = useActiveUsers().find(({ id }) => id === me?.userId)?.signInMethods ?? [];
   if (me === undefined) return <Page title={words.account}>{null}</Page>;
   const usesAdminToken = me.userId === null;
   const roles = me.roles.map((role) => `${words.roleNames[role]} (${words.roleHints[role]})`);
   return (
-    <Page title={words.account} actions={usesAdminToken ? undefined : <ChangePassword />}>
+    <Page title={words.account} actions={methods.includes('PASSWORD') ? <ChangePassword /> : undefined}>
       {usesAdminToken ? <Alert type="info" showIcon title={words.byToken} /> : null}
       <Card>
         <Descriptions
@@ -24,6 +27,11 @@ export function AccountPage() {
           items={[
             { key: 'name', label: words.name, children: me.name },
             { key: 'roles', label: words.roles, children: roles.join(', ') },
+            {
+              key: 'methods',
+              label: words.methods,
+              children: methods.map((method) => words.methodNames[method]).join(', ') || '–',
+            },
           ]}
         />
       </Card>

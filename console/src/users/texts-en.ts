@@ -1,5 +1,10 @@
 /** English texts for users, roles, and a user’s own account. */
-import { PROGRAM_TOKEN_STATE_WORDS, USER_ROLE_WORDS } from '../../../src/domain/users/user-words.ts';
+import {
+  IDENTITY_STATE_WORDS,
+  PROGRAM_TOKEN_STATE_WORDS,
+  SIGN_IN_METHOD_WORDS,
+  USER_ROLE_WORDS,
+} from '../../../src/domain/users/user-words.ts';
 import { wordsIn } from '../../../src/domain/words.ts';
 import type * as zh from './texts-zh.ts';
 
@@ -43,12 +48,54 @@ export const people: typeof zh.people = {
     'The user is signed out at once and cannot sign in again. The user’s program tokens stop working. The audit and all notes are kept.',
   enable: 'Enable',
   enableTitle: (name) => `Enable ${name}`,
-  enableAbout: 'The user can sign in with the former password and roles.',
+  enableAbout: 'The user can sign in as before, with the same roles.',
   confirmAuditor: (auditor) => `Check that ${auditor} audited this order in person.`,
   auditorAccount: {
     CREATED: (submitter, time) => `The submitter ${submitter} created the auditor’s user on ${time}.`,
     PASSWORD_RESET: (submitter, time) =>
       `The submitter ${submitter} reset the auditor’s password on ${time}.`,
+    BOUND: (submitter, time) =>
+      `The submitter ${submitter} bound an identity to the auditor’s user on ${time}.`,
+  },
+  methods: 'Signs in with',
+  methodNames: wordsIn('en', SIGN_IN_METHOD_WORDS),
+  needsIdentity: 'Has no way to sign in',
+  identities: {
+    title: 'Company login',
+    about: 'People appear here after their first company login. They see nothing until an admin admits them.',
+    states: wordsIn('en', IDENTITY_STATE_WORDS),
+    empty: {
+      WAITING: 'Nobody is waiting.',
+      BOUND: 'No identity is bound yet.',
+      REJECTED: 'Nobody was rejected.',
+    },
+    number: 'Number',
+    name: 'Name',
+    email: 'Email',
+    subject: 'Subject',
+    formerIssuer: 'From a former provider',
+    firstTime: 'First sign-in',
+    checkNumber: (id) =>
+      `Ask the person for the number on their screen. It must be ${id}. A name or an email address is no proof.`,
+    admit: 'Admit',
+    admitTitle: (name) => `Admit ${name} as a new user`,
+    admitAbout:
+      'If this person already has a user, choose “Bind to a user” instead. With two users, a person could audit their own orders.',
+    bind: 'Bind to a user',
+    bindTitle: (name) => `Bind ${name} to an existing user`,
+    bindAbout: 'This person can then sign in as that user, with all its roles.',
+    noUser: 'No such user without an identity',
+    reject: 'Reject',
+    rejectTitle: (name) => `Reject ${name}`,
+    rejectAbout: 'The person is told at the next sign-in. You can still admit the person later.',
+    unbind: 'Unbind',
+    unbindTitle: (name) => `Unbind the identity of ${name}`,
+    unbindAbout:
+      'The user is signed out at once, and the identity waits again. If the person has left, disable the user instead.',
+    passwordsOff: (name, time) =>
+      `Passwords are turned off, except for the emergency admin ${name}. Last emergency sign-in: ${time}.`,
+    notReady: (name) =>
+      `The emergency admin ${name} is not an active admin with a password. If the company login fails, no admin can sign in. Correct this user, or ROOFTALLY_EMERGENCY_ADMIN.`,
   },
   tokens: {
     title: 'Program tokens',

@@ -1,5 +1,10 @@
 /** Chinese texts for users, roles, and a user’s own account. */
-import { PROGRAM_TOKEN_STATE_WORDS, USER_ROLE_WORDS } from '../../../src/domain/users/user-words.ts';
+import {
+  IDENTITY_STATE_WORDS,
+  PROGRAM_TOKEN_STATE_WORDS,
+  SIGN_IN_METHOD_WORDS,
+  USER_ROLE_WORDS,
+} from '../../../src/domain/users/user-words.ts';
 import { wordsIn } from '../../../src/domain/words.ts';
 import type { UserRole } from '../api/client.ts';
 
@@ -42,12 +47,50 @@ export const people = {
   disableAbout: '该用户会立即退出，不能再登录，其创建的程序令牌也会暂停。操作记录和备注会保留。',
   enable: '启用',
   enableTitle: (name: string) => `启用 ${name}`,
-  enableAbout: '该用户可以用原来的密码和角色登录。',
+  enableAbout: '该用户可以按原来的方式登录，角色不变。',
   confirmAuditor: (auditor: string) => `请核实本付款单由 ${auditor} 本人审核。`,
   auditorAccount: {
     CREATED: (submitter: string, time: string) => `提交人 ${submitter} 于 ${time} 创建了审核人的账号。`,
     PASSWORD_RESET: (submitter: string, time: string) =>
       `提交人 ${submitter} 于 ${time} 重设了审核人的密码。`,
+    BOUND: (submitter: string, time: string) => `提交人 ${submitter} 于 ${time} 为审核人绑定了企业账号。`,
+  },
+  methods: '登录方式',
+  methodNames: wordsIn('zh', SIGN_IN_METHOD_WORDS),
+  needsIdentity: '没有可用的登录方式',
+  identities: {
+    title: '企业登录',
+    about: '同事首次用企业账号登录后会出现在这里。管理员开通之前，对方看不到任何数据。',
+    states: wordsIn('zh', IDENTITY_STATE_WORDS),
+    empty: {
+      WAITING: '没有待开通的企业账号。',
+      BOUND: '还没有绑定企业账号。',
+      REJECTED: '没有被拒绝的企业账号。',
+    },
+    number: '编号',
+    name: '姓名',
+    email: '邮箱',
+    subject: '账号标识',
+    formerIssuer: '来自以前的登录服务',
+    firstTime: '首次登录',
+    checkNumber: (id: string) => `请向本人核对其屏幕上的编号，应为 ${id}。姓名和邮箱不能证明身份。`,
+    admit: '开通新用户',
+    admitTitle: (name: string) => `为 ${name} 开通新用户`,
+    admitAbout: '如果此人已有用户，请改用“绑定已有用户”。一人有两个用户，就能审核自己提交的付款单。',
+    bind: '绑定已有用户',
+    bindTitle: (name: string) => `将 ${name} 绑定到已有用户`,
+    bindAbout: '绑定后，此人可以以该用户的身份登录，并拥有其全部角色。',
+    noUser: '没有符合条件的未绑定用户',
+    reject: '拒绝开通',
+    rejectTitle: (name: string) => `拒绝为 ${name} 开通`,
+    rejectAbout: '对方下次登录时会看到结果。以后仍可以为其开通。',
+    unbind: '解除绑定',
+    unbindTitle: (name: string) => `解除 ${name} 的企业账号绑定`,
+    unbindAbout: '该用户会立即退出，企业账号回到“待开通”。如果此人已离职，请改为停用该用户。',
+    passwordsOff: (name: string, time: string) =>
+      `密码登录已关闭，应急管理员 ${name} 除外。最近一次应急登录：${time}。`,
+    notReady: (name: string) =>
+      `应急管理员 ${name} 不存在、已停用、没有密码或不是管理员。企业登录出故障时，将没有管理员能登录。请更正该用户或 ROOFTALLY_EMERGENCY_ADMIN。`,
   },
   tokens: {
     title: '程序令牌',

@@ -1,10 +1,10 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { listUsersInfiniteOptions } from '../api/client.ts';
+import { listUsersInfiniteOptions, type User } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 
-/** The names of the clerks who can sign in. Reads the list of users page by page, to its end. */
-export function useClerks(): string[] {
+/** The users who are not disabled. Reads the list of users page by page, to its end. */
+export function useActiveUsers(): User[] {
   const { data, hasNextPage, fetchNextPage } = useInfiniteQuery({
     ...listUsersInfiniteOptions({ query: { limit: 200 } }),
     ...PAGED,
@@ -14,7 +14,11 @@ export function useClerks(): string[] {
     if (data !== undefined && hasNextPage) void fetchNextPage();
   }, [data, hasNextPage, fetchNextPage]);
   const users = data?.pages.flatMap(({ items }) => items) ?? [];
-  return users
-    .filter((user) => user.roles.includes('clerk') && user.disabledTime === null)
+  return users.filter((user) => user.disabledTime === null);
+}
+
+export function useClerks(): string[] {
+  return useActiveUsers()
+    .filter((user) => user.roles.includes('clerk'))
     .map(({ name }) => name);
 }

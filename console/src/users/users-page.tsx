@@ -1,9 +1,10 @@
 /** Who can sign in, and with which roles. Admins change it here. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Flex, Input } from 'antd';
+import { Flex } from 'antd';
 import { useState } from 'react';
 import { PASSWORD_LENGTH_MIN } from '../../../src/domain/text-lengths.ts';
-import { USER_NAME_LENGTH_MAX } from '../../../src/domain/users/user-name.ts';
+import { userNameKey } from '../../../src/domain/users/user-name.ts';
 import {
   changeUser,
   createUser,
@@ -17,20 +18,22 @@ import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
-import { Field } from '../parts/field.tsx';
 import { Page } from '../parts/page.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
+import { Identities, useCompanyLogin } from './identities.tsx';
 import { ProgramTokens } from './program-tokens.tsx';
 import { RolesField } from './roles-field.tsx';
+import { UserNameField } from './user-name-field.tsx';
 
 export function UsersPage() {
   const { people: words } = useTexts();
   const formats = useFormats();
   const isAdmin = useHasRole('admin');
+  const login = useCompanyLogin().data;
   const query = useInfiniteQuery({ ...listUsersInfiniteOptions(), ...PAGED });
   return (
     <Page
@@ -39,7 +42,7 @@ export function UsersPage() {
       actions={
         <>
           <ExportButtons list="users" filters={{}} />
-          <AddUser />
+          {login?.emergencyAdmin?.isReady ? null : <AddUser />}
         </>
       }
     >
@@ -56,13 +59,26 @@ export function UsersPage() {
           },
           {
             title: words.state,
-            render: (_, { disabledTime }) =>
+            render: (_, { disabledTime, signInMethods }) =>
               disabledTime === null ? (
-                words.active
+                signInMethods.length > 0 ? (
+                  words.active
+                ) : (
+                  <StateTag tone="warn">{words.needsIdentity}</StateTag>
+                )
               ) : (
                 <StateTag tone="warn">{words.disabledSince(formats.time(disabledTime))}</StateTag>
               ),
           },
+          ...(login?.issuer
+            ? [
+                {
+                  title: words.methods,
+                  render: (_: unknown, user: User) =>
+                    user.signInMethods.map((method) => words.methodNames[method]).join(', ') || '–',
+                },
+              ]
+            : []),
           {
             title: words.lastSignIn,
             dataIndex: 'lastSignInTime',
@@ -74,6 +90,7 @@ export function UsersPage() {
             : []),
         ]}
       />
+      <Identities />
       <ProgramTokens />
     </Page>
   );
@@ -102,18 +119,7 @@ function AddUser() {
       about={
         <Flex vertical gap={12}>
           {words.addAbout}
-          <Field label={words.name}>
-            {(attributes) => (
-              <Input
-                {...attributes}
-                autoFocus
-                autoComplete="off"
-                maxLength={USER_NAME_LENGTH_MAX}
-                value={name}
-                onChange={(event) => setName(event.target.value)}
-              />
-            )}
-          </Field>
+          <UserNameField value={name} onChange={setName} />
           <PasswordField label={words.password} value={password} onChange={setPassword} />
           <RolesField value={roles} onChange={setRoles} />
         </Flex>
@@ -123,10 +129,12 @@ function AddUser() {
 }
 
 function UserActions({ user }: { user: User }) {
+  const emergencyAdmin = useCompanyLogin().data?.emergencyAdmin;
+  const mayUsePassword = !emergencyAdmin || userNameKey(emergencyAdmin.name) === userNameKey(user.name);
   return (
     <Flex gap={8} wrap>
       <ChangeRoles user={user} />
-      <ResetPassword user={user} />
+      {mayUsePassword ? <ResetPassword user={user} /> : null}
       <DisableOrEnable user={user} />
     </Flex>
   );

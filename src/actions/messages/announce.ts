@@ -64,7 +64,7 @@ export async function announceFindings(
   if (rules.length > 0) await insertNews(db, webhooks, { kind: 'FINDINGS', rules });
 }
 
-function insertNews(db: Db, webhooks: readonly Webhook[], news: News): Promise<void> {
+export function insertNews(db: Db, webhooks: readonly Webhook[], news: News): Promise<void> {
   return insertMessages(
     db,
     webhooks.map((webhook) => ({ webhook: webhook.name, kind: news.kind, news })),

@@ -7,10 +7,12 @@
  *
  * A bill has an exception if it was refused, failed, skipped or cancelled.
  */
+
 import { moneyText, sumOf } from '../../domain/money.ts';
+import { shanghaiTime } from '../../domain/month.ts';
 import type { Language, Text } from '../../domain/text.ts';
 import { rules as inspectionRules } from '../inspection/all.ts';
-import type { FindingsNews, News, PushNews, RuleNews } from './news.ts';
+import type { FindingsNews, News, PushNews, RuleNews, SignInNews } from './news.ts';
 
 export interface Line {
   readonly text: string;
@@ -32,8 +34,10 @@ export interface Wording {
 /** How many pushes or rules a message names. The others are only counted. */
 export const LISTED_MAX = 10;
 
-/** @param news the events to report, oldest first: either pushes with exceptions, or findings of inspections */
+/** @param news the events to report, oldest first, all of one kind */
 export function composeMessage(news: readonly News[], wording: Wording, listedMax = LISTED_MAX): Message {
+  const signIns = news.filter((one) => one.kind === 'SIGN_IN');
+  if (signIns.length > 0) return composeSignInMessage(signIns, wording);
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
   const findings = news.filter((one) => one.kind === 'FINDINGS');
   const [firstPush] = pushes;
@@ -170,6 +174,25 @@ function composeFindingsMessage(rules: readonly RuleNews[], wording: Wording, li
       ...[...listed, ...(more > 0 ? [rest] : [])].map((text) => ({ text, url: null })),
       ...(wording.publicUrl === null ? [] : [{ text: open, url: link('/findings') }]),
     ],
+  };
+}
+
+function composeSignInMessage(signIns: readonly SignInNews[], wording: Wording): Message {
+  const { translate, link } = wordsOf(wording);
+  const last = signIns.at(-1)!;
+  const [user, address] = [plainName(last.user), plainName(last.clientAddress)];
+  const time = shanghaiTime(last.time);
+  const times = signIns.length === 1 ? 'once,' : `${signIns.length} times, last`;
+  const text = translate({
+    en: `${user} signed in with the password ${times} at ${time} (Shanghai) from ${address}. If this was not planned, reset the password.`,
+    zh: `${user} 用密码登录了 ${signIns.length} 次，最近一次在北京时间 ${time}，来自 ${address}。如非事先安排，请重设其密码。`,
+  });
+  return {
+    title: translate({
+      en: 'Rooftally: the emergency admin has signed in',
+      zh: 'Rooftally：应急管理员已登录',
+    }),
+    lines: [{ text, url: link('/users') }],
   };
 }
 

@@ -3,12 +3,14 @@ import { disclosableAmount, latestOfEach, sumUpFindings } from './compose.ts';
 import type { News } from './news.ts';
 
 export interface Content {
-  readonly type: 'push.exceptions' | 'inspection.findings' | 'test';
+  readonly type: 'push.exceptions' | 'inspection.findings' | 'user.emergency_sign_in' | 'test';
   readonly data: Readonly<Record<string, unknown>>;
 }
 
-/** @param news the events to report, oldest first: either pushes with exceptions, or findings of inspections */
+/** @param news the events to report, oldest first, all of one kind */
 export function contentOf(news: readonly News[]): Content {
+  const signIns = news.filter((one) => one.kind === 'SIGN_IN').map(({ kind: _kind, ...signIn }) => signIn);
+  if (signIns.length > 0) return { type: 'user.emergency_sign_in', data: { signIns } };
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
   if (pushes.length === 0) {
     const rules = sumUpFindings(news.filter((one) => one.kind === 'FINDINGS'));

@@ -36,5 +36,14 @@ export interface RuleNews {
   readonly broken: boolean;
 }
 
-export type News = PushNews | FindingsNews;
+/** The emergency admin has signed in with the password (SSO-5). */
+export interface SignInNews {
+  readonly kind: 'SIGN_IN';
+  readonly user: string;
+  readonly clientAddress: string;
+  /** ISO 8601, UTC. */
+  readonly time: string;
+}
+
+export type News = PushNews | FindingsNews | SignInNews;
 export type NewsKind = News['kind'];

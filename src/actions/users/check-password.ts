@@ -16,7 +16,7 @@ const RETRY_AFTER_S = 2;
 interface Attempt {
   readonly name: string;
   readonly password: string;
-  /** Null: there is no such user, or the user is disabled. */
+  /** Null: there is no such user, or the user is disabled or has no password that works. */
   readonly passwordHash: string | null;
 }
 

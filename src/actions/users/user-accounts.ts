@@ -31,7 +31,8 @@ export interface AuditInfo {
 
 interface NewAccount {
   readonly name: string;
-  readonly password: string;
+  /** Null: the user has only the company login. */
+  readonly password: string | null;
   readonly roles: readonly UserRole[];
 }
 
@@ -60,14 +61,15 @@ export async function createFirstUser(
   });
 }
 
-async function prepareUser(account: NewAccount): Promise<NewUser> {
+export async function prepareUser(account: NewAccount): Promise<NewUser> {
   const name = requireName(account.name);
-  const passwordHash = await hashPassword(requirePassword(account.password));
+  const passwordHash =
+    account.password === null ? null : await hashPassword(requirePassword(account.password));
   // Adds the role `viewer`, which every user has.
   return { name, nameKey: userNameKey(name), passwordHash, roles: completeRoles(account.roles) };
 }
 
-async function addUser(tx: Db, user: NewUser, audit: AuditInfo): Promise<string> {
+export async function addUser(tx: Db, user: NewUser, audit: AuditInfo): Promise<string> {
   let id = '';
   const isTaken = await hitsUniqueKey(async () => {
     id = await insertUser(tx, user);
@@ -170,12 +172,12 @@ function withLockedUser<Result>(
 }
 
 const FIRST_IS_ADMIN = {
-  en: 'There is no admin yet. Create a user with the role "admin" first.',
-  zh: '目前还没有管理员。请先创建一个具有“管理员”角色的用户。',
+  en: 'There is no admin yet. Create a user with a password and the role "admin" first.',
+  zh: '目前还没有管理员。请先创建一个有密码且具有“管理员”角色的用户。',
 };
 const NO_ADMIN_LEFT = {
-  en: 'This is the last admin. Give another user the role "admin" first.',
-  zh: '这是最后一个管理员。请先为其他用户授予“管理员”角色。',
+  en: 'This is the last admin with a password. Give another user a password and the role "admin" first.',
+  zh: '这是最后一个有密码的管理员。请先为其他有密码的用户授予“管理员”角色。',
 };
 
 /** Called after a change. If no active admin exists then, the error rolls the change back. */
@@ -215,7 +217,7 @@ function userChanged(name: string): RefusedError {
   return new RefusedError('conflict', 'USER_CHANGED', detail);
 }
 
-function noSuchUser(user: string): RefusedError {
+export function noSuchUser(user: string): RefusedError {
   const detail = { en: `There is no user ${user.slice(0, 40)}.`, zh: `用户 ${user.slice(0, 40)} 不存在。` };
   return new RefusedError('conflict', 'NO_SUCH_USER', detail);
 }

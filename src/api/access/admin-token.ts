@@ -34,6 +34,6 @@ export class AdminToken implements SessionKeys {
   }
 }
 
-export function deriveKey(secret: string, purpose: string): Buffer {
+export function deriveKey(secret: string | Buffer, purpose: string): Buffer {
   return Buffer.from(hkdfSync('sha256', secret, NO_SALT, purpose, KEY_BYTES));
 }

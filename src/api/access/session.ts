@@ -16,6 +16,8 @@ export interface SessionKeys {
   readonly userSessionKey: Buffer;
   /** Signs the cookies of people who signed in with the admin token. Null if no admin token is configured. */
   readonly sessionKey: Buffer | null;
+  /** With a company login: the keys of its sessions, and of attempts to sign in. */
+  readonly company?: { readonly sessionKey: Buffer; readonly attemptKey: Buffer };
 }
 
 /** `<expires, ms since 1970>.<payload, base64url>.<HMAC, base64url>` */
@@ -25,8 +27,13 @@ export function sealSession(key: Buffer, payload: string, expiresMs: number): st
 }
 
 /** @returns the payload in the cookie; null if the cookie was not signed with this key, or has expired */
-export function readSessionCookie(key: Buffer, sealed: string, nowMs: number): { payload: string } | null {
-  if (sealed.length > COOKIE_LENGTH_MAX) return null;
+export function readSessionCookie(
+  key: Buffer,
+  sealed: string,
+  nowMs: number,
+  lengthMax = COOKIE_LENGTH_MAX,
+): { payload: string } | null {
+  if (sealed.length > lengthMax) return null;
   const [expires, payload, signature, ...rest] = sealed.split('.');
   if (expires === undefined || payload === undefined || signature === undefined || rest.length > 0)
     return null;
@@ -40,9 +47,13 @@ export function readSessionCookie(key: Buffer, sealed: string, nowMs: number): {
 
 /** The value of the request's session cookie, not checked yet; null if there is none. */
 export function sessionCookie(request: Request): string | null {
+  return readCookie(request, COOKIE_NAME);
+}
+
+export function readCookie(request: Request, wanted: string): string | null {
   for (const part of (request.headers.cookie ?? '').split(';')) {
     const [name, value] = part.trim().split('=', 2);
-    if (name === COOKIE_NAME && value !== undefined && value !== '') return value;
+    if (name === wanted && value !== undefined && value !== '') return value;
   }
   return null;
 }

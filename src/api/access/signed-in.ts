@@ -3,7 +3,7 @@
  * token. A user's session is a row in MySQL, found by the secret in the cookie. It is read for each request, together
  * with the user's name and roles. So signing out and every change of the user take effect at once, in every process.
  *
- * A user's cookie also contains the user's `signInNumber`. A new password or disabling the user raises this number,
+ * A user's cookie also contains the user's `signInNumber`. A new password, unbinding or disabling raises this number,
  * which ends all earlier sessions.
  */
 import { randomBytes } from 'node:crypto';
@@ -97,11 +97,13 @@ type Session =
   | { readonly kind: 'token'; readonly name: string }
   | { readonly kind: 'user'; readonly secret: string; readonly signInNumber: number };
 
-/** The two kinds of cookies are signed with different keys, so the key that fits tells the kind. */
+/** The kinds of cookies are signed with different keys, so the key that fits tells the kind. */
 function readSession(keys: SessionKeys, request: Request): Session | null {
   const sealed = sessionCookie(request);
   if (sealed === null) return null;
-  const userCookie = readSessionCookie(keys.userSessionKey, sealed, Date.now());
+  const userCookie =
+    readSessionCookie(keys.userSessionKey, sealed, Date.now()) ??
+    (keys.company === undefined ? null : readSessionCookie(keys.company.sessionKey, sealed, Date.now()));
   if (userCookie !== null) {
     const [secret, signInNumber] = userCookie.payload.split('/');
     return { kind: 'user', secret: secret!, signInNumber: Number(signInNumber) };

@@ -2,13 +2,19 @@
 
 import { z } from 'zod';
 import { checkPassword, type PasswordCheck } from '../../actions/users/check-password.ts';
+import { listSignInMethods } from '../../actions/users/identities.ts';
 import { changePassword, changeUser, createUser } from '../../actions/users/user-accounts.ts';
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from '../../domain/text-lengths.ts';
+import {
+  isEmergencyAdmin,
+  mayUsePassword,
+  SIGN_IN_METHODS,
+  type SignInMethod,
+} from '../../domain/users/company-login.ts';
 import { readUserName } from '../../domain/users/user-name.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { addressOf } from '../../http/wrong-tokens.ts';
-import type { Db } from '../../store/db.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { findUser, findUserPassword, type ListedUser, listUsers } from '../../store/users/users.ts';
 import { checkReason } from '../access/require-reason.ts';
@@ -19,7 +25,7 @@ import { column } from '../headings.ts';
 import { pageOf } from '../list-parameters.ts';
 import { authorOf, reasonForAudit } from '../reason-body.ts';
 import { readPathId } from '../refusals.ts';
-import { command, list, show } from '../route.ts';
+import { type Context, command, list, show } from '../route.ts';
 import { message } from '../schema-texts.ts';
 
 export const userRole = namedSchema('UserRole', z.enum(USER_ROLES));
@@ -30,6 +36,9 @@ const user = namedSchema(
     id,
     name: text,
     roles: z.array(userRole),
+    signInMethods: z
+      .array(z.enum(SIGN_IN_METHODS))
+      .meta({ description: 'Those that work with the present settings, unless the user is disabled.' }),
     disabledTime: instant.nullable().meta({ description: 'Null: the user can sign in.' }),
     /** Null: the user has never signed in. */
     lastSignInTime: instant.nullable(),
@@ -37,7 +46,7 @@ const user = namedSchema(
   }),
 );
 
-const name = z.string().refine(
+export const userName = z.string().refine(
   (text) => readUserName(text) !== null,
   message({
     en: 'must have 1 to 40 letters, digits, spaces, or . _ @ -, and be none of the names that the system uses',
@@ -75,9 +84,10 @@ const changeOwnPassword = command('POST /me/password', {
   role: 'viewer',
   body: z.strictObject({ currentPassword: z.string().max(PASSWORD_LENGTH_MAX), password }),
   answer: user,
-  async run({ store, sessionKeys }, { currentPassword, password }, call) {
+  async run({ store, sessionKeys, companyLogin }, { currentPassword, password }, call) {
     const { userId, name, isProgramToken } = call.operator;
     if (userId === null || isProgramToken) throw notAUser();
+    if (!mayUsePassword(companyLogin, name)) throw passwordsOff();
     const stored = await findUserPassword(store, userId);
     const attempt = { name, password: currentPassword, passwordHash: stored?.passwordHash ?? null };
     const check = await checkPassword(store, addressOf(call.request), attempt);
@@ -87,7 +97,7 @@ const changeOwnPassword = command('POST /me/password', {
     const signInNumber = await changePassword(store, userId, password, authorOf(call), stored!.signInNumber);
     const session = await beginUserSession(store, sessionKeys, { id: userId, signInNumber });
     setSessionCookie(call.request, call.response, session);
-    return getUser(store, userId);
+    return getUser({ store, companyLogin }, userId);
   },
 });
 
@@ -106,14 +116,19 @@ const listAll = list('GET /users', {
       'createTime',
     ],
   },
-  async read({ store }, _given, { cursor, limit }) {
+  async read({ store, companyLogin }, _given, { cursor, limit }) {
     // The cursor is a `nameKey`, the normalised name; '' sorts before all names.
     const users = await listUsers(store, { afterKey: cursor ?? '', limit: limit + 1 });
+    const methods = await listSignInMethods(
+      store,
+      companyLogin,
+      users.map(({ id }) => id),
+    );
     return pageOf(
       users,
       limit,
       ({ nameKey }) => nameKey,
-      ({ nameKey: _key, ...one }) => userView(one),
+      ({ nameKey: _key, ...one }) => userView(one, methods),
     );
   },
 });
@@ -123,10 +138,10 @@ const create = command('POST /users', {
   summary: 'Create a user',
   role: 'admin',
   status: 201,
-  body: z.strictObject({ name, password, roles, reason }),
+  body: z.strictObject({ name: userName, password, roles, reason }),
   answer: user,
-  run: async ({ store }, { reason, ...account }, call) =>
-    getUser(store, await createUser(store, account, authorOf(call, reason))),
+  run: async ({ store, companyLogin }, { reason, ...account }, call) =>
+    getUser({ store, companyLogin }, await createUser(store, account, authorOf(call, reason))),
 });
 
 const change = command('PUT /users/{id}', {
@@ -135,11 +150,13 @@ const change = command('PUT /users/{id}', {
   role: 'admin',
   body: z.strictObject({ roles: roles.optional(), disabled: z.boolean().optional(), reason }),
   answer: user,
-  async run({ store }, { reason, ...requested }, call) {
+  async run({ store, companyLogin }, { reason, ...requested }, call) {
     if (requested.roles !== undefined) checkReason(call.request, reason);
-    const { id } = await getUser(store, readPathId(call.path.id, noSuchUser));
+    const { id, name } = await getUser({ store, companyLogin }, readPathId(call.path.id, noSuchUser));
+    const losesAccess = requested.disabled === true || requested.roles?.includes('admin') === false;
+    if (losesAccess && isEmergencyAdmin(companyLogin, name)) throw emergencyAdminStays(name);
     await changeUser(store, id, requested, authorOf(call, reason));
-    return getUser(store, id);
+    return getUser({ store, companyLogin }, id);
   },
 });
 
@@ -150,25 +167,29 @@ const resetPassword = command('POST /users/{id}/password', {
   needsReason: true,
   body: z.strictObject({ password, reason }),
   answer: user,
-  async run({ store }, { password, reason }, call) {
-    const { id } = await getUser(store, readPathId(call.path.id, noSuchUser));
+  async run({ store, companyLogin }, { password, reason }, call) {
+    const { id } = await getUser({ store, companyLogin }, readPathId(call.path.id, noSuchUser));
     await changePassword(store, id, password, authorOf(call, reason));
-    return getUser(store, id);
+    return getUser({ store, companyLogin }, id);
   },
 });
 
 export const USER_ROUTES = [showMe, changeOwnPassword, listAll, create, change, resetPassword] as const;
 
 /** @throws RefusedError 404 */
-async function getUser(db: Db, id: string) {
-  const user = await findUser(db, id);
+async function getUser({ store, companyLogin }: Pick<Context, 'store' | 'companyLogin'>, id: string) {
+  const user = await findUser(store, id);
   if (user === null) throw noSuchUser(id);
-  return userView(user);
+  return userView(user, await listSignInMethods(store, companyLogin, [id]));
 }
 
-function userView({ disabledTime, lastSignInTime, createTime, ...user }: ListedUser) {
+function userView(
+  { disabledTime, lastSignInTime, createTime, ...user }: ListedUser,
+  methods: ReadonlyMap<string, SignInMethod[]>,
+) {
   return {
     ...user,
+    signInMethods: methods.get(user.id)!,
     disabledTime: instantOrNull(disabledTime),
     lastSignInTime: instantOrNull(lastSignInTime),
     createTime: isoInstant(createTime),
@@ -186,6 +207,21 @@ function notAUser(): RefusedError {
     zh: '您使用的是令牌，没有密码。请以用户身份登录；如果还没有用户，请先创建。',
   };
   return new RefusedError('conflict', 'NOT_A_USER', detail);
+}
+
+function passwordsOff(): RefusedError {
+  const detail = {
+    en: 'Passwords are turned off. Use the company login.',
+    zh: '密码登录已关闭，请使用企业登录。',
+  };
+  return new RefusedError('conflict', 'PASSWORDS_OFF', detail);
+}
+
+function emergencyAdminStays(name: string): RefusedError {
+  return new RefusedError('conflict', 'EMERGENCY_ADMIN', {
+    en: `${name} is the emergency admin. Name another admin in ROOFTALLY_EMERGENCY_ADMIN first. To sign this user out now, reset the password.`,
+    zh: `${name} 是应急管理员。请先在 ROOFTALLY_EMERGENCY_ADMIN 中指定另一位管理员。如需让其立即退出，请重设其密码。`,
+  });
 }
 
 function wrongPassword(check: Exclude<PasswordCheck, { kind: 'right' }>): RefusedError {

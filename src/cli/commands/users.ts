@@ -1,10 +1,20 @@
 /** `rooftally users`: manages the users of the console. It needs the database, but no admin token. */
+
 import { Command, InvalidArgumentError } from 'commander';
+import {
+  admitIdentity,
+  bindIdentity,
+  rejectIdentity,
+  unbindIdentity,
+} from '../../actions/users/identities.ts';
 import { changePassword, changeUser, createUser, getUserId } from '../../actions/users/user-accounts.ts';
 import { isBlank } from '../../domain/blank-text.ts';
 import { REASON_LENGTH_MAX } from '../../domain/text-lengths.ts';
+import { IDENTITY_STATES } from '../../domain/users/company-login.ts';
 import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
+import { IDENTITY_STATE_WORDS } from '../../domain/users/user-words.ts';
 import type { Store } from '../../store/transaction.ts';
+import { type IdentityRow, listIdentities } from '../../store/users/identities.ts';
 import { listUsers } from '../../store/users/users.ts';
 import { type DataOptions, dataOption } from '../data-folder.ts';
 import { chooseDatabase, withStore } from '../database.ts';
@@ -35,7 +45,12 @@ export function usersCommand(): Command {
     .addCommand(rolesCommand())
     .addCommand(passwordCommand())
     .addCommand(accessCommand('disable'))
-    .addCommand(accessCommand('enable'));
+    .addCommand(accessCommand('enable'))
+    .addCommand(identitiesCommand())
+    .addCommand(admitCommand())
+    .addCommand(bindCommand())
+    .addCommand(rejectCommand())
+    .addCommand(unbindCommand());
 }
 
 function addCommand(): Command {
@@ -157,6 +172,78 @@ function accessCommand(verb: 'disable' | 'enable'): Command {
         }),
       );
     });
+}
+
+function identitiesCommand(): Command {
+  return new Command('identities')
+    .description(say({ en: 'List the identities of the company login', zh: '列出企业账号' }))
+    .action(async (_options, command: Command) => {
+      const page = { beforeId: null, limit: FIRST_PAGE.limit };
+      printIdentities(await withDatabase(command, (store) => listIdentities(store, IDENTITY_STATES, page)));
+    });
+}
+
+function admitCommand(): Command {
+  return decisionCommand('admit', say({ en: 'Create a user for an identity', zh: '为企业账号新建用户' }))
+    .argument('<name>')
+    .option('--roles <roles>', USER_ROLES.join(', '), parseRoles, ['viewer'])
+    .action((id: string, name: string, { roles }: { roles: readonly UserRole[] }, command: Command) =>
+      decide(command, (store) => admitIdentity(store, id, { name, roles }, authorOf(command))),
+    );
+}
+
+function bindCommand(): Command {
+  return decisionCommand(
+    'bind',
+    say({ en: 'Bind an identity to an existing user', zh: '将企业账号绑定到已有用户' }),
+  )
+    .argument('<name>')
+    .action((id: string, name: string, _options, command: Command) =>
+      decide(command, async (store) =>
+        bindIdentity(store, id, await getUserId(store, name), authorOf(command)),
+      ),
+    );
+}
+
+function rejectCommand(): Command {
+  return decisionCommand(
+    'reject',
+    say({ en: 'Reject a waiting identity', zh: '拒绝待开通的企业账号' }),
+  ).action((id: string, _options, command: Command) =>
+    decide(command, (store) => rejectIdentity(store, id, authorOf(command))),
+  );
+}
+
+function unbindCommand(): Command {
+  return decisionCommand(
+    'unbind',
+    say({ en: 'Unbind an identity, and sign its user out', zh: '解除企业账号的绑定，并使用户退出' }),
+  ).action((id: string, _options, command: Command) =>
+    decide(command, (store) => unbindIdentity(store, id, authorOf(command))),
+  );
+}
+
+function decisionCommand(verb: string, description: string): Command {
+  const hint = say({ en: 'The number is in "users identities".', zh: '编号见 "users identities"。' });
+  return new Command(verb).description(description).argument('<number>', hint, (text) => {
+    if (/^[1-9]\d{0,18}$/.test(text)) return text;
+    throw new InvalidArgumentError(hint);
+  });
+}
+
+async function decide(command: Command, work: (store: Store) => Promise<IdentityRow>): Promise<void> {
+  printIdentities([await withDatabase(command, work)]);
+}
+
+function printIdentities(identities: readonly IdentityRow[]): void {
+  const head = say({
+    en: 'number,state,user,name,email,subject,issuer',
+    zh: '编号,状态,用户名,姓名,邮箱,账号标识,登录服务',
+  });
+  const rows = identities.map(({ id, state, userName, name, email, subject, issuer }) =>
+    [id, say(IDENTITY_STATE_WORDS[state]), userName, name, email, subject, issuer].map((cell) => cell ?? '-'),
+  );
+  for (const line of table(head.split(','), rows)) print(line);
 }
 
 /** `--data` is an option of `users` itself, so that it applies to all its commands. */

@@ -4,19 +4,20 @@
  *
  * The link's code is in the query, which neither the request log nor a trace contains.
  */
+
 import express, { type Request, type Response, Router } from 'express';
 import { z } from 'zod';
 import { createFirstUser } from '../../actions/users/user-accounts.ts';
 import type { ConsoleSecret } from '../../api/access/console-secret.ts';
 import { provenanceOf } from '../../api/access/same-origin.ts';
-import { type SessionKeys, setSessionCookie } from '../../api/access/session.ts';
+import { setSessionCookie } from '../../api/access/session.ts';
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from '../../domain/text-lengths.ts';
+import { mayUsePassword } from '../../domain/users/company-login.ts';
 import { USER_NAME_LENGTH_MAX } from '../../domain/users/user-name.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
-import type { Store } from '../../store/transaction.ts';
 import { findActiveUser, hasUsers } from '../../store/users/users.ts';
-import { signUserIn } from './login.ts';
+import { type SignInDependencies, signInByPassword } from './login.ts';
 import { LOGIN_PATH } from './next-page.ts';
 import { escapeHtml, sendPage } from './page.ts';
 import { signInTexts } from './sign-in-texts.ts';
@@ -27,12 +28,8 @@ const FORM_BYTES_MAX = 8 * 1024;
 /** The codes with which `createFirstUser` refuses what was typed. */
 const TYPING_FAULTS = ['BAD_USER_NAME', 'BAD_PASSWORD'];
 
-export interface FirstAccountDependencies {
-  readonly db: Store;
+export interface FirstAccountDependencies extends SignInDependencies {
   readonly secret: ConsoleSecret;
-  readonly keys: SessionKeys;
-  /** The page that opens afterwards. */
-  readonly home: string;
 }
 
 const field = z.string().catch('');
@@ -54,7 +51,8 @@ export function firstAccountRouter(dependencies: FirstAccountDependencies): Rout
   router.get('/', async (request, response) => {
     const code = field.parse(request.query.code);
     const refusal = await checkLink(dependencies, code);
-    if (refusal === null) sendForm(response, 200, { code, name: '' });
+    if (refusal === null)
+      sendForm(response, 200, { code, name: dependencies.companyLogin?.emergencyAdmin ?? '' });
     else sendRefusal(response, refusal);
   });
   router.post(
@@ -78,15 +76,18 @@ async function checkLink({ db, secret }: FirstAccountDependencies, code: string)
 }
 
 async function createAccount(
-  { db, keys, home }: FirstAccountDependencies,
+  dependencies: FirstAccountDependencies,
   request: Request,
   response: Response,
   form: Form,
 ): Promise<void> {
+  const { db, home, companyLogin } = dependencies;
   const { language, texts } = signInTexts(response);
   if (provenanceOf(request) === 'foreign') return sendForm(response, 403, form, texts.faults.foreign);
   if (form.password !== form.passwordAgain)
     return sendForm(response, 422, form, texts.firstAccount.passwordsDiffer);
+  if (!mayUsePassword(companyLogin, form.name))
+    return sendForm(response, 422, form, texts.firstAccount.mustBeNamed(companyLogin!.emergencyAdmin!));
   let userId: string | null;
   try {
     userId = await createFirstUser(db, form);
@@ -96,7 +97,7 @@ async function createAccount(
   }
   const user = userId === null ? null : await findActiveUser(db, userId);
   if (user === null) return sendRefusal(response, 'used');
-  setSessionCookie(request, response, await signUserIn(db, keys, user));
+  setSessionCookie(request, response, await signInByPassword(dependencies, request, user));
   response.redirect(303, home);
 }
 

@@ -5,7 +5,10 @@
  */
 
 import express, { type Request, type RequestHandler, type Response, Router } from 'express';
+import type { Logger } from 'pino';
 import { z } from 'zod';
+import { reportEmergencySignIn } from '../../actions/messages/emergency-sign-in.ts';
+import type { Webhook } from '../../actions/messages/formats.ts';
 import { checkPassword } from '../../actions/users/check-password.ts';
 import type { Authentication } from '../../api/access/authenticate.ts';
 import { provenanceOf } from '../../api/access/same-origin.ts';
@@ -17,24 +20,36 @@ import {
   tokenOperator,
 } from '../../api/access/signed-in.ts';
 import { PASSWORD_LENGTH_MAX } from '../../domain/text-lengths.ts';
+import {
+  type CompanyLogin,
+  type Identity,
+  isEmergencyAdmin,
+  mayUsePassword,
+} from '../../domain/users/company-login.ts';
 import { USER_NAME_LENGTH_MAX, userNameKey } from '../../domain/users/user-name.ts';
 import { addressOf } from '../../http/wrong-tokens.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import type { Store } from '../../store/transaction.ts';
 import { findUserByName, hasUsers, recordSignInTime, type UserRights } from '../../store/users/users.ts';
-import { LOGIN_PATH, nextPage } from './next-page.ts';
-import { escapeHtml, sendPage } from './page.ts';
+import { companyLoginAddress, LOGIN_PATH, nextPage } from './next-page.ts';
+import { escapeHtml, link, sendPage } from './page.ts';
 import { type SignInFault, type SignInTexts, signInTexts } from './sign-in-texts.ts';
 
 const FORM_BYTES_MAX = 4 * 1024;
 const SESSION_HOURS = SESSION_MS / 3_600_000;
 
-export interface LoginDependencies extends Authentication {
+export interface SignInDependencies {
   readonly db: Store;
+  readonly keys: SessionKeys;
+  readonly companyLogin: CompanyLogin | undefined;
+  readonly webhooks: readonly Webhook[];
+  readonly log: Logger | undefined;
   /** The page that opens after a sign-in, unless another page asked for the sign-in. */
   readonly home: string;
 }
+
+export type LoginDependencies = SignInDependencies & Authentication;
 
 const formSchema = z.object({
   token: z.string().trim().max(512).default(''),
@@ -53,12 +68,13 @@ const formSchema = z.object({
 type Form = z.infer<typeof formSchema>;
 
 export function loginRouter(dependencies: LoginDependencies): Router {
-  const { db, keys, home } = dependencies;
+  const { db, keys, home, companyLogin } = dependencies;
   const router = Router({ caseSensitive: true });
   router.get('/', async (request, response) => {
     const next = nextPage(request.query.next, home);
     if ((await findSignedIn(db, keys, request)) !== null) response.redirect(303, next);
-    else sendLoginPage(response, { status: 200, next, asksFor: await chooseForm(dependencies) });
+    else
+      sendLoginPage(response, { status: 200, next, companyLogin, asksFor: await chooseForm(dependencies) });
   });
   router.post(
     '/',
@@ -80,7 +96,11 @@ function signIn(dependencies: LoginDependencies): RequestHandler {
   return async (request, response) => {
     const form = formSchema.safeParse(request.body ?? {});
     const asksFor = await chooseForm(dependencies);
-    const page = { next: nextPage(form.data?.next, dependencies.home), asksFor };
+    const page = {
+      next: nextPage(form.data?.next, dependencies.home),
+      asksFor,
+      companyLogin: dependencies.companyLogin,
+    };
     // Refuse a form that a page of another site has sent (CSRF).
     if (provenanceOf(request) === 'foreign') {
       sendLoginPage(response, { ...page, status: 403, fault: 'foreign' });
@@ -109,8 +129,8 @@ async function openSession(
   form: Form,
   asksFor: AsksFor,
 ): Promise<Outcome> {
-  const { db, token, keys, wrongTokens } = dependencies;
-  if (asksFor === 'password') return openUserSession(db, keys, request, form);
+  const { db, token, wrongTokens } = dependencies;
+  if (asksFor === 'password') return openUserSession(dependencies, request, form);
   if (token === null) return REFUSED;
   // `count` returns the seconds to wait, once this address has sent too many wrong tokens.
   if (!token.matches(form.token)) return { kind: 'refused', retryAfterS: wrongTokens.count(request) };
@@ -118,32 +138,53 @@ async function openSession(
   return { kind: 'signed in', cookie: sealTokenSession(token, form.name) };
 }
 
-/** A disabled user is refused like an unknown one. */
+/** A user who is disabled, or whose password is turned off, is refused like an unknown one. */
 async function openUserSession(
-  db: Store,
-  keys: SessionKeys,
+  dependencies: SignInDependencies,
   request: Request,
   { name, password }: Form,
 ): Promise<Outcome> {
+  const { db, companyLogin } = dependencies;
   const found = await findUserByName(db, userNameKey(name));
-  const user = found === null || found.disabledTime !== null ? null : found;
+  const user = found?.disabledTime === null && mayUsePassword(companyLogin, found.name) ? found : null;
   const passwordHash = user?.passwordHash ?? null;
   // Also called for an unknown user, so that the answer does not reveal which names exist.
   const check = await checkPassword(db, addressOf(request), { name, password, passwordHash });
   if (check.kind === 'too many') return { kind: 'refused', retryAfterS: check.retryAfterS };
   if (check.kind === 'wrong' || user === null) return REFUSED;
-  return { kind: 'signed in', cookie: await signUserIn(db, keys, user) };
+  return { kind: 'signed in', cookie: await signInByPassword(dependencies, request, user) };
 }
 
+/** The emergency admin gets no session unless the report is stored. @returns the content of the cookie */
+export async function signInByPassword(
+  { db, keys, companyLogin, webhooks, log }: SignInDependencies,
+  request: Request,
+  user: UserRights,
+): Promise<string> {
+  if (isEmergencyAdmin(companyLogin, user.name)) {
+    const signIn = { user: user.name, clientAddress: addressOf(request) };
+    await reportEmergencySignIn(db, webhooks, signIn);
+    log?.warn(signIn, 'the emergency admin has signed in');
+  }
+  return signUserIn(db, keys, user);
+}
+
+type UsedIdentity = Pick<Identity, 'issuer' | 'subject'>;
+
 /** Begins a session and records it in the audit. @returns the content of the cookie */
-export async function signUserIn(db: Db, keys: SessionKeys, user: UserRights): Promise<string> {
+export async function signUserIn(
+  db: Db,
+  keys: SessionKeys,
+  user: UserRights,
+  identity?: UsedIdentity,
+): Promise<string> {
   await recordSignInTime(db, user.id);
-  await recordSignIn(db, user.name);
+  await recordSignIn(db, user.name, identity);
   return beginUserSession(db, keys, user);
 }
 
-async function recordSignIn(db: Db, actor: string): Promise<void> {
-  const after = { hours: SESSION_HOURS };
+async function recordSignIn(db: Db, actor: string, identity?: UsedIdentity): Promise<void> {
+  const after = { hours: SESSION_HOURS, ...identity };
   await recordOperation(db, { ...SIGN_IN, actor, after });
 }
 
@@ -153,12 +194,13 @@ interface LoginPage {
   readonly status: number;
   readonly next: string;
   readonly asksFor: AsksFor;
+  readonly companyLogin: CompanyLogin | undefined;
   readonly fault?: SignInFault;
 }
 
 function refuse(
   response: Response,
-  page: Pick<LoginPage, 'next' | 'asksFor'>,
+  page: Pick<LoginPage, 'next' | 'asksFor' | 'companyLogin'>,
   retryAfterS: number | null,
 ): void {
   if (retryAfterS === null) {
@@ -177,7 +219,8 @@ function refuse(
   }
 }
 
-function sendLoginPage(response: Response, { status, next, asksFor, fault }: LoginPage): void {
+function sendLoginPage(response: Response, page: LoginPage): void {
+  const { status, next, asksFor, fault, companyLogin } = page;
   const { language, texts } = signInTexts(response);
   if (asksFor === 'nothing') {
     const body = `<h1>${texts.noUsers}</h1>\n<p>${texts.whereIsTheLink}</p>`;
@@ -186,16 +229,40 @@ function sendLoginPage(response: Response, { status, next, asksFor, fault }: Log
   }
   const asksForToken = asksFor === 'token';
   const faultAttributes = fault === undefined ? '' : ' aria-invalid="true" aria-describedby="fault"';
-  const body = `<h1>${texts.signIn}</h1>
-<p>${texts.about}</p>
-<form method="post" action="${LOGIN_PATH}">
+  const form = `<form method="post" action="${LOGIN_PATH}">
 <input type="hidden" name="next" value="${escapeHtml(next)}">
 ${asksForToken ? tokenFields(texts, faultAttributes) : passwordFields(texts, faultAttributes)}
 ${fault === undefined ? '' : `<div class="bad" id="fault" role="alert">${texts.faults[fault]}</div>`}
 <button>${texts.signIn}</button>
-</form>
+</form>`;
+  const heading = `<h1>${texts.signIn}</h1>\n<p>${texts.about}</p>`;
+  const body =
+    companyLogin !== undefined && !asksForToken
+      ? `${heading}\n${companyChoice(texts, companyLogin, page, form)}`
+      : `${heading}
+${form}
 <footer>${asksForToken ? `${texts.tokenFooter(SESSION_HOURS)}<br><br>${texts.whereIsTheLink}` : texts.footer(SESSION_HOURS)}</footer>`;
   sendPage(response, status, { language, title: texts.signIn, body });
+}
+
+/**
+ * Links, because the pages' policy lets no form lead to another site. They name the public address: the provider returns
+ * there, and the cookie of the attempt must belong to that host.
+ */
+function companyChoice(
+  { company: texts }: SignInTexts,
+  { publicUrl, emergencyAdmin }: CompanyLogin,
+  { next, fault }: LoginPage,
+  passwordForm: string,
+): string {
+  const address = publicUrl + companyLoginAddress(next);
+  return `${link(address, texts.signIn, 'button')}
+<p>${link(`${address}&other`, texts.otherPerson)}</p>
+<details${fault === undefined ? '' : ' open'}>
+${emergencyAdmin === null ? `<summary>${texts.withPassword}</summary>` : `<summary>${texts.emergency}</summary><p>${texts.emergencyAbout}</p>`}
+${passwordForm}
+</details>
+<footer>${texts.footer(SESSION_HOURS)}</footer>`;
 }
 
 function passwordFields(texts: SignInTexts, faultAttributes: string): string {

@@ -3,6 +3,7 @@
  */
 
 export const LOGIN_PATH = '/admin/login';
+export const COMPANY_LOGIN_PATH = `${LOGIN_PATH}/company`;
 /** Bull Board, the page that shows the queues. */
 export const BOARD_PATH = '/admin/board';
 
@@ -21,4 +22,8 @@ export function nextPage(requested: unknown, home: string): string {
 
 export function loginAddress(next: string): string {
   return `${LOGIN_PATH}?next=${encodeURIComponent(next)}`;
+}
+
+export function companyLoginAddress(next: string): string {
+  return `${COMPANY_LOGIN_PATH}?next=${encodeURIComponent(next)}`;
 }

@@ -43,6 +43,10 @@ export function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (character) => ESCAPES[character]!);
 }
 
+export function link(address: string, html: string, look: 'text' | 'button' = 'text'): string {
+  return `<a${look === 'button' ? ' class="button"' : ''} href="${escapeHtml(address)}">${html}</a>`;
+}
+
 /** The logo, a roof under the sun. */
 const LOGO = `<svg class="mark" viewBox="0 0 64 64" aria-hidden="true">
   <circle cx="45" cy="18" r="9" fill="#f5b83d"/>
@@ -89,9 +93,15 @@ label { display: block; font-size: .875rem; font-weight: 600; margin: 1rem 0 .35
 label small { font-weight: 400; color: var(--mutedText); }
 input { width: 100%; font: inherit; color: inherit; background: var(--field); border: 1px solid var(--border); border-radius: 10px; padding: .65rem .8rem; }
 input:focus-visible, button:focus-visible { outline: 3px solid color-mix(in srgb, var(--accent) 45%, transparent); outline-offset: 1px; border-color: var(--accent); }
-button { width: 100%; margin-top: 1.5rem; font: inherit; font-weight: 650; color: var(--accentText); background: var(--accent); border: 0; border-radius: 10px;
+button, .button { width: 100%; margin-top: 1.5rem; font: inherit; font-weight: 650; color: var(--accentText); background: var(--accent); border: 0; border-radius: 10px;
   padding: .75rem; cursor: pointer; }
-button:hover { filter: brightness(1.07); }
+button:hover, .button:hover { filter: brightness(1.07); }
+a { color: var(--accent); }
+.button { display: block; text-align: center; text-decoration: none; }
+.button + p { margin: .7rem 0 1.4rem; text-align: center; font-size: .875rem; }
+summary { cursor: pointer; font-size: .925rem; color: var(--mutedText); }
+summary + p { margin: .7rem 0 0; font-size: .875rem; }
+.identity { padding: .8rem; border: 1px solid var(--border); border-radius: 10px; color: var(--text); text-align: center; overflow-wrap: anywhere; }
 .bad { margin: 1rem 0 0; padding: .7rem .85rem; border-radius: 10px; background: var(--errorBackground); color: var(--error); font-size: .925rem; }
 footer { margin-top: 1.4rem; padding-top: 1.1rem; border-top: 1px solid var(--border); font-size: .84rem; color: var(--mutedText); }
 code { font-size: .92em; }

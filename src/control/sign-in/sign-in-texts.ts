@@ -33,8 +33,10 @@ const EN = {
     passwordHint: (lengthMin: number) => `at least ${lengthMin} characters`,
     passwordAgain: 'Repeat the password',
     create: 'Create the account',
-    footer: 'This link works once. Afterwards, everybody signs in with a user name and a password.',
+    footer: 'This link works once. Afterwards, you sign in with this user name and password.',
     passwordsDiffer: 'The two passwords are not the same.',
+    mustBeNamed: (name: string) =>
+      `Only the emergency admin can use a password, so this account must be named ${name}.`,
     used: {
       title: 'The first account exists',
       about: 'This link no longer works. Sign in, or ask an admin for an account.',
@@ -42,6 +44,48 @@ const EN = {
     wrongLink: {
       title: 'This link is not correct',
       about: 'Copy the whole link that Rooftally printed when it started, and open it again.',
+    },
+  },
+  company: {
+    signIn: 'Sign in with the company login',
+    otherPerson: 'Sign in as somebody else',
+    withPassword: 'Sign in with a password',
+    emergency: 'Emergency sign-in',
+    emergencyAbout: 'Only the emergency admin can use a password. Each sign-in is reported.',
+    footer: (hours: number) =>
+      `You stay signed in for ${hours} hours. The first time, an admin must admit you.`,
+    signedIn: 'You are signed in',
+    goOn: 'Continue',
+    number: 'Number',
+    checkAgain: 'Check again',
+    back: 'Back to the sign-in',
+    /** By the state of the identity. A bound one is refused only if its user is disabled. */
+    noAccess: {
+      WAITING: {
+        title: 'Waiting for an admin',
+        about: 'Tell an admin of Rooftally the number below. The admin admits you on the page “Users”.',
+      },
+      REJECTED: {
+        title: 'You were not admitted',
+        about: 'If you need Rooftally for your work, tell an admin the number below.',
+      },
+      BOUND: { title: 'Your user is disabled', about: 'An admin of Rooftally can enable it again.' },
+    },
+    faults: {
+      unavailable: {
+        title: 'The company login is not available',
+        about:
+          'Try again in a few minutes. If it still fails, tell an admin: Rooftally’s log has the reason.',
+      },
+      expired: {
+        title: 'This sign-in is no longer valid',
+        about: 'It took too long, or it began in another window. Sign in again, and allow cookies.',
+      },
+      failed: {
+        title: 'The company login has failed',
+        about:
+          'It was cancelled, or could not be verified. If it fails again, tell an admin: Rooftally’s log has the reason.',
+      },
     },
   },
   signOut: 'Sign out',
@@ -82,6 +126,7 @@ const ZH: SignInTexts = {
     create: '创建账户',
     footer: '此链接只能使用一次。之后请凭用户名和密码登录。',
     passwordsDiffer: '两次输入的密码不一致。',
+    mustBeNamed: (name) => `只有应急管理员可以使用密码，因此用户名必须是 ${name}。`,
     used: {
       title: '第一个账户已创建',
       about: '此链接已失效。请登录，或请管理员为您创建账户。',
@@ -89,6 +134,44 @@ const ZH: SignInTexts = {
     wrongLink: {
       title: '链接不正确',
       about: '请完整复制 Rooftally 启动时显示的链接，然后重新打开。',
+    },
+  },
+  company: {
+    signIn: '使用企业账号登录',
+    otherPerson: '换一个企业账号',
+    withPassword: '使用密码登录',
+    emergency: '应急登录',
+    emergencyAbout: '只有应急管理员可以使用密码，每次登录都会被记录并通报。',
+    footer: (hours) => `登录后 ${hours} 小时内有效。首次使用企业账号，需要管理员开通。`,
+    signedIn: '登录成功',
+    goOn: '继续',
+    number: '编号',
+    checkAgain: '重新检查',
+    back: '返回登录页',
+    noAccess: {
+      WAITING: {
+        title: '等待管理员开通',
+        about: '请把下面的编号告诉 Rooftally 管理员，由管理员在“用户”页面为您开通。',
+      },
+      REJECTED: {
+        title: '管理员已拒绝开通',
+        about: '如果工作中需要使用 Rooftally，请把下面的编号告诉管理员。',
+      },
+      BOUND: { title: '您的用户已停用', about: '如需重新启用，请联系 Rooftally 管理员。' },
+    },
+    faults: {
+      unavailable: {
+        title: '企业登录暂时不可用',
+        about: '请过几分钟再试。如果仍然不行，请联系管理员，原因已写入 Rooftally 的日志。',
+      },
+      expired: {
+        title: '本次登录已失效',
+        about: '登录用时过长，或是在另一个窗口发起的。请重新登录，并允许浏览器使用 Cookie。',
+      },
+      failed: {
+        title: '企业登录未成功',
+        about: '登录已取消，或未能通过验证。如果再次失败，请联系管理员，原因已写入 Rooftally 的日志。',
+      },
     },
   },
   signOut: '退出',

@@ -33,7 +33,9 @@ const WORDS = {
   DOUBLE_PAYMENT_APPROVE: { en: 'Approve a second payment for a month', zh: '批准同一账期再次付款' },
   DOUBLE_PAYMENT_WITHDRAW: { en: 'Withdraw the approval of a second payment', zh: '撤回再次付款的批准' },
   EARLIER_PAYMENT_REVERSE: { en: 'Reverse an earlier payment', zh: '冲销历史付款' },
+  EMERGENCY_SIGN_IN: { en: 'Sign in as the emergency admin', zh: '应急管理员登录' },
   FULL_REFRESH: { en: 'Refresh all accounts of a partner', zh: '全量刷新合作方账户' },
+  IDENTITY_REJECT: { en: 'Reject an identity', zh: '拒绝企业账号' },
   IMPORT_FILE_DOWNLOAD: { en: 'Download an uploaded file', zh: '下载上传的文件' },
   IMPORT_UNDO: { en: 'Undo an import', zh: '撤销导入' },
   PARTNER_BILL_WITHDRAW: { en: 'Withdraw a partner’s bill', zh: '撤回合作方账单' },
@@ -122,11 +124,13 @@ const WORDS = {
   TASK_STOP: { en: 'Stop a task', zh: '停止任务' },
   PROGRAM_TOKEN_CREATE: { en: 'Create a program token', zh: '新建程序令牌' },
   PROGRAM_TOKEN_REVOKE: { en: 'Revoke a program token', zh: '吊销程序令牌' },
+  USER_BIND: { en: 'Bind an identity to a user', zh: '绑定企业账号' },
   USER_CREATE: { en: 'Create a user', zh: '新建用户' },
   USER_DISABLE: { en: 'Disable a user', zh: '停用用户' },
   USER_ENABLE: { en: 'Enable a user', zh: '启用用户' },
   USER_PASSWORD: { en: 'Set a password', zh: '设置密码' },
   USER_ROLES: { en: 'Change the roles of a user', zh: '更改用户角色' },
+  USER_UNBIND: { en: 'Unbind an identity', zh: '解除企业账号的绑定' },
 } as const;
 
 export type OperationAction = keyof typeof WORDS;

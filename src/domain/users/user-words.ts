@@ -1,6 +1,7 @@
 /** Words for the roles of users. */
 
 import type { Words } from '../words.ts';
+import type { IdentityState, SignInMethod } from './company-login.ts';
 import type { ProgramTokenState } from './program-token.ts';
 import type { UserRole } from './user-role.ts';
 
@@ -15,4 +16,15 @@ export const PROGRAM_TOKEN_STATE_WORDS: Words<ProgramTokenState> = {
   VALID: { en: 'Valid', zh: '有效' },
   SUSPENDED: { en: 'Suspended: its creator is no active admin', zh: '已暂停：创建人已停用或不再是管理员' },
   REVOKED: { en: 'Revoked', zh: '已吊销' },
+};
+
+export const IDENTITY_STATE_WORDS: Words<IdentityState> = {
+  WAITING: { en: 'Waiting', zh: '待开通' },
+  BOUND: { en: 'Bound', zh: '已绑定' },
+  REJECTED: { en: 'Rejected', zh: '已拒绝' },
+};
+
+export const SIGN_IN_METHOD_WORDS: Words<SignInMethod> = {
+  PASSWORD: { en: 'Password', zh: '密码' },
+  COMPANY_LOGIN: { en: 'Company login', zh: '企业登录' },
 };

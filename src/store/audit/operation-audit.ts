@@ -52,7 +52,10 @@ export function findLastOperation(
   );
 }
 
-/** Who created this user or set the password in the days up to `until` (ISO 8601, UTC). Oldest first. */
+/**
+ * Who created this user, set its password or bound an identity to it, in the days up to `until` (ISO 8601, UTC).
+ * Oldest first.
+ */
 export function listAccountChanges(
   db: Db,
   userName: string,
@@ -61,7 +64,7 @@ export function listAccountChanges(
   const end = sql`CAST(${until.replace('Z', '')} AS DATETIME(3))`;
   return db.many(
     sql`SELECT ${pick(a, 'id', 'actor', 'action')}, ${a.createTime.as('time')} FROM ${a} FORCE INDEX (idx_audit_target)
-      WHERE ${a.target} = ${userName} AND ${a.action} IN ('USER_CREATE', 'USER_PASSWORD')
+      WHERE ${a.target} = ${userName} AND ${a.action} IN ('USER_CREATE', 'USER_PASSWORD', 'USER_BIND')
         AND ${a.createTime} BETWEEN ${end} - INTERVAL ${days} DAY AND ${end} ORDER BY ${a.id}`,
   );
 }

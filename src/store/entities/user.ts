@@ -4,7 +4,9 @@
  * A definition named `…Table` has a class for rows that are loaded with `Transaction.lock`. Its `lockedTime` is no
  * column: it is the database's time at that lock, and serves as "now".
  */
+
 import { defineEntity, p } from '@mikro-orm/core';
+import type { IdentityState } from '../../domain/users/company-login.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
 import { counter, createdAt, digest, id, instant, stateVersion, text } from './columns.ts';
 
@@ -18,7 +20,8 @@ export const ConsoleUserTable = defineEntity({
     name: text(40),
     /** The normalised name: "Lin", "LIN" and the full-width "Ｌｉｎ" have the same key. */
     nameKey: text(160),
-    passwordHash: text(200),
+    /** Null: the user was admitted through the company login. */
+    passwordHash: text(200).strictNullable(),
     roles: p.json<readonly UserRole[]>(),
     /** The session cookie has a copy of this number. Raising it signs the user out in all browsers. */
     signInNumber: p.integer().default(1),
@@ -46,6 +49,29 @@ export class ConsoleUser extends ConsoleUserTable.class {
   }
 }
 ConsoleUserTable.setClass(ConsoleUser);
+
+/** A person at the company's provider, who has used the company login. */
+export const LoginIdentity = defineEntity({
+  name: 'LoginIdentity',
+  tableName: 'login_identity',
+  uniques: [
+    { name: 'uk_login_identity_subject', properties: ['issuer', 'subjectDigest'] },
+    { name: 'uk_login_identity_user', properties: ['userId', 'issuer'] },
+  ],
+  properties: {
+    id: id().primary(),
+    /** Compared instead of the subject, because MySQL ignores spaces at the end of a text. */
+    subjectDigest: digest(),
+    issuer: text(255),
+    subject: text(255),
+    name: text(255).strictNullable(),
+    email: text(255).strictNullable(),
+    state: text(16).$type<IdentityState>(),
+    /** Set exactly in the state `BOUND`. */
+    userId: id().strictNullable(),
+    createTime: createdAt(),
+  },
+});
 
 /** One sign-in of a user, in one browser. */
 export const ConsoleSession = defineEntity({

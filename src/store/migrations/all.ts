@@ -65,6 +65,7 @@ import { Migration20270107Transfers } from './20270107-transfers.ts';
 import { Migration20270108Reconciliation } from './20270108-reconciliation.ts';
 import { Migration20270109Audit } from './20270109-audit.ts';
 import { Migration20270110Undo } from './20270110-undo.ts';
+import { Migration20270111CompanyLogin } from './20270111-company-login.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -132,4 +133,5 @@ export const migrations = [
   Migration20270108Reconciliation,
   Migration20270109Audit,
   Migration20270110Undo,
+  Migration20270111CompanyLogin,
 ];

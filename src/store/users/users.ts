@@ -30,7 +30,7 @@ export async function findActiveUser(db: Db, id: string): Promise<UserRights | n
 export async function findUserByName(
   db: Db,
   nameKey: string,
-): Promise<(UserRights & { passwordHash: string; disabledTime: string | null }) | null> {
+): Promise<(UserRights & { passwordHash: string | null; disabledTime: string | null }) | null> {
   return db.maybeOne(
     sql`SELECT ${RIGHTS}, ${pick(u, 'passwordHash', 'disabledTime')} FROM ${u}
          WHERE ${u.nameKey} = ${nameKey}`,
@@ -41,7 +41,7 @@ export async function findUserByName(
 export async function findUserPassword(
   db: Db,
   id: string,
-): Promise<{ readonly passwordHash: string; readonly signInNumber: number } | null> {
+): Promise<{ readonly passwordHash: string | null; readonly signInNumber: number } | null> {
   return db.maybeOne(
     sql`SELECT ${pick(u, 'passwordHash', 'signInNumber')} FROM ${u}
          WHERE ${u.id} = ${id} AND ${u.disabledTime} IS NULL`,
@@ -93,10 +93,11 @@ export async function lockUsers(tx: Db): Promise<void> {
   await tx.many(sql`SELECT ${u.id} FROM ${u} ORDER BY ${u.id} FOR UPDATE`);
 }
 
+/** Only an admin with a password counts, because the company login can fail or be turned off (SSO-6). */
 export async function hasActiveAdmin(db: Db): Promise<boolean> {
   const found = await db.maybeOne(
     sql`SELECT ${u.id} FROM ${u} WHERE ${u.disabledTime} IS NULL AND JSON_CONTAINS(${u.roles}, '"admin"')
-      LIMIT 1`,
+      AND ${u.passwordHash} IS NOT NULL LIMIT 1`,
   );
   return found !== null;
 }

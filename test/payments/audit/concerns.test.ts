@@ -1,8 +1,13 @@
 /** What a dishonest or careless clerk tries: the auditor is shown the bill, or it stays off the list. */
+
 import { expect } from 'chai';
+import { admitIdentity, bindIdentity } from '../../../src/actions/users/identities.ts';
 import { recordOperation } from '../../../src/store/audit/operation-audit.ts';
 import { OrderAudit } from '../../../src/store/entities/order-audit.ts';
 import { sql, tableName } from '../../../src/store/statement.ts';
+import { saveIdentity } from '../../../src/store/users/identities.ts';
+import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
 import { countRowsRead } from '../../support/database/rows-read.ts';
 import { givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../../support/worlds/household.ts';
@@ -278,6 +283,26 @@ describe('the concerns of an audit', () => {
     const neighbour = await makeHousehold(office.world, {});
     await givePayees(store, [neighbour.mapping.platformStationId!], { accountNo: payee!.accountNo });
     expect(await (await submit(8)).reasons()).to.deep.equal(['SHARED_ACCOUNT']);
+  });
+
+  it('AUD-1 USR-15 SSO-3 a user whom the submitter has admitted binds an identity to the auditor', async () => {
+    const { store } = office.world;
+    const waiting = async (subject: string) =>
+      (await saveIdentity(store, { issuer: 'https://login.example/', subject, name: null, email: null })).id;
+    await addUser(store, 'with password', ['admin']);
+    await admitIdentity(
+      store,
+      await waiting('s-1'),
+      { name: 'admitted', roles: ['admin'] },
+      { actor: 'Lin', reason: null },
+    );
+    const auditor = await addUser(store, 'auditor', ['clerk']);
+    await bindIdentity(store, await waiting('s-2'), auditor, { actor: 'admitted', reason: null });
+    await home.receive({ 8: RENT });
+    const order = await submit(8);
+    const headers = signedInAs(ADMIN_TOKEN, auditor);
+    const { body } = await office.world.plane.ask('GET', order.path, undefined, { headers });
+    expect(body).to.have.nested.property('concerns.reasons[0].reason', 'AUDITOR_ACCOUNT');
   });
 
   it('AUD-1 USR-15 the submitter has reset the auditor’s password through another user', async () => {

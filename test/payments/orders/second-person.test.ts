@@ -159,6 +159,7 @@ describe('payment: a second person', () => {
       ['Lin', 'USER_PASSWORD', 'Other', 2],
       ['Wang', 'USER_PASSWORD', 'Qian', 2],
       ['Lin', 'USER_PASSWORD', 'Qian', 1],
+      ['Lin', 'USER_BIND', 'Qian', 1],
     ] as const) {
       const createTime = sql`NOW(3) - INTERVAL ${days} DAY`;
       await world.store.insert(insertInto(OperationAudit, { actor, action, target, createTime }));
@@ -166,7 +167,7 @@ describe('payment: a second person', () => {
     expect((await showOrder()).auditorAccountChanges).to.deep.equal([]);
     expect(await codeOf(audit('Qian'))).to.equal(200);
     const shown = (await showOrder()).auditorAccountChanges.map(({ actor, change }) => `${actor} ${change}`);
-    expect(shown).to.deep.equal(['Lin CREATED', 'Lin PASSWORD_RESET']);
+    expect(shown).to.deep.equal(['Lin CREATED', 'Lin PASSWORD_RESET', 'Lin BOUND']);
   });
 
   it('USR-8 CON-4 each step of a payment is audited with the person who did it', async () => {

@@ -1,4 +1,4 @@
-/** Says that a submitter of the order knew the auditor's password shortly before the audit. */
+/** Says that a submitter of the order set the auditor's password or identity shortly before the audit. */
 import { Alert } from 'antd';
 import type { PaymentOrderDetail } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';

@@ -11,14 +11,22 @@ import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts
 
 export const ACCOUNT_CHANGE_DAYS = 30;
 
-export interface PasswordChange {
-  readonly change: 'CREATED' | 'PASSWORD_RESET';
+/** The changes that give access to a user, by their actions in the audit log. */
+export const ACCOUNT_CHANGES = {
+  USER_CREATE: 'CREATED',
+  USER_PASSWORD: 'PASSWORD_RESET',
+  USER_BIND: 'BOUND',
+} as const;
+type AccountAction = keyof typeof ACCOUNT_CHANGES;
+
+export interface AccountChange {
+  readonly change: (typeof ACCOUNT_CHANGES)[AccountAction];
   readonly actor: string;
   readonly time: string;
 }
 
 /**
- * The changes of the user's password by a submitter, or by a user whose own password came from one, and so on.
+ * The changes of the user's password or identity by a submitter, or by a user whose own access came from one, and so on.
  * @param until ISO 8601
  * @param known the answers so far, by entry of the audit log, so that each entry is followed once
  */
@@ -28,8 +36,8 @@ export async function listChangesBySubmitters(
   user: string,
   until: string,
   known = new Map<string, boolean>(),
-): Promise<PasswordChange[]> {
-  const found: PasswordChange[] = [];
+): Promise<AccountChange[]> {
+  const found: AccountChange[] = [];
   for (const entry of await listAccountChanges(db, personOf(user), { until, days: ACCOUNT_CHANGE_DAYS })) {
     const { id, actor, action } = entry;
     const time = isoInstant(entry.time);
@@ -42,8 +50,7 @@ export async function listChangesBySubmitters(
           (await listChangesBySubmitters(db, submitters, actor, time, known)).length > 0,
       );
     }
-    if (known.get(id))
-      found.push({ change: action === 'USER_CREATE' ? 'CREATED' : 'PASSWORD_RESET', actor, time });
+    if (known.get(id)) found.push({ change: ACCOUNT_CHANGES[action as AccountAction], actor, time });
   }
   return found;
 }

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import {
   ACCOUNT_CHANGE_DAYS,
+  ACCOUNT_CHANGES,
   listAuditorConcerns,
   listChangesBySubmitters,
 } from '../../../actions/payments/audit/auditor-account.ts';
@@ -45,9 +46,9 @@ export const auditFields = {
     .nullable()
     .meta({ description: 'Who recorded the audit result of the published version; null: nobody yet.' }),
   auditorAccountChanges: z
-    .array(z.strictObject({ change: z.enum(['CREATED', 'PASSWORD_RESET']), actor: text, time: instant }))
+    .array(z.strictObject({ change: z.enum(ACCOUNT_CHANGES), actor: text, time: instant }))
     .meta({
-      description: `A submitter created the auditor’s user, or reset its password, in the ${ACCOUNT_CHANGE_DAYS} days before the audit; also through another user.`,
+      description: `A submitter created the auditor’s user, reset its password or bound an identity to it, in the ${ACCOUNT_CHANGE_DAYS} days before the audit; also through another user.`,
     }),
   concerns: z
     .strictObject({

@@ -19,7 +19,10 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   OTHER_HOLDER: { en: 'The holder is not the household', zh: '户名不是户主' },
   NEW_ACCOUNT: { en: 'New payee', zh: '新的收款账户' },
   NEW_PAYING_ACCOUNT: { en: 'New paying account', zh: '新的付款账户' },
-  AUDITOR_ACCOUNT: { en: 'The submitter has set the auditor’s password', zh: '提交人设置过审核人的密码' },
+  AUDITOR_ACCOUNT: {
+    en: 'The submitter has set the auditor’s password or identity',
+    zh: '提交人设置过审核人的密码或企业账号',
+  },
   NOT_SELECTABLE: { en: 'Cannot be paid now', zh: '现已不能付款' },
 };
 
@@ -70,8 +73,8 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
     zh: '此前没有审核确认过该账户。请确认它属于该项目公司。',
   },
   AUDITOR_ACCOUNT: {
-    en: 'In the last 30 days, a submitter made the auditor’s user or reset its password, directly or through another user. The submitter could have signed in as the auditor.',
-    zh: '最近 30 天内，提交人直接或通过其他用户创建了审核人的用户，或重置过其密码，因此有可能以审核人的身份登录。',
+    en: 'In the last 30 days, a submitter made the auditor’s user, reset its password or bound an identity of the company login to it, directly or through another user. The submitter could have signed in as the auditor.',
+    zh: '最近 30 天内，提交人直接或通过其他用户创建了审核人的用户、重置过其密码或为其绑定过企业账号，因此有可能以审核人的身份登录。',
   },
   NOT_SELECTABLE: {
     en: 'The bill could not be selected for a new order now.',
