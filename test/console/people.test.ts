@@ -53,7 +53,7 @@ describe('console: people', () => {
         disable: '停用',
         reason: '原因',
         missing: '请填写原因。',
-        last: /最后一个管理员/,
+        last: /最后一个有密码的管理员/,
         cancel: '取 消',
         person: '王伟',
         disabled: /起停用/,

@@ -73,7 +73,7 @@ export const people = {
     subject: '账号标识',
     formerIssuer: '来自以前的登录服务',
     firstTime: '首次登录',
-    checkNumber: (id: string) => `请向本人核对其屏幕上的编号，应为 ${id}。姓名和邮箱不能证明身份。`,
+    checkNumber: (id: string) => `请向本人确认其屏幕上的编号，应为 ${id}。姓名和邮箱不能证明身份。`,
     admit: '开通新用户',
     admitTitle: (name: string) => `为 ${name} 开通新用户`,
     admitAbout: '如果此人已有用户，请改用“绑定已有用户”。一人有两个用户，就能审核自己提交的付款单。',
