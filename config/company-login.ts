@@ -1,8 +1,8 @@
 /** The settings of the company login (OpenID Connect). */
 import { z } from 'zod';
-import { type CompanyLogin, IDENTITY_TEXT_LENGTH_MAX } from '../src/domain/users/company-login.ts';
-import { readUserName } from '../src/domain/users/user-name.ts';
 
+/** The length of the column in which it is stored. */
+const ISSUER_LENGTH_MAX = 255;
 const LOOPBACK_HOSTS = ['localhost', '127.0.0.1', '[::1]'];
 
 export const companyLoginVariables = {
@@ -21,8 +21,8 @@ export const companyLoginVariables = {
   ROOFTALLY_OIDC_CLIENT_SECRET: z.string().optional().describe('Secret of this client.'),
   ROOFTALLY_EMERGENCY_ADMIN: z
     .string()
-    .refine((text) => readUserName(text) !== null, 'must be the name of one user')
-    .transform((text) => readUserName(text)!)
+    .trim()
+    .regex(/^[^,;]{1,40}$/, 'must be the name of one user')
     .optional()
     .describe(
       'Name of a user. It [turns passwords off](company-login.md#turn-passwords-off) for everybody else; each sign-in with this password is reported.',
@@ -35,7 +35,7 @@ type Given = { readonly [Key in Name]?: string | undefined };
 const CLIENT = ['ROOFTALLY_OIDC_CLIENT_ID', 'ROOFTALLY_OIDC_CLIENT_SECRET'] as const;
 
 /** Null without an issuer. The result is complete only if `companyLoginFaults` finds nothing. */
-export function companyLoginOf(env: Given): CompanyLogin | null {
+export function companyLoginOf(env: Given) {
   if (env.ROOFTALLY_OIDC_ISSUER === undefined) return null;
   return {
     issuer: env.ROOFTALLY_OIDC_ISSUER,
@@ -60,6 +60,6 @@ export function companyLoginFaults(env: Given): string[] {
 function isIssuer(text: string): boolean {
   const url = URL.parse(text);
   if (url === null || url.href !== url.origin + url.pathname) return false;
-  if (url.href.length > IDENTITY_TEXT_LENGTH_MAX || url.pathname.includes('/.well-known/')) return false;
+  if (url.href.length > ISSUER_LENGTH_MAX || url.pathname.includes('/.well-known/')) return false;
   return url.protocol === 'https:' || (url.protocol === 'http:' && LOOPBACK_HOSTS.includes(url.hostname));
 }
