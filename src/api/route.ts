@@ -26,6 +26,7 @@ import { z } from 'zod';
 import type { Inspector } from '../actions/inspection/inspect-by-hand.ts';
 import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Language } from '../domain/text.ts';
+import type { CompanyLogin } from '../domain/users/company-login.ts';
 import type { UserRole } from '../domain/users/user-role.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
@@ -46,6 +47,8 @@ export type { Answer };
 
 /** The parts of the process that only some routes use. */
 export interface Services {
+  /** If undefined, people sign in only with passwords. */
+  readonly companyLogin?: CompanyLogin | undefined;
   /** The keys that encrypt signing secrets. Without them, no API key can have a signing secret (ING-10). */
   readonly secretKeys?: readonly SecretKey[] | undefined;
   /** The private and loopback networks to which callbacks may connect (EVT-6). Default: none. */

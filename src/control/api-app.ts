@@ -11,6 +11,7 @@ import type { Waker } from '../../queues/wake.ts';
 import { rules } from '../actions/inspection/all.ts';
 import { inspect } from '../actions/inspection/inspect.ts';
 import type { Monitoring } from '../actions/monitoring/monitoring.ts';
+import { canBeEmergencyAdmin } from '../actions/users/identities.ts';
 import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
 import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -51,7 +52,7 @@ export interface ApiApp {
 export async function createApiApp(config: Config, dependencies: ApiDependencies): Promise<ApiApp> {
   const { log, store, monitoring, engine } = dependencies;
   const consoleSecret = await loadConsoleSecret(store);
-  const sessionKeys = sessionKeysOf(config.http.adminToken, consoleSecret);
+  const sessionKeys = sessionKeysOf(config.http.adminToken, consoleSecret, config.companyLogin ?? undefined);
   const app = createApp({
     log,
     store,
@@ -72,18 +73,28 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
     ],
     homePath: HOME_PATH,
   });
-  return { app, firstAccountPath: await findFirstAccountPath(store, consoleSecret) };
+  const firstAccountPath = await findFirstAccountPath(store, consoleSecret);
+  const user = config.companyLogin?.emergencyAdmin ?? null;
+  if (user !== null && firstAccountPath === null && !(await canBeEmergencyAdmin(store, user)))
+    log.warn(
+      { user },
+      'ROOFTALLY_EMERGENCY_ADMIN names no active admin with a password; see "rooftally users"',
+    );
+  return { app, firstAccountPath };
 }
 
 function mountOperatorsApi(
   config: Config,
-  { engine, redis, waker, readDisk, backups }: ApiDependencies,
+  { engine, redis, waker, readDisk, backups, log }: ApiDependencies,
   consoleSecret: ConsoleSecret,
 ): Mount {
   const handler = createControlRouter({
     engine,
     adminToken: config.http.adminToken,
     consoleSecret,
+    companyLogin: config.companyLogin ?? undefined,
+    webhooks: config.messages.webhooks,
+    log,
     secretKeys: config.signing.secretKeys,
     callbackNetworks: config.callbackNetworks,
     homePath: HOME_PATH,

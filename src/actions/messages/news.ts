@@ -42,5 +42,14 @@ export interface DiskNews {
   readonly freeBytes: number;
 }
 
-export type News = PushNews | FindingsNews | DiskNews;
+/** The emergency admin has signed in with the password (SSO-5). */
+export interface SignInNews {
+  readonly kind: 'SIGN_IN';
+  readonly user: string;
+  readonly clientAddress: string;
+  /** ISO 8601, UTC. */
+  readonly time: string;
+}
+
+export type News = PushNews | FindingsNews | DiskNews | SignInNews;
 export type NewsKind = News['kind'];
