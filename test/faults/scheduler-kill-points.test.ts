@@ -90,6 +90,8 @@ const POINTS = [
   'look for locked row committed',
   'check row locks before commit',
   'check row locks committed',
+  'notice restore before commit',
+  'notice restore committed',
   'INSERT scheduler_leader written',
   'create slots bill-station before commit',
   'create slots bill-station committed',

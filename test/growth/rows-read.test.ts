@@ -15,6 +15,7 @@ import { untilIdle } from '../../bench/wait.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { entities } from '../../src/store/entities/all.ts';
 import { JournalLine } from '../../src/store/entities/bank.ts';
+import { PaymentHold } from '../../src/store/entities/installation.ts';
 import { alias, sql, tableName } from '../../src/store/statement.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
@@ -92,7 +93,8 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
   const system = await startTestSystem({ isNew: true, skippedJobs: [...RARE_JOBS, 'read figures'] });
   try {
     const { store } = system;
-    for (const table of entities)
+    // Altering the table of the hold would look like a loaded dump.
+    for (const table of entities.filter((one) => one !== PaymentHold))
       await store.change(sql`ALTER TABLE ${tableName(table)} STATS_AUTO_RECALC = 0`);
     const company = { api: new PatientClient(system), db: store, roofs };
     const rowsOfCounting = -(await countRowsRead(store)) + (await countRowsRead(store));

@@ -1,6 +1,6 @@
 /** Statements on the deliveries of events to callbacks (EVT-5). */
 import { type DeliveryState, RETRY_DELAY_MAX_MS } from '../../domain/events/delivery.ts';
-import type { EventType } from '../../domain/events/event.ts';
+import { NOT_ABOUT_PAYMENTS } from '../../domain/events/event.ts';
 import type { Db } from '../db.ts';
 import { Callback, CallbackDelivery, PublishedEvent } from '../entities/event.ts';
 import { findPaymentHold } from '../installation/payment-holds.ts';
@@ -36,8 +36,6 @@ const after = (delayMs: number) => sql`NOW(3) + INTERVAL ${delayMs * 1_000} MICR
 /** A time beyond the longest delay was written while the clock was ahead, so it counts as due. */
 const IS_DUE = sql`${d.state} = 'PENDING'
   AND (${d.nextTime} <= NOW(3) OR ${d.nextTime} > ${after(2 * RETRY_DELAY_MAX_MS)})`;
-
-const NOT_ABOUT_PAYMENTS: readonly EventType[] = ['push.completed', 'bills.rejected', 'bills.withdrawn'];
 
 /** The condition that no hold of payments keeps the delivery back (HLD-1). */
 async function isNotHeld(db: Db): Promise<Statement> {

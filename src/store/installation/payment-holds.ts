@@ -18,7 +18,7 @@ import { SERVER_ID } from './installations.ts';
 const h = alias(PaymentHold, 'payment_hold');
 const list = alias(PaymentList, 'list');
 const SYSTEM = 'system';
-const TABLE_TIME = sql`(SELECT create_time FROM information_schema.tables
+const TABLE_TIME = sql`(SELECT CREATE_TIME FROM information_schema.tables
   WHERE table_schema = DATABASE() AND table_name = ${PaymentHold.meta.tableName})`;
 const IS_LOADED = sql`(${TABLE_TIME} <> ${h.tableTime}
   AND (${TABLE_TIME} > ${h.aliveTime} OR ${h.serverId} = CAST(${SERVER_ID} AS BINARY)))`;

@@ -12,6 +12,7 @@ import { findPaymentHold, type Hold } from '../../../store/installation/payment-
 import { listPayableMonths } from '../../../store/payments/hold/recovery.ts';
 import { listHolds, listPayeesEndingIn } from '../../../store/payments/results/report-holds.ts';
 import {
+  listReportsBy,
   listReportsNamedLike,
   listUnknownReports,
   type StoredReport,
@@ -74,5 +75,11 @@ export async function bookLostPayments(
       step.refused.push({ id: report.id, code: error.code, message: error.detail });
     }
   }
-  return { ...step, left: reports.length - step.booked - step.dismissed };
+  // Another clerk may have decided some meanwhile.
+  const now = await listReportsBy(
+    store,
+    'id',
+    reports.map(({ id }) => id),
+  );
+  return { ...step, left: now.filter(({ status }) => status === 'OPEN').length };
 }

@@ -200,7 +200,13 @@ export function readRow(
   if (row.referredBillId !== undefined || (bill !== null && row.doubt !== undefined))
     return { ...reading, report: newReport({ ...unreadable, ...origin, doubt: 'UNREADABLE' }) };
   const unknown = bill === null ? readUnknown(check, row, claim, naming) : null;
-  return { ...reading, report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }) };
+  const isLost = namedAs !== undefined && unknown !== null && unknown.outcome !== 'UNCLEAR';
+  const refusal = isLost ? { ...reading.refusal!, message: why.LOST_LIST } : reading.refusal;
+  return {
+    ...reading,
+    refusal,
+    report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }),
+  };
 }
 
 /** A row with an unknown reference in its remark has named a bill, so it must not be asked for one. */

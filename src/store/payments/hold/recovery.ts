@@ -10,7 +10,7 @@ import { PartnerBill } from '../../entities/income.ts';
 import { PartnerCredentialTable, PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../../entities/payment.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
-import { ConsoleUserTable, ProgramToken } from '../../entities/user.ts';
+import { ConsoleUserTable, LoginIdentity, ProgramToken } from '../../entities/user.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { payeeIdOf } from '../../payees/in-force.ts';
 import { AS, alias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
@@ -22,6 +22,7 @@ const callback = alias(Callback, 'callback');
 const credential = alias(PartnerCredentialTable, 'c');
 const difference = alias(IncomeDifference, 'd');
 const fileImport = alias(FileImport, 'i');
+const identity = alias(LoginIdentity, 'login');
 const line = alias(PaymentListLine, 'line');
 const lock = alias(BillLock, 'l');
 const mapping = alias(StationMappingTable, 'm');
@@ -83,14 +84,17 @@ export async function hasRunningBankImport(db: Db): Promise<boolean> {
   return found !== null;
 }
 
-/** The names of all that is neither disabled nor revoked. */
+/** The names of all that is neither disabled nor revoked. A user stands with the identity of the company login. */
 export async function listAccess(
   db: Db,
 ): Promise<Record<'users' | 'tokens' | 'keys' | 'callbacks', string[]>> {
   const names = async (name: Statement, from: Statement): Promise<string[]> =>
     (await db.many(sql`SELECT ${name} ${AS.text('name')} FROM ${from} ORDER BY 1`)).map((row) => row.name);
   return {
-    users: await names(user.name, sql`${user} WHERE ${user.disabledTime} IS NULL`),
+    users: await names(
+      sql`CONCAT_WS(' / ', ${user.name}, COALESCE(${identity.email}, ${identity.subject}))`,
+      sql`${user} LEFT JOIN ${identity} ON ${identity.userId} = ${user.id} WHERE ${user.disabledTime} IS NULL`,
+    ),
     tokens: await names(token.name, sql`${token} WHERE ${token.revokedTime} IS NULL`),
     keys: await names(
       sql`CONCAT(${partner.name}, ' #', ${credential.id}, ' ', ${credential.label})`,
