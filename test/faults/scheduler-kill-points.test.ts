@@ -306,7 +306,7 @@ describe('kill -9 of a scheduler', function () {
 
   if (FULL_RUN) {
     it('ENG-7 at its start, while it checks the schema and the row locks', async () => {
-      for (const step of ['migrate', 'look for locked row', 'check row locks'] as const)
+      for (const step of ['migrate', 'look for locked row', 'check row locks', 'notice restore'] as const)
         for (const moment of ['before commit', 'committed'] as const)
           await killSchedulerAt(`${step} ${moment}`);
     });

@@ -125,6 +125,7 @@ describe('metrics: figures of the whole installation', () => {
       stages: [{ ...stage, pausedOldestS: 11, pausedS: 12 }],
       pausedPartners: 13,
       unmatchedResults: 23,
+      paymentsHeld: true,
       largestBacklogs: [{ partner: 'P', tasks: 14 }],
     });
     metrics.figures.update({
@@ -139,6 +140,7 @@ describe('metrics: figures of the whole installation', () => {
     });
     expect(await linesOf(metrics, '')).to.include.members([
       'rooftally_unmatched_results 23',
+      'rooftally_payments_held 1',
       'rooftally_paused_partner_oldest_waiting_seconds{stage="bill-station"} 11',
       'rooftally_stage_paused_seconds{stage="bill-station"} 12',
       'rooftally_partners_paused 13',

@@ -174,7 +174,7 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
   {
     name: 'rooftally_payments_held',
     help: '1 while all payments are held, after a restore or on request',
-    samplesOf: ({ paymentsHeld }) => (paymentsHeld === undefined ? undefined : [[Number(paymentsHeld)]]),
+    samplesOf: ({ paymentsHeld }) => (paymentsHeld === undefined ? undefined : [[paymentsHeld ? 1 : 0]]),
   },
   {
     name: 'rooftally_innodb_history_length',

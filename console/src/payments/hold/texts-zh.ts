@@ -30,7 +30,7 @@ export const paymentHold = {
   payment: '付款',
   amount: '金额',
   months: '吻合的账期',
-  verdict: '核对结果',
+  verdict: '比对结果',
   byHand: '手工处理',
   bookFitting: '将吻合的付款入账',
   bookAbout: '完全吻合的付款将记入对应账期，付款失败和已过时的行将被忽略，其余继续等待处理。',

@@ -114,7 +114,7 @@ const listUnknown = list('GET /unknown-payments', {
       column('holder', 'Name in the row', '该行的姓名'),
       'amount',
       column('months', 'Months that fit', '吻合的账期'),
-      column('verdict', 'Finding', '核对结果'),
+      column('verdict', 'Finding', '比对结果'),
     ],
     words: { verdict: LOST_PAYMENT_WORDS },
   },
