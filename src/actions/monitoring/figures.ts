@@ -107,7 +107,7 @@ export async function readUnmatchedResults(
 ): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsHeld'>> {
   return {
     unmatchedResults: (await sumOpenResults(db)).results,
-    paymentsHeld: (await findPaymentHold(db)) !== null,
+    paymentsHeld: (await findPaymentHold(db)) === null ? 0 : 1,
   };
 }
 

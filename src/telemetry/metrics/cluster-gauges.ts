@@ -46,7 +46,7 @@ export interface FigureParts {
   readonly stages: readonly StageFigures[];
   readonly pausedPartners: number;
   readonly unmatchedResults: number;
-  readonly paymentsHeld: boolean;
+  readonly paymentsHeld: 0 | 1;
   readonly largestBacklogs: readonly { readonly partner: string; readonly tasks: number }[];
   readonly inspection: {
     /** Unix time; null before the first inspection has ended. */
@@ -174,7 +174,7 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
   {
     name: 'rooftally_payments_held',
     help: '1 while all payments are held, after a restore or on request',
-    samplesOf: ({ paymentsHeld }) => (paymentsHeld === undefined ? undefined : [[paymentsHeld ? 1 : 0]]),
+    samplesOf: ({ paymentsHeld }) => (paymentsHeld === undefined ? undefined : [[paymentsHeld]]),
   },
   {
     name: 'rooftally_innodb_history_length',
