@@ -84,10 +84,13 @@ describe('console: the hold of payments', function () {
     await act('暂停付款');
     await page.getByText(/^季阳能源 #/).waitFor();
     await page.getByRole('link', { name: '导入付款结果' }).click();
-    const buffer = Buffer.from(
-      `付款参考号,账号,户名,金额,交易状态\nRT0000000000ZZ,${accountNo},农户甲,100.00,成功`,
-    );
+    const buffer = Buffer.from(`付款参考号,账号,户名,金额\nRT0000000000ZZ,${accountNo},农户甲,100.00`);
     await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
+    await page.getByRole('checkbox', { name: '文件中的付款全部成功' }).click();
+    await page
+      .getByText(/可能在恢复数据时丢失了/)
+      .first()
+      .waitFor();
     await page.getByRole('button', { name: '确认导入' }).click();
     await until(
       'the import to end',

@@ -159,6 +159,22 @@ describe('the hold of payments', function () {
     expect(await book()).to.include({ booked: 1, dismissed: 4 });
     expect(await verdicts()).to.deep.equal(['OTHER_REPORTS', 'OTHER_REPORTS']);
     expect(await company.paid()).to.deep.equal([ALL, NONE, NONE]);
+    expect((await t.get('/payment-hold/open-items')).importedFiles).to.equal(2);
+    await t.decide(await t.waiting(), 'DISMISS');
+    await resume();
+    const { items } = await t.get(`${(await company.approveOrder()).path}/bills?concern=MAY_BE_PAID`);
+    expect(
+      items.map((one) => one.platformStationId),
+      'only the dismissed payment is a concern',
+    ).to.deep.equal(Array(3).fill(company.stations[2]));
+  });
+
+  it('HLD-4 a payment without a reference to a card that the books have lost keeps the hold', async () => {
+    await hold();
+    await t.upload([
+      { accountNo: '6217000099990000123', holder: '农户丙', amount: '110.00', reference: '', purpose: '' },
+    ]);
+    expect(await resume()).to.equal('UNKNOWN_PAYMENTS_WAIT');
   });
 
   it('HLD-5 HLD-6 a list from before the hold takes no unknown payment, and its first download warns', async () => {

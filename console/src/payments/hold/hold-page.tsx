@@ -93,7 +93,7 @@ function Held({ hold }: { hold: NonNullable<PaymentHold['hold']> }) {
   );
 }
 
-function Steps({ orders, unknownReports, access }: HoldItems) {
+function Steps({ orders, unknownReports, importedFiles, access }: HoldItems) {
   const { paymentHold: words } = useTexts();
   return (
     <>
@@ -137,7 +137,12 @@ function Steps({ orders, unknownReports, access }: HoldItems) {
             role="admin"
             label={words.resume}
             title={words.resume}
-            about={words.resumeAbout}
+            about={
+              <Flex vertical gap={8}>
+                {importedFiles === 0 ? <Alert type="warning" showIcon title={words.noFiles} /> : null}
+                {words.resumeAbout}
+              </Flex>
+            }
             reason="required"
             button={{ disabled: unknownReports > 0 }}
             run={(reason) => resumePayments({ body: { reason }, throwOnError: true })}

@@ -49,6 +49,7 @@ export const paymentHold: typeof zh.paymentHold = {
   callbacks: 'Callbacks',
   end: '6. An admin resumes payments',
   waiting: (reports) => `Unknown payments that must be decided first: ${reports}.`,
+  noFiles: 'No file of the bank has been imported since the hold began.',
   resume: 'Resume payments',
   resumeAbout:
     'Rooftally cannot know of a file that nobody has imported. Resume only if the books have every payment of the bank. Otherwise those households are paid twice.',

@@ -45,6 +45,7 @@ export const paymentHold = {
   callbacks: '回调',
   end: '6. 由管理员恢复付款',
   waiting: (reports: number) => `须先处理 ${reports} 条找不到账单的付款。`,
+  noFiles: '暂停以来，还没有导入任何银行文件。',
   resume: '恢复付款',
   resumeAbout:
     '没有导入的银行文件，Rooftally 无从得知。请确认账上已有银行的每一笔付款再恢复，否则这些农户会被重复付款。',

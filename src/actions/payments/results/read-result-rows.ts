@@ -120,8 +120,9 @@ export async function readRows(
 }
 
 /** For a row that fits no payee. With the amount of a transfer, it may be one that has gone to another account. */
-function isOtherBusiness({ order, hasReferences, batch }: Check, row: ResultRow): boolean {
-  if (row.byAccount === undefined) return false;
+function isOtherBusiness({ order, hasReferences, batch, isHeld }: Check, row: ResultRow): boolean {
+  // After a restore, the payee may be lost too (HLD-4).
+  if (row.byAccount === undefined || isHeld) return false;
   return order === null || (hasReferences && batch !== null && !batch.transfers.has(amountIn(row)));
 }
 
@@ -190,7 +191,9 @@ export function readRow(
       namedAs,
       doubt: 'UNKNOWN_BILL',
     } as const;
-    return { ...reading, report: newReport({ ...pending, ...origin }) };
+    // The console asks for the statement only if a row is refused for its lack.
+    const refusal = reading.isPending ? reading.refusal : why.ALL_PAID_NOT_STATED;
+    return { ...reading, refusal, report: newReport({ ...pending, ...origin }) };
   }
   if (isUnanswered || barriers.length > 0) return { ...reading, report: null };
   const clear = reportOfRow(row, claim);

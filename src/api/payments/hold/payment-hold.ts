@@ -8,7 +8,7 @@ import {
   type LostPaymentVerdict,
 } from '../../../domain/payments/hold/payment-hold.ts';
 import { findPaymentHold, holdPayments } from '../../../store/installation/payment-holds.ts';
-import { listAccess, listUnansweredOrders } from '../../../store/payments/hold/recovery.ts';
+import { countBankImports, listAccess, listUnansweredOrders } from '../../../store/payments/hold/recovery.ts';
 import { countUnknownReports, listUnknownReports } from '../../../store/payments/results/reports.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, text } from '../../fields.ts';
@@ -79,12 +79,14 @@ const showOpenItems = show('GET /payment-hold/open-items', {
     z.strictObject({
       orders: z.array(z.strictObject({ id, orderNo: text, partnerName: text })),
       unknownReports: count,
+      importedFiles: count.meta({ description: 'Result files and account statements since the hold began.' }),
       access: z.strictObject({ users: names, tokens: names, keys: names, callbacks: names }),
     }),
   ),
   read: async ({ store }) => ({
     orders: await listUnansweredOrders(store),
     unknownReports: await countUnknownReports(store),
+    importedFiles: await countBankImports(store),
     access: await listAccess(store),
   }),
 });

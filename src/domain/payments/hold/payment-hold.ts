@@ -23,8 +23,8 @@ export const LOST_PAYMENT_WORDS = {
     zh: '付款失败或该行已过时，将被忽略',
   },
   UNANSWERED: {
-    en: 'No clear result: import the bank’s final file',
-    zh: '没有明确结果：请导入银行的最终回盘',
+    en: 'No clear result: import the bank’s final file, or import it again and state that all were paid',
+    zh: '没有明确结果：请导入银行的最终回盘，或重新导入并确认全部成功',
   },
   OTHER_REPORTS: {
     en: 'It has further reports, or was reopened: decide by hand',

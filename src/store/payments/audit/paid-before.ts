@@ -1,5 +1,6 @@
 /** Finds every way by which the month of an order's bill may have been paid already, through any partner (AUD-1). */
 
+import { NO_RESULT_YET } from '../../../domain/payments/hold/payment-hold.ts';
 import { PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { PartnerTable } from '../../entities/partner.ts';
 import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
@@ -17,6 +18,7 @@ import { isLive } from '../locks/bill-locks.ts';
 import { paidFor } from '../results/payment-facts.ts';
 import { auditedBill as bill, type Finder, forLargerProposals, isUnpaidSince } from './finder.ts';
 
+const answer = alias(UnmatchedResult, 'answer');
 const approval = alias(DoublePaymentApproval, 'approval');
 const earlier = alias(EarlierPayment, 'e');
 const failure = outerAlias(PaymentFailure, 'failure');
@@ -81,12 +83,16 @@ const DISMISSED: Finder = {
   joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month) ON ${isOfMonth(report)} AND ${IS_DISMISSED}`,
 };
 
+/** A pending row whose result has come (HLD-4). */
+const IS_ANSWERED = sql`${report.bankReason} <=> ${NO_RESULT_YET} AND (SELECT COUNT(*) FROM ${answer} FORCE INDEX (idx_unmatched_named)
+  WHERE ${answer.namedAs} = ${report.namedAs} AND ${answer.outcome} <> 'UNCLEAR') > 0`;
+
 /** Such a payment names no month. It had held all months of the stations that it fits (RES-8). */
 const UNKNOWN_DISMISSED: Finder = {
   ...DISMISSED,
   rare: { key: 'platformStationId', column: hold.platformStationId, from: () => sql`${hold}` },
   joins: sql`STRAIGHT_JOIN ${hold} FORCE INDEX (PRIMARY) ON ${hold.platformStationId} = ${bill.platformStationId}
-    STRAIGHT_JOIN ${report} FORCE INDEX (PRIMARY) ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED}
+    STRAIGHT_JOIN ${report} FORCE INDEX (PRIMARY) ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED} AND NOT (${IS_ANSWERED})
      AND ${isUnpaidSince(report.decidedTime)}`,
 };
 

@@ -7,6 +7,7 @@ import { IncomeDifference } from '../../entities/difference.ts';
 import { Callback } from '../../entities/event.ts';
 import { FileImport } from '../../entities/import.ts';
 import { PartnerBill } from '../../entities/income.ts';
+import { PaymentHold } from '../../entities/installation.ts';
 import { PartnerCredentialTable, PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../../entities/payment.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
@@ -22,6 +23,7 @@ const callback = alias(Callback, 'callback');
 const credential = alias(PartnerCredentialTable, 'c');
 const difference = alias(IncomeDifference, 'd');
 const fileImport = alias(FileImport, 'i');
+const hold = alias(PaymentHold, 'h');
 const identity = alias(LoginIdentity, 'login');
 const line = alias(PaymentListLine, 'line');
 const lock = alias(BillLock, 'l');
@@ -76,9 +78,20 @@ export function listUnansweredOrders(db: Db): Promise<RowOf<typeof UNANSWERED>[]
   );
 }
 
+const IS_OF_BANK = sql`${fileImport.kind} IN ('results', 'bank-lines')`;
+
+/** Since the beginning of the last hold. */
+export async function countBankImports(db: Db): Promise<number> {
+  const { files } = await db.one(
+    sql`SELECT COUNT(*) ${AS.numeric('files')} FROM ${fileImport} JOIN ${hold} ON ${fileImport.startTime} >= ${hold.heldTime}
+         WHERE ${IS_OF_BANK}`,
+  );
+  return Number(files);
+}
+
 export async function hasRunningBankImport(db: Db): Promise<boolean> {
   const found = await db.maybeOne(
-    sql`SELECT ${pick(fileImport, 'id')} FROM ${fileImport} WHERE ${fileImport.kind} IN ('results', 'bank-lines')
+    sql`SELECT ${pick(fileImport, 'id')} FROM ${fileImport} WHERE ${IS_OF_BANK}
            AND ${fileImport.startTime} IS NOT NULL AND ${fileImport.endTime} IS NULL LIMIT 1`,
   );
   return found !== null;
