@@ -6,7 +6,7 @@ import { inSteps } from '../../domain/in-steps.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { addDays } from '../../domain/month.ts';
-import { sharesOf } from '../../domain/payments/lists/transfer.ts';
+import { findPurposeMonths, sharesOf } from '../../domain/payments/lists/transfer.ts';
 import { newReport } from '../../domain/payments/results/report.ts';
 import { sha256Hex } from '../../domain/sha256.ts';
 import type { Account } from '../../store/bank/accounts.ts';
@@ -85,6 +85,7 @@ function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefin
         ...subjectOf(null, null),
         mismatch: 'UNKNOWN_BILL',
         namedAs,
+        bankReason: line.reference && findPurposeMonths(line.reference, [line.remark]),
         holds: [],
       },
     ];

@@ -6,6 +6,7 @@
  */
 import { REPORTED_ISSUES, SUM_KEY } from '../../domain/bank/candidate.ts';
 import { inSteps } from '../../domain/in-steps.ts';
+import { findReferences } from '../../domain/payments/lists/payment-reference.ts';
 import { type Account, lockReconciliation } from '../../store/bank/accounts.ts';
 import { listLinesBy, type StoredLine, withPayees } from '../../store/bank/lines.ts';
 import { changeLines } from '../../store/bank/matches.ts';
@@ -198,6 +199,11 @@ async function listBeside(db: Db, reports: readonly NewReport[]): Promise<Beside
   return ({ orderBillId, namedAs }) => ofBills.get(orderBillId) ?? ofNames.get(namedAs) ?? [];
 }
 
+/** A person has booked this unknown payment to months, and only one transfer can have its reference (RES-12). */
+function isBookedByReference({ status, mismatch, namedAs }: StoredReport): boolean {
+  return status === 'REPEAT' && mismatch === 'ASSIGNED' && findReferences(namedAs ?? '').length > 0;
+}
+
 /** A waiting result stands for only one line. */
 function findOriginals<One extends NewReport>(reports: readonly One[], beside: Beside): Map<One, string> {
   const taken = new Set(
@@ -207,7 +213,7 @@ function findOriginals<One extends NewReport>(reports: readonly One[], beside: B
   for (const report of reports.filter(({ doubt }) => doubt !== 'REOPENED')) {
     const original = beside(report).find(
       (one) =>
-        one.status === 'OPEN' &&
+        (one.status === 'OPEN' || isBookedByReference(one)) &&
         one.source !== 'BANK' &&
         !taken.has(one.id) &&
         one.amount === report.amount &&

@@ -5,6 +5,7 @@ import { newReference } from '../../../src/domain/payments/lists/payment-referen
 import { PaymentHold } from '../../../src/store/entities/installation.ts';
 import { noticeRestoreAtStart } from '../../../src/store/installation/payment-holds.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
+import { debitOf, openBooks } from '../../bank/bank-set-up.ts';
 import { dumpDatabase } from '../../support/servers/backups.ts';
 import { ask } from '../../support/worlds/payments.ts';
 import {
@@ -175,6 +176,38 @@ describe('the hold of payments', function () {
       { accountNo: '6217000099990000123', holder: '农户丙', amount: '110.00', reference: '', purpose: '' },
     ]);
     expect(await resume()).to.equal('UNKNOWN_PAYMENTS_WAIT');
+  });
+
+  it('HLD-5 a lost payment in a result file and in the statement is booked once, and matches its line', async () => {
+    const books = await openBooks(t);
+    const rows = [0, 1].map((at) => lostRow(books.company, at, '220.00', '1-2月租金'));
+    await hold();
+    await books.answer(rows, '成功', '');
+    await books.statement(rows.map((row) => debitOf(row)));
+    expect(await book()).to.include({ booked: 2, left: 0 });
+    await books.answer(rows);
+    expect([await books.open(), await t.waiting()]).to.deep.equal([[], []]);
+    expect(await books.company.paid()).to.deep.equal(Array(2).fill([110, 110, 0]));
+    await t.expectSoundBooks();
+  });
+
+  it('HLD-5 REC-6 a later statement reports only what was not booked, and a second debit', async () => {
+    const books = await openBooks(t);
+    const [booked, other] = [0, 1].map((at) => lostRow(books.company, at, '110.00', '2月租金'));
+    await hold();
+    await books.answer([booked!]);
+    await book();
+    await books.statement([debitOf(booked!), debitOf(other!), debitOf(booked!, '2026-04-11')]);
+    expect(await verdicts()).to.deep.equal(['FITS', 'OTHER_REPORTS']);
+    await t.expectSoundBooks();
+  });
+
+  it('HLD-5 a payment that comes with and without its reference is not booked twice', async () => {
+    const row = lostRow(await t.addCompany(1), 0, '110.00');
+    await hold({ missingSince: '2026-03-01T00:00:00Z' });
+    await t.upload([row]);
+    await t.upload([{ ...row, purpose: '租金' }]);
+    expect(await book({ takesOldest: true })).to.include({ booked: 0, left: 2 });
   });
 
   it('HLD-5 HLD-6 a list from before the hold takes no unknown payment, and its first download warns', async () => {

@@ -3,14 +3,22 @@
  * decided in a transaction of its own, as if a clerk had done it by hand.
  */
 
-import { type LostPaymentPlan, planLostPayment } from '../../../domain/payments/hold/lost-payment.ts';
+import {
+  type LostPaymentPlan,
+  mayBeSamePayment,
+  planLostPayment,
+} from '../../../domain/payments/hold/lost-payment.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
 import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentHold, type Hold } from '../../../store/installation/payment-holds.ts';
 import { listPayableMonths } from '../../../store/payments/hold/recovery.ts';
-import { listHolds, listPayeesEndingIn } from '../../../store/payments/results/report-holds.ts';
+import {
+  listHolds,
+  listPayeesEndingIn,
+  listReportIdsOfStations,
+} from '../../../store/payments/results/report-holds.ts';
 import {
   listReportsBy,
   listReportsNamedLike,
@@ -32,9 +40,12 @@ export async function planReport(db: Db, hold: Hold | null, report: StoredReport
   // The payee may have been lost too, and entered again since the report came.
   const payees = await listPayeesEndingIn(db, held.length === 0 ? [report.accountLastFour ?? ''] : []);
   const entered = payees.flatMap(({ holder, subjectId }) => (holder === report.holder ? subjectId : []));
+  const near = await listReportsBy(db, 'id', await listReportIdsOfStations(db, [...held, ...entered]));
   return planLostPayment({
     report,
-    others: named.filter(({ id }) => id !== report.id),
+    others: [...named, ...near.filter((one) => mayBeSamePayment(one, report))].filter(
+      ({ id }) => id !== report.id,
+    ),
     months: await listPayableMonths(db, [...held, ...entered]),
     missingSince: hold?.missingSince ?? null,
   });
@@ -64,7 +75,9 @@ export async function bookLostPayments(
     const { verdict, months } = await planReport(store, hold, report);
     try {
       if (verdict === 'FITS' || (verdict === 'OLDEST_FITS' && takesOldest)) {
-        await assignReport(store, report.id, { ...months[0]!, ...decision, months, isExact: true });
+        const named = await listReportsBy(store, 'namedAs', [report.namedAs!]);
+        const line = named.find(({ source, repeatOfId }) => source === 'BANK' && repeatOfId === report.id);
+        await assignReport(store, report.id, { ...months[0]!, ...decision, months, line, isExact: true });
         step.booked += 1;
       } else if (verdict === 'MOVED_NOTHING') {
         const undecided = await decideReports(store, { ...decision, ids: [report.id], decision: 'DISMISS' });

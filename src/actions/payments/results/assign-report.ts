@@ -37,6 +37,8 @@ interface Assignment extends Pick<Decision, 'reason' | 'requester'> {
   readonly platformStationId: string;
   /** Each amount must be all that is unpaid of its month. */
   readonly isExact?: boolean;
+  /** The report of the statement's line that repeats it. The months take its origin, so that the line is matched (REC-6). */
+  readonly line?: StoredReport | undefined;
   /** Different months. Amounts are above 0. */
   readonly months: readonly { readonly billYearMonth: string; readonly amount?: string | undefined }[];
 }
@@ -56,6 +58,8 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
     const [report] = await listReportsBy(tx, 'id', [id]);
     if (report?.status !== 'OPEN' || report.namedAs === null) throw NOT_UNKNOWN;
     requireSum(report, months);
+    const { source, fileDigest, fileRow, serialNo, time } = assignment.line ?? report;
+    const origin = { source, fileDigest, fileRow, serialNo, time };
     const states = await listMonthStates(
       tx,
       months.map((one) => ({ ...station, ...one })),
@@ -89,7 +93,7 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
       ids.push(
         await insertReport(
           tx,
-          { ...report, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
+          { ...report, ...origin, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
           requester.name,
         ),
       );

@@ -39,11 +39,14 @@ export async function findFittingStations(
     );
     const named = fitting.filter(({ holder }) => isSameName(holderIn(row) ?? holder, holder));
     const paid = named.length > 0 ? named : fitting;
+    const ours = stations.flatMap((one) => (one.stationNo === platformStationNo ? one.id : []));
+    const theirs = mappings.flatMap((one) =>
+      one.partnerStationNo === partnerStationNo ? (one.platformStationId ?? []) : [],
+    );
     return new Set([
-      ...stations.flatMap((one) => (one.stationNo === platformStationNo ? one.id : [])),
-      ...mappings.flatMap((one) =>
-        one.partnerStationNo === partnerStationNo ? (one.platformStationId ?? []) : [],
-      ),
+      ...ours,
+      // Other partners may use the same number.
+      ...(ours.some((id) => theirs.includes(id)) ? [] : theirs),
       ...paid.map(({ subjectId }) => subjectId),
     ]);
   };

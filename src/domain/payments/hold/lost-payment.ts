@@ -5,6 +5,7 @@ import { dayOf } from '../../month.ts';
 import { findReferences } from '../lists/payment-reference.ts';
 import { purposeOf } from '../lists/transfer.ts';
 import type { PlacedReport } from '../results/report.ts';
+import { isSameDay } from '../results/same-report.ts';
 import { type LostPaymentVerdict, NO_RESULT_YET } from './payment-hold.ts';
 
 export interface PayableMonth {
@@ -20,7 +21,7 @@ export interface PayableMonth {
 
 export interface LostPayment {
   readonly report: PlacedReport;
-  /** The other reports with its reference, or else with its name. */
+  /** The other reports with its reference, or else with its name, and those of `mayBeSamePayment`. */
   readonly others: readonly PlacedReport[];
   /** Of the stations that it fits, oldest first. */
   readonly months: readonly PayableMonth[];
@@ -42,6 +43,16 @@ export function planLostPayment(payment: LostPayment): LostPaymentPlan {
   if (runs.some(([one]) => stationOf(one!) !== stationOf(first[0]!)))
     return { verdict: 'SEVERAL_STATIONS', months: [] };
   return { verdict: runs.length === 1 ? 'FITS' : 'OLDEST_FITS', months: first };
+}
+
+/** For two reports of one station. A bank may give the reference in one of its exports, and not in another. */
+export function mayBeSamePayment(one: PlacedReport, other: PlacedReport): boolean {
+  const lacksReference = [one, other].some(
+    ({ namedAs }) => namedAs !== null && findReferences(namedAs).length === 0,
+  );
+  return (
+    lacksReference && one.amount !== null && one.amount === other.amount && isSameDay(one.time, other.time)
+  );
 }
 
 /** The first case that fits applies. */

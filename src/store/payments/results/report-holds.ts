@@ -37,3 +37,12 @@ export async function listHolds(db: Db, reportIds: readonly string[]): Promise<R
          WHERE ${hold.reportId} IN (${reportIds})`,
   );
 }
+
+/** Also of reports that are decided. */
+export async function listReportIdsOfStations(db: Db, stationIds: readonly string[]): Promise<string[]> {
+  if (stationIds.length === 0) return [];
+  const rows = await db.many(
+    sql`SELECT ${pick(hold, 'reportId')} FROM ${hold} FORCE INDEX (PRIMARY) WHERE ${hold.platformStationId} IN (${stationIds})`,
+  );
+  return rows.map(({ reportId }) => reportId);
+}
