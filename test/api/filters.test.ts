@@ -29,6 +29,8 @@ const UNMATCHED_VALUES = [
 /** The test data has no rows for these lists, so their filters are not tried here. */
 const WITHOUT_ROWS = [
   '/users',
+  '/identities',
+  '/unknown-payments',
   '/program-tokens',
   '/events',
   '/callbacks',

@@ -180,15 +180,18 @@ describe('temporary states of the platform', () => {
   });
 
   /**
-   * The described GET routes of operators, except those that do not read the database: `/leases`, `/import-kinds`, and
-   * `/me` for the admin token.
+   * The described GET routes of operators, except those that do not read the database: `/leases`, `/import-kinds`,
+   * `/disk`, `/backup-status` outside `start`, `/company-login` without an emergency admin, and `/me` for the admin token.
    */
   async function describedGets(): Promise<string[]> {
     const document = (await (await send('GET', '/admin/openapi.json')).json()) as {
       paths: Record<string, object>;
     };
     return Object.entries(document.paths)
-      .filter(([path, methods]) => 'get' in methods && !/\/(leases|me)$|\/import-kinds/.test(path))
+      .filter(
+        ([path, methods]) =>
+          'get' in methods && !/\/(leases|me|company-login|disk|backup-status)$|\/import-kinds/.test(path),
+      )
       .map(([path]) => path.replaceAll(/\{\w+\}/g, '1'));
   }
 

@@ -46,6 +46,7 @@ const WITHOUT_STATIONS = [
   '/slots',
   '/leases',
   '/users',
+  '/identities',
   '/program-tokens',
   '/events',
   '/callbacks',

@@ -6,6 +6,7 @@ import { PaymentHold } from '../../../src/store/entities/installation.ts';
 import { noticeRestoreAtStart } from '../../../src/store/installation/payment-holds.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { debitOf, openBooks } from '../../bank/bank-set-up.ts';
+import { expectSameInPages } from '../../support/api/control-plane.ts';
 import { dumpDatabase } from '../../support/servers/backups.ts';
 import { ask } from '../../support/worlds/payments.ts';
 import {
@@ -144,6 +145,10 @@ describe('the hold of payments', function () {
       lostRow(company, 2, '110.00', '4月租金'),
     ]);
     expect(await verdicts()).to.deep.equal(['FITS', 'OLDEST_FITS', 'OLDEST_FITS', 'NO_MONTHS']);
+    await expectSameInPages(t.world.plane, '/unknown-payments?');
+    const text = (await t.waiting())[0]!.fittingStations[0]!.platformStationNo;
+    const { stationSelection } = (await t.world.plane.ask('POST', '/station-selections', { text })).body;
+    expect((await t.get(`/unknown-payments?stationSelection=${stationSelection}`)).items).to.have.length(1);
     expect(await book()).to.include({ booked: 1, left: 3 });
     expect(await book({ takesOldest: true })).to.include({ booked: 2, left: 1 });
     expect(await company.paid()).to.deep.equal([[0, 110, 0], [110, 110, 0], NONE]);

@@ -143,7 +143,10 @@ describe('payments: results that do not fit, returns and reversals', () => {
     for (const whose of [roofs, other])
       expect(await reasonsAgainst(whose)).to.have.members(['UNMATCHED_RESULT', null]);
     expect(await outcome()).to.include({ code: 'RESULT_UNMATCHED', actor: 'CLERK' });
-    expect(await readUnmatchedResults(world.store)).to.deep.equal({ unmatchedResults: before + 1 });
+    expect(await readUnmatchedResults(world.store)).to.deep.equal({
+      unmatchedResults: before + 1,
+      paymentsHeld: 0,
+    });
     const { attention } = (await world.plane.ask('GET', '/today')).body;
     expect(attention[0]).to.include({ code: 'RESULTS_UNMATCHED', count: before + 1 });
 

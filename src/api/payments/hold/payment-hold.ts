@@ -12,6 +12,7 @@ import { countBankImports, listAccess, listUnansweredOrders } from '../../../sto
 import { countUnknownReports, listUnknownReports } from '../../../store/payments/results/reports.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, text } from '../../fields.ts';
+import { filter } from '../../filters.ts';
 import { column } from '../../headings.ts';
 import { readIdCursor } from '../../list-parameters.ts';
 import { reasonForAudit } from '../../reason-body.ts';
@@ -94,7 +95,7 @@ const showOpenItems = show('GET /payment-hold/open-items', {
 const listUnknown = list('GET /unknown-payments', {
   id: 'listUnknownPayments',
   summary: 'List the waiting reports of unknown payments, with the months that they fit',
-  filters: {},
+  filters: { stationSelection: filter.stationSelection },
   item: namedSchema(
     'UnknownPayment',
     z.strictObject({
@@ -120,9 +121,9 @@ const listUnknown = list('GET /unknown-payments', {
     ],
     words: { verdict: LOST_PAYMENT_WORDS },
   },
-  async read({ store }, _, { cursor, limit }) {
+  async read({ store }, { stationSelection }, { cursor, limit }) {
     const hold = await findPaymentHold(store);
-    const reports = await listUnknownReports(store, readIdCursor(cursor) ?? '0', limit + 1);
+    const reports = await listUnknownReports(store, readIdCursor(cursor) ?? '0', limit + 1, stationSelection);
     const items = [];
     for (const report of reports.slice(0, limit)) {
       const { verdict, months } = await planReport(store, hold, report);

@@ -19,7 +19,7 @@ export const LOST_PAYMENT_WORDS = {
   FITS: { en: 'Fits exactly', zh: '完全吻合' },
   OLDEST_FITS: { en: 'Several months fit; these are the oldest', zh: '多个账期吻合，所列为最早的账期' },
   MOVED_NOTHING: {
-    en: 'A failure or an outdated row; it will be dismissed',
+    en: 'Failed or outdated; it will be dismissed',
     zh: '付款失败或该行已过时，将被忽略',
   },
   UNANSWERED: {
@@ -30,7 +30,7 @@ export const LOST_PAYMENT_WORDS = {
     en: 'It has further reports, or was reopened: decide by hand',
     zh: '同一笔还有其他结果，或被重新打开：请手工处理',
   },
-  NO_PAYMENT: { en: 'A return or a failure: decide by hand', zh: '退票或付款失败：请手工处理' },
+  NO_PAYMENT: { en: 'Returned or failed: decide by hand', zh: '退票或付款失败：请手工处理' },
   MAY_BE_OLD: {
     en: 'No reference, and may be booked already: decide by hand',
     zh: '没有参考号，可能早已入账：请手工处理',

@@ -4,11 +4,14 @@
  */
 import type { PlacedReport } from '../../../domain/payments/results/report.ts';
 import type { Db } from '../../db.ts';
-import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
+import { wanted } from '../../ledger/bill-page.ts';
+import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, assign, insertInto, pick, type Statement, sql } from '../../statement.ts';
 import { beginningWith, toDatetime } from '../../text-in-sql.ts';
 
+const hold = alias(ReportHold, 'h');
 const report = alias(UnmatchedResult, 'u');
 
 /** The partner, order, bill and month of a report. Each may be unknown; the partner is then 0. */
@@ -187,11 +190,21 @@ export async function sumOpenResults(db: Db): Promise<{ results: number; amount:
 const IS_OPEN_AND_UNKNOWN = sql`${report.status} = 'OPEN' AND ${report.namedAs} IS NOT NULL`;
 
 /** Waiting reports of unknown payments, oldest first. */
-export function listUnknownReports(db: Db, afterId: string, limit: number): Promise<StoredReport[]> {
+export function listUnknownReports(
+  db: Db,
+  afterId: string,
+  limit: number,
+  stationSelection: string | null = null,
+): Promise<StoredReport[]> {
+  const fits =
+    stationSelection === null
+      ? sql`TRUE`
+      : sql`${report.id} IN (SELECT ${hold.reportId} FROM ${stationsOfSelection(stationSelection)}
+          JOIN ${hold} ON ${hold.platformStationId} = ${wanted.platformStationId})`;
   return read(
     db,
     sql`idx_unmatched_status`,
-    sql`${IS_OPEN_AND_UNKNOWN} AND ${report.id} > ${afterId}`,
+    sql`${IS_OPEN_AND_UNKNOWN} AND ${report.id} > ${afterId} AND ${fits}`,
     sql`LIMIT ${limit}`,
   );
 }
