@@ -1,5 +1,5 @@
 /** Measures the free space of a disk. */
-import { statfsSync } from 'node:fs';
+import { type StatsFs, statfsSync } from 'node:fs';
 import { type DiskSpace, diskSpaceOf } from '../domain/disk-space.ts';
 
 /** Null if no disk is watched, or if its space is unknown. */
@@ -7,10 +7,13 @@ export type DiskReader = () => DiskSpace | null;
 
 export function findDiskSpace(folder: string): DiskSpace | null {
   try {
-    const { blocks, bavail, bsize } = statfsSync(folder);
-    // Some network file systems report no size at all.
-    return blocks === 0 ? null : diskSpaceOf(bavail * bsize);
+    return spaceOfFileSystem(statfsSync(folder));
   } catch {
     return null;
   }
+}
+
+/** Null if it reports no size, as some network file systems do. */
+export function spaceOfFileSystem({ blocks, bavail, bsize }: StatsFs): DiskSpace | null {
+  return blocks === 0 ? null : diskSpaceOf(bavail * bsize);
 }

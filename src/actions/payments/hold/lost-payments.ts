@@ -34,14 +34,19 @@ const REPORTS_PER_REQUEST = 100;
 
 export const NOT_HELD = refuse('PAYMENTS_NOT_HELD', { en: 'Payments are not held.', zh: '付款未暂停。' });
 
-export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<LostPaymentPlan> {
+interface ReportPlan extends LostPaymentPlan {
+  /** The report of a statement's line that repeats the payment. */
+  readonly line: StoredReport | undefined;
+}
+
+export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<ReportPlan> {
   const named = await listReportsNamedLike(db, findReferences(report.namedAs!)[0] ?? report.namedAs!);
   const held = (await listHolds(db, [report.id])).map((one) => one.platformStationId);
   // The payee may have been lost too, and entered again since the report came.
   const payees = await listPayeesEndingIn(db, held.length === 0 ? [report.accountLastFour ?? ''] : []);
   const entered = payees.flatMap(({ holder, subjectId }) => (holder === report.holder ? subjectId : []));
   const near = await listReportsBy(db, 'id', await listReportIdsOfStations(db, [...held, ...entered]));
-  return planLostPayment({
+  const plan = planLostPayment({
     report,
     others: [...named, ...near.filter((one) => mayBeSamePayment(one, report))].filter(
       ({ id }) => id !== report.id,
@@ -49,6 +54,10 @@ export async function planReport(db: Db, hold: Hold | null, report: StoredReport
     months: await listPayableMonths(db, [...held, ...entered]),
     missingSince: hold?.missingSince ?? null,
   });
+  return {
+    ...plan,
+    line: named.find(({ source, repeatOfId }) => source === 'BANK' && repeatOfId === report.id),
+  };
 }
 
 interface BookingRequest extends Pick<Decision, 'reason' | 'requester'> {
@@ -72,11 +81,9 @@ export async function bookLostPayments(
   const nextCursor = reports[REPORTS_PER_REQUEST - 1]?.id ?? null;
   const step: Step = { booked: 0, dismissed: 0, left: 0, refused: [], nextCursor };
   for (const report of reports) {
-    const { verdict, months } = await planReport(store, hold, report);
+    const { verdict, months, line } = await planReport(store, hold, report);
     try {
       if (verdict === 'FITS' || (verdict === 'OLDEST_FITS' && takesOldest)) {
-        const named = await listReportsBy(store, 'namedAs', [report.namedAs!]);
-        const line = named.find(({ source, repeatOfId }) => source === 'BANK' && repeatOfId === report.id);
         await assignReport(store, report.id, { ...months[0]!, ...decision, months, line, isExact: true });
         step.booked += 1;
       } else if (verdict === 'MOVED_NOTHING') {
