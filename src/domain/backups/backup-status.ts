@@ -1,4 +1,4 @@
-/** What `rooftally start` tells admins about its backups and its key (BAK-6, BAK-7). */
+/** The status of the backups and the key of `rooftally start`, for admins (BAK-6, BAK-7). */
 import type { Text } from '../text.ts';
 
 /** A day, and time for the next backup to finish. */

@@ -14,7 +14,7 @@ export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
 /** Stands as the bank's reason in the report of a pending row (HLD-4). */
 export const NO_RESULT_YET = '尚无最终结果 / No final result yet';
 
-/** What becomes of the report of an unknown payment, or what a person has to do first (HLD-5). */
+/** The verdicts on reports of unknown payments, each with its next step (HLD-5). */
 export const LOST_PAYMENT_WORDS = {
   FITS: { en: 'Fits exactly', zh: '完全吻合' },
   OLDEST_FITS: { en: 'Several months fit; these are the oldest', zh: '多个账期吻合，所列为最早的账期' },
