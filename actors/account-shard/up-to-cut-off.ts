@@ -10,8 +10,13 @@ import type { FullRefresh } from '../../src/domain/ledger/full-refresh.ts';
 import { isMonth } from '../../src/domain/month.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
 import { listDifferencesUpTo } from '../../src/store/ledger/account-scopes.ts';
+import { forgetCarriedSums } from '../../src/store/ledger/carried-sums.ts';
 import { listPlatformAccounts } from '../../src/store/ledger/difference-inputs.ts';
-import { listAccountStations, listPartnerAccountsOfStations } from '../../src/store/ledger/partner-walk.ts';
+import {
+  listAccountStations,
+  listPartnerAccountsOfStations,
+  listStationsWithCutOffs,
+} from '../../src/store/ledger/partner-walk.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { RefreshStrategy } from './strategy.ts';
@@ -32,9 +37,10 @@ export const upToCutOff: RefreshStrategy = {
 
 /** Reads one account more than requested, to find out whether others follow. */
 async function next(tx: Transaction, task: TaskRow, after: RefreshProgress, limit: number) {
-  const { cutOffMonth } = refreshOf(task);
+  const { cutOffMonth, movesCutOffsOnly } = refreshOf(task);
   const page = { partnerOrgId: task.partnerOrgId, afterStationId: after.cursor, cutOffMonth };
-  const found = await listAccountStations(tx, { ...page, limit: limit + 1 });
+  const list = movesCutOffsOnly ? listStationsWithCutOffs : listAccountStations;
+  const found = await list(tx, { ...page, limit: limit + 1 });
   return { accounts: found.slice(0, limit), more: found.length > limit };
 }
 
@@ -58,7 +64,24 @@ async function read(
   const stations = accounts.map((account) => account.platformStationId);
   const platformAccounts = await listPlatformAccounts(tx, partnerOrgId, stations);
   const partnerAccounts = await listPartnerAccountsOfStations(tx, partnerOrgId, stations);
-  const differences = await listDifferencesUpTo(tx, partnerOrgId, stations, refreshOf(task).cutOffMonth);
+  const { cutOffMonth, movesCutOffsOnly } = refreshOf(task);
+  if (!movesCutOffsOnly) {
+    // A full refresh is the repair for wrong totals, so it trusts no stored sum (ACC-18).
+    await forgetCarriedSums(
+      tx,
+      'partner',
+      partnerAccounts.map((one) => one.accountId),
+    );
+    await forgetCarriedSums(
+      tx,
+      'platform',
+      platformAccounts.map((one) => one.accountId),
+    );
+  }
+  // `applyTerms` adds the bills that a new cut-off changes.
+  const differences = movesCutOffsOnly
+    ? []
+    : await listDifferencesUpTo(tx, partnerOrgId, stations, cutOffMonth);
   const byStation = Map.groupBy(differences, (difference) => difference.stationId);
   return stations.flatMap((platformStationId) => {
     const ofStation = byStation.get(platformStationId) ?? [];

@@ -360,10 +360,11 @@ const TABLES = {
 };
 /**
  * Columns that may differ between the two databases: generated ids, times, attempts and generations. Generations differ
- * because two requests for a snapshot may be served by one run or by two.
+ * because two requests for a snapshot may be served by one run or by two. Carried sums depend on how often the totals
+ * were added up; the totals themselves are compared.
  */
 const IGNORED_COLUMNS =
-  /^id$|^(?!station|platform_station|small_station|project_company).*_id$|_time$|_at$|^(running_attempt|request_generation|snapshot_generation)$/;
+  /^id$|^(?!station|platform_station|small_station|project_company).*_id$|_time$|_at$|^carried_|^(running_attempt|request_generation|snapshot_generation)$/;
 
 function platformOf(at: number): string | null {
   return at === UNMAPPED ? null : String(9_000 + at);

@@ -244,7 +244,7 @@ describe('actors: account', () => {
         await changeData(world, (refresh) => ({ ...refresh, currentMonth: '2026-01' }));
         await prepare();
         const { statements } = await workWithoutEngine(world);
-        return statements.some((text) => /SUM\(.* FROM fi_customer_bill /.test(text));
+        return statements.some((text) => /carried_sums.* JOIN fi_customer_bill /s.test(text));
       };
       const ours = { partner_org_id: world.partnerOrgId };
       expect(await addsUpOurBills(), 'the first refresh').to.equal(true);

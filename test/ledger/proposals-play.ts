@@ -13,6 +13,7 @@ import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { listConcerns } from '../../src/store/payments/audit/concerns.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { listWaitingWork } from '../../src/store/tasks/task-figures.ts';
+import { expectSameJudgements } from '../support/checks/carried-books.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { Tasks } from '../support/database/tables.ts';
 import { type MadeMapping, makeMapping } from '../support/rows/factory.ts';
@@ -445,6 +446,8 @@ export class Play {
         expect(found, `${nameOf({ station, bill })}\n${this.#tell(station)}`).to.deep.equal(expected);
       this.seen.add(status);
     }
+    const stationIds = this.#stations.map(({ mapping }) => mapping.platformStationId!);
+    await expectSameJudgements(this.#world.store, this.#partnerOrgId, stationIds);
   }
 
   /** Corrections of paid months leave overpayments. The inspection reports these, and nothing else. */

@@ -16,6 +16,7 @@ import {
   listBillsWithOtherDifferences,
   listDifferencesOfBills,
 } from '../../store/ledger/difference-of-bill.ts';
+import { carryStationBooks } from '../../store/ledger/open-months.ts';
 import { resetVerification, setPaymentBasis } from '../../store/ledger/partner-bills.ts';
 import { writeProposalApproval, writeProposalChecks } from '../../store/ledger/proposal-results.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -31,7 +32,7 @@ export async function applyTerms(
   accounts: readonly AccountToRefresh[],
 ): Promise<AccountToRefresh[]> {
   const stationIds = accounts.map(({ platformStationId }) => platformStationId);
-  const check = async () => [...(await checkStations(tx, terms, stationIds)).values()];
+  const check = async () => [...(await checkStations(tx, terms, stationIds, 'open months')).values()];
   let bills = await check();
   const rebased = bills.filter(({ hasOldBasis }) => hasOldBasis);
   if (rebased.length > 0) {
@@ -39,6 +40,7 @@ export async function applyTerms(
     bills = await check();
   }
   const outdated = bills.filter(isOutdated);
+  await carryForward(tx, terms, bills);
   await writeProposalChecks(
     tx,
     outdated.map(({ partnerBillId, judgement }) => ({ partnerBillId, result: judgement?.result ?? null })),
@@ -86,6 +88,18 @@ async function changeBases(
     recordTimestamp: String(nowMs),
     requestparams: { entry: 'PLATFORM_CHANGED', stations },
   });
+}
+
+/** A carried bill is not judged again, so a station waits while one of its old bills is outdated (ACC-19). */
+async function carryForward(
+  tx: Transaction,
+  terms: PartnerTerms,
+  bills: readonly JudgedBill[],
+): Promise<void> {
+  const stations = new Map(bills.map((bill) => [bill.platformStationId, bill.booksAsRead]));
+  for (const { platformStationId, month, booksAsRead } of bills.filter(isOutdated))
+    if (month <= (booksAsRead.carry?.lastMonth ?? '')) stations.delete(platformStationId);
+  await carryStationBooks(tx, terms.partnerOrgId, stations);
 }
 
 async function endApproval(tx: Transaction, { partnerBillId, judgement }: JudgedBill): Promise<void> {

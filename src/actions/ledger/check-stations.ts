@@ -5,12 +5,19 @@ import { checkStation, type Judgement } from '../../domain/ledger/proposal-check
 import { amount } from '../../domain/money.ts';
 import type { Db } from '../../store/db.ts';
 import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
-import { type BookedBill, readStationBooks } from '../../store/ledger/station-books.ts';
+import {
+  type BookedBill,
+  type BookMonths,
+  type Books,
+  readStationBooks,
+} from '../../store/ledger/station-books.ts';
 
 export interface JudgedBill extends BookedBill {
   readonly platformStationId: string;
   readonly billYearMonth: string;
   readonly books: StationBooks;
+  /** The books with the lapsed amounts still in them. */
+  readonly booksAsRead: Books;
   readonly judgement: Judgement | null;
   readonly hasApprovalEnded: boolean;
   /** The part of its kept excess that is still stored in the opening balance, but no longer counts (AMT-5). */
@@ -19,17 +26,21 @@ export interface JudgedBill extends BookedBill {
   readonly hasOldBasis: boolean;
 }
 
-/** @returns all bills of these stations by their ids; none if the partner has never had a cycle or proposals */
+/** @returns the bills of these stations and months by their ids; none if the partner has never had a cycle or proposals */
 export async function checkStations(
   db: Pick<Db, 'many'>,
   terms: PartnerTerms | null,
   stationIds: readonly string[],
+  months: BookMonths = 'all months',
 ): Promise<Map<string, JudgedBill>> {
   const judged = new Map<string, JudgedBill>();
   if (terms === null || terms.cycleMonth === null) return judged;
-  const stations = await readStationBooks(db, { ...terms, cycleMonth: terms.cycleMonth }, [
-    ...new Set(stationIds),
-  ]);
+  const stations = await readStationBooks(
+    db,
+    { ...terms, cycleMonth: terms.cycleMonth },
+    [...new Set(stationIds)],
+    months,
+  );
   for (const [platformStationId, books] of stations) {
     const { judgements, endedApprovals, lapsed, books: checked } = checkStation(books);
     for (const bill of books.bills)
@@ -38,6 +49,7 @@ export async function checkStations(
         platformStationId,
         billYearMonth: bill.month,
         books: checked,
+        booksAsRead: books,
         lapsed: lapsed.get(bill.month) ?? null,
         judgement: judgements.get(bill.month) ?? null,
         hasApprovalEnded: endedApprovals.has(bill.month),

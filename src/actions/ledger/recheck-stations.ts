@@ -46,6 +46,7 @@ export async function recheck(tx: Transaction, stations: readonly PartnerStation
       tx,
       terms,
       ofPartner.map(({ stationId }) => stationId),
+      'open months',
     );
     const differences = await listDifferencesOfBills(
       tx,

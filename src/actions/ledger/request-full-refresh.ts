@@ -33,6 +33,7 @@ export interface FullRefreshRequest {
   readonly partnerOrgId: string;
   /** The last month to refresh. Null means all months (DEC-2). */
   readonly cutOffMonth: string | null;
+  readonly movesCutOffsOnly?: true;
   readonly actor: string;
   /** The reason that is written to the audit. */
   readonly reason: string | null;
@@ -77,7 +78,11 @@ export async function requestFullRefresh(
     older.map((task) => task.taskData as FullRefresh),
   );
   const source = { partnerOrgId, requestId: `FULL_REFRESH-${randomUUID()}`, eventMonth: month, cutOffMonth };
-  const data = buildFullRefresh(source);
+  const covered = [requested, ...older.map((task) => task.taskData as FullRefresh)];
+  const data: FullRefresh = {
+    ...buildFullRefresh(source),
+    ...(covered.every((one) => one.movesCutOffsOnly) ? { movesCutOffsOnly: true } : {}),
+  };
   const businessKey = fullRefreshBusinessKey(partnerOrgId, data);
   const taskCode = refreshTaskCode(businessKey);
   for (const task of older) await cancelIfWaiting(tx, task.id, taskError('CANCELLED.replaced', { taskCode }));

@@ -10,6 +10,7 @@ import { type Operation, recordOperations } from '../../store/audit/operation-au
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { insertEvent } from '../../store/events/events.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
+import { forgetCarriedSums } from '../../store/ledger/carried-sums.ts';
 import { listDifferencesOfBills } from '../../store/ledger/difference-of-bill.ts';
 import {
   type AccountMonth,
@@ -183,6 +184,11 @@ async function withdraw(
   await bookWithdrawalsAtEnd(tx, diffIds);
   const billIds = bills.map((bill) => bill.partnerBillId);
   await deletePartnerBills(tx, billIds, diffIds);
+  await forgetCarriedSums(
+    tx,
+    'partner',
+    bills.map((bill) => bill.customerAccountId),
+  );
   const months = bills.map(({ partnerStationNo, billYearMonth }) => ({ partnerStationNo, billYearMonth }));
   await insertEvent(tx, partnerOrgId, {
     type: 'bills.withdrawn',

@@ -62,7 +62,7 @@ function projectionOf(difference: DifferenceWithBill, paid: string, paymentEnabl
 
 /**
  * Recalculates the payable and paid totals of both sides' accounts (ACC-3, DEC-5). A push normally changes none of our
- * own bills. Our account is then left as it is, unless its current month is behind: adding it up reads all its years.
+ * own bills. Our account is then left as it is, unless its current month is behind.
  */
 export async function writeAccountTotals(
   tx: Transaction,

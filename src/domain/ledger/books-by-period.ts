@@ -22,7 +22,8 @@ export function asOnePeriod(books: StationBooks): PeriodBooks {
     ...books,
     fromMonth: null,
     toMonth: null,
-    hasProposals: books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL'),
+    hasProposals:
+      books.carried?.hasProposals || books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL'),
     ourLastMonth: books.ourRents.at(-1)?.month ?? null,
   };
 }

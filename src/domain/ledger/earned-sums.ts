@@ -61,6 +61,12 @@ export interface StationHistory {
   readonly orders: readonly OrderedBill[];
 }
 
+/** Stands for bills before all others that have no rest and are within the cut-off (ACC-19). */
+export interface CarriedBills {
+  readonly deductions: string;
+  readonly hasProposals: boolean;
+}
+
 /** Everything that the books say about one partner at one of our stations. */
 export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly cycle: PaymentCycle | null;
@@ -71,6 +77,7 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly ourRents: readonly MonthAmount[];
   /** Oldest first. */
   readonly bills: readonly Bill[];
+  readonly carried?: CarriedBills;
   /** The paid amounts, as `counted-as-paid.ts` calculates them. */
   readonly payments: readonly MonthAmount[];
   /** Null if the station has never changed its owner or project company. */
@@ -138,12 +145,13 @@ export function sumByToday(books: PeriodBooks, claimed: Amount = amount(null)): 
 }
 
 function sumOfParts(
-  { opening, ourRents, fromMonth, toMonth }: PeriodBooks,
+  { opening, ourRents, fromMonth, toMonth, carried }: PeriodBooks,
   upToMonth: string | null,
-  deductions: Amount,
+  deductionsOfBills: Amount,
   paid: Amount,
   claimed: Amount,
 ): EarnedSum {
+  const deductions = deductionsOfBills.plus(amount(carried?.deductions));
   const ourRent = sumWhere(ourRents, (month) => isUpTo(month, upToMonth));
   return {
     fromMonth,

@@ -18,6 +18,8 @@ export interface FullRefresh {
   readonly currentMonth: string;
   /** The last month that is refreshed, `YYYY-MM`. */
   readonly cutOffMonth: string;
+  /** Only the bills whose check of proposals or due date has changed are refreshed (AMT-3). */
+  readonly movesCutOffsOnly?: true;
 }
 
 export interface FullRefreshSource {

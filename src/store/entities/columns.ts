@@ -74,4 +74,12 @@ export const accountTotals = () => ({
   lastBillMonth: month().nullable(),
   currentMonth: month().nullable(),
   currentMonthRent: sumOfMoney().default('0.00'),
+  /** The sums of the bills up to this month are stored, as `AccountSums` (ACC-18). */
+  carriedToMonth: month().nullable(),
+  carriedSums: json().nullable(),
+  /** Counts how often the sums were added up from the first month on. */
+  carriedVersion: counter(),
 });
+
+/** Null while a bill is unchanged since it was carried forward. The database sets it; the time is not used (ACC-18). */
+export const touchedTime = () => createdAt().nullable().extra('on update CURRENT_TIMESTAMP(3)');

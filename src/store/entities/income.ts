@@ -8,6 +8,7 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import type { CarriedBooks } from '../../domain/ledger/carried-books.ts';
 import type { ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
@@ -27,6 +28,7 @@ import {
   paymentFigures,
   sumOfMoney,
   text,
+  touchedTime,
 } from './columns.ts';
 
 export const PartnerAccount = defineEntity({
@@ -93,6 +95,7 @@ export const PartnerBill = defineEntity({
       ],
     },
     { name: 'idx_partner_bill_overpaid', properties: ['paidTooMuch', 'customerAccountId'] },
+    { name: 'idx_partner_bill_touched', properties: ['customerAccountId', 'touchedTime', 'billYearMonth'] },
     { name: 'idx_partner_bill_status', properties: ['paymentStatus', 'partnerOrgId', 'billYearMonth'] },
   ],
   properties: {
@@ -115,6 +118,7 @@ export const PartnerBill = defineEntity({
     /** The values before the last push; see `PreviousValues` and `countedPreRentOf`. Null after the first push. */
     previousValues: json().nullable(),
     ...paymentFigures(),
+    touchedTime: touchedTime(),
     /** The partner's basis for the bill's month (AMT-2). */
     paymentBasis: text(8).$type<PaymentBasis>().default('RENT'),
     /** The result of the check of proposals and of the cut-off. Null if the bill takes no part in it (AMT-4). */
@@ -189,6 +193,7 @@ export const PlatformBill = defineEntity({
   tableName: 'fi_customer_bill',
   uniques: [{ name: 'uk_platform_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
+    { name: 'idx_platform_bill_touched', properties: ['customerAccountId', 'touchedTime', 'billYearMonth'] },
     { name: 'idx_platform_bill_list', properties: ['billYearMonth', 'partnerOrgId', 'id', 'delFlag'] },
   ],
   properties: {
@@ -199,10 +204,26 @@ export const PlatformBill = defineEntity({
     billYearMonth: month(),
     ...billAmounts(),
     ...paymentFigures(),
+    touchedTime: touchedTime(),
     partnerQueryStatus: text(16).$type<Verification>().nullable(),
     /** 1: the bill is deleted. Its row stays (DEC-7). */
     delFlag: flag(),
     createTime: createdAt(),
     updateTime: createdAt(),
+  },
+});
+
+/** The sums of a station's months up to `toMonth`, for the check of proposals (ACC-19). */
+export const CarriedBooksTable = defineEntity({
+  name: 'CarriedBooks',
+  tableName: 'carried_books',
+  properties: {
+    platformStationId: id().primary().autoincrement(false),
+    partnerOrgId: id().primary().autoincrement(false),
+    toMonth: month(),
+    sums: p.json<CarriedBooks['sums']>(),
+    sourceDigest: digest(),
+    /** The carried months that an order has not paid in full, with commas. The audit still reads those. */
+    shortMonths: p.text(),
   },
 });

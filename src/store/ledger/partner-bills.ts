@@ -6,6 +6,8 @@
  * A range is a run of row numbers in one push. The imported fragments (`ROWS_WITH_PARTNER`, `ACCOUNT_OF_ROW`,
  * `BILL_OF_ROW`) join a pushed row with its push, partner, account and bill, under the same SQL aliases as below.
  */
+
+import { sumByRent } from '../../domain/ledger/account-sums.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { StationTotals } from '../../domain/ledger/pre-rent-check.ts';
 import { TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
@@ -13,7 +15,7 @@ import { BILL_CONTENT, type LostVerification } from '../../domain/ledger/verific
 import type { Db, DeferredKind } from '../db.ts';
 import { WithdrawnBill } from '../entities/import-change.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
-import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { PartnerTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
 import {
   ACCOUNT_OF_ROW,
@@ -35,13 +37,13 @@ import {
   sql,
   tableName,
 } from '../statement.ts';
-import { countedPreRentOf, withPreRentLimit } from './counted-pre-rent.ts';
+import { inGroups, listStationAccountsWithBills } from './carried-sums.ts';
+import { withPreRentLimit } from './counted-pre-rent.ts';
 import { isAnyImported, keepReplacedBills } from './former-bills.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
 const bills = alias(PartnerBill);
-const mapping = alias(StationMappingTable, 'm');
 const push = alias(Push, 'p');
 const partner = alias(PartnerTable, 'pa');
 const pushedRow = alias(PushedRow, 'r');
@@ -209,9 +211,8 @@ export function forgetStationTotals(db: Db): Promise<void> {
 }
 
 /**
- * Sums up deduction and counted pre-rent of each platform station, over all partners and months (STA-13, VER-19). Bills
- * with the basis PROPOSAL do not count: a proposal is no advance, and their own check covers their deductions. The
- * caller holds the stations' guards. A station without bills has no entry.
+ * Sums up deduction and counted pre-rent of each platform station, over all partners and months (STA-13, VER-19). The
+ * caller holds the stations' guards. A station without an account has no entry.
  */
 export function sumStationAmounts(
   db: Db,
@@ -219,28 +220,12 @@ export function sumStationAmounts(
 ): Promise<Map<string, StationTotals>> {
   return db.withDeferred(KNOWN_TOTALS, async (known) => {
     const unknown = platformStationIds.filter((id) => !known.has(id));
-    for (const { platformStationId, ...totals } of await listStationTotals(db, unknown))
-      known.set(platformStationId, totals);
+    for (const ids of inGroups(unknown)) {
+      const accounts = await listStationAccountsWithBills(db, ids);
+      for (const [id, own] of Map.groupBy(accounts, (one) => one.stationId!)) known.set(id, sumByRent(own));
+    }
     return new Map(platformStationIds.filter((id) => known.has(id)).map((id) => [id, known.get(id)!]));
   });
-}
-
-/** STRAIGHT_JOIN makes the database begin with the stations: with outdated statistics it would read all bills first. */
-async function listStationTotals(db: Db, platformStationIds: readonly string[]) {
-  if (platformStationIds.length === 0) return [];
-  return db.many<StationTotals & { platformStationId: string }>(
-    sql`SELECT ${pick(mapping, 'platformStationId')},
-        SUM(COALESCE(${partnerBill.deductionAmount}, 0)) ${AS.text('deduction')},
-        SUM(${countedPreRentOf(partnerBill)}) ${AS.text('preRent')}
-      FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-      STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
-         ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
-         AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
-         ON ${partnerBill.customerAccountId} = ${account.id} AND ${partnerBill.delFlag} = 0
-        AND ${partnerBill.paymentBasis} = 'RENT'
-      WHERE ${mapping.platformStationId} IN (${platformStationIds}) GROUP BY ${mapping.platformStationId}`,
-  );
 }
 
 /**

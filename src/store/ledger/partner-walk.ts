@@ -58,6 +58,17 @@ export async function listAccountStations(db: Db, page: AccountPage): Promise<Ac
   return rows.map((row) => ({ ...row, scopeCount: Number(row.scopeCount) }));
 }
 
+/** Only mapped stations have cut-offs. Their differences are not counted, because few of them are refreshed. */
+export async function listStationsWithCutOffs(db: Db, page: AccountPage): Promise<AccountUnit[]> {
+  const rows = await db.many(
+    sql`SELECT ${mapping.platformStationId} ${AS.text('platformStationId')}
+          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+         WHERE ${mapping.partnerOrgId} = ${page.partnerOrgId} AND ${mapping.platformStationId} > ${page.afterStationId}
+         ORDER BY ${mapping.platformStationId} LIMIT ${page.limit}`,
+  );
+  return rows.map((row) => ({ ...row, scopeCount: 1 }));
+}
+
 const ACCOUNTS_OF_STATIONS = sql`SELECT ${partnerAccount.id.as('accountId')}, ${pick(mapping, 'platformStationId')}`;
 
 type MappedAccount = RowOf<typeof ACCOUNTS_OF_STATIONS> & { readonly platformStationId: string };

@@ -5,6 +5,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { isTouchedOrCarriedAbove } from './carried-sums.ts';
 import { CHANGED_DIFFERENCES } from './differences.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -36,15 +37,15 @@ export async function listCheckedBills(
         FROM ${mapping} FORCE INDEX (idx_mapping_platform)
         STRAIGHT_JOIN ${partner} FORCE INDEX (PRIMARY)
            ON ${partner.partnerOrgId} = ${mapping.partnerOrgId} AND ${partner.paymentFlow} = 'ENABLED'
-        STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
-           ON ${difference.partnerOrgId} = ${mapping.partnerOrgId}
-          AND ${difference.stationId} = ${mapping.platformStationId}
         STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
            ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
           AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-        STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
-           ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${difference.shareMonth}
-       WHERE ${mapping.platformStationId} IN (${platformStationIds})
+        STRAIGHT_JOIN ${bill} FORCE INDEX (idx_partner_bill_touched)
+         ON ${bill.customerAccountId} = ${account.id} AND ${isTouchedOrCarriedAbove(account, bill, 'unpaidDeductions', sql`0`)}
+      STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+         ON ${difference.partnerOrgId} = ${mapping.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
+        AND ${difference.shareMonth} = ${bill.billYearMonth}
+      WHERE ${mapping.platformStationId} IN (${platformStationIds})
          AND ${difference.preRentCheckResult} IS NOT NULL
          AND NOT (${difference.preRentCheckResult} <=> ${except?.result ?? null}
                   AND ${difference.preRentCheckReason} <=> ${except?.reason ?? null})

@@ -11,17 +11,23 @@
  */
 
 import { compareIds } from '../../domain/ids.ts';
+import { sumAccount } from '../../domain/ledger/account-sums.ts';
 import type { PaymentStatus } from '../../domain/ledger/payment-status.ts';
 import type { Db, DeferredKind } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
-import { AS, alias, type Columns, pick, type Statement, sql } from '../statement.ts';
+import { alias, type Columns, pick, type Statement, sql } from '../statement.ts';
+import {
+  type AccountSide,
+  type AccountWithBills,
+  carrySums,
+  inGroups,
+  listAccountsWithBills,
+  SIDES,
+} from './carried-sums.ts';
 import { CHANGED_DIFFERENCES } from './differences.ts';
 
-const partnerAccount = alias(PartnerAccount, 'a');
-const partnerBill = alias(PartnerBill);
 const platformAccount = alias(PlatformAccount, 'a');
-const platformBill = alias(PlatformBill);
 const difference = alias(IncomeDifference, 't');
 
 /** The payment status and amounts that a refresh has calculated for one station and month. */
@@ -140,38 +146,22 @@ const SUMS = [
   'paid',
   'firstMonth',
   'lastMonth',
-  'monthRent',
 ] as const;
-
-const ACCOUNTS = {
-  partner: {
-    account: partnerAccount,
-    bills: partnerBill,
-    indexByAccount: sql`uk_partner_bill`,
-    ownTotal: sql`${partnerAccount.cumulativeDeduction} = COALESCE(v.deduction, 0),`,
-  },
-  platform: {
-    account: platformAccount,
-    bills: platformBill,
-    indexByAccount: sql`uk_platform_bill`,
-    ownTotal: sql``,
-  },
-};
 
 /** As `currentMonth`: the account's current month and the rent of this month stay as they are. */
 export const KEEP_CURRENT_MONTH = null;
 
 /**
- * Recalculates an account's totals from its bills, including the payable and the paid amount (DEC-5, ACC-3, STA-15).
+ * Recalculates an account's totals from its carried sums and its other bills (DEC-5, ACC-3, ACC-18, STA-15).
  * The fields of the current month follow `currentMonth` and never go back to an earlier month.
  *
- * The caller must hold the guards of the accounts' stations, so that no bill changes between the two statements (ENG-16).
+ * The caller must hold the guards of the accounts' stations, so that no bill changes between the statements (ENG-16).
  * A single statement would lock every bill that it reads. In a small table the database also reads the bills of other
  * accounts, and transactions deadlocked.
  */
 export async function recalculateAccounts(
   db: Db,
-  side: keyof typeof ACCOUNTS,
+  side: AccountSide,
   accountIds: readonly string[],
   currentMonth: string | null,
 ): Promise<void> {
@@ -237,45 +227,61 @@ const OUTDATED_TOTALS: DeferredKind<string> = {
 
 async function writeTotals(
   db: Db,
-  side: keyof typeof ACCOUNTS,
+  side: AccountSide,
   accountIds: readonly string[],
   currentMonth: string | null,
 ): Promise<void> {
-  // No bill has the month ''.
-  const found = await db.many(selectSums(side, accountIds, currentMonth ?? ''));
-  const byAccount = new Map(found.map((sums) => [sums.accountId, sums]));
-  const rows = accountIds.map((id) => [id, ...SUMS.map((name) => byAccount.get(id)?.[name] ?? null)]);
-  await db.change(updateTotals(side, JSON.stringify(sortById(rows)), currentMonth));
+  for (const ids of inGroups(accountIds)) {
+    const accounts = await listAccountsWithBills(db, side, ids);
+    const rents = currentMonth === null ? null : await readRentsOfMonth(db, side, accounts, currentMonth);
+    const rows = accounts.map((account) => {
+      const sums = sumAccount(account);
+      return [account.id, ...SUMS.map((name) => sums[name]), rents?.get(account.id) ?? null];
+    });
+    await db.change(updateTotals(side, JSON.stringify(sortById(rows)), currentMonth));
+    await carrySums(db, side, accounts);
+  }
 }
 
-function selectSums(side: keyof typeof ACCOUNTS, accountIds: readonly string[], month: string) {
-  const { bills, indexByAccount } = ACCOUNTS[side];
-  return sql`SELECT ${bills.customerAccountId.as('accountId')}, COUNT(*) ${AS.text('billCount')},
-                      SUM(${bills.rent}) ${AS.text('rent')},
-       SUM(${bills.preRent}) ${AS.textOrNull('preRent')},
-       SUM(${bills.freezeAmount}) ${AS.textOrNull('freeze')},
-       SUM(${bills.deductionAmount}) ${AS.textOrNull('deduction')},
-       SUM(${bills.currentPayable}) ${AS.text('payable')}, SUM(${bills.paidAmount}) ${AS.text('paid')},
-       MIN(${bills.billYearMonth}) ${AS.text('firstMonth')}, MAX(${bills.billYearMonth}) ${AS.text('lastMonth')},
-       SUM(IF(${bills.billYearMonth} = ${month}, ${bills.rent}, 0)) ${AS.text('monthRent')}
-  FROM ${bills} FORCE INDEX (${indexByAccount})
-    WHERE ${bills.customerAccountId} IN (${accountIds}) AND ${bills.delFlag} = 0
- GROUP BY ${bills.customerAccountId}`;
+/** By account. The current month is carried forward only if it is paid and a later one is billed. */
+async function readRentsOfMonth(
+  db: Db,
+  side: AccountSide,
+  accounts: readonly AccountWithBills[],
+  month: string,
+) {
+  const { bill, byMonth } = SIDES[side];
+  const rents = new Map(
+    accounts.map(({ id, bills }) => [
+      id,
+      bills.find((one) => one.month === month && one.delFlag === 0)?.rent,
+    ]),
+  );
+  const unread = accounts.filter((one) => one.carried !== null && month <= one.carriedToMonth!);
+  if (unread.length === 0) return rents;
+  const rows =
+    await db.many(sql`SELECT ${pick(bill, 'customerAccountId', 'rent')} FROM ${bill} FORCE INDEX (${byMonth})
+    WHERE ${bill.customerAccountId} IN (${unread.map(({ id }) => id)}) AND ${bill.billYearMonth} = ${month}
+      AND ${bill.delFlag} = 0`);
+  for (const { customerAccountId, rent } of rows) rents.set(customerAccountId, rent);
+  return rents;
 }
 
 /** A comparison with a null month is never true, so the fields of the current month then keep their values. */
-function updateTotals(side: keyof typeof ACCOUNTS, json: string, month: string | null): Statement {
-  const { account, ownTotal } = ACCOUNTS[side];
+function updateTotals(side: AccountSide, json: string, month: string | null): Statement {
+  const { account } = SIDES[side];
+  const ownTotal =
+    side === 'partner' ? sql`${SIDES.partner.account.cumulativeDeduction} = v.deduction,` : sql``;
   return sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]',
     billCount INT UNSIGNED PATH '$[1]',
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',
          firstMonth CHAR(7) PATH '$[8]', lastMonth CHAR(7) PATH '$[9]', monthRent DECIMAL(30, 2) PATH '$[10]')) v
   STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = v.id
-    SET ${account.billCount} = COALESCE(v.billCount, 0), ${account.totalRent} = COALESCE(v.rent, 0),
-        ${account.totalPreRent} = COALESCE(v.preRent, 0), ${account.totalFreeze} = COALESCE(v.freeze, 0),
-        ${account.totalDeduction} = COALESCE(v.deduction, 0), ${account.totalPayable} = COALESCE(v.payable, 0),
-        ${account.totalPaid} = COALESCE(v.paid, 0), ${ownTotal}
+    SET ${account.billCount} = v.billCount, ${account.totalRent} = v.rent,
+        ${account.totalPreRent} = v.preRent, ${account.totalFreeze} = v.freeze,
+        ${account.totalDeduction} = v.deduction, ${account.totalPayable} = v.payable,
+        ${account.totalPaid} = v.paid, ${ownTotal}
         ${account.firstBillMonth} = v.firstMonth, ${account.lastBillMonth} = v.lastMonth,
         ${account.currentMonthRent} =
           IF(${month} >= COALESCE(${account.currentMonth}, ''), COALESCE(v.monthRent, 0), ${account.currentMonthRent}),

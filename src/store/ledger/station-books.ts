@@ -4,6 +4,7 @@
  * only shows the result.
  */
 
+import { withCarried } from '../../domain/ledger/carried-books.ts';
 import { countedAsPaid, paidBeyondOwnMonths } from '../../domain/ledger/counted-as-paid.ts';
 import type { CheckedBill, StationBooks } from '../../domain/ledger/earned-sums.ts';
 import { coveringRents } from '../../domain/ledger/earned-sums.ts';
@@ -16,8 +17,10 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { listStationMovements, type Movement, sumMovements } from '../payments/results/station-movements.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
+import { type MonthsToRead, monthsAfter } from './carried-books.ts';
 import { listPartnersWithProposals } from './checked-stations.ts';
 import type { PartnerTerms } from './difference-inputs.ts';
+import { type Carry, readOpenMovements } from './open-months.ts';
 import { readStationHistories } from './station-history.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -35,28 +38,47 @@ export interface BookedBill extends CheckedBill {
   readonly proposalCheck: ProposalResult | null;
 }
 
-export type Books = StationBooks<BookedBill>;
+export type Books = StationBooks<BookedBill> & { readonly carry: Carry | null };
+
+/** With `open months`, stored sums stand for the carried months. This needs the stations' guards (ACC-19). */
+export type BookMonths = 'all months' | 'open months';
 
 /** @returns by platform station; a station without a mapping of the partner has no entry */
 export async function readStationBooks(
   db: Pick<Db, 'many'>,
-  terms: Pick<PartnerTerms, 'partnerOrgId' | 'paymentCycle'> & { readonly cycleMonth: string },
+  terms: Pick<PartnerTerms, 'partnerOrgId' | 'paymentCycle' | 'basisChanges'> & {
+    readonly cycleMonth: string;
+  },
   stationIds: readonly string[],
+  months: BookMonths = 'all months',
 ): Promise<Map<string, Books>> {
   if (stationIds.length === 0) return new Map();
   const { partnerOrgId } = terms;
   const byStation = <Row extends { stationId: string }>(rows: Row[]) =>
     Map.groupBy(rows, (row) => row.stationId);
   const mappings = await listMappings(db, partnerOrgId, stationIds);
-  const bills = byStation(await listBills(db, partnerOrgId, stationIds));
-  const ourRents = byStation(await listOurRents(db, partnerOrgId, stationIds));
-  const allMovements = await listStationMovements(db, stationIds);
+  if (mappings.length === 0) return new Map();
+  const histories = await readStationHistories(db, partnerOrgId, mappings);
+  const stations = mappings.map(({ stationId, paymentCycle, openingBalance, ...period }) => ({
+    stationId,
+    period,
+    cycle: paymentCycle ?? terms.paymentCycle,
+    currentMonth: terms.cycleMonth,
+    opening: openingBalance,
+    history: histories.get(stationId) ?? null,
+  }));
+  const { carries, movements: allMovements } =
+    months === 'open months'
+      ? await readOpenMovements(db, terms, stations)
+      : { carries: null, movements: await listStationMovements(db, stationIds) };
+  const toRead = monthsAfter(stationIds, (id) => carries?.get(id)?.stored);
+  const bills = byStation(await listBills(db, partnerOrgId, stationIds, toRead));
+  const ourRents = byStation(await listOurRents(db, partnerOrgId, stationIds, toRead));
   const ofOthers = allMovements.filter((one) => one.partnerOrgId !== partnerOrgId);
   const movements = byStation([...allMovements, ...(await listApprovedSecondPayments(db, ofOthers))]);
   const others = byStation(await listOtherBooks(db, ofOthers));
-  const histories = await readStationHistories(db, partnerOrgId, mappings);
   return new Map(
-    mappings.map(({ stationId, paymentCycle, openingBalance, ...period }) => {
+    stations.map(({ stationId, period, ...station }) => {
       const rents = coveringRents(ourRents.get(stationId) ?? [], period, bills.get(stationId) ?? []);
       const own = withPayments(
         partnerOrgId,
@@ -65,16 +87,15 @@ export async function readStationBooks(
         movements.get(stationId) ?? [],
       );
       const beyond = (others.get(stationId) ?? []).flatMap((other) => paidBeyondOwnMonths(other, rents));
+      const carry = carries?.get(stationId) ?? null;
       const books = {
-        cycle: paymentCycle ?? terms.paymentCycle,
-        currentMonth: terms.cycleMonth,
-        opening: openingBalance,
+        ...station,
+        carry,
         ourRents: rents,
         bills: own.bills,
         payments: [...own.payments, ...beyond],
-        history: histories.get(stationId) ?? null,
       };
-      return [stationId, books];
+      return [stationId, carry?.stored ? withCarried(books, carry.stored) : books];
     }),
   );
 }
@@ -154,6 +175,8 @@ async function listOtherBooks(db: Pick<Db, 'many'>, movements: readonly Movement
   return books;
 }
 
+const ALL_MONTHS: MonthsToRead = () => sql`TRUE`;
+
 const isMappingOf = (partnerOrgId: string, stationIds: readonly string[]) =>
   sql`${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${stationIds})`;
 
@@ -165,7 +188,12 @@ function listMappings(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: re
   );
 }
 
-function listBills(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
+function listBills(
+  db: Pick<Db, 'many'>,
+  partnerOrgId: string,
+  stationIds: readonly string[],
+  toRead = ALL_MONTHS,
+) {
   return db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${bill.id.as('partnerBillId')},
                ${bill.billYearMonth.as('month')}, ${pick(bill, 'paymentBasis', 'rent', 'preRent')},
@@ -179,12 +207,18 @@ function listBills(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: reado
           STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
              ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
           LEFT JOIN ${secondPayment} FORCE INDEX (uk_double_payment_live_bill) ON ${secondPayment.liveBillId} = ${bill.id}
-         WHERE ${isMappingOf(partnerOrgId, stationIds)} ORDER BY ${bill.billYearMonth}`,
+         WHERE ${isMappingOf(partnerOrgId, stationIds)} AND ${toRead(mapping.platformStationId, bill.billYearMonth)}
+         ORDER BY ${bill.billYearMonth}`,
   );
 }
 
 /** Of a station with several accounts, which is a fault (DIF-11), each month counts once, with its lowest rent. */
-function listOurRents(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: readonly string[]) {
+function listOurRents(
+  db: Pick<Db, 'many'>,
+  partnerOrgId: string,
+  stationIds: readonly string[],
+  toRead = ALL_MONTHS,
+) {
   return db.many(
     sql`SELECT ${ourAccount.smallStationId.as('stationId')}, ${ourBill.billYearMonth.as('month')},
                MIN(${ourBill.rent}) ${AS.text('amount')}
@@ -192,7 +226,7 @@ function listOurRents(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: re
           STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill)
              ON ${ourBill.customerAccountId} = ${ourAccount.id} AND ${ourBill.delFlag} = 0
          WHERE ${ourAccount.partnerOrgId} = ${partnerOrgId} AND ${ourAccount.smallStationId} IN (${stationIds})
-           AND ${ourAccount.delFlag} = 0
+           AND ${ourAccount.delFlag} = 0 AND ${toRead(ourAccount.smallStationId, ourBill.billYearMonth)}
          GROUP BY ${ourAccount.smallStationId}, ${ourBill.billYearMonth} ORDER BY ${ourBill.billYearMonth}`,
   );
 }

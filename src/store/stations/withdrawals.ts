@@ -6,7 +6,13 @@ import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { StationGuard, Task } from '../entities/engine.ts';
-import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
+import {
+  CarriedBooksTable,
+  PartnerAccount,
+  PartnerBill,
+  PlatformAccount,
+  PlatformBill,
+} from '../entities/income.ts';
 import { StatementEntry, StatementPeriod } from '../entities/monthly-statement.ts';
 import { NumberChangeTable } from '../entities/number-change.ts';
 import { PaymentStop } from '../entities/order-audit.ts';
@@ -149,6 +155,7 @@ export async function deleteEmptyBooks(db: Db, mappings: readonly Named[]): Prom
     await deleteRows(db, PlatformAccount, { id: accountIds });
     await deleteRows(db, IncomeDifference, { id: diffId });
     await deleteRows(db, BillSnapshot, { partnerOrgId, platformStationId });
+    await deleteRows(db, CarriedBooksTable, { partnerOrgId, platformStationId });
     await deleteRows(db, StatementEntry, { diffId });
     await deleteRows(db, CompanyChange, { partnerOrgId, platformStationId });
     await deleteRows(db, MappingCompany, { partnerOrgId, platformStationId });

@@ -33,6 +33,12 @@ export function moveCutOffsTo(store: Store, partnerOrgId: string, month: string)
     partner.cycleMonth = month;
     if (partner.paymentFlow !== 'ENABLED') return;
     const reason = `The cut-offs of ${month} apply`;
-    await requestFullRefresh(tx, { partnerOrgId, cutOffMonth: null, actor: 'scheduler', reason });
+    await requestFullRefresh(tx, {
+      partnerOrgId,
+      cutOffMonth: null,
+      movesCutOffsOnly: true,
+      actor: 'scheduler',
+      reason,
+    });
   });
 }

@@ -237,6 +237,7 @@ async function judgeAgain(
     tx,
     terms,
     bills.map((bill) => bill.platformStationId),
+    'open months',
   );
   const isToLeave = ({ partnerBillId, amount: ordered }: BillToList) => {
     const judgement = judged.get(partnerBillId)?.judgement;

@@ -155,6 +155,7 @@ async function checkBills(
     tx,
     terms,
     bills.map((bill) => bill.platformStationId),
+    'open months',
   );
   const { id: paymentOrderId, currentPublishVersion: publishedVersion } = submit.order;
   return bills.map((bill, at) => {

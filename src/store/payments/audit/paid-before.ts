@@ -1,7 +1,7 @@
 /** Finds every way by which the month of an order's bill may have been paid already, through any partner (AUD-1). */
 
 import { NO_RESULT_YET } from '../../../domain/payments/hold/payment-hold.ts';
-import { PlatformAccount, PlatformBill } from '../../entities/income.ts';
+import { CarriedBooksTable, PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { PartnerTable } from '../../entities/partner.ts';
 import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
@@ -15,11 +15,12 @@ import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts'
 import { alias, type Columns, outerAlias, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
-import { paidFor } from '../results/payment-facts.ts';
+import { isShortPaid, paidFor } from '../results/payment-facts.ts';
 import { auditedBill as bill, type Finder, forLargerProposals, isUnpaidSince } from './finder.ts';
 
 const answer = alias(UnmatchedResult, 'answer');
 const approval = alias(DoublePaymentApproval, 'approval');
+const carried = outerAlias(CarriedBooksTable, 'carried');
 const earlier = alias(EarlierPayment, 'e');
 const failure = outerAlias(PaymentFailure, 'failure');
 const former = alias(OrderBill, 'former_bill');
@@ -130,14 +131,26 @@ const isOfOtherMonth = (row: Columns<'platformStationId' | 'billYearMonth'>): St
   sql`${row.platformStationId} = ${bill.platformStationId} AND ${row.billYearMonth} <> ${bill.billYearMonth}`;
 
 /** Another month that has come back unpaid. A month that is in an order again has its own concern there. */
-const IS_FREE_AGAIN = sql`${paidFor(former)} < ${former.amount}
+const IS_FREE_AGAIN = sql`${isShortPaid(former)}
   AND (SELECT COUNT(*) FROM ${lock} FORCE INDEX (idx_bill_lock_bill)
         WHERE ${lock.partnerBillId} = ${former.partnerBillId} AND ${isLive(lock)}) = 0
   AND ${isUnpaidSince(sql`COALESCE(${reversal.createTime}, ${failure.createTime}, ${former.createTime})`)}`;
 
+/** Skips the carried months that all their orders have paid in full (ACC-19). */
+const CAME_BACK = inFormerOrder(
+  sql`${isOfOtherMonth(former)} AND (${former.billYearMonth} > COALESCE(${carried.toMonth}, '')
+    OR FIND_IN_SET(${former.billYearMonth}, ${carried.shortMonths}) > 0)`,
+  IS_FREE_AGAIN,
+);
+
 /** The same facts about the station's other months, whose rent a proposal can take. */
 export const OTHER_MONTHS_PAID_BEFORE: readonly Finder[] = [
-  inFormerOrder(isOfOtherMonth(former), IS_FREE_AGAIN),
+  {
+    ...CAME_BACK,
+    joins: sql`LEFT JOIN ${carried} FORCE INDEX (PRIMARY)
+        ON ${carried.platformStationId} = ${bill.platformStationId} AND ${carried.partnerOrgId} = ${bill.partnerOrgId}
+      ${CAME_BACK.joins}`,
+  },
   {
     ...DISMISSED,
     joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month)

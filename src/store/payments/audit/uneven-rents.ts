@@ -4,6 +4,7 @@ import { EARLIER_MONTHS_MIN, UNUSUAL_FACTOR } from '../../../domain/payments/aud
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
+import { isTouchedOrCarriedAbove } from '../../ledger/carried-sums.ts';
 import { AS, alias, pick, type RowOf, sql } from '../../statement.ts';
 import { auditedBill, type Finder, forLargerProposals, isUnpaidSince, proposal } from './finder.ts';
 
@@ -36,6 +37,8 @@ export async function listUnevenRents(
   return db.many(sql`SELECT ${RENT} ${billsOf(uneven.map(({ id }) => id))} ORDER BY ${bill.billYearMonth}`);
 }
 
+const USUAL_RENT_MAX = sql`${UNUSUAL_FACTOR} * ${proposal.rent}`;
+
 /** Our rent alone lets a proposal pass, also in a month for which the partner has sent less, or nothing. */
 export const OUR_HIGH_RENT: Finder = forLargerProposals({
   reason: 'UNUSUAL_RENT',
@@ -46,8 +49,9 @@ export const OUR_HIGH_RENT: Finder = forLargerProposals({
   now: ourBill.rent,
   joins: sql`STRAIGHT_JOIN ${ourAccount} FORCE INDEX (idx_platform_account)
       ON ${ourAccount.partnerOrgId} = ${auditedBill.partnerOrgId} AND ${ourAccount.smallStationId} = ${auditedBill.platformStationId}
-    STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill) ON ${ourBill.customerAccountId} = ${ourAccount.id}
-     AND ${ourBill.delFlag} = 0 AND ${ourBill.rent} > ${UNUSUAL_FACTOR} * ${proposal.rent}
+    STRAIGHT_JOIN ${ourBill} FORCE INDEX (idx_platform_bill_touched) ON ${ourBill.customerAccountId} = ${ourAccount.id}
+     AND ${ourBill.delFlag} = 0 AND ${ourBill.rent} > ${USUAL_RENT_MAX}
+      AND ${isTouchedOrCarriedAbove(ourAccount, ourBill, 'highestRent', USUAL_RENT_MAX)}
      AND (SELECT COUNT(*) FROM ${bill} FORCE INDEX (uk_partner_bill)
            WHERE ${bill.customerAccountId} = ${proposal.customerAccountId} AND ${bill.billYearMonth} = ${ourBill.billYearMonth}
              AND ${bill.partnerQueryStatus} = 'VERIFIED' AND ${bill.rent} >= ${ourBill.rent}) = 0

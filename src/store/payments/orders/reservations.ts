@@ -12,6 +12,7 @@ import { IncomeDifference } from '../../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
+import { forgetCarriedBooks } from '../../ledger/carried-books.ts';
 import {
   AS,
   alias,
@@ -138,6 +139,7 @@ export async function insertReservedBills(
   bills: readonly NewOrderBill[],
 ): Promise<void> {
   if (bills.length === 0) return;
+  await forgetCarriedBooks(db, bills);
   await db.changeExactly(
     bills.length,
     'writing order bills',

@@ -5,6 +5,7 @@
 
 import type { Db } from '../../db.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
+import { forgetCarriedBooksOfOrderBills } from '../../ledger/carried-books.ts';
 import { alias, type Columns, insertInto, type Picked, pick, type Statement, sql } from '../../statement.ts';
 import { jsonOrNull, toDatetime } from '../../text-in-sql.ts';
 
@@ -51,6 +52,10 @@ export function paidFor(bill: Columns<'id' | 'partnerBillId'>): Statement {
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}), 0.00)`;
 }
 
+export function isShortPaid(bill: Columns<'id' | 'partnerBillId' | 'amount'>): Statement {
+  return sql`${paidFor(bill)} < ${bill.amount}`;
+}
+
 export interface NewPayment
   extends Picked<
     typeof paymentFact,
@@ -68,6 +73,10 @@ export async function insertPayments(
   payments: readonly NewPayment[],
 ): Promise<void> {
   if (payments.length === 0) return;
+  await forgetCarriedBooksOfOrderBills(
+    db,
+    payments.map((payment) => payment.orderBillId),
+  );
   await db.changeExactly(
     payments.length,
     'writing payment facts',

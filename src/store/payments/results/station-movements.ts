@@ -9,6 +9,7 @@ import { SettlementEntry } from '../../entities/overpayment.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import type { MonthsToRead } from '../../ledger/carried-books.ts';
 import { AS, alias, type Columns, joined, outerAlias, type Statement, sql } from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
 
@@ -24,13 +25,15 @@ export interface Movement {
   readonly stationId: string;
   readonly month: string;
   readonly partnerOrgId: string;
-  readonly kind: 'paid' | 'writtenOff' | 'unmatched' | 'ordered';
+  readonly kind: 'paidByOrder' | 'paid' | 'writtenOff' | 'unmatched' | 'ordered';
   readonly amount: string | null;
 }
 
+/** @param ofOrders limits the payments of orders to some months */
 export function listStationMovements(
   db: Pick<Db, 'many'>,
   stationIds: readonly string[],
+  ofOrders?: MonthsToRead,
 ): Promise<Movement[]> {
   const select = (
     kind: Movement['kind'],
@@ -44,11 +47,12 @@ export function listStationMovements(
   const settlements = sql`${settled} FORCE INDEX (idx_settlement_entry_month)`;
   const parts = [
     select(
-      'paid',
+      'paidByOrder',
       payment.amount,
       orderBill,
       sql`${orderBill} FORCE INDEX (idx_order_bill_station) STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
         ON ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}`,
+      ofOrders?.(orderBill.platformStationId, orderBill.billYearMonth),
     ),
     select(
       'paid',
@@ -89,10 +93,10 @@ export function sumMovements(
   const sum = (some: readonly Movement[], ...kinds: Movement['kind'][]) =>
     moneyText(sumOf(some.filter(({ kind }) => kinds.includes(kind)).map(({ amount }) => amount)));
   return {
-    paid: sum(own, 'paid'),
+    paid: sum(own, 'paidByOrder', 'paid'),
     writtenOff: sum(own, 'writtenOff'),
     unmatched: sum(own, 'unmatched'),
-    throughOthers: sum(others, 'paid', 'unmatched', 'ordered'),
+    throughOthers: sum(others, 'paidByOrder', 'paid', 'unmatched', 'ordered'),
     isInOrder: own.some(({ kind }) => kind === 'ordered'),
   };
 }
