@@ -43,7 +43,7 @@ import type {
 import { type Failure, FencedOutError, TaskFailure } from '../src/errors/errors.ts';
 import { type AccountOutcomeRow, insertAccountOutcomes } from '../src/store/ledger/account-scopes.ts';
 import type { WrittenProjections } from '../src/store/ledger/projections.ts';
-import { lockGuards, platformStationGuard } from '../src/store/tasks/guards.ts';
+import { guardFromMonth, lockGuards, NO_MONTH, noteChangedMonths } from '../src/store/tasks/guards.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import { lockSlotWithTask } from '../src/store/tasks/slots.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
@@ -138,6 +138,11 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const planned = await planSnapshotRequests(tx, requests);
 
     // 3. Write what is payable (worth − paid, if verified) to both bills and the difference.
+    if (this.#strategy.stage === 'account-shard')
+      await noteChangedMonths(
+        tx,
+        accounts.flatMap(({ differences }) => differences),
+      );
     const written = await writePayable(tx, accounts, terms);
     // Special case: the partner pays its households itself.
     await this.#strategy.clearUnusedChecks(tx, accounts, terms);
@@ -158,7 +163,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     await lockGuards(
       tx,
       steps.flatMap(({ accounts }) =>
-        accounts.map((account) => ({ key: platformStationGuard(account.platformStationId) })),
+        accounts.map((account) => guardFromMonth(account.platformStationId, NO_MONTH)),
       ),
     );
     const terms = await requireTerms(tx, steps[0]!.task.partnerOrgId);

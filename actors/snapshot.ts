@@ -36,7 +36,15 @@ import {
   type SnapshotRefresh,
 } from '../src/store/ledger/snapshots.ts';
 import { endSnapshotRows, moveSnapshotWaiters, type PlaceMove } from '../src/store/pushes/places.ts';
-import { guardText, lockGuards, platformStationGuard, probeGuards } from '../src/store/tasks/guards.ts';
+import {
+  guardFromMonth,
+  guardText,
+  lockGuards,
+  NO_MONTH,
+  olderOf,
+  platformStationGuard,
+  probeGuards,
+} from '../src/store/tasks/guards.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Store, Transaction } from '../src/store/transaction.ts';
 
@@ -60,14 +68,14 @@ async function work(tx: Transaction, batch: readonly ClaimedTask[]): Promise<Tas
   const creationSteps = await planCreationSteps(tx, batch.filter(isCreationTask));
   const tasks = batch.filter((task) => !isCreationTask(task));
   const refreshes = tasks.map(refreshOf);
-  const stationIds = [
-    ...refreshes.map(({ platformStationId }) => platformStationId),
-    ...creationSteps.flatMap(({ missing }) => missing.map(({ stationId }) => stationId)),
-  ];
-  await lockGuards(
-    tx,
-    stationIds.map((stationId) => ({ key: platformStationGuard(stationId) })),
-  );
+  await lockGuards(tx, [
+    ...refreshes.map(({ platformStationId, months }) =>
+      guardFromMonth(platformStationId, months.reduce(olderOf, NO_MONTH)),
+    ),
+    ...creationSteps.flatMap(({ missing }) =>
+      missing.map((one) => guardFromMonth(one.stationId, one.shareMonth)),
+    ),
+  ]);
 
   // Special case: create missing snapshots. Opening a selection session requests this for whole months. The example
   // data and tasks of earlier releases request it for single stations.

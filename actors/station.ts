@@ -46,10 +46,11 @@ import {
   moveRanges,
   type PlaceMove,
 } from '../src/store/pushes/places.ts';
-import { listLockedMonths, listMappedStations } from '../src/store/pushes/station-units.ts';
+import { listLockedMonths, listMappedStations, readOldestMonths } from '../src/store/pushes/station-units.ts';
 import { chunkRanges, type RowRange } from '../src/store/row-ranges.ts';
 import { findRenumbered } from '../src/store/stations/number-changes.ts';
 import {
+  ALL_MONTHS,
   type GuardKey,
   type GuardWithFence,
   guardText,
@@ -191,9 +192,10 @@ class StationActor implements StageHandler {
   async #lockUnits(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<readonly StationUnit[]> {
     const leased = tasks.flatMap((task) => this.#leased.get(task)?.unit ?? []);
     const units = leased.length === tasks.length ? leased : await readUnits(tx, tasks);
+    const months = await readOldestMonths(tx, units.map(rangeOf));
     await lockGuards(
       tx,
-      units.flatMap((unit) => this.#guardsOf(unit)),
+      units.flatMap((unit) => this.#guardsOf(unit, months.get(unit.data.partnerStationNo))),
     );
     const afterLock = await readUnits(tx, tasks);
     const remapped = units.filter(
@@ -205,11 +207,11 @@ class StationActor implements StageHandler {
   }
 
   /** Each guard gets the fence of its lease, so that it can refuse a worker whose lease has passed to another one. */
-  #guardsOf(unit: StationUnit): GuardWithFence[] {
+  #guardsOf(unit: StationUnit, fromMonth = ALL_MONTHS): GuardWithFence[] {
     const leases = this.#leased.get(unit.task)?.leases;
     return guardKeysOf(unit).map((key) => {
       const fence = leases?.fenceOf(guardText(key));
-      return fence === undefined ? { key } : { key, fence };
+      return fence === undefined ? { key, fromMonth } : { key, fence, fromMonth };
     });
   }
 

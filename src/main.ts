@@ -27,7 +27,7 @@ import { forgetEvents } from './actions/events/jobs/forget-events.ts';
 import { publishEvents } from './actions/events/jobs/publish-events.ts';
 import { sendCallbacks } from './actions/events/jobs/send-callbacks.ts';
 import { rules } from './actions/inspection/all.ts';
-import { chooseScheduledScope, inspect } from './actions/inspection/inspect.ts';
+import { inspect } from './actions/inspection/inspect.ts';
 import { inspectRegularly } from './actions/inspection/jobs/inspect.ts';
 import { askPreRentChecks } from './actions/ledger/jobs/ask-pre-rent-checks.ts';
 import { moveCutOffs } from './actions/ledger/jobs/move-cut-offs.ts';
@@ -416,10 +416,10 @@ export function buildJobs(
   const { scanIntervalMs, inspectIntervalMs } = config.scheduler;
   const { webhooks } = config.messages;
   const hasWebhooks = webhooks.length > 0;
-  const inspection = inspectRegularly(inspectIntervalMs, async (signal) =>
+  const inspection = inspectRegularly(inspectIntervalMs, (signal) =>
     inspect(store, rules, {
       trigger: 'SCHEDULE',
-      scope: await chooseScheduledScope(store),
+      scope: 'CHANGES',
       signal,
       ...(hasWebhooks ? { announce: (tx, results) => announceFindings(tx, webhooks, results) } : {}),
     }),

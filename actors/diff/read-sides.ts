@@ -21,7 +21,7 @@ import {
   type MappedStation,
   unmappedStation,
 } from '../../src/store/pushes/station-units.ts';
-import { holdsGuards, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import { guardFromMonth, holdsGuards, lockGuards, NO_MONTH } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
 /** How often the mapping may change while its guards are being locked, before the request fails and is retried. */
@@ -65,7 +65,7 @@ export async function lockStations(
 
 function guardsOf(mappings: ReadonlyMap<string, MappedStation>) {
   return [...mappings.values()].flatMap(({ platformStationId }) =>
-    platformStationId === null ? [] : [{ key: platformStationGuard(platformStationId) }],
+    platformStationId === null ? [] : [guardFromMonth(platformStationId, NO_MONTH)],
   );
 }
 

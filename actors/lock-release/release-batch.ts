@@ -8,6 +8,7 @@
  */
 import { followPayments } from '../../src/actions/ledger/move-to-companies.ts';
 import { listStationsWithProposals, recheck } from '../../src/actions/ledger/recheck-stations.ts';
+import { lockGuardsOfBills } from '../../src/actions/payments/orders/lock-order.ts';
 import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
 import type { SubmitBatch } from '../../src/store/entities/payment.ts';
@@ -18,7 +19,7 @@ import {
   releaseRange,
 } from '../../src/store/payments/locks/lock-releases.ts';
 import { filterMoved } from '../../src/store/stations/company-moves.ts';
-import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import { guardFromMonth, lockGuards, NO_MONTH } from '../../src/store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
@@ -67,7 +68,7 @@ export async function releaseNextBatch(
   );
   // Read again, because the release may have waited for a station's first change of company.
   const moved = await filterMoved(tx, freed);
-  await lockStations(tx, moved);
+  await lockGuardsOfBills(tx, moved);
   await followPayments(tx, moved);
   await recheck(tx, withProposals);
   const newProgress = afterBatch(progress, upTo, released);
@@ -77,13 +78,14 @@ export async function releaseNextBatch(
   return { kind: 'released', progress: newProgress, isLast };
 }
 
+/** The inspection finds released locks through their order, and a refresh names its own months. */
 function lockStations(
   tx: Transaction,
   stations: readonly { readonly platformStationId: string }[],
 ): Promise<void> {
   return lockGuards(
     tx,
-    stations.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+    stations.map(({ platformStationId }) => guardFromMonth(platformStationId, NO_MONTH)),
   );
 }
 

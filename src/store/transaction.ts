@@ -68,6 +68,12 @@ interface Outermost {
   deferred?: DeferredWrites | undefined;
 }
 
+/** The values that a transaction has written to a guard. */
+export interface LockedGuard {
+  readonly fence: string;
+  readonly fromMonth: string;
+}
+
 const INSERTED_TABLE = /^\s*INSERT\s+(?:IGNORE\s+)?INTO\s+(\w+)/i;
 
 /** A running transaction: statements, locked entities, savepoints, and callbacks for after the outermost commit. */
@@ -79,16 +85,16 @@ export class Transaction extends SqlRunner implements Db {
   /** Tables of which rows were locked as entities. */
   readonly #lockedTables = new Set<string>();
   /**
-   * The station guards that this transaction has locked: the fence of each, by the guard's name. A savepoint has its
+   * The station guards that this transaction has locked, by the guard's name. A savepoint has its
    * own copy: if it rolls back, the database releases the locks of the rows that it had inserted.
    */
-  readonly lockedGuards: Map<string, bigint>;
+  readonly lockedGuards: Map<string, LockedGuard>;
 
   constructor(
     em: EntityManager,
     afterCommit: (AfterCommit | NewWork)[],
     outermost: Outermost = { abortedBy: null, ids: null },
-    lockedGuards: ReadonlyMap<string, bigint> = new Map(),
+    lockedGuards: ReadonlyMap<string, LockedGuard> = new Map(),
   ) {
     super(em);
     this.em = em;
@@ -268,7 +274,7 @@ export class Transaction extends SqlRunner implements Db {
     // The savepoint collects its own callbacks and guards. They are taken over at the end, only if it succeeds.
     const followUps: (AfterCommit | NewWork)[] = [];
     let atEnd: readonly AtEnd[] = [];
-    let lockedGuards: ReadonlyMap<string, bigint> = new Map();
+    let lockedGuards: ReadonlyMap<string, LockedGuard> = new Map();
     let savepoint: string | undefined;
     const restoreDeferred = this.#outermost.deferred?.save();
     const options = { propagation: TransactionPropagation.NESTED, clear: true };
@@ -289,7 +295,7 @@ export class Transaction extends SqlRunner implements Db {
     });
     this.#afterCommit.push(...followUps);
     this.#atEnd.push(...atEnd);
-    for (const [guard, fence] of lockedGuards) this.lockedGuards.set(guard, fence);
+    for (const [name, guard] of lockedGuards) this.lockedGuards.set(name, guard);
     return result;
   }
 }

@@ -1,6 +1,7 @@
 /** The database that the tests of an inspection share. */
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { withProcessClock } from '../support/engine/clock.ts';
 import { makeEngine, type TestEngine } from '../support/engine/engine.ts';
 
 let testStore: TestStore;
@@ -15,4 +16,9 @@ export function setUpStore(): void {
     engine = makeEngine(store);
   });
   after(() => testStore.drop());
+}
+
+/** Runs `work` at noon in Shanghai, so many days after 1 January 2020. The round follows the earlier of the clocks. */
+export function onDay<T>(day: number, work: () => Promise<T>): Promise<T> {
+  return withProcessClock(Date.UTC(2020, 0, 1 + day, 4) - Date.now(), work);
 }

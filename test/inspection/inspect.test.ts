@@ -7,12 +7,13 @@
  */
 import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
-import { chooseScheduledScope, inspect } from '../../src/actions/inspection/inspect.ts';
+import { inspect } from '../../src/actions/inspection/inspect.ts';
 import { inspectRegularly } from '../../src/actions/inspection/jobs/inspect.ts';
 import type { InvariantRule } from '../../src/actions/inspection/rule.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { readInspection } from '../../src/actions/monitoring/figures.ts';
 import { inspectNow, listRunFindings, showInspection } from '../../src/api/inspection/inspections.ts';
+import { ROUND_NIGHTS } from '../../src/domain/inspection/round.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { readClock } from '../../src/store/clock.ts';
 import { listChangedRanges, readChanges } from '../../src/store/inspection/changes.ts';
@@ -56,7 +57,7 @@ import {
 import { makeTask, type TaskColumns } from '../support/engine/engine.ts';
 import { changeRow, insertRow, makeBillLock, makeMappings } from '../support/rows/factory.ts';
 import { until } from '../support/system/rooftally.ts';
-import { engine, setUpStore, store } from './inspect-set-up.ts';
+import { engine, onDay, setUpStore, store } from './inspect-set-up.ts';
 
 const PLACEHOLDER = { en: 'said', zh: '说明' };
 
@@ -173,7 +174,7 @@ describe('inspection: a run', () => {
     expect(runs).to.have.length(2);
   });
 
-  it('INV-1 everything is checked once a night, otherwise only changed data; findings are checked until they are solved', async () => {
+  it('INV-1 everything is checked once a round, otherwise only changed data; findings are checked until they are solved', async () => {
     const checkedByWatched: string[] = [];
     let faults = ['a'];
     const watched = ruleOf('WATCHED', async ({ changes }) => {
@@ -182,13 +183,13 @@ describe('inspection: a run', () => {
     });
     const nightly: InvariantRule = { ...ruleFinding('NIGHTLY'), onlyAtNight: true };
     /** Returns the scope of the run, and the outcomes of WATCHED and NIGHTLY. */
-    const inspectByClock = async () => {
-      const scope = await chooseScheduledScope(store);
-      const { runId, results } = await inspect(store, [watched, nightly], { trigger: 'SCHEDULE', scope });
+    const inspectByClock = async (day = 0) => {
+      const { runId, results } = await onDay(day, () =>
+        inspect(store, [watched, nightly], { trigger: 'SCHEDULE', scope: 'CHANGES' }),
+      );
       const run = (await findInspection(store, runId))!;
-      expect(run.scope).to.equal(scope);
       expect(run.everythingTime).to.be.a('string');
-      return [scope, ...results.map(({ outcome }) => outcome)];
+      return [run.scope, ...results.map(({ outcome }) => outcome)];
     };
     await store.change(sql`DELETE FROM ${InspectionRuns}`);
     expect(await inspectByClock()).to.deep.equal(['EVERYTHING', 'FINDINGS', 'OK']);
@@ -196,10 +197,8 @@ describe('inspection: a run', () => {
     faults = [];
     expect(await inspectByClock()).to.deep.equal(['CHANGES', 'OK', 'OK']);
     expect(await inspectByClock()).to.deep.equal(['CHANGES', 'OK', 'OK']);
-    await store.change(sql`UPDATE ${InspectionRuns}
-           SET ${InspectionRuns.startedTime} = ${InspectionRuns.startedTime} - INTERVAL 1 DAY`);
-    expect(await inspectByClock()).to.deep.equal(['EVERYTHING', 'OK', 'OK']);
-    // In the second and third run, WATCHED still checks everything, because it had findings in the run before.
+    expect(await inspectByClock(ROUND_NIGHTS)).to.deep.equal(['CHANGES', 'OK', 'OK']);
+    // In the second and third run, WATCHED still checks everything, because it has not said where its findings are.
     expect(checkedByWatched).to.deep.equal([
       'everything',
       'everything',
@@ -209,26 +208,27 @@ describe('inspection: a run', () => {
     ]);
   });
 
-  it('INV-1 during the day, a rule that needs all data runs only if its last result was not OK', async () => {
-    // Each rule is named after its last result, and has one finding if it runs.
-    const nightly = ['OK', 'FINDINGS', 'BROKEN', 'NEW'].map((code) => ({
-      ...ruleFinding(code, 'a'),
-      onlyAtNight: true,
+  it('INV-1 during the day, a rule that needs all data runs only if its last result was not OK', () =>
+    onDay(0, async () => {
+      // Each rule is named after its last result, and has one finding if it runs.
+      const nightly = ['OK', 'FINDINGS', 'BROKEN', 'NEW'].map((code) => ({
+        ...ruleFinding(code, 'a'),
+        onlyAtNight: true,
+      }));
+      await inspect(
+        store,
+        [ruleFinding('OK'), ruleFinding('FINDINGS', 'a'), { ...brokenRule, code: 'BROKEN' }],
+        {
+          trigger: 'HAND',
+        },
+      );
+      const { results } = await inspect(store, nightly, { trigger: 'SCHEDULE', scope: 'CHANGES' });
+      expect(results.map(({ findingCount }) => findingCount)).to.deep.equal([0, 1, 1, 1]);
+      expect(rules.filter((rule) => rule.onlyAtNight).map(({ code }) => code)).to.have.members([
+        'GUARD_WITHOUT_STATION',
+        'SUMMARY_TOTALS',
+      ]);
     }));
-    await inspect(
-      store,
-      [ruleFinding('OK'), ruleFinding('FINDINGS', 'a'), { ...brokenRule, code: 'BROKEN' }],
-      {
-        trigger: 'HAND',
-      },
-    );
-    const { results } = await inspect(store, nightly, { trigger: 'SCHEDULE', scope: 'CHANGES' });
-    expect(results.map(({ findingCount }) => findingCount)).to.deep.equal([0, 1, 1, 1]);
-    expect(rules.filter((rule) => rule.onlyAtNight).map(({ code }) => code)).to.have.members([
-      'GUARD_WITHOUT_STATION',
-      'SUMMARY_TOTALS',
-    ]);
-  });
 
   it('INV-1 stations and pushes count as changed from a few minutes before the last run on', async () => {
     const own = await makeMappings(store, '70', 3);
@@ -265,34 +265,35 @@ describe('inspection: a run', () => {
     for (const table of [Guards, OpenPushes, PushCompletions]) await store.change(sql`DELETE FROM ${table}`);
   });
 
-  it('INV-1 findings of a long inspection are kept if a shorter one runs in the meantime', async () => {
-    let isFaulty = false;
-    const [reached, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const old = ruleOf('OLD_FAULT', async ({ changes }) =>
-      isFaulty && changes === undefined
-        ? { count: 1, rows: [{ targetId: 'a', total: 1 }] }
-        : { count: 0, rows: [] },
-    );
-    const slow = ruleOf('SLOW', async () => {
-      reached.resolve();
-      await gate.promise;
-      return { count: 0, rows: [] };
-    });
-    const inspectChanges = async () => {
-      const { results } = await inspect(store, [old], { trigger: 'SCHEDULE', scope: 'CHANGES' });
-      return results[0]!.outcome;
-    };
-    await inspect(store, [old], { trigger: 'SCHEDULE' });
-    isFaulty = true;
-    const byHand = inspect(store, [old, slow], { trigger: 'HAND' });
-    await reached.promise;
-    expect(await inspectChanges()).to.equal('OK');
-    gate.resolve();
-    expect((await byHand).results[0]!.outcome).to.equal('FINDINGS');
-    expect(await inspectChanges()).to.equal('FINDINGS');
-    isFaulty = false;
-    expect(await inspectChanges()).to.equal('OK');
-  });
+  it('INV-1 findings of a long inspection are kept if a shorter one runs in the meantime', () =>
+    onDay(0, async () => {
+      let isFaulty = false;
+      const [reached, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      const old = ruleOf('OLD_FAULT', async ({ changes }) =>
+        isFaulty && changes === undefined
+          ? { count: 1, rows: [{ targetId: 'a', total: 1 }] }
+          : { count: 0, rows: [] },
+      );
+      const slow = ruleOf('SLOW', async () => {
+        reached.resolve();
+        await gate.promise;
+        return { count: 0, rows: [] };
+      });
+      const inspectChanges = async () => {
+        const { results } = await inspect(store, [old], { trigger: 'SCHEDULE', scope: 'CHANGES' });
+        return results[0]!.outcome;
+      };
+      await inspect(store, [old], { trigger: 'SCHEDULE' });
+      isFaulty = true;
+      const byHand = inspect(store, [old, slow], { trigger: 'HAND' });
+      await reached.promise;
+      expect(await inspectChanges()).to.equal('OK');
+      gate.resolve();
+      expect((await byHand).results[0]!.outcome).to.equal('FINDINGS');
+      expect(await inspectChanges()).to.equal('FINDINGS');
+      isFaulty = false;
+      expect(await inspectChanges()).to.equal('OK');
+    }));
 
   it('INV-1 locks are inspected again after a change of their order or version, or after a release that ended undone', () =>
     withRollback(store, async (tx) => {
@@ -346,41 +347,47 @@ describe('inspection: a run', () => {
       expect(keys).to.have.members(stationIds);
     }));
 
-  it('INV-1 only a finished inspection of everything counts as that of the night', async () => {
+  it('INV-1 INV-3 only a finished check of all data counts as that of a rule’s night', async () => {
     await store.change(sql`DELETE FROM ${InspectionRuns}`);
-    // The first run checks everything, whatever was requested. It is then dated back.
-    const { runId } = await inspect(store, [], { trigger: 'SCHEDULE', scope: 'CHANGES' });
-    await changeRow(
-      store,
-      InspectionRuns,
-      { id: runId, scope: 'EVERYTHING' },
-      { started_time: '2020-01-01' },
-    );
-    // Neither an unfinished run of everything nor a finished run of changes counts.
-    await beginInspection(store, 'SCHEDULE', 'EVERYTHING');
-    await inspect(store, [], { trigger: 'SCHEDULE', scope: 'CHANGES' });
-    expect(await chooseScheduledScope(store)).to.equal('EVERYTHING');
-    await inspect(store, [], { trigger: 'HAND' });
-    expect(await chooseScheduledScope(store)).to.equal('CHANGES');
-    expect((await findInspection(store, runId))!.everythingTime).to.match(/^2020/);
+    const wasWhole: boolean[] = [];
+    const watched = ruleOf('WATCHED', async ({ changes }) => {
+      wasWhole.push(changes === undefined);
+      return { count: 0, rows: [] };
+    });
+    const run = async (day: number, rule = watched, options = {}) => {
+      const { runId } = await onDay(day, () =>
+        inspect(store, [rule], { trigger: 'SCHEDULE', scope: 'CHANGES', ...options }),
+      );
+      return (await findInspection(store, runId))!;
+    };
+    // The first run checks everything, whatever was requested.
+    expect(await run(0)).to.include({ scope: 'EVERYTHING' });
+    await run(30, watched, { signal: AbortSignal.abort() }).catch(() => null);
+    expect((await run(30)).everythingTime).to.match(/^2020-01-31/);
+    const broken = await run(60, { ...brokenRule, code: 'WATCHED' });
+    expect([broken.roundPercent, broken.everythingTime!.slice(0, 10)]).to.deep.equal([0, '2020-01-31']);
+    await run(60, watched, { trigger: 'HAND', scope: 'EVERYTHING' });
+    expect(await run(60)).to.include({ roundPercent: 100 });
+    expect(wasWhole).to.deep.equal([true, true, true, true, false]);
   });
 
-  it('INV-1 changes count from the beginning of the inspection before, not from its end', async () => {
-    const { runId } = await inspect(store, [ruleFinding('WATCHED')], { trigger: 'HAND' });
-    await changeRow(store, InspectionRuns, { id: runId }, { started_time: '2020-01-01' });
-    await store.change(sql`DELETE FROM ${InspectionRuns} WHERE ${InspectionRuns.id} < ${runId}`);
-    const [mapping] = await makeMappings(store, '73', 1);
-    await lockGuards(store, [{ key: partnerStationGuard('73', mapping!.partnerStationNo) }]);
-    // The station changed some hours ago: after that run began (2020), and before it ended (now).
-    await store.change(sql`UPDATE ${Guards} SET ${Guards.lastPeriod} = ${Guards.lastPeriod} - 100`);
-    const watched = ruleOf('WATCHED', async ({ changes }) => ({
-      count: changes!.stationIds.length,
-      rows: [],
+  it('INV-1 changes count from the beginning of the inspection before, not from its end', () =>
+    onDay(0, async () => {
+      const { runId } = await inspect(store, [ruleFinding('WATCHED')], { trigger: 'HAND' });
+      await changeRow(store, InspectionRuns, { id: runId }, { started_time: '2020-01-01' });
+      await store.change(sql`DELETE FROM ${InspectionRuns} WHERE ${InspectionRuns.id} < ${runId}`);
+      const [mapping] = await makeMappings(store, '73', 1);
+      await lockGuards(store, [{ key: partnerStationGuard('73', mapping!.partnerStationNo) }]);
+      // The station changed some hours ago: after that run began (2020), and before it ended (now).
+      await store.change(sql`UPDATE ${Guards} SET ${Guards.lastPeriod} = ${Guards.lastPeriod} - 100`);
+      const watched = ruleOf('WATCHED', async ({ changes }) => ({
+        count: changes!.stationIds.length,
+        rows: [],
+      }));
+      const { results } = await inspect(store, [watched], { trigger: 'SCHEDULE', scope: 'CHANGES' });
+      await store.change(sql`DELETE FROM ${Guards}`);
+      expect(results[0]!.findingCount).to.equal(1);
     }));
-    const { results } = await inspect(store, [watched], { trigger: 'SCHEDULE', scope: 'CHANGES' });
-    await store.change(sql`DELETE FROM ${Guards}`);
-    expect(results[0]!.findingCount).to.equal(1);
-  });
 
   it('INV-1 findings that need several statements are each stored once', async () => {
     // One statement inserts up to 200 findings.
@@ -538,6 +545,7 @@ describe('inspection: a run', () => {
         runId,
         trigger: 'SCHEDULE',
         scope: 'CHANGES',
+        roundPercent: null,
         everythingTime: '2020-01-01T00:00:00.000Z',
         startedTime: '2020-01-03T00:00:00.000Z',
         endedTime: '2020-01-04T00:00:00.000Z',

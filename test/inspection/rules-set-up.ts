@@ -11,11 +11,13 @@ import { expect } from 'chai';
 import { rules as allRules } from '../../src/actions/inspection/all.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import type { FindingReference } from '../../src/domain/inspection/inspection.ts';
+import type { FindingKeys } from '../../src/domain/inspection/round.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { readChanges } from '../../src/store/inspection/changes.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
+import { NO_MONTH } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { type AnyTable, Tasks } from '../support/database/tables.ts';
 import { type Columns, changeRow, insertNumberedRow } from '../support/rows/factory.ts';
@@ -112,6 +114,14 @@ export function setUpProcessedBill(): void {
   after(() => system.stop());
 }
 
+const NOTHING_CHANGED = {
+  stationIds: [],
+  stationIdsOfLocks: [],
+  versionIds: [],
+  pushes: [],
+  fromMonth: NO_MONTH,
+};
+
 export type Plant = (tx: Transaction) => Promise<unknown>;
 
 /**
@@ -125,7 +135,10 @@ export async function foundAfter(plant: Plant): Promise<string[]> {
   await system.store
     .transaction('test', async (tx) => {
       await plant(tx);
-      const results = await runRules(tx, rules);
+      const findingKeys = new Map<string, FindingKeys>();
+      const results = await runRules(tx, rules, {
+        onResult: ({ code }, trace) => trace.findingKeys && findingKeys.set(code, trace.findingKeys),
+      });
       for (const { code, findings } of results.filter(({ code }) => code in REFERENCES))
         for (const { detail } of findings) expect(detail, code).to.include.keys(REFERENCES[code]!);
       found = textsOf(results);
@@ -133,6 +146,19 @@ export async function foundAfter(plant: Plant): Promise<string[]> {
       const outcomes = new Map(rules.map(({ code }) => [code, 'OK' as const]));
       const changes = { changes: await readChanges(tx, startedAt), outcomes };
       foundByDay = textsOf(await runRules(tx, rules, { changes }));
+      // Findings are found again by their keys, and count once if their station has also changed (INV-4).
+      const faulty = rules.filter(({ code }) =>
+        results.some((one) => one.code === code && one.outcome !== 'OK'),
+      );
+      const standing = {
+        findingKeys,
+        outcomes: new Map(results.map(({ code, outcome }) => [code, outcome])),
+      };
+      for (const changed of [NOTHING_CHANGED, changes.changes])
+        expect(
+          textsOf(await runRules(tx, faulty, { changes: { ...standing, changes: changed } })),
+          'again',
+        ).to.have.members(found);
       throw rolledBack;
     })
     .catch((error: unknown) => {

@@ -9,7 +9,7 @@ import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
-import { kindOf } from '../../src/store/tasks/guards.ts';
+import { guardFromMonth, kindOf, lockGuards } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { plain } from '../support/database/plain-sql.ts';
@@ -163,6 +163,7 @@ describe('inspection: each rule', () => {
       const plant =
         (...messages: Columns<typeof Tasks>[]) =>
         async (tx: Transaction) => {
+          await lockGuards(tx, [guardFromMonth(bill.platformStationId, '2025-11')]);
           billId = await insertNumberedRow(tx, PlatformBills, {
             customer_account_id: bill.platformAccountId,
             partner_org_id: bill.partnerOrgId,

@@ -13,13 +13,14 @@ import { diskSpaceOf } from '../../src/domain/disk-space.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import type { Db } from '../../src/store/db.ts';
 import { sql } from '../../src/store/statement.ts';
+import { periodOf } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {
+  Guards,
   InspectionResults,
-  InspectionRuns,
   PartnerAccounts,
   PartnerBills,
   PushIdentities,
@@ -371,8 +372,8 @@ if (FULL_RUN)
                    WHERE ${PartnerAccounts.partnerOrgId} = ${otherRoofs.partner.partnerOrgId}`,
             );
           await add(1);
-          // Only a full inspection finds a change that was made by SQL. Without an earlier full one, the next is full.
-          await store.change(sql`UPDATE ${InspectionRuns} SET ${InspectionRuns.scope} = 'CHANGES'`);
+          // A change that was made by SQL locks no guard, and would be found only by the round.
+          await store.change(sql`UPDATE ${Guards} SET ${Guards.lastPeriod} = ${periodOf(sql`NOW()`)}`);
           return () => add(-1).then(() => repair('totals-do-not-match.md'));
         },
       },

@@ -4,6 +4,7 @@ import { Flex } from 'antd';
 import { useCallback, useState } from 'react';
 import { Link } from 'react-router';
 import { paymentsOf } from '../../../src/domain/inspection/finding-subject.ts';
+import { ROUND_NIGHTS } from '../../../src/domain/inspection/round.ts';
 import {
   approveDoublePayment,
   type Findings,
@@ -128,14 +129,15 @@ function ApproveSecondPayment({ finding }: { finding: Finding }) {
   );
 }
 
-/** When the inspection ran, and when everything was last inspected. */
+/** When the inspection ran, and how far its round is. */
 function InspectionTimes({ run }: { run: NonNullable<Findings['run']> }) {
   const { inspection, states } = useTexts();
   const formats = useFormats();
-  const { startedTime, scope, everythingTime } = run;
+  const { startedTime, scope, everythingTime, roundPercent } = run;
   return (
     <>
       {states.asOf(formats.time(startedTime))}
+      {roundPercent === null ? null : <div>{inspection.round(roundPercent, ROUND_NIGHTS)}</div>}
       {scope === 'EVERYTHING' || everythingTime === null ? null : (
         <div>{inspection.everything(formats.time(everythingTime))}</div>
       )}

@@ -23,8 +23,9 @@ export const inspection: typeof zh.inspection = {
   startTitle: 'Start an inspection now?',
   startAbout:
     'It looks at all data, only reads, and changes nothing. With very many bills it takes some minutes.',
-  everything: (time) =>
-    `In the daytime, only changes are inspected. Everything was last inspected on ${time}.`,
+  everything: (time) => `Everything has been inspected since ${time}.`,
+  round: (percent, nights) =>
+    `Each run inspects the changes. The rest is inspected in a round of ${nights} nights, which is ${percent}% done.`,
   progress: (checked, all) => `Inspecting: ${checked} of ${all} rules checked`,
   where: 'Go there',
 };

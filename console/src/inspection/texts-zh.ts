@@ -21,7 +21,9 @@ export const inspection = {
   start: '立即巡检',
   startTitle: '现在开始巡检？',
   startAbout: '巡检会检查全部数据，只读取，不更改任何内容。账单很多时需要几分钟。',
-  everything: (time: string) => `白天只检查有变动的数据；最近一次全部检查：${time}`,
+  everything: (time: string) => `自 ${time} 起，全部数据都已检查过。`,
+  round: (percent: number, nights: number) =>
+    `每次巡检检查有变动的数据；其余数据在夜间分批检查，每 ${nights} 天一轮，本轮已完成 ${percent}%。`,
   progress: (checked: number, all: number) => `正在巡检：已检查 ${checked} 条规则，共 ${all} 条`,
   where: '去处理',
 };

@@ -11,7 +11,7 @@ export interface InvariantRule extends RuleText {
   readonly targetType: string;
   /** Names its findings in messages. The console shows the full texts. */
   readonly shortName: Text;
-  /** True if the rule cannot be limited to changed data. By day it is skipped, unless its last outcome was not OK. */
+  /** True if the rule cannot be limited to changed stations. By day it is skipped, unless its last outcome was not OK. */
   readonly onlyAtNight?: boolean;
   find(reader: Reader): Promise<Found>;
 }

@@ -1,14 +1,16 @@
 /** Runs rules one after another. A rule that fails has the outcome `BROKEN`, and the next rules still run (INV-1). */
 
 import type { Finding, RuleOutcome, RuleResult } from '../../domain/inspection/inspection.ts';
+import { type FindingKeys, mergeKeys } from '../../domain/inspection/round.ts';
 import { textOf } from '../../errors/error-text.ts';
 import type { Changes, Found, FoundRow, Reader } from '../../store/inspection/found.ts';
+import { NO_MONTH } from '../../store/tasks/guards.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
 import type { InvariantRule } from './rule.ts';
 
 export interface RunOptions {
   /** Called after each rule. */
-  readonly onResult?: (result: RuleResult) => unknown;
+  readonly onResult?: (result: RuleResult, trace: RuleTrace) => unknown;
   /** If given, only checks what may have changed since the inspection with these results. */
   readonly changes?: ChangesSince;
   /** Stops the run before its next statement; the remaining rules are not checked. @throws the signal's reason */
@@ -17,9 +19,22 @@ export interface RunOptions {
 
 export interface ChangesSince {
   readonly changes: Changes;
-  /** The outcome of each rule in the inspection before. */
+  /** The outcome of each rule in the inspection before. A rule that is left out checks all data. */
   readonly outcomes: ReadonlyMap<string, RuleOutcome>;
+  /** By rule code. */
+  readonly findingKeys?: ReadonlyMap<string, FindingKeys>;
+  /** Given in the first run of a night: the oldest month that has changed since the night before. */
+  readonly nightFromMonth?: string | undefined;
 }
+
+export interface RuleTrace {
+  /** Whether the rule has checked all data. */
+  readonly isWhole: boolean;
+  /** Null if the rule has reported no keys, or too many. */
+  readonly findingKeys: FindingKeys | null;
+}
+
+const FINDING_KEYS_MAX = 50_000;
 
 export async function runRules(
   reader: Reader,
@@ -29,29 +44,53 @@ export async function runRules(
   const stoppable = abortableReader(reader, signal);
   const results: RuleResult[] = [];
   for (const rule of rules) {
-    const result = await runRuleWhereNeeded(stoppable, rule, changes);
+    const { onFound, collected } = collectKeys();
+    const part = choosePart(rule, changes);
+    const result = part === null ? skipped(rule) : await runRule({ ...stoppable, ...part, onFound }, rule);
     signal?.throwIfAborted();
     results.push(result);
-    await onResult?.(result);
+    await onResult?.(result, {
+      isWhole: part === ALL_DATA && result.outcome !== 'BROKEN',
+      findingKeys: collected(),
+    });
   }
   return results;
 }
 
+const ALL_DATA = {};
+
 /**
- * A rule that had no findings before checks only what has changed. A rule with findings checks everything again until
- * it has none. So no finding is lost, and findings that were corrected disappear with the next inspection.
+ * A rule checks what has changed, and the keys of its earlier findings. So no finding is lost, and findings that were
+ * corrected disappear with the next inspection (INV-4). @returns null if the rule is skipped
  */
-async function runRuleWhereNeeded(
-  reader: Reader,
-  rule: InvariantRule,
+function choosePart(
+  { code, onlyAtNight }: InvariantRule,
   since: ChangesSince | undefined,
-): Promise<RuleResult> {
-  if (since?.outcomes.get(rule.code) !== 'OK') return runRule(reader, rule);
-  // This rule cannot be limited to changed data. It is skipped, and keeps its OK until everything is inspected.
-  if (rule.onlyAtNight)
-    return { code: rule.code, outcome: 'OK', findingCount: 0, findings: [], tookMs: 0, error: null };
-  // If the reader has `changes`, `findInRanges` gives the rule only the ranges of keys that may have changed.
-  return runRule({ ...reader, changes: since.changes }, rule);
+): Pick<Reader, 'changes' | 'earlierKeys'> | null {
+  if (since === undefined) return ALL_DATA;
+  const { changes, nightFromMonth } = since;
+  const outcome = since.outcomes.get(code);
+  const earlierKeys = since.findingKeys?.get(code);
+  if (outcome !== 'OK' && !(outcome === 'FINDINGS' && earlierKeys !== undefined)) return ALL_DATA;
+  if (!onlyAtNight) return { changes, earlierKeys };
+  if (outcome === 'OK' && nightFromMonth === undefined) return null;
+  return { changes: { ...changes, fromMonth: nightFromMonth ?? NO_MONTH }, earlierKeys };
+}
+
+function skipped({ code }: InvariantRule): RuleResult {
+  return { code, outcome: 'OK', findingCount: 0, findings: [], tookMs: 0, error: null };
+}
+
+function collectKeys() {
+  let all: FindingKeys = {};
+  let count = 0;
+  return {
+    onFound(table: string, keys: readonly string[]) {
+      count += keys.length;
+      if (count <= FINDING_KEYS_MAX) all = mergeKeys(all, { [table]: keys });
+    },
+    collected: () => (count === 0 || count > FINDING_KEYS_MAX ? null : all),
+  };
 }
 
 async function runRule(reader: Reader, rule: InvariantRule): Promise<RuleResult> {
@@ -81,8 +120,11 @@ function outcomeOf(
   return { code, outcome: count === 0 ? 'OK' : 'FINDINGS', findingCount: count };
 }
 
-/** Every column of the row except these two becomes the finding's `detail`. */
-function findingOf({ targetType }: InvariantRule, { targetId, total: _total, ...detail }: FoundRow): Finding {
+/** Every column of the row except these three becomes the finding's `detail`. */
+function findingOf(
+  { targetType }: InvariantRule,
+  { targetId, total: _total, scanKey: _scanKey, ...detail }: FoundRow,
+): Finding {
   return { targetType, targetId: String(targetId), detail };
 }
 

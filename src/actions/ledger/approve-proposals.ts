@@ -14,7 +14,7 @@ import { listStationsOfBills } from '../../store/ledger/checked-stations.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { addToOpeningBalance, writeProposalApproval } from '../../store/ledger/proposal-results.ts';
 import { keepOrderApprovals } from '../../store/payments/orders/order-approvals.ts';
-import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { checkStations, type JudgedBill } from './check-stations.ts';
 import { takeBackLapsed } from './kept-excess.ts';
@@ -78,7 +78,7 @@ export function approveProposals(store: Store, request: ProposalApprovals): Prom
     const stations = await listStationsOfBills(tx, [...shown.keys()]);
     await lockGuards(
       tx,
-      stations.map(({ stationId }) => ({ key: platformStationGuard(stationId) })),
+      stations.map(({ stationId, month }) => guardFromMonth(stationId, month)),
     );
     const refusals = new Map([...shown.keys()].map((id) => [id, noSuchBill(id)]));
     const approval = { ...request, at: isoInstant((await readClock(tx)).now) };

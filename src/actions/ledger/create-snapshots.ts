@@ -83,7 +83,11 @@ export function isCreationTask(task: ClaimedTask): boolean {
 interface CreationStep {
   readonly task: ClaimedTask;
   /** The differences that get a snapshot in this step. */
-  readonly missing: readonly { readonly id: string; readonly stationId: string }[];
+  readonly missing: readonly {
+    readonly id: string;
+    readonly stationId: string;
+    readonly shareMonth: string;
+  }[];
   /** The progress after this step. */
   readonly progress: CreationProgress;
   readonly isLast: boolean;

@@ -13,7 +13,7 @@ import { Failure } from '../../errors/errors.ts';
 import { findPartnerTerms, type PartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { listOpenSnapshotTasks } from '../../store/ledger/snapshot-requests.ts';
 import { refreshExistingSnapshots } from '../../store/ledger/snapshots.ts';
-import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import { guardFromMonth, lockGuards, NO_MONTH, noteChangedMonths } from '../../store/tasks/guards.ts';
 import { isAnyPaused } from '../../store/tasks/pauses.ts';
 import { isConflict, type Transaction } from '../../store/transaction.ts';
 import { applyTerms } from './apply-terms.ts';
@@ -35,7 +35,7 @@ export async function tryRefreshAtOnce(
   // Callers hold the guards already, and then this sends no statement.
   await lockGuards(
     tx,
-    scopes.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+    scopes.map(({ platformStationId }) => guardFromMonth(platformStationId, NO_MONTH)),
   );
   // A snapshot task that has failed or was cancelled must learn of the request (SNP-1).
   const codeOf = (scope: AccountScope) => snapshotTaskCode(partnerOrgId, scope.platformStationId);
@@ -64,6 +64,10 @@ async function refresh(
 ): Promise<void> {
   const { partnerOrgId } = terms;
   const accounts = await applyTerms(tx, terms, await readNamedDifferences(tx, partnerOrgId, scopes, null));
+  await noteChangedMonths(
+    tx,
+    accounts.flatMap(({ differences }) => differences),
+  );
   const written = await writePayable(tx, accounts, terms);
   await writeAccountTotals(tx, accounts, currentMonth, written);
   await refreshExistingSnapshots(

@@ -25,7 +25,7 @@ import {
   listVerifiableBills,
   type VerifiableBill,
 } from '../../store/ledger/verifications.ts';
-import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { recordVerdicts } from './record-verdicts.ts';
 
@@ -104,10 +104,10 @@ export type BillsById = ReadonlyMap<string, VerifiableBill>;
 /** Locks the guards of the bills' stations, and then reads the bills. */
 async function lockBills(tx: Transaction, requests: readonly VerdictRequest[]): Promise<BillsById> {
   const ids = requests.map((requested) => requested.partnerBillId);
-  const stationIds = await listStationsOfBills(tx, ids);
+  const months = await listStationsOfBills(tx, ids);
   await lockGuards(
     tx,
-    stationIds.map((id) => ({ key: platformStationGuard(id) })),
+    months.map((one) => guardFromMonth(one.platformStationId, one.billYearMonth)),
   );
   return new Map((await listVerifiableBills(tx, ids)).map((bill) => [bill.partnerBillId, bill]));
 }

@@ -14,6 +14,7 @@ import {
   writeProjections,
 } from '../../store/ledger/projections.ts';
 import { listPaidAmounts, monthOfDifference } from '../../store/payments/results/paid-amounts.ts';
+import { noteChangedMonths } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { bookBillsAtEnd } from '../statements/book-bills.ts';
 import { makePreRentChecks, type PreRentChecks } from './make-pre-rent-checks.ts';
@@ -33,17 +34,20 @@ export async function writePayable(
   const paid = await listPaidAmounts(tx, allDifferences.map(monthOfDifference));
   const paidOf = new Map(allDifferences.map(({ diffId }, at) => [diffId, paid[at]!]));
   const checks: PreRentChecks = paymentEnabled ? await makePreRentChecks(tx, accounts, paidOf) : new Map();
-  const written = await writeProjections(
+  const projections = allDifferences.map((difference, at) => {
+    const preRentCheck = checks.get(difference.diffId);
+    const preRentCheckResult = preRentCheck?.result ?? difference.preRentCheckResult;
+    return {
+      ...projectionOf({ ...difference, preRentCheckResult }, paid[at]!, paymentEnabled),
+      preRentCheck,
+    };
+  });
+  // A full refresh also passes the months that are done with, and leaves them as they are.
+  await noteChangedMonths(
     tx,
-    allDifferences.map((difference, at) => {
-      const preRentCheck = checks.get(difference.diffId);
-      const preRentCheckResult = preRentCheck?.result ?? difference.preRentCheckResult;
-      return {
-        ...projectionOf({ ...difference, preRentCheckResult }, paid[at]!, paymentEnabled),
-        preRentCheck,
-      };
-    }),
+    allDifferences.filter((_, at) => !['PAID', 'SETTLED'].includes(projections[at]!.paymentStatus)),
   );
+  const written = await writeProjections(tx, projections);
   bookBillsAtEnd(
     tx,
     allDifferences.flatMap(({ diffId, partnerBillId }) => (partnerBillId === null ? [] : diffId)),

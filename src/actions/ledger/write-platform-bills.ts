@@ -33,7 +33,7 @@ import {
 import { KEEP_CURRENT_MONTH, recalculateAccounts } from '../../store/ledger/projections.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { insertBookChanges, type NewBookChange } from '../../store/payments/audit/changed-amounts.ts';
-import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { acceptDifferenceRequest } from './accept-difference-request.ts';
 import {
@@ -79,7 +79,9 @@ export async function writePlatformBills(
     // Lock the guards, before anything is read on which the changes are based (ENG-16).
     await lockGuards(
       tx,
-      command.requests.map((requested) => ({ key: platformStationGuard(requested.platformStationId) })),
+      command.requests.map((requested) =>
+        guardFromMonth(requested.platformStationId, requested.billYearMonth),
+      ),
     );
 
     // One fault refuses all changes.

@@ -20,7 +20,7 @@ import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import type { StandingBill } from '../../store/ledger/former-bills.ts';
 import { cycleOf } from '../../store/stations/named.ts';
-import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
+import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import type { CheckedRow, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../ledger/bill-columns.ts';
@@ -104,7 +104,9 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
   async write(tx, { importId, importer, reason }, requests) {
     await lockGuards(
       tx,
-      requests.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
+      requests.map(({ platformStationId, billYearMonth }) =>
+        guardFromMonth(platformStationId, billYearMonth),
+      ),
     );
     const nowMs = await readMonthTimeMs(tx);
     const ends = new Map<OwnBillRequest, RowEnd>();

@@ -48,9 +48,13 @@ const runFields = {
   endedTime: instant.nullable(),
   scope: z.enum(INSPECTION_SCOPES).meta({
     description:
-      'What was inspected. A scheduled inspection checks everything once a night, and otherwise what has changed. Each one checks earlier findings again.',
+      'What was inspected. A scheduled inspection checks what has changed and the earlier findings, and at night a share of the rest.',
   }),
-  everythingTime: instant.nullable().meta({ description: 'When everything was last inspected.' }),
+  everythingTime: instant.nullable().meta({ description: 'Everything has been inspected since this time.' }),
+  roundPercent: count.nullable().meta({
+    description:
+      'The share of the rules that have checked all data in the current round of 28 nights. Null unless this is an ended inspection of changes.',
+  }),
 };
 
 const findingSubject = namedSchema(
@@ -232,8 +236,8 @@ function runView(run: InspectionRunRow) {
     trigger: run.trigger,
     startedTime: isoInstant(run.startedTime),
     endedTime: instantOrNull(run.endedTime),
-    // A run checks everything or only recent changes. `everythingTime` is the start of the last check of everything.
     scope: run.scope,
+    roundPercent: run.roundPercent,
     everythingTime: instantOrNull(run.everythingTime),
   };
 }

@@ -1,4 +1,4 @@
-/** The inspection checks the consistency of the data. Here are its types, and when it checks everything (INV-1). */
+/** The inspection checks the consistency of the data. Here are its types (INV-1). */
 
 import type { Text } from '../text.ts';
 
@@ -56,23 +56,9 @@ export interface Inspection {
   readonly results: readonly RuleResult[];
 }
 
-/** A run checks everything, or only what may have changed since the run before. */
+/** A run checks everything, or what may have changed since the run before and its share of the round. */
 export const INSPECTION_SCOPES = ['EVERYTHING', 'CHANGES'] as const;
 export type InspectionScope = (typeof INSPECTION_SCOPES)[number];
-
-const DAY_MS = 24 * 60 * 60 * 1_000;
-/** 18:00 UTC is 02:00 in Shanghai, when partners push little. */
-const NIGHT_BEGINS_MS = 18 * 60 * 60 * 1_000;
-
-/**
- * Whether the next scheduled run must check everything. This is the case for the first run of each night, and is
- * repeated until such a run has finished.
- * @param lastBegunMs when the last finished run that checked everything began; null if there was none
- */
-export function isEverythingDue(lastBegunMs: number | null, nowMs: number): boolean {
-  const latestNightBeganMs = Math.floor((nowMs - NIGHT_BEGINS_MS) / DAY_MS) * DAY_MS + NIGHT_BEGINS_MS;
-  return lastBegunMs === null || lastBegunMs < latestNightBeganMs;
-}
 
 /** A run is started by the schedule or by a person (`HAND`). */
 export type InspectionTrigger = 'SCHEDULE' | 'HAND';

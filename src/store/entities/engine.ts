@@ -143,6 +143,10 @@ export const StationGuard = defineEntity({
     fence: id().defaultRaw('0'),
     /** When the guard was last locked, in periods of five minutes since 1970. The inspection finds changes by it. */
     lastPeriod: p.integer().unsigned().default(0),
+    /** The oldest bill month that was changed after `earlierPeriod`. Empty: any month. */
+    fromMonth: text(7).default(''),
+    /** The period of the last lock whose months the guard no longer has. */
+    earlierPeriod: p.integer().unsigned().default(0),
   },
 });
 

@@ -1,10 +1,12 @@
 /** Runs of the inspection, with the result and the findings of each rule (INV-1). */
 import { defineEntity, p } from '@mikro-orm/core';
+import type { InspectionMemory } from '../../domain/inspection/round.ts';
 import { counter, createdAt, id, instant, json, text } from './columns.ts';
 
 export const InspectionRun = defineEntity({
   name: 'InspectionRun',
   tableName: 'inspection_run',
+  indexes: [{ name: 'idx_inspection_end', properties: ['endedTime'] }],
   properties: {
     id: id().primary(),
     /** The cause of the run: SCHEDULE, or HAND for a person's request. */
@@ -14,6 +16,12 @@ export const InspectionRun = defineEntity({
     checkedRules: counter(),
     /** EVERYTHING, or CHANGES: only the data that has changed since the previous run. */
     scope: text(12).default('EVERYTHING'),
+    /** Since this time, every rule has checked all data. Like the next column, only in an ended run of changes. */
+    everythingTime: instant().nullable(),
+    /** The share of the rules that have checked all data in the current round. */
+    roundPercent: p.integer().nullable(),
+    /** Removed when a later run has taken it over. */
+    memory: p.json<InspectionMemory>().nullable(),
   },
 });
 

@@ -32,7 +32,10 @@ export const PaymentOrderTable = defineEntity({
   name: 'PaymentOrder',
   tableName: 'fi_resident_income_payment_order',
   uniques: [{ name: 'uk_payment_order_no', properties: ['orderNo'] }],
-  indexes: [{ name: 'idx_payment_order_partner', properties: ['partnerOrgId', 'id'] }],
+  indexes: [
+    { name: 'idx_payment_order_time', properties: ['updateTime'] },
+    { name: 'idx_payment_order_partner', properties: ['partnerOrgId', 'id'] },
+  ],
   properties: {
     id: id().primary(),
     orderNo: text(64),
@@ -89,7 +92,10 @@ export const PaymentOrderVersionTable = defineEntity({
   name: 'PaymentOrderVersion',
   tableName: 'fi_resident_income_payment_order_version',
   uniques: [{ name: 'uk_order_version', properties: ['paymentOrderId', 'targetDataVersion'] }],
-  indexes: [{ name: 'idx_order_version_session', properties: ['sessionId', 'id'] }],
+  indexes: [
+    { name: 'idx_order_version_time', properties: ['updateTime'] },
+    { name: 'idx_order_version_session', properties: ['sessionId', 'id'] },
+  ],
   properties: {
     id: id().primary(),
     paymentOrderId: id(),
@@ -153,6 +159,7 @@ export const SubmitBatchTable = defineEntity({
   name: 'SubmitBatch',
   tableName: 'selection_submit_batch',
   uniques: [{ name: 'uk_submit_batch', properties: ['paymentOrderVersionId', 'batchPhase', 'batchNo'] }],
+  indexes: [{ name: 'idx_submit_batch_time', properties: ['updateTime'] }],
   properties: {
     id: id().primary(),
     paymentOrderVersionId: id(),

@@ -1,4 +1,6 @@
 /** The input and the result of an inspection rule's SQL statement. */
+
+import type { FindingKeys } from '../../domain/inspection/round.ts';
 import type { Db } from '../db.ts';
 import { AS, sql } from '../statement.ts';
 
@@ -8,6 +10,13 @@ export interface Changes {
   readonly stationIds: readonly string[];
   /** The same stations, and those whose bill locks belong to a payment order on which something has happened. */
   readonly stationIdsOfLocks: readonly string[];
+  /** For the stations of each list, the oldest month that may have changed. Default: all months. */
+  readonly fromMonths?: ReadonlyMap<string, string>;
+  readonly fromMonthsOfLocks?: ReadonlyMap<string, string>;
+  /** The versions of the payment orders on which something has happened. */
+  readonly versionIds: readonly string[];
+  /** The oldest month that may have changed at any station. */
+  readonly fromMonth: string;
   /** Ascending. */
   readonly pushes: readonly PushSpan[];
 }
@@ -22,6 +31,10 @@ export interface PushSpan {
 export interface Reader extends Pick<Db, 'many' | 'maybeOne' | 'one'> {
   /** If set, only this part of the large tables is inspected. */
   readonly changes?: Changes;
+  /** The keys of the rule's earlier findings. They are inspected with the changes. */
+  readonly earlierKeys?: FindingKeys | undefined;
+  /** Called with keys that have findings, or may have some. */
+  readonly onFound?: (table: string, keys: readonly string[]) => void;
 }
 
 /** At most this many findings of a rule are stored and shown. All are counted. */
@@ -36,6 +49,8 @@ export interface FoundRow {
   readonly targetId: string;
   /** The number of all rows that the statement has found, before its LIMIT. */
   readonly total: string | number;
+  /** The row's value of the scan's key, unless `targetId` is this value or begins with it and a slash. */
+  readonly scanKey?: string;
 }
 
 /** Stands in each rule's select list. It counts all findings, although the statement returns only some. */

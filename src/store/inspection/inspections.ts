@@ -12,6 +12,7 @@ import type {
   RuleOutcome,
   RuleResult,
 } from '../../domain/inspection/inspection.ts';
+import type { InspectionMemory, progressOf } from '../../domain/inspection/round.ts';
 import type { Db } from '../db.ts';
 import { InspectionFinding, InspectionResult, InspectionRun } from '../entities/inspection.ts';
 import { wanted } from '../ledger/bill-page.ts';
@@ -25,14 +26,12 @@ import { AS, alias, insertInto, narrowed, type Picked, pick, type Statement, sql
 const earlierRun = alias(InspectionRun, 'earlier');
 const findings = alias(InspectionFinding);
 const listedFinding = alias(InspectionFinding, 'f');
-const resultOfRun = alias(InspectionResult, 'result');
 const inspectionRun = alias(InspectionRun, 'run');
 const results = alias(InspectionResult);
 const runs = alias(InspectionRun);
 
 const FINDINGS_PER_INSERT = 200;
-/** One inspection removes at most this many old findings. The next one removes the rest. */
-const OLD_FINDINGS_PER_RUN_MAX = 5_000;
+const FINDINGS_PER_DELETE = 5_000;
 
 /** @returns the run's id */
 export async function beginInspection(
@@ -98,34 +97,34 @@ export async function removeOldInspections(db: Db, kept: number): Promise<void> 
     sql`SELECT ${pick(runs, 'id')} FROM ${runs} ORDER BY ${runs.id} DESC LIMIT 1 OFFSET ${kept - 1}`,
   );
   if (oldestKept === null) return;
-  const removed = await db.change(
-    sql`DELETE FROM ${findings} WHERE ${findings.runId} < ${oldestKept.id} ORDER BY ${findings.runId}
-      LIMIT ${OLD_FINDINGS_PER_RUN_MAX}`,
-  );
-  // There may be more old findings. Their runs stay until all of them are removed.
-  if (removed === OLD_FINDINGS_PER_RUN_MAX) return;
+  const removeSome = sql`DELETE FROM ${findings} WHERE ${findings.runId} < ${oldestKept.id} ORDER BY ${findings.runId}
+    LIMIT ${FINDINGS_PER_DELETE}`;
+  while ((await db.change(removeSome)) === FINDINGS_PER_DELETE);
   await db.change(sql`DELETE FROM ${results} WHERE ${results.runId} < ${oldestKept.id}`);
   await db.change(sql`DELETE FROM ${runs} WHERE ${runs.id} < ${oldestKept.id}`);
 }
 
 export interface InspectionRunRow
-  extends Picked<typeof inspectionRun, 'id' | 'trigger' | 'startedTime' | 'endedTime' | 'checkedRules'> {
+  extends Picked<
+    typeof inspectionRun,
+    'id' | 'trigger' | 'startedTime' | 'endedTime' | 'checkedRules' | 'roundPercent'
+  > {
   readonly scope: InspectionScope;
-  /** When the latest finished inspection of everything began, up to and including this run; null if there was none. */
+  /** Every rule has checked all data between this time and this run; null if one never has. */
   readonly everythingTime: string | null;
 }
 
 const RUN_COLUMNS = sql`
-  ${pick(inspectionRun, 'trigger', 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope')},
-  (SELECT ${earlierRun.startedTime} startedTime FROM ${earlierRun}
+  ${pick(inspectionRun, 'trigger', 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope', 'roundPercent')},
+  COALESCE(${inspectionRun.everythingTime}, (SELECT ${earlierRun.startedTime} startedTime FROM ${earlierRun} FORCE INDEX (PRIMARY)
     WHERE ${earlierRun.id} <= ${inspectionRun.id} AND ${earlierRun.scope} = 'EVERYTHING'
       AND ${earlierRun.endedTime} IS NOT NULL
-    ORDER BY ${earlierRun.id} DESC LIMIT 1) ${AS.textOrNull('everythingTime')}`;
+    ORDER BY ${earlierRun.id} DESC LIMIT 1)) ${AS.textOrNull('everythingTime')}`;
 
 /** The latest run that has ended; null if there is none. */
 export async function findLatestInspection(db: Db): Promise<InspectionRunRow | null> {
   return db.maybeOne<InspectionRunRow>(
-    sql`SELECT ${RUN_COLUMNS} FROM ${inspectionRun} WHERE ${inspectionRun.endedTime} IS NOT NULL
+    sql`SELECT ${RUN_COLUMNS} FROM ${inspectionRun} FORCE INDEX (PRIMARY) WHERE ${inspectionRun.endedTime} IS NOT NULL
            ORDER BY ${inspectionRun.id} DESC
       LIMIT 1`,
   );
@@ -152,15 +151,38 @@ export async function listInspectionResults(db: Db, runId: string): Promise<Insp
   );
 }
 
-/** The results of this run, and of all others that ended after it began. */
-export async function listOutcomesSince(
+/** This run, and all others that ended after it began; newest first. */
+export async function listRunsSince(db: Db, run: Pick<InspectionRunRow, 'id' | 'startedTime'>) {
+  const later = await db.many(
+    sql`SELECT ${pick(runs, 'id')} FROM ${runs} FORCE INDEX (idx_inspection_end) WHERE ${runs.endedTime} > ${run.startedTime}`,
+  );
+  return db.many(
+    sql`SELECT ${pick(runs, 'id', 'memory')} FROM ${runs} FORCE INDEX (PRIMARY)
+         WHERE ${runs.id} IN (${[run, ...later].map(({ id }) => id)}) ORDER BY ${runs.id} DESC`,
+  );
+}
+
+/** Stores a run's memory, and removes that of the runs which it has taken over. */
+export async function saveMemory(
   db: Db,
-  run: Pick<InspectionRunRow, 'id' | 'startedTime'>,
-): Promise<Pick<InspectionResultRow, 'code' | 'outcome'>[]> {
-  return db.many<Pick<InspectionResultRow, 'code' | 'outcome'>>(
-    sql`SELECT ${resultOfRun.ruleCode.as('code')}, ${pick(resultOfRun, 'outcome')} FROM ${inspectionRun}
-       JOIN ${resultOfRun} ON ${resultOfRun.runId} = ${inspectionRun.id}
-      WHERE ${inspectionRun.id} = ${run.id} OR ${inspectionRun.endedTime} > ${run.startedTime}`,
+  runId: string,
+  memory: InspectionMemory,
+  earlierIds: readonly string[],
+): Promise<void> {
+  await db.change(
+    sql`UPDATE ${runs} FORCE INDEX (PRIMARY) SET ${runs.memory} = IF(${runs.id} = ${runId}, ${JSON.stringify(memory)}, NULL)
+         WHERE ${runs.id} IN (${[runId, ...earlierIds]})`,
+  );
+}
+
+export async function saveRoundProgress(
+  db: Db,
+  runId: string,
+  { roundPercent, everythingMs }: ReturnType<typeof progressOf>,
+): Promise<void> {
+  await db.change(
+    sql`UPDATE ${runs} SET ${runs.roundPercent} = ${roundPercent},
+               ${runs.everythingTime} = FROM_UNIXTIME(${everythingMs} / 1000) WHERE ${runs.id} = ${runId}`,
   );
 }
 

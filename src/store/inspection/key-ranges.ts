@@ -18,7 +18,13 @@ export interface ScanKey {
 }
 
 /** The keys after `after` up to and including `upTo` (null: no end), or single values of a key with one column. */
-export type KeyRange = KeySpan | { readonly keys: readonly SqlValue[] };
+export type KeyRange = KeySpan | KeyList;
+
+interface KeyList {
+  readonly keys: readonly SqlValue[];
+  /** For keys with several months, such as stations: earlier months have not changed. */
+  readonly fromMonth?: string;
+}
 
 /** Each end has one value for each column of the key, for example `[pushId, rowNo]`. */
 export interface KeySpan {
@@ -68,4 +74,9 @@ export function inRange([first, second]: readonly Column<unknown>[], range: KeyR
       ? sql`${first!} <= ${one}`
       : sql`${first!} <= ${one} AND (${first!} < ${one} OR ${second} <= ${two})`;
   return range.upTo === null ? isAfter(range.after) : sql`${isAfter(range.after)} AND ${isUpTo(range.upTo)}`;
+}
+
+/** The condition on the bill month that goes with `inRange`. */
+export function inMonths(month: Statement, range: KeyRange): Statement {
+  return 'keys' in range && range.fromMonth ? sql`${month} >= ${range.fromMonth}` : sql`TRUE`;
 }

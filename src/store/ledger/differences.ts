@@ -25,6 +25,7 @@ import {
   type Statement,
   sql,
 } from '../statement.ts';
+import { noteChangedMonths } from '../tasks/guards.ts';
 
 const difference = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);
@@ -138,6 +139,7 @@ export function saveDifferences(
   rows: readonly DifferenceRow[],
 ): Promise<{ before: StoredDifference[]; after: StoredDifference[] }> {
   return db.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
+    await noteChangedMonths(db, rows);
     const before = await listStored(db, rows);
     const storedOf = new Map(before.map((row) => [differenceKey(row), row]));
     const newRows = rows.filter((row) => !storedOf.has(differenceKey(row)));

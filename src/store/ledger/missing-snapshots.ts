@@ -74,7 +74,7 @@ export function listNextDifferences(
   page: { readonly fromId: string; readonly limit: number },
 ) {
   return db.many(
-    sql`SELECT ${pick(difference, 'id', 'stationId')}, (${IS_MISSING}) ${AS.numeric('isMissing')}
+    sql`SELECT ${pick(difference, 'id', 'stationId', 'shareMonth')}, (${IS_MISSING}) ${AS.numeric('isMissing')}
           FROM ${difference} FORCE INDEX (idx_difference_list)
          WHERE ${difference.shareMonth} = ${month} AND ${difference.partnerOrgId} = ${partnerOrgId}
            AND ${difference.id} >= ${page.fromId}

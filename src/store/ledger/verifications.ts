@@ -78,11 +78,13 @@ export async function listVerifiableBills(db: Db, ids: readonly string[]): Promi
 }
 
 /** The platform stations whose guards protect these bills. */
-export async function listStationsOfBills(db: Db, ids: readonly string[]): Promise<string[]> {
+export async function listStationsOfBills(db: Db, ids: readonly string[]) {
   if (ids.length === 0) return [];
-  const rows = await db.many(sql`SELECT ${pick(mapping, 'platformStationId')}
-      FROM ${bill} FORCE INDEX (PRIMARY) ${JOIN_STATION} WHERE ${bill.id} IN (${ids})`);
-  return rows.flatMap((row) => row.platformStationId ?? []);
+  const rows = await db.many(sql`SELECT ${pick(mapping, 'platformStationId')}, ${pick(bill, 'billYearMonth')}
+    FROM ${bill} FORCE INDEX (PRIMARY) ${JOIN_STATION} WHERE ${bill.id} IN (${ids})`);
+  return rows.flatMap(({ platformStationId, billYearMonth }) =>
+    platformStationId === null ? [] : { platformStationId, billYearMonth },
+  );
 }
 
 /** Returns those of these bills of which a newer push was accepted, but is not written yet. */

@@ -4,7 +4,7 @@ import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { ProjectCompanyTable } from '../entities/partner.ts';
 import { alias, insertInto, pick, type RowOf, type Statement, sql } from '../statement.ts';
-import { lockGuards, platformStationGuard } from '../tasks/guards.ts';
+import { guardFromMonth, lockGuards, NO_MONTH } from '../tasks/guards.ts';
 
 const v = alias(BankAccount, 'v');
 const company = alias(ProjectCompanyTable);
@@ -25,7 +25,7 @@ export async function lockSubjects(db: Db, kind: AccountKind, ids: readonly stri
   if (kind === 'PAYEE')
     return lockGuards(
       db,
-      ids.map((id) => ({ key: platformStationGuard(id) })),
+      ids.map((id) => guardFromMonth(id, NO_MONTH)),
     );
   await db.many(
     sql`SELECT ${pick(company, 'id')} FROM ${company} WHERE ${company.id} IN (${ids}) ORDER BY ${company.id} FOR UPDATE`,

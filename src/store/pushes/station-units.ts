@@ -133,3 +133,16 @@ export async function listLockedMonths(db: Db, ranges: readonly RowRange[]): Pro
              OR NOT ${isLaterInSql(partnerBill, { dataVersion: ROW_VERSION, acceptNo: push.acceptNo })})`,
   );
 }
+
+/** The oldest month of these rows, by the partner's station number. */
+export async function readOldestMonths(
+  db: Db,
+  ranges: readonly RowRange[],
+): Promise<Map<string | null, string>> {
+  const rows = await db.many(
+    sql`SELECT ${pick(pushedRow, 'partnerStationNo')}, MIN(${pushedRow.billYearMonth}) ${AS.text('month')}
+          FROM ${pushedRow} FORCE INDEX (PRIMARY) WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
+         GROUP BY ${pushedRow.partnerStationNo}`,
+  );
+  return new Map(rows.map((row) => [row.partnerStationNo, row.month]));
+}

@@ -13,7 +13,7 @@ import type { Db } from '../db.ts';
 import { StationGuard } from '../entities/engine.ts';
 import { isLockedElsewhere } from '../locked-elsewhere.ts';
 import { alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
-import { isLockWait, type Store, Transaction } from '../transaction.ts';
+import { isLockWait, type LockedGuard, type Store, Transaction } from '../transaction.ts';
 
 const g = alias(StationGuard);
 
@@ -68,6 +68,20 @@ export function kindOf(kind: GuardKind): number {
 export interface GuardWithFence {
   readonly key: GuardKey;
   readonly fence?: string;
+  /** The oldest bill month that the transaction changes. Default: `ALL_MONTHS`. */
+  readonly fromMonth?: string;
+}
+
+/** Sorts before every month. */
+export const ALL_MONTHS = '';
+/** Sorts after every month. For work that changes no month, or names its months later (`noteChangedMonths`). */
+export const NO_MONTH = '9999-99';
+
+export const olderOf = (one: string, other: string) => (one < other ? one : other);
+
+/** The guard of a platform station, for a change of this month or later ones. */
+export function guardFromMonth(platformStationId: string, fromMonth: string): GuardWithFence {
+  return { key: platformStationGuard(platformStationId), fromMonth };
 }
 
 const CHUNK_SIZE_MAX = 500;
@@ -83,11 +97,12 @@ export const periodOf = (time: Statement) => sql`FLOOR(UNIX_TIMESTAMP(${time}) /
  * @throws BusyError if another transaction holds a guard for too long, or a later lease was used
  */
 export async function lockGuards(db: Db, guards: readonly GuardWithFence[]): Promise<void> {
-  const locked = db instanceof Transaction ? db.lockedGuards : new Map<string, bigint>();
-  // Skip guards that this transaction has already locked with at least this fence. -1 stands for "not locked yet".
-  const wanted = guards.filter(
-    ({ key, fence }) => (locked.get(guardText(key)) ?? -1n) < BigInt(fence ?? NO_FENCE),
-  );
+  const locked = db instanceof Transaction ? db.lockedGuards : new Map<string, LockedGuard>();
+  // Skip guards that this transaction has already locked with at least this fence and these months.
+  const wanted = guards.filter(({ key, fence = NO_FENCE, fromMonth = ALL_MONTHS }) => {
+    const held = locked.get(guardText(key));
+    return held === undefined || BigInt(held.fence) < BigInt(fence) || fromMonth < held.fromMonth;
+  });
   const sorted = distinct(wanted);
   let affected = 0;
   for (let from = 0; from < sorted.length; from += CHUNK_SIZE_MAX)
@@ -95,7 +110,21 @@ export async function lockGuards(db: Db, guards: readonly GuardWithFence[]): Pro
   // An updated row counts twice, and an outdated lease updates nothing. So the fences are normally not read.
   const isEachFenceWritten = affected === 2 * sorted.length && sorted.length === wanted.length;
   if (!isEachFenceWritten) await rejectStaleFences(db, wanted);
-  for (const { key, fence } of sorted) locked.set(guardText(key), BigInt(fence ?? NO_FENCE));
+  for (const guard of sorted)
+    locked.set(guardText(guard.key), merged(guard, locked.get(guardText(guard.key))));
+}
+
+/** Adds months to guards that the transaction holds. Sends no statement if they were locked with these months. */
+export async function noteChangedMonths(
+  db: Db,
+  months: readonly { readonly stationId: string; readonly shareMonth: string }[],
+): Promise<void> {
+  if (!(db instanceof Transaction)) return;
+  const guards = months.map(({ stationId, shareMonth }) => guardFromMonth(stationId, shareMonth));
+  await lockGuards(
+    db,
+    guards.filter((guard) => holdsGuards(db, [guard])),
+  );
 }
 
 /** Whether this transaction has locked all these guards already. */
@@ -105,21 +134,31 @@ export function holdsGuards(tx: Transaction, guards: readonly GuardWithFence[]):
 
 const IS_LEASE_OUTDATED = sql`VALUES(${g.fence}) > 0 AND VALUES(${g.fence}) < ${g.fence}`;
 
+/** A guard collects months until it has not been locked for an hour. Then it begins again. */
+const HAS_RESTED = sql`VALUES(${g.lastPeriod}) > ${g.lastPeriod} + ${3_600 / PERIOD_SECONDS}`;
+
 /** @returns the affected rows, as the database counts them for an upsert */
-async function lockChunk(db: Db, chunk: readonly GuardWithFence[]): Promise<number> {
+async function lockChunk(db: Db, chunk: readonly Required<GuardWithFence>[]): Promise<number> {
   const lastPeriod = periodOf(sql`NOW()`);
-  const rows = chunk.map(({ key: { kind, partnerOrgId, platformStationId, partnerStationNo }, fence }) => ({
-    kind,
-    partnerOrgId,
-    platformStationId,
-    partnerStationNo,
-    fence: fence ?? NO_FENCE,
-    lastPeriod,
-  }));
+  const rows = chunk.map(
+    ({ key: { kind, partnerOrgId, platformStationId, partnerStationNo }, fence, fromMonth }) => ({
+      kind,
+      partnerOrgId,
+      platformStationId,
+      partnerStationNo,
+      fence,
+      fromMonth,
+      lastPeriod,
+    }),
+  );
   try {
+    // MySQL assigns from left to right, so the columns that others depend on come last.
     return await db.change(
       sql`${insertInto(StationGuard, rows)}
        ON DUPLICATE KEY UPDATE
+         ${g.fromMonth} = IF(${IS_LEASE_OUTDATED}, ${g.fromMonth},
+           IF(${HAS_RESTED}, VALUES(${g.fromMonth}), LEAST(${g.fromMonth}, VALUES(${g.fromMonth})))),
+         ${g.earlierPeriod} = IF(${HAS_RESTED} AND NOT (${IS_LEASE_OUTDATED}), ${g.lastPeriod}, ${g.earlierPeriod}),
          ${g.lastPeriod} = IF(${IS_LEASE_OUTDATED}, ${g.lastPeriod}, VALUES(${g.lastPeriod})),
          ${g.fence} = IF(${g.fence} <= VALUES(${g.fence}), VALUES(${g.fence}), ${g.fence})`,
     );
@@ -199,14 +238,23 @@ async function selectFences(
   return fences;
 }
 
-/** Each guard once, with its highest fence, in the order of `compareGuards`. */
-function distinct(guards: readonly GuardWithFence[]): GuardWithFence[] {
-  const byText = new Map<string, GuardWithFence>();
+/** Each guard once, in the order of `compareGuards`. */
+function distinct(guards: readonly GuardWithFence[]): Required<GuardWithFence>[] {
+  const byText = new Map<string, Required<GuardWithFence>>();
   for (const guard of guards) {
     const text = guardText(guard.key);
-    const known = byText.get(text);
-    if (known === undefined || BigInt(guard.fence ?? NO_FENCE) > BigInt(known.fence ?? NO_FENCE))
-      byText.set(text, guard);
+    byText.set(text, { key: guard.key, ...merged(guard, byText.get(text)) });
   }
   return [...byText.values()].sort((left, right) => compareGuards(left.key, right.key));
+}
+
+/** The higher fence and the older month. */
+function merged(
+  { fence = NO_FENCE, fromMonth = ALL_MONTHS }: GuardWithFence,
+  known: LockedGuard = { fence, fromMonth },
+): LockedGuard {
+  return {
+    fence: BigInt(fence) > BigInt(known.fence) ? fence : known.fence,
+    fromMonth: olderOf(fromMonth, known.fromMonth),
+  };
 }

@@ -6,7 +6,7 @@ import { BillLock, OrderBill } from '../../../store/entities/payment.ts';
 import { EarlierPayment } from '../../../store/entities/payment-result.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
-import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { inMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { EARLIER_PAYMENTS_BY_STATION } from '../../../store/inspection/scan-keys.ts';
 import { payableValueOf } from '../../../store/ledger/worth.ts';
 import { isLive } from '../../../store/payments/locks/bill-locks.ts';
@@ -54,7 +54,7 @@ function listIgnoredPayments(reader: Reader, range: KeyRange): Promise<FoundRow[
     month: earlier.billYearMonth,
   });
   return reader.many<FoundRow>(
-    sql`SELECT ${earlier.id.as('targetId')}, ${TOTAL_COUNT},
+    sql`SELECT ${earlier.id.as('targetId')}, ${TOTAL_COUNT}, ${earlier.platformStationId} scanKey,
             ${pick(earlier, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount')},
             ${pick(lock, 'paymentOrderId')}, ${orderBill.amount.as('amountInOrder')}
        FROM ${earlier} FORCE INDEX (uk_earlier_payment)
@@ -67,7 +67,7 @@ function listIgnoredPayments(reader: Reader, range: KeyRange): Promise<FoundRow[
         AND ${isLive(lock)} AND ${lock.partnerOrgId} = ${earlier.partnerOrgId}
        LEFT JOIN ${orderBill} ON ${orderBill.id} = ${lock.orderBillId}
        LEFT JOIN ${bill} ON ${bill.id} = ${orderBill.partnerBillId}
-      WHERE ${inRange([earlier.platformStationId], range)} AND ${earlier.live} = 1
+      WHERE ${inRange([earlier.platformStationId], range)} AND ${inMonths(earlier.billYearMonth, range)} AND ${earlier.live} = 1
         AND (${mapping.id} IS NULL OR ${orderBill.amount} + ${earlier.amount} + ${settled} > ${payableValueOf(bill)})
       ORDER BY ${earlier.id} ${FINDINGS_LIMIT}`,
   );

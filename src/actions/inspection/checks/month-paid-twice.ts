@@ -8,7 +8,7 @@ import {
 } from '../../../store/entities/payment-result.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
-import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { inMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { ORDER_BILLS_BY_STATION } from '../../../store/inspection/scan-keys.ts';
 import { isValidFor } from '../../../store/payments/results/paid-amounts.ts';
 import { alias, type Columns, pick, picked, sql } from '../../../store/statement.ts';
@@ -73,7 +73,7 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
          LEFT JOIN ${entry} FORCE INDEX (idx_settlement_entry_month)
            ON ${entry.platformStationId} = ${orderBills.platformStationId}
           AND ${entry.billYearMonth} = ${orderBills.billYearMonth}
-        WHERE ${inRange([orderBills.platformStationId], range)} GROUP BY ${orderBills.platformStationId},
+        WHERE ${inRange([orderBills.platformStationId], range)} AND ${inMonths(orderBills.billYearMonth, range)} GROUP BY ${orderBills.platformStationId},
           ${orderBills.billYearMonth}
        HAVING MIN(${orderBills.partnerOrgId}) <> MAX(${orderBills.partnerOrgId})
            OR MIN(${orderBills.partnerOrgId}) <> MAX(${earlier.partnerOrgId})

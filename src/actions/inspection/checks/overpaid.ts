@@ -12,7 +12,7 @@ import {
   type Reader,
   TOTAL_COUNT,
 } from '../../../store/inspection/found.ts';
-import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { inMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import {
   EARLIER_PAYMENTS_BY_STATION,
   PAID_BILLS,
@@ -75,6 +75,7 @@ export const overpaid: InvariantRule = {
 function listOverpaidByOrders(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listOverpaidBills(
     reader,
+    b.id,
     sql`(SELECT DISTINCT ${pick(payments, 'partnerBillId')} FROM ${payments}
        WHERE ${inRange([payments.partnerBillId], range)}) f
        JOIN ${b} ON ${b.id} = ${f.partnerBillId}
@@ -87,6 +88,7 @@ function listOverpaidByOrders(reader: Reader, range: KeyRange): Promise<FoundRow
 function listOverpaidEarlier(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listOverpaidBills(
     reader,
+    mapping.platformStationId,
     sql`${earlier} FORCE INDEX (uk_earlier_payment)
        STRAIGHT_JOIN ${mapping}
          ON ${mapping.partnerOrgId} = ${earlier.partnerOrgId}
@@ -94,7 +96,7 @@ function listOverpaidEarlier(reader: Reader, range: KeyRange): Promise<FoundRow[
        STRAIGHT_JOIN ${account} ON ${IS_MAPPING_OF_ACCOUNT}
        STRAIGHT_JOIN ${b}
          ON ${b.customerAccountId} = ${account.id} AND ${b.billYearMonth} = ${earlier.billYearMonth}
-      WHERE ${inRange([earlier.platformStationId], range)} AND ${earlier.live} = 1
+      WHERE ${inRange([earlier.platformStationId], range)} AND ${inMonths(earlier.billYearMonth, range)} AND ${earlier.live} = 1
         AND NOT EXISTS (SELECT 1 FROM ${payments} WHERE ${payments.partnerBillId} = ${b.id})`,
   );
 }
@@ -103,8 +105,9 @@ function listOverpaidEarlier(reader: Reader, range: KeyRange): Promise<FoundRow[
 function listOverpaidByOffsets(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listOverpaidBills(
     reader,
+    mapping.platformStationId,
     sql`(SELECT DISTINCT ${pick(entries, 'partnerBillId')} FROM ${entries}
-       WHERE ${inRange([entries.platformStationId], range)}) f
+       WHERE ${inRange([entries.platformStationId], range)} AND ${inMonths(entries.billYearMonth, range)}) f
        STRAIGHT_JOIN ${b} ON ${b.id} = ${f.partnerBillId}
        STRAIGHT_JOIN ${account} ON ${account.id} = ${b.customerAccountId}
        STRAIGHT_JOIN ${mapping} ON ${IS_MAPPING_OF_ACCOUNT}
@@ -128,12 +131,12 @@ const PAID = paidForMonth(MONTH);
  * Bills for which more was paid than they are worth now (DEC-4), unless the excess is written off.
  * @param source the text after FROM, which gives the bills `b` with their `mapping`
  */
-function listOverpaidBills(reader: Reader, source: Statement): Promise<FoundRow[]> {
+function listOverpaidBills(reader: Reader, scanKey: Statement, source: Statement): Promise<FoundRow[]> {
   const worth = payableValueOf(b);
   return reader.many<FoundRow>(
     sql`SELECT ${b.id.as('targetId')}, ${TOTAL_COUNT},
             ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
-            ${pick(b, 'pushId')}, ${PAID} paid, ${worth} payableInAll,
+            ${pick(b, 'pushId')}, ${scanKey} scanKey, ${PAID} paid, ${worth} payableInAll,
             ${PAID} - ${worth} - ${writtenOffForMonth(MONTH)} overpaid
        FROM ${source}
      HAVING overpaid > 0

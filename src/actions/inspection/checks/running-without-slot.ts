@@ -2,6 +2,8 @@
  * Inspection rule. A running task stores the number and the fence of the slot in which it was claimed. The fence grows
  * when the slot changes hands, so another fence means that the task's worker has lost the slot.
  */
+
+import { STAGES } from '../../../domain/tasks/stage.ts';
 import { TaskStatus } from '../../../domain/tasks/task-status.ts';
 import { StageSlot, Task } from '../../../store/entities/engine.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
@@ -57,9 +59,10 @@ function listTasksWithoutSlot(reader: Reader, range: KeyRange): Promise<FoundRow
   return reader.many<FoundRow>(
     sql`SELECT ${t.taskCode.as('targetId')}, ${TOTAL_COUNT},
             ${pick(t, 'stage', 'partnerOrgId', 'slotNo', 'slotFence')},
-            ${pick(t, 'worker', 'runningAttempt', 'startedTime')}
+            ${pick(t, 'worker', 'runningAttempt', 'startedTime')}, ${t.pushId} scanKey
        FROM ${t} FORCE INDEX (idx_task_push)
-      WHERE ${inRange([t.pushId], range)} AND ${t.status} = ${TaskStatus.RUNNING} AND NOT ${SLOT_IS_HELD}
+      WHERE ${inRange([t.pushId], range)} AND ${t.stage} IN (${STAGES})
+        AND ${t.status} = ${TaskStatus.RUNNING} AND NOT ${SLOT_IS_HELD}
       ORDER BY ${t.id} ${FINDINGS_LIMIT}`,
   );
 }

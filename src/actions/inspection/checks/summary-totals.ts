@@ -4,7 +4,7 @@
 import { IncomeDifference, ProjectIncomeDifference } from '../../../store/entities/difference.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
-import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { inMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { PROJECT_COMPANIES } from '../../../store/inspection/scan-keys.ts';
 import {
   AS,
@@ -76,8 +76,8 @@ const NAMES = TOTALS.map(([, , name]) => name);
  * that a month is also found if one of the two sides is missing. `shareMonth` is the bill month.
  */
 function listWrongSummaries(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const ofDifferences = inRange([differences.projectCompanyId], range);
-  const ofSummaries = inRange([summaries.projectCompanyId], range);
+  const ofDifferences = sql`${inRange([differences.projectCompanyId], range)} AND ${inMonths(differences.shareMonth, range)}`;
+  const ofSummaries = sql`${inRange([summaries.projectCompanyId], range)} AND ${inMonths(summaries.shareMonth, range)}`;
   const computedTotals = TOTALS.map(([, computed, name]) => sql`${computed} ${name}`);
   const negatedSummary = TOTALS.map(([stored]) => sql`-${stored}`);
   const deviations = NAMES.map((name) => sql`SUM(u.${name}) ${name}`);
@@ -88,8 +88,7 @@ function listWrongSummaries(reader: Reader, range: KeyRange): Promise<FoundRow[]
             ${t.shareMonth} billYearMonth, ${joined(NAMES, ', ')}
        FROM (SELECT ${u.projectCompanyId}, ${u.shareMonth}, ${joined(deviations, ', ')} FROM (
                SELECT ${pick(differences, 'projectCompanyId', 'shareMonth')}, ${joined(computedTotals, ', ')}
-               FROM ${differences}
-                WHERE ${ofDifferences} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
+               FROM ${differences} FORCE INDEX (idx_difference_project) WHERE ${ofDifferences} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
                 UNION ALL
                SELECT ${summaries.projectCompanyId}, ${summaries.shareMonth},
                       ${joined(negatedSummary, ', ')} FROM ${summaries} WHERE ${ofSummaries}) u

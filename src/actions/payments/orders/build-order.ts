@@ -35,7 +35,7 @@ import {
 import { listPaidAmounts } from '../../../store/payments/results/paid-amounts.ts';
 import { markApprovalsUsed } from '../../../store/payments/selection/double-payments.ts';
 import { countSelection, dropBills } from '../../../store/payments/selection/session-bills.ts';
-import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
+import { guardFromMonth, lockGuards } from '../../../store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../../store/tasks/running-tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { checkStations, type JudgedBill } from '../../ledger/check-stations.ts';
@@ -56,10 +56,11 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
 
   // 1. Take the next stations of the selection, and lock their guards.
   const billsMax = progress.batchSize ?? BILLS_PER_STEP;
-  const stations = await listStationsToReserve(tx, session.id, progress.lastItemId, billsMax);
+  const next = await listStationsToReserve(tx, session.id, progress.lastItemId, billsMax);
+  const stations = next.map((one) => one.platformStationId);
   await lockGuards(
     tx,
-    stations.map((station) => ({ key: platformStationGuard(station) })),
+    next.map((one) => guardFromMonth(one.platformStationId, one.fromMonth)),
   );
   // Marks the phase as running. Throws if it has ended and must not run again.
   beginPhase(task, submit);

@@ -72,16 +72,15 @@ export async function listStationsToReserve(
   sessionId: string,
   afterStationId: string,
   billsMax: number,
-): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(nextBills, 'platformStationId')}
-       FROM (SELECT ${pick(sessionBills, 'platformStationId')} FROM ${sessionBills} FORCE INDEX (PRIMARY)
+) {
+  return db.many(
+    sql`SELECT ${pick(nextBills, 'platformStationId')}, MIN(${nextBills.billYearMonth}) ${AS.text('fromMonth')}
+       FROM (SELECT ${pick(sessionBills, 'platformStationId', 'billYearMonth')} FROM ${sessionBills} FORCE INDEX (PRIMARY)
               WHERE ${sessionBills.sessionId} = ${sessionId} AND ${sessionBills.platformStationId} > ${afterStationId}
               ORDER BY ${sessionBills.platformStationId}, ${sessionBills.billYearMonth}
               LIMIT ${billsMax}) next_bills
-      ORDER BY ${nextBills.platformStationId}`,
+      GROUP BY ${nextBills.platformStationId} ORDER BY ${nextBills.platformStationId}`,
   );
-  return rows.map((row) => row.platformStationId);
 }
 
 const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
