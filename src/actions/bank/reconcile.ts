@@ -9,6 +9,7 @@ import { matchLines } from '../../domain/bank/match-lines.ts';
 import { addDays } from '../../domain/month.ts';
 import { inBackground } from '../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../engine/scheduler/scheduler.ts';
+import { HOUR_MS, watchChanges } from '../../engine/scheduler/watch-changes.ts';
 import { type Account, listAccounts, lockReconciliation } from '../../store/bank/accounts.ts';
 import { listEntriesBy } from '../../store/bank/journal.ts';
 import { isJournalComplete, readChangeMark } from '../../store/bank/journal-sources.ts';
@@ -30,20 +31,14 @@ import { writeJournal } from './write-journal.ts';
 
 const STEP_SIZE = 500;
 const RUN_EVERY_MS = 2_000;
-/** Ids may be committed out of their order, and so leave the mark as it was. */
-const REST_MAX_MS = 5 * 60_000;
 
 export function reconcileRegularly(): BackgroundJob {
-  let last = { mark: '', endMs: 0 };
+  const versionOf = watchChanges(HOUR_MS);
+  let done = '';
   return inBackground('reconcile', RUN_EVERY_MS, async ({ store, stopping }) => {
-    const mark = await readChangeMark(store);
-    if (
-      mark === last.mark &&
-      performance.now() - last.endMs < REST_MAX_MS &&
-      (await isJournalComplete(store))
-    )
-      return;
-    if (await reconcile(store, stopping)) last = { mark, endMs: performance.now() };
+    const version = versionOf(await readChangeMark(store));
+    if (version === done && (await isJournalComplete(store))) return;
+    if (await reconcile(store, stopping)) done = version;
   });
 }
 

@@ -7,6 +7,8 @@ import { amount } from '../../domain/money.ts';
 import { type Bills, partsOf, RECEIVED_PARTS, sumOfBills } from '../../domain/overview/today.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { backlogByStage, largestBacklogs, type WaitingWork } from '../../domain/tasks/waiting-work.ts';
+import { DAY_MS, watchChanges } from '../../engine/scheduler/watch-changes.ts';
+import { readActivityMark } from '../../store/activity-marks.ts';
 import type { Db } from '../../store/db.ts';
 import { countWaitingDeliveries } from '../../store/events/deliveries.ts';
 import { findHistoryLength } from '../../store/history-length.ts';
@@ -99,6 +101,30 @@ export async function readInspection(db: Db): Promise<Pick<FigureParts, 'inspect
         broken: outcome === 'BROKEN',
       })),
     },
+  };
+}
+
+/** `readInspection` and `readMonth` for regular use: they read again only after a change. */
+export function restingReaders(db: Db) {
+  const versionOf = watchChanges(DAY_MS);
+  return {
+    inspection: remembered(
+      async () => (await findLatestInspection(db))?.endedTime,
+      () => readInspection(db),
+    ),
+    month: remembered(
+      async () => versionOf(await readActivityMark(db)),
+      () => readMonth(db),
+    ),
+  };
+}
+
+function remembered<Value>(readVersion: () => Promise<unknown>, read: () => Promise<Value>) {
+  let last: { readonly version: unknown; readonly value: Value } | null = null;
+  return async () => {
+    const version = await readVersion();
+    if (last === null || last.version !== version) last = { version, value: await read() };
+    return last.value;
   };
 }
 

@@ -18,11 +18,10 @@ import { withTimeout } from '../../telemetry/metrics/with-timeout.ts';
 import {
   readDeliveries,
   readHistory,
-  readInspection,
   readMessages,
-  readMonth,
   readUnmatchedResults,
   readWork,
+  restingReaders,
 } from './figures.ts';
 import { readRegularly } from './read-figures.ts';
 
@@ -76,6 +75,7 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
     readDisk: dependencies.readDisk,
     readPool: () => readPoolFigures(dependencies.store),
   });
+  const resting = restingReaders(monitoringStore);
   return {
     ...metrics,
     countRequest: createRequestCounter(metrics.registry),
@@ -84,7 +84,7 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
       readRegularly('read figures', metrics.figures, [
         { name: 'open work', everyMs, read: () => readWork(monitoringStore) },
         { name: 'unmatched results', everyMs, read: () => readUnmatchedResults(monitoringStore) },
-        { name: 'the latest inspection', everyMs, read: () => readInspection(monitoringStore) },
+        { name: 'the latest inspection', everyMs, read: resting.inspection },
         {
           name: 'waiting messages',
           everyMs,
@@ -108,7 +108,7 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
         {
           name: 'the month in yuan',
           everyMs: MONTH_FACTOR * everyMs,
-          read: () => readMonth(monitoringStore),
+          read: resting.month,
         },
       ]),
     ],

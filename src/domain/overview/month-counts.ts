@@ -69,7 +69,7 @@ const PAUSE_MIN_MS = 10_000;
 const PAUSE_FACTOR = { recent: 30, older: 200 };
 /** Work goes on for a while after the last known change: it is known only to five minutes, and tasks follow it. */
 const SETTLED_AFTER_MS = 15 * 60_000;
-/** Some changes leave no sign, such as the start of a new month. */
+/** A count of this age is confirmed or repeated. */
 const AGE_MAX_MS = 60 * 60_000;
 
 export interface CountAge {
@@ -81,7 +81,18 @@ export interface CountAge {
 export function isCountDue(count: CountAge | undefined, isRecent: boolean, quietMs: number): boolean {
   // A negative age means that the clock was set back.
   if (count === undefined || count.ageMs < 0 || count.ageMs >= AGE_MAX_MS) return true;
-  if (quietMs - count.ageMs >= SETTLED_AFTER_MS) return false;
+  if (wasQuietSince(count, quietMs)) return false;
   const factor = isRecent ? PAUSE_FACTOR.recent : PAUSE_FACTOR.older;
   return count.ageMs >= Math.max(PAUSE_MIN_MS, count.durationMs * factor);
+}
+
+export function wasQuietSince(count: CountAge, quietMs: number): boolean {
+  return quietMs - count.ageMs >= SETTLED_AFTER_MS;
+}
+
+/** These figures also depend on orders and bank accounts, whose changes name no month. */
+export function hasOpenPayments({ parts }: MonthFigures): boolean {
+  return parts.some(
+    ({ code, bills }) => bills > 0 && ['PAYABLE', 'IN_PAYMENT', 'PAYMENT_FAILED'].includes(code),
+  );
 }

@@ -104,3 +104,12 @@ export async function saveCount(db: Db, { month, figures, companies, durationMs 
           ${counts.countTime} = VALUES(${counts.countTime}), ${counts.durationMs} = VALUES(${counts.durationMs})`,
   );
 }
+
+/** Dates the stored figures of unchanged months forward. @param agoMs when they were found to be unchanged */
+export async function confirmCounts(db: Db, months: readonly string[], agoMs: number): Promise<void> {
+  if (months.length === 0) return;
+  await db.change(
+    sql`UPDATE ${counts} SET ${counts.countTime} = NOW(3) - INTERVAL ${Math.ceil(agoMs) * 1_000} MICROSECOND
+         WHERE ${counts.billYearMonth} IN (${months})`,
+  );
+}

@@ -275,10 +275,12 @@ export async function removeAged(
   { now, days }: AgeLimit,
   limit: number,
 ): Promise<Removal> {
-  const oldest = await db.many(
+  const oldest = await listOldest(
+    db,
+    limit,
     sql`SELECT ${pick(table, 'id')}, ${table.createTime} < CAST(${now} AS DATETIME(3)) - INTERVAL ${days} DAY
                  ${AS.numeric('aged')} FROM ${table}
-      WHERE ${table.createTime} <= ${now} ORDER BY ${table.id} LIMIT ${limit}`,
+      WHERE ${table.createTime} <= ${now} ORDER BY ${table.id}`,
   );
   const firstYoung = oldest.findIndex((row) => Number(row.aged) === 0);
   return removeByKey(db, table, table.id, firstYoung === -1 ? oldest : oldest.slice(0, firstYoung), limit);
@@ -300,13 +302,15 @@ export async function removeAgedTasks(
   { now, days }: AgeLimit,
   limit: number,
 ): Promise<Removal> {
-  const oldest = await db.many(
+  const oldest = await listOldest(
+    db,
+    limit,
     sql`SELECT ${pick(tasks, 'id')},
             COALESCE(${tasks.finishedTime}, ${tasks.updateTime})
               < CAST(${now} AS DATETIME(3)) - INTERVAL ${days} DAY ${AS.numeric('aged')}
        FROM ${tasks} FORCE INDEX (idx_task_push)
       WHERE ${tasks.pushId} = ${NO_PUSH} AND ${tasks.stage} = ${stage} AND ${tasks.status} = ${TaskStatus.SUCCESS}
-      ORDER BY ${tasks.id} LIMIT ${limit}`,
+      ORDER BY ${tasks.id}`,
   );
   const aged = agedOf(oldest);
   if (aged.length === 0) return { removed: {}, more: false };
@@ -315,4 +319,12 @@ export async function removeAgedTasks(
 
 function agedOf(rows: readonly { readonly id: string; readonly aged: number | string }[]) {
   return rows.filter((row) => Number(row.aged) === 1);
+}
+
+/** In most runs nothing is old enough, which the first few rows show. */
+const PROBED_ROWS = 10;
+
+async function listOldest(db: Db, limit: number, select: Statement<{ id: string; aged: number | string }>) {
+  const first = await db.many(sql`${select} LIMIT ${Math.min(PROBED_ROWS, limit)}`);
+  return agedOf(first).length === 0 ? [] : db.many(sql`${select} LIMIT ${limit}`);
 }

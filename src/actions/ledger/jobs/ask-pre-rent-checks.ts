@@ -6,11 +6,16 @@
  * The job reads the table of differences in ranges of its key, a few in each run, and rests after the last range. For
  * a partner with such bills it requests a full refresh, which recalculates all its accounts and includes the check. If
  * that does not help, the job waits longer before each further request.
+ *
+ * A search reads all years. After one that found nothing, the next waits for work that has failed or was cancelled, or
+ * for four weeks (RUN-37).
  */
 
 import type { Engine } from '../../../engine/engine.ts';
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
+import { DAY_MS } from '../../../engine/scheduler/watch-changes.ts';
 import { Partner } from '../../../store/entities/partner.ts';
+import { hasWorkEndedUndone } from '../../../store/inspection/changes.ts';
 import {
   BEFORE_ALL,
   findRangeEnd,
@@ -25,6 +30,7 @@ import { requestFullRefresh } from '../request-full-refresh.ts';
 
 const RUN_EVERY_MS = 5_000;
 const REST_MS = 600_000;
+const REST_MAX_MS = 28 * DAY_MS;
 const KEYS_PER_RANGE = 20_000;
 const RANGES_PER_RUN = 5;
 /** Pause before the next request for the same partner. It doubles each time. */
@@ -45,19 +51,39 @@ export function askPreRentChecks(options: PreRentCheckOptions = {}): SchedulerJo
   const backOffs = new Map<string, PartnerBackOff>();
   let after: KeySpan['after'] = start;
   let restUntilMs = 0;
+  /** When the current or last search began. Null if that search has found bills, or there was none. */
+  let cleanSinceMs: number | null = null;
+  let isSearching = false;
+
+  async function isSearchDue({ store }: Engine): Promise<boolean> {
+    if (cleanSinceMs === null) return true;
+    const cleanMs = monotonicMs() - cleanSinceMs;
+    return cleanMs >= REST_MAX_MS || hasWorkEndedUndone(store, cleanMs);
+  }
 
   async function runOnce(engine: Engine): Promise<void> {
     if (monotonicMs() < restUntilMs) return;
+    if (!isSearching) {
+      isSearching = await isSearchDue(engine);
+      if (!isSearching) {
+        restUntilMs = monotonicMs() + restMs;
+        return;
+      }
+      cleanSinceMs = monotonicMs();
+    }
     for (let ranges = 0; ranges < rangesPerRun; ranges++) {
       // An `upTo` of null stands for the end of the table.
       const upTo = await findRangeEnd(engine.store, key, { after, upTo: null });
       const range = { after, upTo };
-      for (const partnerOrgId of await listPartnersWithUncheckedBills(engine.store, range))
+      const partners = await listPartnersWithUncheckedBills(engine.store, range);
+      if (partners.length > 0) cleanSinceMs = null;
+      for (const partnerOrgId of partners)
         await requestWithBackOff(engine, backOffs, partnerOrgId, range).catch((error: unknown) =>
           engine.observer.warn(`pre-rent checks of partner ${partnerOrgId}`, error),
         );
       after = upTo ?? start;
       if (upTo !== null) continue;
+      isSearching = false;
       restUntilMs = monotonicMs() + restMs;
       return;
     }

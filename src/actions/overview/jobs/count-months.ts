@@ -1,19 +1,27 @@
 /** Counts the months that are too large to be counted in a request, and stores their figures (CON-14). */
 import { addMonths, shanghaiMonth } from '../../../domain/month.ts';
 import {
+  type CountAge,
+  hasOpenPayments,
   isCountDue,
   monthsToCount,
   STATION_MONTHS_IN_REQUEST_MAX,
+  wasQuietSince,
 } from '../../../domain/overview/month-counts.ts';
 import { inBackground } from '../../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
+import { HOUR_MS, watchChanges } from '../../../engine/scheduler/watch-changes.ts';
+import { readActivityMark } from '../../../store/activity-marks.ts';
 import { readMonthTimeMs } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
+import { findOldestChangedMonth } from '../../../store/inspection/changes.ts';
 import { findDefaultMonth } from '../../../store/ledger/default-month.ts';
 import { sumCompanyPayments } from '../../../store/overview/company-months.ts';
 import {
+  confirmCounts,
   countStationsUpTo,
   listBillMonths,
+  listCountedMonths,
   readCountAges,
   readQuietMs,
   saveCount,
@@ -22,27 +30,78 @@ import { monotonicMs } from '../../../telemetry/clock.ts';
 import { countMonth } from '../count-month.ts';
 import { areAllCountedInRequests } from '../read-months.ts';
 
-const RUN_EVERY_MS = 5_000;
+/** The shortest pause between two counts of a month. */
+const RUN_EVERY_MS = 10_000;
 
 export function countMonths(): BackgroundJob {
-  return inBackground('count-months', RUN_EVERY_MS, ({ store, stopping }) => countDueMonths(store, stopping));
+  const versionOf = watchChanges(HOUR_MS);
+  let pass = { version: '', done: new Set<string>(), isComplete: false };
+  return inBackground('count-months', RUN_EVERY_MS, async ({ store, stopping }) => {
+    const version = versionOf(await readActivityMark(store));
+    if (version !== pass.version) pass = { version, done: new Set(), isComplete: false };
+    pass.isComplete ||= await countDueMonths(store, stopping, pass.done);
+  });
 }
 
-export async function countDueMonths(db: Db, stopping?: AbortSignal): Promise<void> {
+/**
+ * @param done the months that need no count until the next change; the function adds to them
+ * @returns false if a month has to wait for the end of its pause
+ */
+export async function countDueMonths(
+  db: Db,
+  stopping?: AbortSignal,
+  done = new Set<string>(),
+): Promise<boolean> {
   const defaultMonth = await findDefaultMonth(db);
   const months = monthsToCount(await listBillMonths(db), defaultMonth);
-  if (areAllCountedInRequests(await countStationsUpTo(db, STATION_MONTHS_IN_REQUEST_MAX + 1), months)) return;
-  const current = shanghaiMonth(await readMonthTimeMs(db));
+  const stations = await countStationsUpTo(db, Math.floor(STATION_MONTHS_IN_REQUEST_MAX / months.length) + 1);
+  if (areAllCountedInRequests(stations, months)) return true;
+  const nowMs = await readMonthTimeMs(db);
+  const current = shanghaiMonth(nowMs);
   const ages = await readCountAges(db);
   const quietMs = await readQuietMs(db);
+  const isRecent = (month: string) => month <= defaultMonth && month >= addMonths(defaultMonth, -1);
   // People also open the two latest months before these have any bill.
-  for (const month of new Set([...months, addMonths(current, -1), current])) {
-    if (stopping?.aborted) return;
-    const isRecent = month <= defaultMonth && month >= addMonths(defaultMonth, -1);
-    if (!isCountDue(ages.get(month), isRecent, quietMs)) continue;
+  const open = [...new Set([...months, addMonths(current, -1), current])].filter((month) => !done.has(month));
+  const rested = open.filter((month) => isCountDue(ages.get(month), isRecent(month), 0));
+  const due = rested.filter((month) => isCountDue(ages.get(month), isRecent(month), quietMs));
+  const unchanged = await confirmUnchanged(db, new Map([...ages].filter(([month]) => due.includes(month))), {
+    nowMs,
+    quietMs,
+  });
+  for (const month of due.filter((one) => !unchanged.includes(one))) {
+    if (stopping?.aborted) return false;
     const startMs = monotonicMs();
     const figures = await countMonth(db, month);
     const companies = await sumCompanyPayments(db, month, null);
     await saveCount(db, { month, figures, companies, durationMs: Math.round(monotonicMs() - startMs) });
   }
+  for (const month of rested) done.add(month);
+  return rested.length === open.length;
+}
+
+/** Each calendar month begins with new counts, for changes that leave no sign. @returns the confirmed months */
+async function confirmUnchanged(
+  db: Db,
+  ages: ReadonlyMap<string, CountAge>,
+  { nowMs, quietMs }: { readonly nowMs: number; readonly quietMs: number },
+): Promise<string[]> {
+  if (ages.size === 0) return [];
+  const startMs = monotonicMs();
+  const candidates = (await listCountedMonths(db))
+    .filter(({ month, figures }) => {
+      const age = ages.get(month);
+      if (age === undefined || age.ageMs < 0 || shanghaiMonth(nowMs - age.ageMs) !== shanghaiMonth(nowMs))
+        return false;
+      return wasQuietSince(age, quietMs) || !hasOpenPayments(figures);
+    })
+    .map(({ month }) => month);
+  if (candidates.length === 0) return [];
+  const changedFrom = await findOldestChangedMonth(
+    db,
+    Math.max(...candidates.map((month) => ages.get(month)!.ageMs)),
+  );
+  const unchanged = candidates.filter((month) => month < changedFrom);
+  await confirmCounts(db, unchanged, monotonicMs() - startMs);
+  return unchanged;
 }

@@ -4,10 +4,13 @@
  * they are complete (COV-4). To open a push is to add this row.
  *
  * Each run checks the newest pushes and one page of older ones. A push is opened if no completion is recorded for it,
- * or if it completed with exceptions (such as failed bills) and its bills have changed since, after a retry.
+ * or if it completed with exceptions (such as failed bills) and its bills have changed since, after a retry. After the oldest
+ * page, the job rests until a push arrives or a person changes something.
  */
 import { completionOf } from '../../../domain/pushes/completion.ts';
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
+import { DAY_MS, watchChanges } from '../../../engine/scheduler/watch-changes.ts';
+import { readRequestMark } from '../../../store/activity-marks.ts';
 import type { Db } from '../../../store/db.ts';
 import { listCompletions } from '../../../store/pushes/completions.ts';
 import { readPlaces } from '../../../store/pushes/coverage.ts';
@@ -22,10 +25,15 @@ const COMPARED_MAX = 3;
 export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
   /** The next page begins below this id. Null: at the newest push. */
   let beforePushId: string | null = null;
+  const versionOf = watchChanges(7 * DAY_MS);
+  /** The version at which the last complete pass began, and that of the current pass. */
+  const pass = { done: '', current: '' };
   return {
     name: 'find-forgotten-pushes',
     everyMs,
     runOnce: async ({ store }) => {
+      if (beforePushId === null) pass.current = versionOf(await readRequestMark(store));
+      if (pass.current === pass.done) return;
       // Every run checks the newest page, too, so that a new push does not wait until all older pages are done.
       if (beforePushId !== null) await addMissingData(store, null);
       const { unopened, lastPushId } = await addMissingData(store, beforePushId);
@@ -35,6 +43,7 @@ export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
       // Continue after the last compared push, or after the page. After the oldest page, `lastPushId` is null.
       beforePushId =
         withExceptions.length > COMPARED_MAX ? withExceptions[COMPARED_MAX - 1]!.pushId : lastPushId;
+      if (beforePushId === null) pass.done = pass.current;
     },
   };
 }

@@ -1,0 +1,39 @@
+/** Texts that change when something happens, and cost a few rows. Jobs rest while they stay the same (RUN-37). */
+import type { Db } from './db.ts';
+import { OperationAudit, StageSlot, StationGuard, Task } from './entities/engine.ts';
+import { Push } from './entities/push.ts';
+import { UnmatchedResult } from './entities/unmatched-result.ts';
+import { AS, alias, joined, type Statement, sql } from './statement.ts';
+
+const audit = alias(OperationAudit);
+const guard = alias(StationGuard);
+const push = alias(Push);
+const report = alias(UnmatchedResult);
+const slot = alias(StageSlot);
+const task = alias(Task);
+
+const REQUESTS = [
+  sql`(SELECT MAX(${audit.id}) FROM ${audit})`,
+  sql`(SELECT MAX(${push.pushId}) FROM ${push})`,
+];
+
+/** Changes with each push, and with each change that a person makes. */
+export function readRequestMark(db: Db): Promise<string> {
+  return readMark(db, REQUESTS);
+}
+
+/** Also changes with the bank's reports, with the month in Shanghai, and all the time while tasks run or wait. */
+export function readActivityMark(db: Db): Promise<string> {
+  return readMark(db, [
+    ...REQUESTS,
+    sql`(SELECT MAX(${report.id}) FROM ${report})`,
+    sql`(SELECT MAX(${guard.lastPeriod}) FROM ${guard})`,
+    sql`MONTH(UTC_TIMESTAMP() + INTERVAL 8 HOUR)`,
+    sql`(SELECT NOW(6) FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1 LIMIT 1)`,
+    sql`(SELECT NOW(6) FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL LIMIT 1)`,
+  ]);
+}
+
+async function readMark(db: Db, parts: readonly Statement[]): Promise<string> {
+  return (await db.one(sql`SELECT CONCAT_WS(' ', ${joined(parts, ', ')}) ${AS.text('mark')}`)).mark;
+}
