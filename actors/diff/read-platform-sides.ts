@@ -11,7 +11,7 @@ import {
   listPlatformBillSides,
 } from '../../src/store/ledger/difference-inputs.ts';
 import { listStationsMappedTo, unmappedStation } from '../../src/store/pushes/station-units.ts';
-import { guardFromMonth, lockGuards, NO_MONTH } from '../../src/store/tasks/guards.ts';
+import { guardFromMonth, lockGuards, NO_MONTH, olderOf } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import {
   groupPlatformSides,
@@ -31,7 +31,9 @@ export async function lockPlatformStations(
   const ids = entries.map((station) => station.platformStationId);
   await lockGuards(
     tx,
-    ids.map((id) => guardFromMonth(id, NO_MONTH)),
+    entries.map(({ platformStationId, bills }) =>
+      guardFromMonth(platformStationId, bills.map((bill) => bill.billYearMonth).reduce(olderOf, NO_MONTH)),
+    ),
   );
   const mappings = await listStationsMappedTo(tx, partnerOrgId, ids);
   return entries.map((entry) => ({ entry, mapping: mappings.get(entry.platformStationId) ?? UNMAPPED }));

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { overpaid } from '../../src/actions/inspection/checks/overpaid.ts';
 import { snapshotBehind } from '../../src/actions/inspection/checks/snapshot-behind.ts';
+import { inspect } from '../../src/actions/inspection/inspect.ts';
 import type { InvariantRule } from '../../src/actions/inspection/rule.ts';
 import { workload } from '../../src/api/tasks/workload.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -241,6 +242,13 @@ describe('console: operations', function () {
         await button(words.inspect).waitFor();
         await settle(page);
         await page.getByRole('heading', { level: 1, name: words.findings }).waitFor();
+      });
+
+      it('INV-3 the page says how far the round is', async () => {
+        for (const scope of ['EVERYTHING', 'CHANGES'] as const)
+          await inspect(world.system.store, [overpaid], { trigger: 'SCHEDULE', scope });
+        await visit.open('/findings');
+        await page.getByText(/28 .* 100%/).waitFor();
       });
 
       it('INV-1 a finding says what is wrong and what to do, and offers a refresh only if that corrects it', async () => {

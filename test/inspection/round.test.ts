@@ -21,7 +21,13 @@ import { FINDINGS_SHOWN_MAX } from '../../src/store/inspection/found.ts';
 import { findLatestInspection } from '../../src/store/inspection/inspections.ts';
 import { listCountedMonths } from '../../src/store/overview/month-counts.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import { ALL_MONTHS, guardFromMonth, lockGuards } from '../../src/store/tasks/guards.ts';
+import {
+  ALL_MONTHS,
+  guardFromMonth,
+  lockGuards,
+  NO_MONTH,
+  noteChangedMonths,
+} from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
@@ -129,6 +135,21 @@ describe('inspection: changed months and the round', () => {
     await touch(OLD);
     await touch(NEW);
     expect(await found(0)).to.deep.equal([2, 0]);
+  });
+
+  it('INV-2 a transaction can name its months after it has locked the guards', async () => {
+    await plant(OLD, null);
+    await store.transaction('test', async (tx) => {
+      await lockGuards(
+        tx,
+        stations.map((id) => guardFromMonth(id, NO_MONTH)),
+      );
+      await noteChangedMonths(
+        tx,
+        [OLD, NEW].map((shareMonth) => ({ stationId: stations[0], shareMonth })),
+      );
+    });
+    expect(await found(0)).to.deep.equal([1, 0]);
   });
 
   it('INV-2 all months count as changed if a guard has dropped some that were not inspected', async () => {

@@ -120,10 +120,21 @@ export async function noteChangedMonths(
   months: readonly { readonly stationId: string; readonly shareMonth: string }[],
 ): Promise<void> {
   if (!(db instanceof Transaction)) return;
-  const guards = months.map(({ stationId, shareMonth }) => guardFromMonth(stationId, shareMonth));
-  await lockGuards(
-    db,
-    guards.filter((guard) => holdsGuards(db, [guard])),
+  const older = new Map<string, string>();
+  for (const { stationId, shareMonth } of months) {
+    const name = guardText(platformStationGuard(stationId));
+    const held = db.lockedGuards.get(name);
+    if (held === undefined || held.fromMonth <= shareMonth) continue;
+    db.lockedGuards.set(name, { ...held, fromMonth: shareMonth });
+    older.set(stationId, shareMonth);
+  }
+  if (older.size === 0) return;
+  await db.change(
+    sql`UPDATE JSON_TABLE(${JSON.stringify([...older])}, '$[*]'
+            COLUMNS (id BIGINT UNSIGNED PATH '$[0]', oldest CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
+          STRAIGHT_JOIN ${g} FORCE INDEX (PRIMARY) ON ${g.kind} = ${PLATFORM_STATION}
+            AND ${g.partnerOrgId} = ${NO_PARTNER} AND ${g.platformStationId} = v.id AND ${g.partnerStationNo} = ''
+           SET ${g.fromMonth} = LEAST(${g.fromMonth}, v.oldest COLLATE utf8mb4_bin)`,
   );
 }
 
