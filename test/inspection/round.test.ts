@@ -41,11 +41,11 @@ import {
   PlatformBills,
   ProjectDifferences,
   PushCompletions,
-  Tasks,
   Versions,
 } from '../support/database/tables.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
 import { makeEngine, makeTask } from '../support/engine/engine.ts';
+import { changeTasks } from '../support/engine/tasks.ts';
 import { makeMappings } from '../support/rows/factory.ts';
 import { ADMIN_TOKEN, startTestSystem } from '../support/system/rooftally.ts';
 import { onDay } from './inspect-set-up.ts';
@@ -86,7 +86,7 @@ describe('inspection: changed months and the round', () => {
       sql`SELECT ${pick(Mappings, 'platformStationId')} FROM ${Mappings} LIMIT 2`,
     );
     stations = [mappings[0]!.platformStationId!, mappings[1]!.platformStationId!];
-    for (const table of [Orders, Versions, alias(SubmitBatchTable), Partners, Tasks])
+    for (const table of [Orders, Versions, alias(SubmitBatchTable), Partners])
       await store.change(sql`UPDATE ${table} SET ${table.updateTime} = '2020-01-01'`);
     await store.change(sql`UPDATE ${PushCompletions} SET ${PushCompletions.completedAt} = '2020-01-01'`);
     await store.change(sql`DELETE FROM ${OpenPushes}`);
@@ -95,7 +95,8 @@ describe('inspection: changed months and the round', () => {
   beforeEach(async () => {
     await repair();
     await ageGuards();
-    await store.change(sql`DELETE FROM ${Tasks}`);
+    await changeTasks(store, { stage: 'account-shard' }, { status: TaskStatus.SUCCESS });
+    await changeTasks(store, { stage: 'account-full' }, { status: TaskStatus.SUCCESS });
     await store.change(sql`DELETE FROM ${InspectionRuns}`);
     expect(await found(0)).to.deep.equal([0, 0]);
   });
@@ -217,7 +218,7 @@ describe('inspection: changed months and the round', () => {
     );
     await makeTask(store, 'refresh', { stage: 'account-full', push_id: 0, partner_org_id: partnerOrgId });
     expect(await found(ROUND_NIGHTS)).to.deep.equal([0, 0]);
-    await store.change(sql`UPDATE ${Tasks} SET ${Tasks.status} = ${TaskStatus.SUCCESS}`);
+    await changeTasks(store, { stage: 'account-full' }, { status: TaskStatus.SUCCESS });
     expect(await found(ROUND_NIGHTS)).to.deep.equal([1, 0]);
   });
 
