@@ -14,7 +14,7 @@ const REASON_WORDS: Readonly<Record<string, string>> = {
 export async function enterResults(scene: Scene, order: Submitted) {
   const { world, say, partnerOrgId, bills } = scene;
   // The order contains the four middle bills of the scene's six.
-  const [firstPaid, secondPaid, returned, unqualified] = await orderBillsOf(scene, order, bills.slice(1, 5));
+  const [firstPaid, secondPaid, unpaid, unqualified] = await orderBillsOf(scene, order, bills.slice(1, 5));
   const orderPath = `${ADMIN_API}/payment-orders/${order.orderId}`;
   const version = { paymentOrderVersionId: order.versionId };
   say({
@@ -28,8 +28,8 @@ export async function enterResults(scene: Scene, order: Submitted) {
     unqualifiedBills: [{ orderBillId: unqualified!.orderBillId, reason: 'meter read wrongly' }],
   });
   say({
-    en: `   The bank has paid ${grouped(firstPaid!.amount)} CNY and ${grouped(secondPaid!.amount)} CNY. ${grouped(returned!.amount)} CNY was returned, because the account is closed.`,
-    zh: `   银行已支付 ${grouped(firstPaid!.amount)} 元和 ${grouped(secondPaid!.amount)} 元；${grouped(returned!.amount)} 元被退回：账户已注销。`,
+    en: `   The bank has paid ${grouped(firstPaid!.amount)} CNY and ${grouped(secondPaid!.amount)} CNY. The payment of ${grouped(unpaid!.amount)} CNY has failed, because the account is closed.`,
+    zh: `   银行已支付 ${grouped(firstPaid!.amount)} 元和 ${grouped(secondPaid!.amount)} 元；${grouped(unpaid!.amount)} 元付款失败：账户已注销。`,
   });
   const paidTime = new Date().toISOString();
   const paid = [firstPaid!, secondPaid!].map(({ orderBillId, amount }) => ({
@@ -39,7 +39,7 @@ export async function enterResults(scene: Scene, order: Submitted) {
     amount,
     paidTime,
   }));
-  const { orderBillId } = returned!;
+  const { orderBillId } = unpaid!;
   const failed = {
     eventId: `demo-${order.versionId}-${orderBillId}`,
     outcome: 'FAILED',
@@ -61,8 +61,8 @@ export async function enterResults(scene: Scene, order: Submitted) {
       zh: `   屋顶 ${bill.platformStationId}：已释放（${bill.releaseReason}）`,
     });
   say({
-    en: '   The two paid bills now have the status PAID. The bill whose payment was returned can be selected again.',
-    zh: '   已付款的两张账单状态为 PAID；被退回的一张可以重新选择。',
+    en: '   The two paid bills now have the status PAID. The bill whose payment has failed can be selected again.',
+    zh: '   已付款的两张账单状态为 PAID；付款失败的一张可以重新选择。',
   });
   return { locks: locksText(settled) };
 }
