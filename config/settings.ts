@@ -196,7 +196,7 @@ const work = {
   ROOFTALLY_ACCOUNT_TIME_LIMIT_MS: positive(300_000).describe(
     'An account whose refresh takes longer than this fails.',
   ),
-  ROOFTALLY_INSPECT_INTERVAL_MS: positive(600_000).describe('How often the inspection runs.'),
+  ROOFTALLY_INSPECT_INTERVAL_MS: positive(600_000).describe('How often the inspection checks changed data.'),
   ROOFTALLY_FIGURES_INTERVAL_MS: positive(5_000).describe(
     'How often the metrics of open work are read. Other metrics are read less often.',
   ),
