@@ -152,7 +152,7 @@ const pushes = {
   ROOFTALLY_SPOOL_DIR: z
     .string()
     .optional()
-    .describe('Folder for the temporary files of uploads. Without it: that of the system.'),
+    .describe('Folder for the temporary files of pushes. Without it, and for imports: that of the system.'),
 };
 
 const work = {
@@ -242,7 +242,7 @@ const messages = {
   ROOFTALLY_WEBHOOKS: webhookAddresses()
     .optional()
     .describe(
-      'Where to send [messages](messages.md) about pushes with exceptions and about findings of the inspection: DingTalk, WeCom, Feishu or your own program.',
+      'Where to send [messages](messages.md) to people: DingTalk, WeCom, Feishu or your own program.',
     ),
   ROOFTALLY_WEBHOOK_SECRETS: webhookSecrets()
     .optional()
