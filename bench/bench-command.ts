@@ -9,6 +9,7 @@ interface CommandOptions {
   readonly quick?: boolean;
   readonly roofs?: readonly number[];
   readonly months: number;
+  readonly history?: number;
   readonly pushRounds: number;
   readonly inspection?: boolean;
   readonly digests?: boolean;
@@ -23,6 +24,9 @@ const SIZES = {
 /** As many as a file may have rows. */
 const ROOFS_MAX = 200_000;
 const MONTHS_MAX = 12;
+const HISTORY_MAX = 120;
+/** The buffer pool is smaller than a history of these roofs. */
+const OLD_COMPANY = { roofs: [2_000], bufferPool: '256M' };
 /** A round needs up to two of the 48 new months in `push-data.ts`. */
 const PUSH_ROUNDS_MAX = 20;
 
@@ -46,6 +50,14 @@ export function benchCommand(): Command {
       say({ en: 'months for each company', zh: '每家公司运行的月数' }),
       numberBetween(0, MONTHS_MAX),
       2,
+    )
+    .option(
+      '--history <months>',
+      say({
+        en: 'also measure the month after so many paid ones, with the scheduled jobs; by default for 2,000 roofs',
+        zh: '先载入这么多个已付月份，再测量下一个月及定时任务；默认 2,000 个电站',
+      }),
+      numberBetween(2, HISTORY_MAX),
     )
     .option(
       '--push-rounds <number>',
@@ -75,28 +87,35 @@ function numberBetween(min: number, max: number): (text: string) => number {
   };
 }
 
-async function bench(options: CommandOptions): Promise<void> {
+async function bench(options: CommandOptions, command: Command): Promise<void> {
+  const { months, history = 0 } = options;
+  if (history > 0 && (months < 2 || months > history))
+    command.error(
+      say({
+        en: `With --history ${history}, give --months from 2 to ${history}.`,
+        zh: `使用 --history ${history} 时，--months 须在 2 到 ${history} 之间。`,
+      }),
+    );
   const [{ runBench }, { jsonOf }, { summaryText }, { prepareReport }] = await Promise.all([
     import('./bench.ts'),
     import('./json.ts'),
     import('./report.ts'),
     import('./write-report.ts'),
   ]);
-  const writeReport = options.report === undefined ? null : await prepareReport(options.report);
+  const writeReport = options.report === undefined ? null : await prepareReport(options.report, history > 0);
   // With --json, standard output contains only the results.
   const log = options.json === true ? console.error : console.log;
-  const lines: string[] = [];
-  const report = (...more: readonly string[]) => {
-    lines.push(...more);
-    log(more.join('\n'));
-  };
+  const report = (...lines: readonly string[]) => log(lines.join('\n'));
   const digests = options.digests === true;
   const stack = await startStack({
     ...givenServers(),
     purpose: 'bench',
     fresh: true,
     root: STACK_FOLDER,
-    mysqlOptions: { 'innodb-buffer-pool-size': '2G', ...(digests ? { 'performance-schema': 'ON' } : {}) },
+    mysqlOptions: {
+      'innodb-buffer-pool-size': history > 0 ? OLD_COMPANY.bufferPool : '2G',
+      ...(digests ? { 'performance-schema': 'ON' } : {}),
+    },
     log,
   });
   try {
@@ -105,8 +124,9 @@ async function bench(options: CommandOptions): Promise<void> {
       databaseUrl: stack.databaseUrl,
       redisUrl: stack.redisUrl,
       databaseVersion: stack.databaseVersion,
-      roofs: options.roofs ?? size.roofs,
-      months: options.months,
+      roofs: options.roofs ?? (history > 0 ? OLD_COMPANY : size).roofs,
+      months,
+      history,
       pushStations: size.pushStations,
       pushRounds: options.pushRounds,
       json: options.json === true,
@@ -115,9 +135,9 @@ async function bench(options: CommandOptions): Promise<void> {
       report,
       log,
     });
-    log(summaryText(result, { withTargets: true }).join('\n'));
+    log(summaryText(result).join('\n'));
     if (options.json === true) console.log(JSON.stringify(jsonOf(result), null, 2));
-    await writeReport?.([...lines, ...summaryText(result, { withTargets: false })]);
+    await writeReport?.(result);
   } finally {
     await stack.stop();
   }

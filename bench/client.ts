@@ -1,29 +1,53 @@
 /** Sends the benchmark's requests to the operators' API. Every answer that is not a success is an error. */
+
+import { randomUUID } from 'node:crypto';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import { POLL_MS, until } from './wait.ts';
 
+type Method = 'GET' | 'POST' | 'PUT';
+
 export class AdminClient {
   readonly #url: string;
-  readonly #token: string;
+  readonly #credentials: Readonly<Record<string, string>>;
 
-  constructor(url: string, token: string) {
+  /** @param credentials headers for each request */
+  constructor(url: string, credentials: Readonly<Record<string, string>>) {
     this.#url = url;
-    this.#token = token;
+    this.#credentials = credentials;
+  }
+
+  /** Creates a clerk, and signs in. The admin token may not approve bank accounts. */
+  async asNewClerk(name: string): Promise<AdminClient> {
+    const password = randomUUID();
+    await this.post('/users', { name, password, roles: ['admin', 'clerk'] });
+    const origin = this.#url;
+    const { headers } = await fetch(`${origin}/admin/login`, {
+      method: 'POST',
+      redirect: 'manual',
+      headers: { origin },
+      body: new URLSearchParams({ name, password }),
+    });
+    const cookies = headers.getSetCookie().map((cookie) => cookie.split(';')[0]);
+    return new AdminClient(origin, { origin, cookie: cookies.join('; ') });
   }
 
   /** @param body a string is sent as a file, an object as JSON */
-  async text(method: 'GET' | 'POST', path: string, body?: string | object): Promise<string> {
+  async bytes(method: Method, path: string, body?: string | object): Promise<Buffer> {
     const response = await fetch(`${this.#url}/admin/api/v1${path}`, {
       method,
       headers: {
-        authorization: `Bearer ${this.#token}`,
+        ...this.#credentials,
         'content-type': typeof body === 'string' ? 'text/csv' : 'application/json',
       },
       body: typeof body === 'object' ? JSON.stringify(body) : (body ?? null),
     });
-    const text = await response.text();
-    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text.slice(0, 500)}`);
-    return text;
+    const bytes = Buffer.from(await response.arrayBuffer());
+    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${bytes.subarray(0, 500)}`);
+    return bytes;
+  }
+
+  async text(method: Method, path: string, body?: string | object): Promise<string> {
+    return (await this.bytes(method, path, body)).toString();
   }
 
   async get<Answer>(path: string): Promise<Answer> {
@@ -51,4 +75,8 @@ export class AdminClient {
     );
     return answer!;
   }
+}
+
+export function expectState(what: string, state: string, goal: string, answer: object): void {
+  if (state !== goal) throw new Error(`${what} is ${state}, not ${goal}: ${JSON.stringify(answer)}`);
 }

@@ -1,9 +1,10 @@
 /** Measurements that only `--json` has, after a company's last month: the inspection by day, and a partner's polls. */
 import { setTimeout as pause } from 'node:timers/promises';
+import type { Company } from './company.ts';
 import { monthAt } from './company-files.ts';
-import { partnerOrgId, sendBills } from './month.ts';
-import { type Changed, inspectByDay } from './rare-work.ts';
-import type { BenchServer } from './server.ts';
+import { confirmImport } from './errands.ts';
+import { checkBills } from './month.ts';
+import type { Changed } from './rare-work.ts';
 
 const INSPECTIONS = 3;
 /** The first poll of a large push in progress counts its rows. Most of the others get this count (COV-4). */
@@ -14,16 +15,14 @@ export type CompanyFigures = Awaited<ReturnType<typeof measureCompanyFigures>>;
 
 /**
  * Leaves a stage paused, and a further month's push in progress.
- * @param pushId of the last month
+ * @param index of this month
  */
-export async function measureCompanyFigures(
-  server: BenchServer,
-  roofs: number,
-  months: number,
-  pushId: string,
-) {
-  const { api, store, url } = server;
-  const inspect = (changed: Changed) => timeEach(INSPECTIONS, () => inspectByDay(store, changed));
+export async function measureCompanyFigures(company: Company, index: number) {
+  const { api, url, call } = company.server;
+  const partner = company.partners[0]!;
+  const { partnerOrgId } = partner;
+  const { items } = await api.get<{ items: { pushId: string }[] }>(`/pushes?partnerOrgId=${partnerOrgId}`);
+  const inspect = (changed: Changed) => timeEach(INSPECTIONS, () => call('inspectByDay', changed));
   const inspectionsMs = { unchanged: await inspect('nothing'), monthEnd: await inspect('every station') };
 
   const { key } = await api.post<{ key: string }>(`/partners/${partnerOrgId}/credentials`, {});
@@ -35,9 +34,10 @@ export async function measureCompanyFigures(
       const { state } = (await response.json()) as { state?: string };
       if (state !== goal) throw new Error(`The push ${id} is ${state}, not ${goal}`);
     });
-  const complete = await poll(pushId, 'COMPLETE');
+  const complete = await poll(items[0]!.pushId, 'COMPLETE');
   await api.setPaused('bill-station', true);
-  const inProgress = await poll(await sendBills({ api, db: store, roofs }, monthAt(months)), 'IN_PROGRESS');
+  const { pushId } = await confirmImport(api, await checkBills(company, partner, monthAt(index)));
+  const inProgress = await poll(pushId!, 'IN_PROGRESS');
   return { inspectionsMs, pollsMs: { inProgress, complete } };
 }
 

@@ -13,6 +13,8 @@ export interface Cost {
   readonly statements: number;
   readonly commits: number;
   readonly rowsRead: number;
+  /** Pages of 16 KB that were not in the buffer pool. */
+  readonly diskPages: number;
   readonly binaryLogBytes: number;
 }
 
@@ -42,23 +44,26 @@ export function costOf(figureOf: (name: keyof Cost) => number): Cost {
     statements: figureOf('statements'),
     commits: figureOf('commits'),
     rowsRead: figureOf('rowsRead'),
+    diskPages: figureOf('diskPages'),
     binaryLogBytes: figureOf('binaryLogBytes'),
   };
 }
 
-async function readCounters({ store, readUsage }: BenchServer): Promise<Cost> {
+async function readCounters({ store, call }: BenchServer): Promise<Cost> {
   const rows = (await store.many(
-    sql`SHOW GLOBAL STATUS WHERE Variable_name IN ('Questions', 'Com_commit', 'Innodb_rows_read', 'Rows_read')`,
+    sql`SHOW GLOBAL STATUS WHERE Variable_name IN
+        ('Questions', 'Com_commit', 'Innodb_rows_read', 'Rows_read', 'Innodb_pages_read')`,
   )) as { Variable_name: string; Value: string }[];
   const counted = new Map(rows.map((row) => [row.Variable_name, Number(row.Value)]));
   return {
     tookMs: 0,
-    nodeMs: (await readUsage()).processorMs,
+    nodeMs: (await call('readUsage')).processorMs,
     mysqlMs: await readMysqlMs(store),
     statements: counted.get('Questions')!,
     commits: counted.get('Com_commit')!,
     // MariaDB has only the second counter.
     rowsRead: counted.get('Innodb_rows_read') ?? counted.get('Rows_read')!,
+    diskPages: counted.get('Innodb_pages_read')!,
     binaryLogBytes: await readBinaryLogBytes(store),
   };
 }

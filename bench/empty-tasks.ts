@@ -2,6 +2,8 @@
  * Compares the engine with plain BullMQ, both with tasks that do nothing. This shows what slots, task rows and commits
  * cost.
  */
+
+import { randomUUID } from 'node:crypto';
 import { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { runActors } from '../actors/run.ts';
@@ -91,8 +93,8 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
 }
 
 async function acceptEmptyTasks(store: Store, stage: StageName, partnerOrgId: string, count: number) {
-  const newTasks = Array.from({ length: count }, (_, index) => {
-    const taskCode = `EMPTY:${stage}:${partnerOrgId}:${index}`;
+  const newTasks = Array.from({ length: count }, () => {
+    const taskCode = `EMPTY:${stage}:${randomUUID()}`;
     const identity = { stage, taskType: 'EMPTY', taskCode, businessKey: taskCode };
     return { ...identity, data: {}, partnerOrgId, pushId: NO_PUSH, maxRetryCount: 8 };
   });

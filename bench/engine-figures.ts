@@ -27,7 +27,7 @@ export async function measureEngineFigures(
   const corrections = await measurePushSpeed(server, partners, 'correction', { rounds, stages: true });
   const smallPushesMs = await measureSmallPushes(server, partners[0]!);
   const idle = await measureIdle(server);
-  const { peakMemoryMb } = await server.readUsage();
+  const { peakMemoryMb } = await server.call('readUsage');
   await server.stop();
   const emptyTasks = await measureEmptyTasks(server, servers, partners);
   return { corrections, smallPushesMs, idle, peakMemoryMb, emptyTasks };
@@ -66,6 +66,8 @@ async function measureEmptyTasks(
   const partnerOrgIds = partners.map(({ partnerOrgId }) => partnerOrgId);
   const work = { store, redis, blockingRedis, prefix, partnerOrgIds, tasks: EMPTY_TASKS };
   try {
+    // This process has not run the engine's code yet.
+    await measureEngine('bill-snapshot', work);
     // `bill-snapshot` claims its tasks in batches, and `account-shard` one by one.
     return {
       batches: await measureEngine('bill-snapshot', work),

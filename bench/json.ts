@@ -1,4 +1,6 @@
 /** The result as `--json` prints it. Programs read the fields of earlier releases, so their names and shapes stay. */
+
+import { roofsOf } from './company-files.ts';
 import type { Cost } from './cost.ts';
 import type { EngineFigures } from './engine-figures.ts';
 import { billsOf } from './push-data.ts';
@@ -91,7 +93,7 @@ function companyFields(company: CompanyResult | undefined) {
       monthEndMs: roundedSpread(inspectionsMs.monthEnd),
     },
     poll: {
-      rows: roofs,
+      rows: roofsOf('RENT', roofs).length,
       inProgressMs: roundedSpread(pollsMs.inProgress, 1),
       completeMs: roundedSpread(pollsMs.complete, 1),
     },

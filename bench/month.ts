@@ -1,240 +1,169 @@
 /**
- * A company's month through the operators' API, from its files to the bank's results: one upload of each file, one
- * verification, one payment order. The benchmark and `test/growth/` run these steps, and measure each in their own way.
+ * A company's month. The bills are paid on the second day of the next month, and the bank's statements are signed off
+ * when that month has ended. The benchmark and `test/growth/` run these steps, and measure each in their own way.
  */
-import { countDueMonths } from '../src/actions/overview/jobs/count-months.ts';
-import type { ImportView } from '../src/api/imports/import-view.ts';
 import { amount } from '../src/domain/money.ts';
-import { isJournalComplete } from '../src/store/bank/journal-sources.ts';
-import type { Db } from '../src/store/db.ts';
 import { PartnerBill } from '../src/store/entities/income.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
-import type { AdminClient } from './client.ts';
-import { billsFile, ownBillsFile, rentOfAll, resultsFile, stationsFile } from './company-files.ts';
+import { expectState } from './client.ts';
+import { type Company, morningOf, type Partner, stepsOf, UNWATCHED, type Watcher } from './company.ts';
 import {
-  billPages,
-  CANDIDATE_TOTALS,
-  importPages,
-  orderPages,
-  otherPages,
-  pushPages,
-  selectionPages,
-} from './pages.ts';
-import { POLL_MS, until, untilIdle, untilPushesCompleted } from './wait.ts';
+  billsFile,
+  companyOf,
+  differs,
+  failsOnce,
+  isRight,
+  monthAt,
+  ownBillsFile,
+  rentOfAll,
+  resultsFile,
+  statementFile,
+  type Transfer,
+} from './company-files.ts';
+import {
+  approve,
+  checkFile,
+  confirmImport,
+  downloadBankFiles,
+  importFile,
+  importStatement,
+  makePaymentList,
+  select,
+  signOff,
+  submit,
+  verify,
+} from './errands.ts';
+import { type Subjects, showPages } from './pages.ts';
+import { untilIdle, untilPushesCompleted } from './wait.ts';
 
 const bill = alias(PartnerBill);
-
-const PARTNER = { partnerOrgId: '7001', orgCode: 'BENCH', name: 'Benchmark partner', paymentFlow: 'ENABLED' };
-export const { partnerOrgId } = PARTNER;
 
 /** The step with which the others are compared: from confirming the checked file to the last snapshot. */
 export const PUSH_STEP = 'push';
 
-export interface Company {
-  readonly api: AdminClient;
-  readonly db: Db;
-  readonly roofs: number;
+const payDayOf = (index: number) => `${monthAt(index + 1)}-02`;
+
+export interface PaidMonth {
+  readonly index: number;
+  readonly subjects: Subjects;
+  readonly transfers: readonly Transfer[];
 }
 
-export interface Watcher {
-  /** Must run the work. It ends when the workers have nothing more to do. */
-  step(name: string, work: () => Promise<void>): Promise<void>;
-  /** Called between steps, with the requests that the console's pages send at this point. */
-  pages(after: string, paths: readonly string[]): Promise<void>;
+export async function runMonth(company: Company, index: number, watcher = UNWATCHED): Promise<void> {
+  await closeMonth(company, await payMonth(company, index, watcher), watcher);
 }
 
-export async function addStations({ api, db, roofs }: Company, watcher: Watcher): Promise<void> {
-  await api.post('/partners', PARTNER);
-  const file = stationsFile(roofs);
-  await stepsOf(db, watcher)('stations', () =>
-    importFile(api, `kind=stations&partner=${partnerOrgId}`, file),
-  );
-}
-
-/**
- * @returns the id of the month's push
- * @throws Error if a step is refused, or if the paid money is not the sum of the bills
- */
-export async function runMonth(company: Company, month: string, watcher: Watcher): Promise<string> {
-  const { api, db, roofs } = company;
-  const step = stepsOf(db, watcher);
-  const pagesWithToday = async (after: string, paths: readonly string[]) => {
-    // The job that does this in production is turned off, so that it falls into no step.
-    await countDueMonths(db);
-    await watcher.pages(after, paths);
+/** @throws Error if a step is refused, or if a household has not got exactly its rent */
+export async function payMonth(company: Company, index: number, watcher: Watcher): Promise<PaidMonth> {
+  const { api, call } = company.server;
+  const [month, day] = [monthAt(index), payDayOf(index)];
+  const step = stepsOf(company, watcher);
+  const subjects: Subjects = {};
+  const pages = (after: string, more: Subjects) =>
+    showPages(company, watcher, { after, index }, Object.assign(subjects, more));
+  const answer = async (sent: readonly Transfer[], fails: (one: Transfer) => boolean) => {
+    await importFile(api, 'kind=results', resultsFile(sent, day, fails));
+    await call('runJob', 'reconcile');
+    return sent.filter((one) => !fails(one));
   };
-  const [ownBills, bills] = [ownBillsFile(roofs, month), billsFile(roofs, month)];
+  await call('goTo', morningOf(day));
 
-  await step('our own bills', () => importFile(api, `kind=own-bills&partner=${partnerOrgId}`, ownBills));
-  const importId = await step('check the bills', () =>
-    checkFile(api, `kind=bills&partner=${partnerOrgId}`, bills),
+  await step('our own bills', ({ partnerOrgId, roofs }) =>
+    importFile(api, `kind=own-bills&partner=${partnerOrgId}`, ownBillsFile(roofs, month)),
   );
-  const pushId = await step(PUSH_STEP, () => push(company, importId));
-  await pagesWithToday(PUSH_STEP, [
-    ...importPages(importId),
-    ...pushPages(pushId),
-    ...billPages(partnerOrgId, month),
-  ]);
+  const imports = await step('check the bills', (partner) => checkBills(company, partner, month));
+  const pushes = await step(PUSH_STEP, (_, at) => push(company, imports[at]!));
+  await pages(PUSH_STEP, { imports: imports[0], pushes: pushes[0] });
 
-  const actionId = await step('verify', () => verify(api, month));
-  const sessionId = await step('select', () => select(api, month));
-  await watcher.pages('select', selectionPages(actionId, sessionId));
-  // The page has begun a sum in the background, which must not fall into the next step.
-  await api.poll<{ outdated: boolean }>(
-    `/payment-sessions/${sessionId}${CANDIDATE_TOTALS}`,
-    ({ outdated }) => outdated,
-  );
-
-  const order = await step('submit', () => submit(api, sessionId));
-  await step('audit', () => approve(api, order));
-  const paymentList = await step('payment list', () => makePaymentList(api, order));
-  await watcher.pages('payment list', orderPages(order.paymentOrderId));
-
-  const results = resultsFile(paymentList);
-  await step('results', async () => {
-    await importFile(api, `kind=results&order=${order.paymentOrderId}`, results);
-    await until('the payment journal', () => isJournalComplete(company.db), POLL_MS);
+  const actions = await step('verify', async ({ partnerOrgId, roofs }) => {
+    const differing = await verify(api, partnerOrgId, month, 'DIFFERING');
+    return roofs.every(differs) ? differing : verify(api, partnerOrgId, month, 'MATCHED');
   });
-  await checkMoney(company, month, order);
-  await pagesWithToday('results', [
-    ...orderPages(order.paymentOrderId),
-    ...billPages(partnerOrgId, month),
-    ...otherPages(partnerOrgId, month),
-  ]);
-  return pushId;
+  const sessions = await step('select', ({ partnerOrgId }) => select(api, partnerOrgId, month));
+  await pages('select', { 'bulk-actions': actions[0], 'payment-sessions': sessions[0] });
+
+  const orders = await step('submit', (_, at) => submit(api, sessions[at]!));
+  await pages('submit', { 'payment-orders': orders[0]!.paymentOrderId });
+  await step('audit', (_, at) => approve(api, orders[at]!));
+  await step('payment list', (_, at) => makePaymentList(api, orders[at]!));
+  const sent = await step('bank files', (_, at) => downloadBankFiles(api, orders[at]!));
+  await pages('bank files', {});
+  const paid = await step('results', (_, at) => answer(sent[at]!, failsOnce));
+  await pages('results', {});
+
+  const paidAgain = await step('pay the failed again', async ({ partnerOrgId }, at) => {
+    if (!sent[at]!.some(failsOnce)) return [];
+    const order = await submit(api, await select(api, partnerOrgId, month));
+    await untilIdle(company.server.store);
+    await approve(api, order);
+    await makePaymentList(api, order);
+    return answer(await downloadBankFiles(api, order), () => false);
+  });
+  const transfers = [...paid, ...paidAgain].flat();
+  await checkMoney(company, month, transfers);
+  return { index, subjects, transfers };
 }
 
-/** Has the partner's bills of a month accepted, and does not wait for the stages. @returns the id of the push */
-export async function sendBills({ api, roofs }: Company, month: string): Promise<string> {
-  const importId = await checkFile(api, `kind=bills&partner=${partnerOrgId}`, billsFile(roofs, month));
-  return (await confirmImport(api, importId)).pushId!;
-}
-
-function stepsOf(db: Db, watcher: Watcher) {
-  return async <Result>(name: string, work: () => Promise<Result>): Promise<Result> => {
-    let result: Result | undefined;
-    await watcher.step(name, async () => {
-      result = await work();
-      await untilIdle(db);
-    });
-    return result!;
-  };
-}
-
-async function importFile(api: AdminClient, query: string, file: string): Promise<void> {
-  await confirmImport(api, await checkFile(api, query, file));
+export async function closeMonth(
+  company: Company,
+  { index, subjects, transfers }: PaidMonth,
+  watcher: Watcher,
+): Promise<void> {
+  const { api, call } = company.server;
+  const step = stepsOf(company, watcher);
+  const bankMonth = monthAt(index + 1);
+  await call('goTo', morningOf(`${monthAt(index + 2)}-01`));
+  // Only this partner has a cycle.
+  await step(
+    'cut-offs',
+    async ({ paymentBasis }) => paymentBasis === 'PROPOSAL' && call('runJob', 'move-cut-offs'),
+  );
+  await step('account statements', async ({ roofs }) => {
+    const names = new Set(roofs.map(companyOf));
+    const accounts = [...company.accounts].filter(([name]) => names.has(name));
+    for (const [name, id] of accounts)
+      await importStatement(api, id, bankMonth, statementFile(name, transfers, payDayOf(index), index));
+    await call('runJob', 'reconcile');
+    for (const [, id] of accounts) await signOff(api, id, bankMonth);
+  });
+  await call('runJob', 'close-statement-months');
+  await showPages(company, watcher, { after: 'account statements', index }, subjects);
 }
 
 /** @returns the id of the import */
-async function checkFile(api: AdminClient, query: string, file: string): Promise<string> {
-  const { id } = await api.post<ImportView>(`/imports?${query}`, file);
-  return (await untilImport(api, id, 'CHECKED')).id;
-}
-
-async function confirmImport(api: AdminClient, id: string): Promise<ImportView> {
-  await api.post(`/imports/${id}/start`, { reason: 'Benchmark' });
-  return untilImport(api, id, 'DONE');
-}
-
-async function untilImport(api: AdminClient, id: string, goal: ImportView['state']): Promise<ImportView> {
-  const shown = await api.poll<ImportView>(
-    `/imports/${id}`,
-    ({ state }) => state === 'CHECKING' || state === 'RUNNING',
-  );
-  expectState(`The import of ${shown.kind}`, shown.rows.REFUSED > 0 ? 'REFUSED' : shown.state, goal, shown);
-  return shown;
+export function checkBills(
+  { server }: Company,
+  { partnerOrgId, roofs, paymentBasis }: Partner,
+  month: string,
+): Promise<string> {
+  return checkFile(server.api, `kind=bills&partner=${partnerOrgId}`, billsFile(roofs, month, paymentBasis));
 }
 
 /** @returns the id of the push */
-async function push({ api, db }: Company, importId: string): Promise<string> {
+async function push({ server: { api, store } }: Company, importId: string): Promise<string> {
   const { pushId } = await confirmImport(api, importId);
-  const shown = await api.poll<{ state: string }>(
-    `/pushes/${pushId}`,
-    ({ state }) => state === 'IN_PROGRESS',
-  );
+  // Each request for a push in progress would add up its rows (COV-4), and the rows read would depend on time.
+  await untilPushesCompleted(store);
+  const shown = await api.get<{ state: string }>(`/pushes/${pushId}`);
   expectState('The push', shown.state, 'COMPLETE', shown);
-  await untilPushesCompleted(db);
   return pushId!;
 }
 
-/** @returns the id of the bulk action */
-async function verify(api: AdminClient, month: string): Promise<string> {
-  const takeStep = (body: object) =>
-    api.post<{ id: string; nextCursor: string | null }>('/bulk-verifications/steps', body);
-  let preview = await takeStep({
-    chosenBy: { partnerOrgId, billYearMonth: month, verification: 'NOT_VERIFIED' },
-  });
-  while (preview.nextCursor !== null) preview = await takeStep({ cursor: preview.nextCursor });
-  const { id } = preview;
-  await api.post(`/bulk-verifications/${id}/start`, { reason: 'All bills match ours' });
-  const shown = await api.poll<{ state: string }>(`/bulk-actions/${id}`, ({ state }) => state === 'RUNNING');
-  expectState('The verification', shown.state, 'DONE', shown);
-  return id;
-}
-
-interface Selection {
-  readonly id: string;
-  readonly status: string;
-  readonly missingSnapshots: number;
-}
-
-/** @returns the id of the selection */
-async function select(api: AdminClient, month: string): Promise<string> {
-  const months = [month];
-  const { id } = await api.post<Selection>('/payment-sessions', {
-    partnerOrgId,
-    months,
-    creatorUserId: 'clerk',
-  });
-  await api.poll<Selection>(`/payment-sessions/${id}`, ({ missingSnapshots }) => missingSnapshots > 0);
-  await api.post(`/payment-sessions/${id}/bills`, { months });
-  return id;
-}
-
-interface Order {
-  readonly paymentOrderId: string;
-  readonly paymentOrderVersionId: string;
-}
-
-async function submit(api: AdminClient, sessionId: string): Promise<Order> {
-  const path = `/payment-sessions/${sessionId}`;
-  const order = await api.post<Order>(`${path}/submit`, {});
-  const shown = await api.poll<Selection>(
-    path,
-    ({ status }) => status !== 'PUBLISHED' && status !== 'SUBMIT_FAILED',
-  );
-  expectState('The selection', shown.status, 'PUBLISHED', shown);
-  return order;
-}
-
-async function approve(api: AdminClient, { paymentOrderId, paymentOrderVersionId }: Order): Promise<void> {
-  await api.post(`/payment-orders/${paymentOrderId}/audit-results`, {
-    eventId: `approval-${paymentOrderVersionId}`,
-    paymentOrderVersionId,
-    result: 'APPROVED',
-  });
-}
-
-/** @returns the list as CSV */
-async function makePaymentList(api: AdminClient, order: Order): Promise<string> {
-  const path = `/payment-orders/${order.paymentOrderId}/payment-list`;
-  await api.post(path, { paymentOrderVersionId: order.paymentOrderVersionId, language: 'zh' });
-  return api.text('GET', `${path}?format=csv`);
-}
-
-async function checkMoney({ api, db, roofs }: Company, month: string, order: Order): Promise<void> {
-  const { paidAmount } = await api.get<{ paidAmount: string }>(`/payment-orders/${order.paymentOrderId}`);
-  const paid = await db.one(
+async function checkMoney(
+  { server, partners }: Company,
+  month: string,
+  transfers: readonly Transfer[],
+): Promise<void> {
+  const roofs = partners.flatMap((partner) => partner.roofs);
+  const paid = await server.store.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${bill.paidAmount}), 0) ${AS.text('total')} FROM ${bill}
          WHERE ${bill.billYearMonth} = ${month} AND ${bill.paymentStatus} = 'PAID'`,
   );
   const owed = rentOfAll(roofs);
-  if (Number(paid.bills) === roofs && amount(paid.total).eq(owed) && amount(paidAmount).eq(owed)) return;
+  const households = new Set(transfers.filter(isRight).map((one) => one.户名)).size;
+  const counts = [Number(paid.bills), transfers.length, households];
+  if (counts.every((count) => count === roofs.length) && amount(paid.total).eq(owed)) return;
   throw new Error(
-    `${month}: ${roofs} bills of ${owed} were owed. ${paid.bills} bills of ${paid.total} are paid, and the order says ${paidAmount}`,
+    `${month}: ${roofs.length} bills of ${owed} were owed. ${paid.bills} bills of ${paid.total} are paid, and ${transfers.length} transfers gave ${households} households their rent`,
   );
-}
-
-function expectState(what: string, state: string, goal: string, answer: object): void {
-  if (state !== goal) throw new Error(`${what} is ${state}, not ${goal}: ${JSON.stringify(answer)}`);
 }

@@ -1,68 +1,129 @@
-/** The requests that the console's pages send for their first screen, with the filters that clerks use in a month. */
+/**
+ * The requests that pages send for their first screen. They come from the API's description, so that no route is
+ * forgotten: each GET route without a filter, for the month, for a partner's month, and that with each value of each
+ * choice.
+ */
+import { adminOpenApiDocument } from '../src/control/openapi.ts';
+import { HOUR_MS } from '../src/engine/scheduler/watch-changes.ts';
+import type { Company, Watcher } from './company.ts';
+import { monthAt } from './company-files.ts';
 
-export const CANDIDATE_TOTALS = '/candidate-totals?wait=false';
+/** The id in the path of a route, by the path's first part. */
+export type Subjects = Record<string, string | undefined>;
 
-export function importPages(importId: string): string[] {
-  return ['', '/rows', '/rows?outcome=REFUSED'].map((rest) => `/imports/${importId}${rest}`);
+interface Parameter {
+  readonly name: string;
+  readonly in: string;
+  readonly schema: { readonly enum?: readonly string[] };
 }
 
-export function pushPages(pushId: string): string[] {
-  return ['', '/bills', '/bills?needsAttention=true'].map((rest) => `/pushes/${pushId}${rest}`);
+/** Downloads, and the routes of single things that the benchmark's company does not have. */
+export const LEFT_OUT =
+  /\/(payment-list|bank-files|file|refused-rows|offset-months)$|^\/(import-kinds|station-mapping-imports)\/\{/;
+const NO_FILTERS = ['format', 'lang', 'wait', 'subjectKind'];
+/** The month of these routes is that of the payment. */
+const BY_PAY_MONTH = /^\/(statement|bank-|reconciliation|payment-journal)/;
+/** The console never asks these routes without a filter. */
+const NEVER_BARE =
+  /^\/(lock-releases|reconciliation|verification-totals|bank-lines)$|basis-change$|candidate-totals$/;
+
+export const GET_ROUTES = Object.entries(
+  adminOpenApiDocument().paths as Record<string, { get?: { parameters?: Parameter[] } }>,
+).flatMap(([path, { get }]) =>
+  get === undefined
+    ? []
+    : {
+        path: path.replace('/admin/api/v1', ''),
+        filters: (get.parameters ?? []).filter((one) => one.in === 'query'),
+      },
+);
+
+/** Gives the watcher the pages of the largest partner. */
+export async function showPages(
+  company: Company,
+  watcher: Watcher,
+  { after, index }: { readonly after: string; readonly index: number },
+  ofMonth: Subjects,
+): Promise<void> {
+  if (watcher.pages === undefined) return;
+  const { api, call } = company.server;
+  // An hour is longer than any pause between two counts.
+  await call('skip', HOUR_MS);
+  await call('runJob', 'count-months');
+  const subjects = { ...(await findSubjects(company)), ...ofMonth };
+  const routes = GET_ROUTES.filter(({ path }) => !LEFT_OUT.test(path));
+  const paths = [...new Set(routes.flatMap((route) => pathsOf(route, subjects, index)))];
+  // A selection's page asks for its totals first. The sum that they begin must not fall into other measurements.
+  const totals = paths.filter((path) => path.includes('/candidate-totals'));
+  await watcher.pages(after, totals);
+  for (const path of totals) await api.poll<{ outdated: boolean }>(path, ({ outdated }) => outdated);
+  await watcher.pages(
+    after,
+    paths.filter((path) => !totals.includes(path)),
+  );
 }
 
-export function billPages(partnerOrgId: string, month: string): string[] {
-  const ofMonth = `partnerOrgId=${partnerOrgId}&billYearMonth=${month}`;
-  return [
-    '/today',
-    `/missing-stations?month=${month}&limit=200`,
-    '/partner-bills',
-    `/partner-bills?${ofMonth}&verification=NOT_VERIFIED`,
-    `/verification-totals?${ofMonth}&verification=NOT_VERIFIED`,
-    '/differences',
-    `/partners/${partnerOrgId}/payable-months`,
-    `/differences?${ofMonth}&status=MISMATCHED`,
+async function findSubjects({
+  server: { api },
+  partners,
+  accounts,
+  payeeImportId,
+}: Company): Promise<Subjects> {
+  const { partnerOrgId } = partners[0]!;
+  const firstOf = async (path: string) => (await api.get<{ items: Subjects[] }>(path)).items[0]!;
+  const bill = await firstOf(`/partner-bills?partnerOrgId=${partnerOrgId}`);
+  const selection = await api.post<Subjects>('/station-selections', { text: bill.partnerStationNo });
+  return {
+    partners: partnerOrgId,
+    'partner-bills': bill.id,
+    stations: bill.stationId,
+    'station-mappings': bill.stationId,
+    'own-stations': bill.platformStationId,
+    'station-selections': selection.stationSelection,
+    'project-companies': (await firstOf('/project-companies')).projectCompanyId,
+    tasks: (await firstOf('/tasks')).taskCode,
+    inspections: (await api.get<{ run: Subjects }>('/findings')).run.runId,
+    'bank-accounts': [...accounts.values()][0],
+    payeeImportId,
+  };
+}
+
+function pathsOf(
+  { path: route, filters }: (typeof GET_ROUTES)[number],
+  subjects: Subjects,
+  index: number,
+): string[] {
+  const id = subjects[route.startsWith('/imports/{id}/payees') ? 'payeeImportId' : route.split('/')[1]!];
+  if (route.includes('{') && id === undefined) return [];
+  const path = route.replace(/\{\w+\}/, encodeURIComponent(id!));
+  const values: Subjects = {
+    partnerOrgId: subjects.partners,
+    accountId: subjects['bank-accounts'],
+    billYearMonth: route.includes('{') ? undefined : monthAt(index),
+    month: monthAt(BY_PAY_MONTH.test(route) ? index + 1 : index),
+    fromMonth: monthAt(index + 1),
+    platformStationId: route === '/lock-releases' ? subjects['own-stations'] : undefined,
+    wait: 'false',
+  };
+  const ofMonth = filters.flatMap(({ name }) =>
+    values[name] === undefined ? [] : `${name}=${values[name]}`,
+  );
+  const choicesOf = ({ name, schema }: Parameter) =>
+    ({
+      stationSelection: [subjects['station-selections']],
+      projectCompanyId: [subjects['project-companies']],
+      search: ['0000001'],
+    })[name] ??
+    schema.enum ??
+    [];
+  const choices = filters
+    .filter(({ name }) => !NO_FILTERS.includes(name))
+    .flatMap((filter) => choicesOf(filter).map((value) => `${filter.name}=${value}`));
+  const queries = [
+    NEVER_BARE.test(route) ? ofMonth : [],
+    ofMonth,
+    ofMonth.filter((one) => !one.startsWith('partnerOrgId')),
+    ...choices.map((choice) => [...ofMonth, choice]),
   ];
-}
-
-export function selectionPages(actionId: string, sessionId: string): string[] {
-  const ofSelection = ['', '/candidates', CANDIDATE_TOTALS, '/bills?dropped=true'];
-  return [
-    `/bulk-actions/${actionId}`,
-    `/bulk-actions/${actionId}/items`,
-    ...ofSelection.map((rest) => `/payment-sessions/${sessionId}${rest}`),
-    '/payment-sessions?status=SELECTING&limit=20',
-  ];
-}
-
-export function orderPages(orderId: string): string[] {
-  const ofOrder = ['', '/bills', '/bills?differing=true', '/doubtful-bills'];
-  return ['/payment-orders', ...ofOrder.map((rest) => `/payment-orders/${orderId}${rest}`)];
-}
-
-export function otherPages(partnerOrgId: string, month: string): string[] {
-  return [
-    '/first-steps',
-    '/partners',
-    `/partners/${partnerOrgId}`,
-    '/station-mappings',
-    '/station-mappings?incomplete=true',
-    '/project-companies',
-    '/project-company-months',
-    '/statements',
-    '/statement-lines',
-    '/statement-bills',
-    '/imports',
-    '/pushes',
-    `/pushes?month=${month}&needsAttention=true`,
-    '/bulk-actions',
-    '/payment-sessions',
-    '/held-back-bills',
-    '/unmatched-results',
-    '/overpayments',
-    '/earlier-payments',
-    '/workload',
-    '/tasks',
-    '/findings',
-    '/operations',
-  ];
+  return queries.map((query) => (query.length === 0 ? path : `${path}?${query.join('&')}`));
 }

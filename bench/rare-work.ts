@@ -3,9 +3,12 @@ import { rules } from '../src/actions/inspection/all.ts';
 import type { InvariantRule } from '../src/actions/inspection/rule.ts';
 import { type RunOptions, runRules } from '../src/actions/inspection/run-rules.ts';
 import { readMonth, readWork } from '../src/actions/monitoring/figures.ts';
+import { Push } from '../src/store/entities/push.ts';
 import { readChanges } from '../src/store/inspection/changes.ts';
-import { AS, sql } from '../src/store/statement.ts';
+import { AS, alias, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
+
+const push = alias(Push);
 
 export interface RareWork {
   readonly name: string;
@@ -33,10 +36,17 @@ export async function inspectByDay(store: Store, changed: Changed): Promise<void
   await inspect(store, rules, await findChanges(store, changed));
 }
 
-/** The previous inspection was clean, and is dated a day before or after all work of the benchmark. */
+export function verify(store: Store): Promise<void> {
+  return inspect(store, rules, {});
+}
+
+/** The previous inspection was clean, and is dated before or after the last month's work. */
 async function findChanges(store: Store, changed: Changed): Promise<RunOptions> {
-  const days = changed === 'nothing' ? 1 : -1;
-  const { since } = await store.one(sql`SELECT NOW(3) + INTERVAL ${days} DAY ${AS.text('since')}`);
+  const { since } = await store.one(
+    changed === 'nothing'
+      ? sql`SELECT NOW(3) + INTERVAL 1 DAY ${AS.text('since')}`
+      : sql`SELECT DATE(MAX(${push.acceptedAt})) ${AS.text('since')} FROM ${push}`,
+  );
   const outcomes = new Map(rules.map(({ code }) => [code, 'OK' as const]));
   return { changes: { changes: await readChanges(store, since), outcomes } };
 }

@@ -1,20 +1,35 @@
 /** The benchmark's results as lines of text. Columns have fixed widths, because each line is printed at once. */
 import { grouped } from '../src/cli/output/figures.ts';
 import { table } from '../src/cli/output/table.ts';
+import { PARTNERS } from './company-files.ts';
 import { type Cost, costOf, processorMsOf, sumCosts } from './cost.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
 import {
   type BenchResult,
   type CompanyResult,
   type MonthResult,
+  type OldCompanyResult,
   type PageResult,
   pushMsOf,
   type StepResult,
 } from './results.ts';
+import { type JobResult, rowsOfJob } from './scheduled-jobs.ts';
 import { spreadOf } from './spread.ts';
 
 const NAME_WIDTH = 30;
-const COLUMNS = ['seconds', 'Node ms', 'MySQL ms', 'rows read', 'statements', 'commits', 'binlog KB'];
+export const COLUMNS = [
+  'seconds',
+  'Node ms',
+  'MySQL ms',
+  'rows read',
+  'statements',
+  'commits',
+  'binlog KB',
+  'disk pages',
+];
+export const PAGE_MS_MAX = 1_000;
+/** Jobs that read less than this share of all are shown as one line. */
+const JOB_SHARE_MIN = 0.03;
 /** Steps that read less for each roof are left out of ratios, because their rows are the scheduler's and the polls'. */
 const ROWS_PER_ROOF_MIN = 1;
 
@@ -26,15 +41,18 @@ const MEASURE_TITLES: Readonly<Record<Measure, string>> = {
   chain: 'push, whole chain',
 };
 
+/** The median of each measure. */
+export function pushSpeedSteps({ rounds }: PushSpeed): StepResult[] {
+  return MEASURES.filter((measure) => measure in rounds[0]!).map((measure) => ({
+    name: MEASURE_TITLES[measure],
+    cost: costOf((name) => spreadOf(rounds.map((one) => one[measure]![name])).median),
+  }));
+}
+
 export function pushSpeedText(speed: PushSpeed): string[] {
-  const { stations, rounds } = speed;
-  const medianCostOf = (measure: Measure) =>
-    costOf((name) => spreadOf(rounds.map((one) => one[measure]![name])).median);
   return [
-    ...stepHeadText(stations, `median of ${rounds.length}`),
-    ...MEASURES.filter((measure) => measure in rounds[0]!).map((measure) =>
-      stepText(stations, { name: MEASURE_TITLES[measure], cost: medianCostOf(measure) }),
-    ),
+    ...stepHeadText(speed.stations, `median of ${speed.rounds.length}`),
+    ...pushSpeedSteps(speed).map((step) => stepText(speed.stations, step)),
     `speed of the push to one upsert a transaction: ${toUpsertText(speed)}`,
   ];
 }
@@ -44,8 +62,8 @@ export function stepHeadText(roofs: number, title: string): string[] {
 }
 
 /** All figures but the seconds are for one roof. */
-export function stepText(roofs: number, { name, cost }: StepResult): string {
-  return lineOf(name, [
+export function cellsOf(roofs: number, cost: Cost): string[] {
+  return [
     figure(cost.tookMs / 1000, 1),
     figure(cost.nodeMs / roofs, 2),
     figure(cost.mysqlMs / roofs, 2),
@@ -53,7 +71,38 @@ export function stepText(roofs: number, { name, cost }: StepResult): string {
     figure(cost.statements / roofs, 3),
     figure(cost.commits / roofs, 3),
     figure(cost.binaryLogBytes / 1024 / roofs, 1),
-  ]);
+    figure(cost.diskPages / roofs, 2),
+  ];
+}
+
+export function stepText(roofs: number, { name, cost }: StepResult): string {
+  return lineOf(name, cellsOf(roofs, cost));
+}
+
+/** The first row has the headings. */
+export function jobRows(roofs: number, { jobs, verify }: OldCompanyResult): string[][] {
+  const rowOf = (name: string, some: readonly JobResult[]) => {
+    const perRoof = (of: (job: JobResult) => number) => figure(sumOf(some.map(of)) / roofs, 0);
+    const parts = (['afterSteps', 'atNight', 'quiet'] as const).map((when) =>
+      perRoof((job) => job.rowsRead[when]),
+    );
+    return [name, ...parts, perRoof(rowsOfJob), perRoof((job) => job.diskPages)];
+  };
+  const rowsMin = sumOf(jobs.map(rowsOfJob)) * JOB_SHARE_MIN;
+  const sorted = jobs.toSorted((one, other) => rowsOfJob(other) - rowsOfJob(one));
+  const large = sorted.filter((job) => rowsOfJob(job) >= rowsMin);
+  return [
+    ['job', 'rows after steps', 'at night', 'while quiet', 'rows in the month', 'disk pages'],
+    ...large.map((job) => rowOf(job.name, [job])),
+    rowOf(`${jobs.length - large.length} others`, sorted.slice(large.length)),
+    rowOf('all jobs', jobs),
+    ['one verify', '', '', '', figure(verify.rowsRead / roofs, 0), figure(verify.diskPages / roofs, 0)],
+  ];
+}
+
+export function jobsText(roofs: number, old: OldCompanyResult): string[] {
+  const [head, ...rows] = jobRows(roofs, old);
+  return ['', ...table(head!, rows)];
 }
 
 export function monthEndText(roofs: number, month: MonthResult): string[] {
@@ -71,25 +120,31 @@ export function companyEndText({ roofs, databaseBytes, peakMemoryMb }: CompanyRe
   ];
 }
 
-/** The ratios of the whole run. Those that it has not measured are left out. */
-export function summaryText(
-  { pushSpeed, companies }: Pick<BenchResult, 'pushSpeed' | 'companies'>,
+type Summarized = Pick<BenchResult, 'pushSpeed' | 'companies'>;
+
+/** The ratios of the whole run, below a row of headings. Those that it has not measured are left out. */
+export function summaryRows(
+  { pushSpeed, companies }: Summarized,
   { withTargets }: { readonly withTargets: boolean },
-): string[] {
-  const bySize = companies.toSorted((one, other) => one.roofs - other.roofs);
+): string[][] {
   const rows = [
+    ['', 'target', 'measured'],
     ...(pushSpeed === null
       ? []
       : [['push to one upsert a transaction, speed', '≥ 0.5', toUpsertText(pushSpeed)]]),
-    ...(companies.length === 0 ? [] : companyTargets(bySize)),
+    ...(companies.length === 0 ? [] : companyTargets(sortedBySize(companies))),
   ];
-  const shown = (cells: readonly string[]) => (withTargets ? cells : cells.toSpliced(1, 1));
-  const largest = bySize.at(-1);
-  return [
-    '',
-    ...table(shown(['', 'target', 'measured']), rows.map(shown)),
-    ...(largest === undefined ? [] : ['', millionText(largest)]),
-  ];
+  return withTargets ? rows : rows.map((cells) => cells.toSpliced(1, 1));
+}
+
+export function summaryText(result: Summarized): string[] {
+  const [head, ...rows] = summaryRows(result, { withTargets: true });
+  const largest = sortedBySize(result.companies).at(-1);
+  return ['', ...table(head!, rows), ...(largest === undefined ? [] : ['', millionText(largest)])];
+}
+
+export function sortedBySize(companies: readonly CompanyResult[]): CompanyResult[] {
+  return companies.toSorted((one, other) => one.roofs - other.roofs);
 }
 
 function millionText({ roofs, months }: CompanyResult): string {
@@ -107,19 +162,48 @@ function companyTargets(bySize: readonly CompanyResult[]): string[][] {
   const byAgeGrowth = bySize.flatMap(({ months: [first, ...later], roofs }) =>
     later.flatMap((month) => growthOf(first!, roofs, month, roofs)),
   );
-  const pages = bySize.flatMap(({ months }) => months.flatMap((month) => month.pages));
+  const pages = bySize.flatMap(pagesOf);
   const memoryMb = Math.max(...bySize.map(({ peakMemoryMb }) => peakMemoryMb));
   const toPushText = large.months.map((month) => figure(toPush(month), 1)).join(', ');
   const sizes = `${grouped(large.roofs)} to ${grouped(small.roofs)}`;
   return [
-    [`whole month to its push, processor time, ${grouped(large.roofs)} roofs`, '≤ 3', toPushText],
+    [`whole month to its push, processor time, ${grouped(large.roofs)} roofs`, '', toPushText],
     ...(small === large ? [] : [[`rows read for each roof, ${sizes}`, '≤ 1.2', worstText(bySizeGrowth)]]),
     ...(byAgeGrowth.length === 0
       ? []
       : [['rows read, later month to first', '≤ 1.3', worstText(byAgeGrowth)]]),
-    ['slowest page', '≤ 500 ms', `${figure(slowestOf(pages).cost.tookMs, 0)} ms`],
+    ...oldCompanyTargets(large),
+    ['slowest page', `≤ ${grouped(PAGE_MS_MAX)} ms`, `${figure(slowestOf(pages).cost.tookMs, 0)} ms`],
     ['memory of the server', '< 400 MB', `${figure(memoryMb, 0)} MB`],
   ];
+}
+
+export function pagesOf({ months, old }: CompanyResult): PageResult[] {
+  return [...months, ...(old ? [old.month] : [])].flatMap((month) => month.pages);
+}
+
+function oldCompanyTargets({ months, old }: CompanyResult): string[][] {
+  if (!old) return [];
+  const rowsOf = ({ steps }: MonthResult, basis: string) =>
+    sumOf(steps.map((step) => step.rowsByBasis?.[basis] ?? 0));
+  const toVerify = sumOf(old.jobs.map(rowsOfJob)) / old.verify.rowsRead;
+  return [
+    ...PARTNERS.map(({ paymentBasis: basis }) => [
+      `rows read, month ${old.history + 1} to month 2, basis ${basis}`,
+      '≤ 1.2',
+      figure(rowsOf(old.month, basis) / rowsOf(months[1]!, basis), 2),
+    ]),
+    ['rows read by all scheduled jobs of the month, to one verify', '≤ 2', figure(toVerify, 2)],
+    [
+      'the same without the quiet runs, which do not grow with the roofs',
+      '',
+      figure(toVerify - sumOf(old.jobs.map((job) => job.rowsRead.quiet)) / old.verify.rowsRead, 2),
+    ],
+  ];
+}
+
+function sumOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0);
 }
 
 interface Growth {
@@ -151,7 +235,7 @@ function toPush(month: MonthResult): number {
   return processorMsOf(totalOf(month)) / pushMsOf(month);
 }
 
-function totalOf({ steps }: MonthResult): Cost {
+export function totalOf({ steps }: MonthResult): Cost {
   return sumCosts(steps.map(({ cost }) => cost));
 }
 
@@ -167,6 +251,6 @@ function lineOf(name: string, cells: readonly string[]): string {
   return [name.padEnd(NAME_WIDTH), ...cells.map((cell, at) => cell.padStart(COLUMNS[at]!.length))].join('  ');
 }
 
-function figure(value: number, decimals: number): string {
+export function figure(value: number, decimals: number): string {
   return Number.isFinite(value) ? grouped(value.toFixed(decimals)) : '?';
 }

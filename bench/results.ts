@@ -4,10 +4,12 @@ import { type Cost, processorMsOf } from './cost.ts';
 import type { EngineFigures } from './engine-figures.ts';
 import { PUSH_STEP } from './month.ts';
 import type { PushSpeed } from './push-speed.ts';
+import type { JobResult } from './scheduled-jobs.ts';
 
 export interface StepResult {
   readonly name: string;
   readonly cost: Cost;
+  readonly rowsByBasis?: Readonly<Record<string, number>>;
 }
 
 export interface PageResult {
@@ -24,9 +26,21 @@ export interface MonthResult {
   readonly addedBytes: number;
 }
 
+export interface OldCompanyResult {
+  /** The number of paid months before the measured one. */
+  readonly history: number;
+  readonly loadMs: number;
+  readonly month: MonthResult;
+  readonly jobs: readonly JobResult[];
+  readonly verify: Cost;
+}
+
 export interface CompanyResult {
   readonly roofs: number;
   readonly stations: StepResult;
+  readonly payees?: StepResult;
+  /** Only with `--history`. */
+  readonly old?: OldCompanyResult | null;
   readonly months: readonly MonthResult[];
   readonly rareWork: readonly StepResult[];
   readonly databaseBytes: number;
@@ -43,6 +57,7 @@ export interface Durability {
 
 export interface BenchResult {
   readonly database: string;
+  readonly settings?: string;
   readonly durability: Durability | null;
   readonly pushSpeed: PushSpeed | null;
   /** Only with `--json`. */

@@ -1,33 +1,73 @@
-/** The measured process: a server with all roles. It tells its parent its address, and on request what it has used. */
+/** The measured process: a server with all roles. It tells its parent its address, and then answers its calls. */
 import { readConfig } from '../config/config.ts';
+import type { Engine } from '../src/engine/engine.ts';
+import type { SchedulerJob } from '../src/engine/scheduler/scheduler.ts';
 import { startRooftally } from '../src/main.ts';
+import { takeOverClocks } from './calendar.ts';
+import { type Changed, inspectByDay, listRareWork, type RareWork, verify } from './rare-work.ts';
 
-/** These jobs run rarely and read much, so they would fall into one step or another by chance. */
-export const RARE_JOBS = [
+/** These jobs run rarely or read much, so they would fall into one step or another by chance. They run only on a call. */
+const RARE_JOBS = [
   'inspect',
   'ask-pre-rent-checks',
   'remove-old-rows',
+  'forget-events',
+  'read figures',
   'read the month in yuan',
   'count-months',
+  'move-cut-offs',
+  'close-statement-months',
 ];
 
-export interface Usage {
-  readonly processorMs: number;
-  readonly peakMemoryMb: number;
-}
+const [startTime] = process.argv.slice(2);
+const calendar = startTime === undefined ? null : takeOverClocks(Date.parse(startTime));
+let engine: Engine;
+let jobs: readonly SchedulerJob[];
+let rareWork: RareWork[] = [];
+let isSchedulerPaused = false;
 
-if (import.meta.main) {
-  process.on('disconnect', () => process.exit());
-  const { address } = await startRooftally({
-    config: readConfig(),
-    roles: ['api', 'worker', 'scheduler'],
-    skippedJobs: RARE_JOBS,
-    logTo: process.stderr,
-  });
-  process.on('message', () => {
+const calls = {
+  readUsage() {
     const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-    const usage: Usage = { processorMs: (userCPUTime + systemCPUTime) / 1000, peakMemoryMb: maxRSS / 1024 };
-    process.send!(usage);
-  });
-  process.send!(address);
-}
+    return { processorMs: (userCPUTime + systemCPUTime) / 1000, peakMemoryMb: maxRSS / 1024 };
+  },
+  goTo: (time: string) => calendar!.goTo(Date.parse(time)),
+  skip: (ms: number) => calendar!.goTo(Date.now() + ms),
+  listJobs: () => jobs.map(({ name, everyMs }) => ({ name, everyMs })),
+  async pauseScheduler(isPaused: boolean) {
+    isSchedulerPaused = isPaused;
+    for (const job of jobs) await job.settled?.();
+  },
+  async runJob(name: string) {
+    const job = jobs.find((one) => one.name === name)!;
+    await job.settled?.();
+    await job.runOnce(engine);
+    await job.settled?.();
+  },
+  async listRareWork() {
+    rareWork = await listRareWork(engine.store);
+    return rareWork.map(({ name }) => name);
+  },
+  runRareWork: (name: string) => rareWork.find((one) => one.name === name)!.run(),
+  inspectByDay: (changed: Changed) => inspectByDay(engine.store, changed),
+  verify: () => verify(engine.store),
+};
+export type ServerCalls = typeof calls;
+
+process.on('disconnect', () => process.exit());
+const { address } = await startRooftally({
+  config: readConfig(),
+  roles: ['api', 'worker', 'scheduler'],
+  logTo: process.stderr,
+  chooseJobs(...given) {
+    [jobs, engine] = given;
+    return jobs
+      .filter(({ name }) => !RARE_JOBS.includes(name))
+      .map((job) => ({ ...job, runOnce: async () => (isSchedulerPaused ? undefined : job.runOnce(engine)) }));
+  },
+});
+// A call that fails ends the process, and with it the benchmark.
+process.on('message', async ([name, value]: [keyof ServerCalls, never]) =>
+  process.send!((await calls[name](value)) ?? null),
+);
+process.send!(address);

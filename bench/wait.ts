@@ -46,8 +46,9 @@ export async function until(
   pollMs = IDLE_POLL_MS,
 ): Promise<void> {
   const endMs = performance.now() + DEADLINE_MINUTES * 60_000;
-  while (!(await isReached())) {
+  for (let polls = 1; !(await isReached()); polls++) {
     if (performance.now() > endMs) throw new Error(`Waited ${DEADLINE_MINUTES} minutes for ${what}`);
-    await pause(pollMs);
+    // Short work ends soon, and is not rounded up to a whole pause.
+    await pause(Math.min(pollMs, (polls * pollMs) / 10));
   }
 }

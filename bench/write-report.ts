@@ -1,42 +1,113 @@
-/** Writes the result of a run into a document and replaces the previous result. */
+/** Writes the result of a run into a document as Markdown tables, and replaces the previous result. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
+import { grouped } from '../src/cli/output/figures.ts';
+import {
+  COLUMNS,
+  cellsOf,
+  figure,
+  jobRows,
+  pagesOf,
+  pushSpeedSteps,
+  sortedBySize,
+  summaryRows,
+  totalOf,
+} from './report.ts';
+import type { BenchResult, CompanyResult, OldCompanyResult, StepResult } from './results.ts';
 
-const BEGIN = '<!-- written by npm run bench -->';
 const END = '<!-- end -->';
+const PAGES_SHOWN = 3;
 
 /**
- * Checks the document before the long run begins.
+ * Checks the document before the long run begins. A run with a history has a place of its own.
  * @returns the function that writes the result
  * @throws Error if the document has no markers for the result
  */
-export async function prepareReport(file: string): Promise<(lines: readonly string[]) => Promise<void>> {
-  await readAround(file);
-  return async (lines) => {
-    const { before, after } = await readAround(file);
-    await writeFile(file, [before + BEGIN, ...reportOf(lines), after].join('\n'));
+export async function prepareReport(
+  file: string,
+  hasHistory: boolean,
+): Promise<(result: BenchResult) => Promise<void>> {
+  const marker = `<!-- written by npm run bench${hasHistory ? ' with a history' : ''} -->`;
+  await readAround(file, marker);
+  return async (result) => {
+    const { before, after } = await readAround(file, marker);
+    await writeFile(file, [before + marker, ...reportOf(result), after].join('\n\n'));
   };
 }
 
-async function readAround(file: string): Promise<{ before: string; after: string }> {
+async function readAround(file: string, marker: string): Promise<{ before: string; after: string }> {
   const text = await readFile(file, 'utf8');
-  const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)];
-  if (begin === -1 || end < begin) throw new Error(`${file} has no lines "${BEGIN}" and "${END}"`);
+  const begin = text.indexOf(marker);
+  const end = text.indexOf(END, begin);
+  if (begin === -1 || end === -1) throw new Error(`${file} has no lines "${marker}" and "${END}"`);
   return { before: text.slice(0, begin), after: text.slice(end) };
 }
 
-function reportOf(lines: readonly string[]): string[] {
-  const [processor] = cpus();
-  const memoryGb = Math.round(totalmem() / 2 ** 30);
-  const dateAndTime = new Date().toISOString().slice(0, 16).replace('T', ', ');
+/** @returns paragraphs */
+function reportOf(result: BenchResult): string[] {
+  const { database, settings, pushSpeed, companies } = result;
+  const hardware = `${cpus().length} processors (${cpus()[0]?.model.trim()}), ${Math.round(totalmem() / 2 ** 30)} GB of memory`;
   const options = process.argv.slice(process.argv.indexOf('bench') + 1).join(' ');
+  const day = new Date().toISOString().slice(0, 10);
+  const largest = sortedBySize(companies).at(-1);
   return [
-    `\`npm run bench -- ${options}\``,
-    '',
-    `${dateAndTime} UTC; ${cpus().length} processors (${processor?.model.trim()}), ${memoryGb} GB of memory; Node ${process.versions.node}.`,
-    '',
-    '```',
-    ...lines,
-    '```',
+    `\`npm run bench -- ${options}\` on ${day}: ${hardware}; Node ${process.versions.node}; ${database}, ${settings}.`,
+    tableOf(summaryRows(result, { withTargets: false })),
+    ...(largest === undefined ? [] : companyOf(largest)),
+    ...(pushSpeed === null ? [] : [stepTable(pushSpeed.stations, 'yardsticks', pushSpeedSteps(pushSpeed))]),
   ];
+}
+
+function companyOf(company: CompanyResult): string[] {
+  const { roofs, months, old, databaseBytes } = company;
+  const size = `The database has ${figure(databaseBytes / 2 ** 20, 0)} MB.`;
+  if (old)
+    return [
+      ...oldTablesOf(company, old),
+      `${size} Loading its history took ${figure(old.loadMs / 1000, 0)} seconds.`,
+    ];
+  const month = months.at(-1)!;
+  return [
+    stepTable(roofs, `month ${months.length}`, [
+      ...month.steps,
+      { name: '**whole month**', cost: totalOf(month) },
+    ]),
+    `${size} This month added ${figure(month.addedBytes / 1024 / roofs, 1)} KB a roof.`,
+    pageTable(company),
+  ];
+}
+
+function oldTablesOf(company: CompanyResult, old: OldCompanyResult): string[] {
+  const { roofs, months } = company;
+  return [
+    stepTable(roofs, 'all steps', [
+      { name: 'month 2', cost: totalOf(months[1]!) },
+      { name: `month ${old.history + 1}`, cost: totalOf(old.month) },
+      { name: 'one verify', cost: old.verify },
+    ]),
+    tableOf(jobRows(roofs, old)),
+    pageTable(company),
+  ];
+}
+
+function pageTable(company: CompanyResult): string {
+  const pages = pagesOf(company).toSorted((one, other) => other.cost.tookMs - one.cost.tookMs);
+  const byRoute = Map.groupBy(pages, ({ path }) => path.replaceAll(/\?.*|\d+/g, ''));
+  const slowest = [...byRoute.values()].slice(0, PAGES_SHOWN).map((ofRoute) => ofRoute[0]!);
+  return tableOf([
+    [`slowest routes, of ${grouped(pages.length)} requests`, 'after the step', 'ms'],
+    ...slowest.map(({ path, after, cost }) => [`\`${path}\``, after, figure(cost.tookMs, 0)]),
+  ]);
+}
+
+function stepTable(roofs: number, title: string, steps: readonly StepResult[]): string {
+  return tableOf([
+    [`${grouped(roofs)} roofs, ${title}`, ...COLUMNS],
+    ...steps.map(({ name, cost }) => [name, ...cellsOf(roofs, cost)]),
+  ]);
+}
+
+function tableOf([head, ...rows]: readonly (readonly string[])[]): string {
+  const lineOf = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [lineOf(head!), `|---|${'--:|'.repeat(head!.length - 1)}`, ...rows.map(lineOf)].join('\n');
 }

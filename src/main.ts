@@ -75,8 +75,8 @@ export interface StartOptions {
   readonly roles: readonly Role[];
   /** The stages that the role `worker` runs. Default: all. */
   readonly stages?: readonly StageName[];
-  /** Names of scheduler jobs that do not run. The benchmark keeps rare jobs out of its measurements in this way. */
-  readonly skippedJobs?: readonly string[];
+  /** Gets the scheduler's jobs, and returns those that it runs. The benchmark runs the others itself. */
+  readonly chooseJobs?: (jobs: readonly SchedulerJob[], engine: Engine) => readonly SchedulerJob[];
   /** Where the log is written. Default: standard output. */
   readonly logTo?: DestinationStream;
   /** Of the data folder that has the database. */
@@ -130,7 +130,7 @@ async function start(
     config,
     roles,
     stages = STAGES,
-    skippedJobs = [],
+    chooseJobs = (jobs) => jobs,
     logTo,
     readDisk,
     isStandalone = false,
@@ -151,7 +151,7 @@ async function start(
   const work: Cleanup[] = [];
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   const actors = roles.includes('worker') ? startWorkers(config, stages, parts, work) : null;
-  if (roles.includes('scheduler')) startSchedulerRole({ config, skippedJobs }, parts, log, work);
+  if (roles.includes('scheduler')) startSchedulerRole({ config, chooseJobs }, parts, log, work);
   const served = { ...parts, backups, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
   const { server, ...links } = await startHttp({ config, roles, isStandalone }, served, log, cleanups);
@@ -395,12 +395,12 @@ function startWorkers(
 }
 
 function startSchedulerRole(
-  { config, skippedJobs }: Required<Pick<StartOptions, 'config' | 'skippedJobs'>>,
+  { config, chooseJobs }: Required<Pick<StartOptions, 'config' | 'chooseJobs'>>,
   parts: Parts,
   log: Logger,
   cleanups: Cleanup[],
 ): void {
-  const jobs = buildJobs(config, parts, log).filter(({ name }) => !skippedJobs.includes(name));
+  const jobs = chooseJobs(buildJobs(config, parts, log), parts.engine);
   // Clean-ups run in reverse: the scheduler stops first, then `settled` waits for the work that a job has left running.
   for (const job of jobs) cleanups.push({ what: job.name, step: async () => job.settled?.() });
   const scheduler = startScheduler(parts.engine, { leaseMs: config.scheduler.leaderLeaseMs, jobs });

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { costOf } from '../../bench/cost.ts';
-import { summaryText } from '../../bench/report.ts';
+import { summaryRows, summaryText } from '../../bench/report.ts';
 import type { MonthResult } from '../../bench/results.ts';
 import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
@@ -128,8 +128,8 @@ describe('texts for the terminal', () => {
         companyOf(100, [monthOf(5_000, 2_000), monthOf(7_500, 2_000)]),
       ],
     };
-    const lines = summaryText(result, { withTargets: true });
-    expect(summaryText(result, { withTargets: false }).join()).not.to.match(/target|[≤<]/);
+    const lines = summaryText(result);
+    expect(summaryRows(result, { withTargets: false }).join()).not.to.match(/target|[≤<]/);
     expect(lines.slice(2, -2).map((line) => line.split(/ {2,}/).at(-1))).to.deep.equal([
       '3.0, 3.0',
       '3.00 (worst step: verify)',

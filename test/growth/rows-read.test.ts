@@ -6,21 +6,14 @@
  * only when MySQL happens to be late.
  */
 import { expect } from 'chai';
-import { AdminClient } from '../../bench/client.ts';
-import { monthAt } from '../../bench/company-files.ts';
-import { addStations, runMonth, type Watcher } from '../../bench/month.ts';
-import { listRareWork } from '../../bench/rare-work.ts';
-import { RARE_JOBS } from '../../bench/server-process.ts';
-import { untilIdle } from '../../bench/wait.ts';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { setUpCompany, UNWATCHED, type Watcher } from '../../bench/company.ts';
+import { closeMonth, payMonth } from '../../bench/month.ts';
+import { GET_ROUTES, LEFT_OUT } from '../../bench/pages.ts';
 import { entities } from '../../src/store/entities/all.ts';
-import { JournalLine } from '../../src/store/entities/bank.ts';
 import { PaymentHold } from '../../src/store/entities/installation.ts';
-import { alias, sql, tableName } from '../../src/store/statement.ts';
+import { sql, tableName } from '../../src/store/statement.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
-import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
-
-const journal = alias(JournalLine);
+import { startBenchServer } from './bench-server.ts';
 
 const SMALL = 250;
 const LARGE = 5 * SMALL;
@@ -64,6 +57,15 @@ describe('growth: rows read in a larger and in a later month', function () {
     });
   }
 
+  it('CON-2 every GET route is measured, except those that the benchmark names', () => {
+    const asked = [...later.pages.keys()].map((name) => name.split(/[? ]/)[0]!);
+    const isAsked = (route: string) =>
+      asked.some((path) => new RegExp(`^${route.replace(/\{\w+\}/, '[^/]+')}$`).test(path));
+    expect(
+      GET_ROUTES.map(({ path }) => path).filter((path) => !LEFT_OUT.test(path) && !isAsked(path)),
+    ).to.deep.equal([]);
+  });
+
   it('RUN-35 the progress of an import, push, bulk action, selection or order costs a few rows', () => {
     const polled = [...later.pages].filter(([name]) => POLLED.test(name));
     expect(polled).to.have.length.at.least(5);
@@ -89,73 +91,41 @@ function listGrown(base: Reads, reads: Reads, factorMax: number, morePerRoof = 0
 }
 
 async function measureCompany(roofs: number, months: number): Promise<MonthReads[]> {
-  // The figures are read every few seconds. `listRareWork` has their statements.
-  const system = await startTestSystem({ isNew: true, skippedJobs: [...RARE_JOBS, 'read figures'] });
-  try {
-    const { store } = system;
-    // Altering the table of the hold would look like a loaded dump.
-    for (const table of entities.filter((one) => one !== PaymentHold))
-      await store.change(sql`ALTER TABLE ${tableName(table)} STATS_AUTO_RECALC = 0`);
-    const company = { api: new PatientClient(system), db: store, roofs };
-    const rowsOfCounting = -(await countRowsRead(store)) + (await countRowsRead(store));
-    const count = async (reads: Reads, name: string, work: () => Promise<unknown>) => {
-      const before = await countRowsRead(store);
-      await work();
-      reads.set(name, ((await countRowsRead(store)) - before - rowsOfCounting) / roofs);
-    };
-    const all: MonthReads[] = [];
-    for (let index = 0; index < months; index++) {
-      const reads: MonthReads = { steps: new Map(), pages: new Map(), rareWork: new Map() };
-      const watcher: Watcher = {
-        step: (name, work) => count(reads.steps, name, work),
-        async pages(after, paths) {
-          for (const path of paths)
-            await count(reads.pages, `${withoutValues(path)} after ${after}`, () =>
-              company.api.text('GET', path),
-            );
-        },
-      };
-      if (index === 0) await addStations(company, watcher);
-      await runMonth(company, monthAt(index), watcher);
-      await watcher.pages('the month', listPathsWithoutParameters());
-      for (const { name, run } of await listRareWork(store)) await count(reads.rareWork, name, run);
-      all.push(reads);
-      // The journal goes by the calendar, and the next month is not paid in the same calendar month.
-      await store.change(
-        sql`UPDATE ${journal} SET ${journal.day} = ${`${monthAt(index)}-28`}, ${journal.bookedMonth} = ${monthAt(index)}`,
-      );
-    }
-    return all;
-  } finally {
-    await system.stop();
+  await using server = await startBenchServer();
+  const { store, api, call } = server;
+  // Altering the table of the hold would look like a loaded dump.
+  for (const table of entities.filter((one) => one !== PaymentHold))
+    await store.change(sql`ALTER TABLE ${tableName(table)} STATS_AUTO_RECALC = 0`);
+  const rowsOfCounting = -(await countRowsRead(store)) + (await countRowsRead(store));
+  const all = Array.from(
+    { length: months },
+    (): MonthReads => ({ steps: new Map(), pages: new Map(), rareWork: new Map() }),
+  );
+  let reads = all[0]!;
+  const count = async (kind: keyof MonthReads, name: string, work: () => Promise<unknown>) => {
+    const before = await countRowsRead(store);
+    await work();
+    reads[kind].set(name, ((await countRowsRead(store)) - before - rowsOfCounting) / roofs);
+  };
+  const watcher: Watcher = {
+    step: (name, parts) => count('steps', name, () => UNWATCHED.step(name, parts)),
+    async pages(after, paths) {
+      for (const path of paths)
+        await count('pages', `${withoutValues(path)} after ${after}`, () => api.text('GET', path));
+    },
+  };
+  const company = await setUpCompany(server, roofs, watcher);
+  for (const index of all.keys()) {
+    reads = all[index]!;
+    const paid = await payMonth(company, index, watcher);
+    for (const name of await call('listRareWork'))
+      await count('rareWork', name, () => call('runRareWork', name));
+    await closeMonth(company, paid, watcher);
   }
-}
-
-/** A push in progress is added up for each request (COV-4), so its polls would make the count depend on time. */
-class PatientClient extends AdminClient {
-  readonly #system: TestSystem;
-
-  constructor(system: TestSystem) {
-    super(system.url, ADMIN_TOKEN);
-    this.#system = system;
-  }
-
-  override async poll<Answer>(path: string, isInProgress: (answer: Answer) => boolean): Promise<Answer> {
-    if (path.startsWith('/pushes/')) await untilIdle(this.#system.store);
-    return super.poll(path, isInProgress);
-  }
+  return all;
 }
 
 /** Ids and months differ between the runs. */
 function withoutValues(path: string): string {
   return path.replaceAll(/\d[\d-]*/g, '#');
-}
-
-/** From the API's description, so that new lists are counted too. */
-function listPathsWithoutParameters(): string[] {
-  const { paths } = adminOpenApiDocument() as { paths: Record<string, { get?: object }> };
-  return Object.entries(paths)
-    .filter(([path, { get }]) => get !== undefined && !path.includes('{'))
-    .map(([path]) => path.replace('/admin/api/v1', ''))
-    .filter((path) => path !== '/lock-releases');
 }

@@ -327,7 +327,7 @@ describe('starting and stopping', () => {
       running = await startRooftally({
         config: readConfig(settings),
         roles: ['api', 'worker', 'scheduler'],
-        skippedJobs: ['inspect', 'read figures'],
+        chooseJobs: (jobs) => jobs.filter(({ name }) => !['inspect', 'read figures'].includes(name)),
       });
       workers = run.mock.calls.map((call) => call.this as Worker);
       servers = listen.mock.calls.map((call) => call.this as Server);

@@ -86,7 +86,7 @@ function faultOfNumber(accountNo: string): RowRefusal | null {
     : fault('INVALID_FIELD', 'The account number must have 8 to 32 digits.', '“账号”必须是 8 至 32 位数字。');
 }
 
-function passesLuhn(number: string): boolean {
+export function passesLuhn(number: string): boolean {
   const values = [...number].reverse().map((digit, at) => Number(digit) * (at % 2 === 0 ? 1 : 2));
   return values.reduce((sum, value) => sum + (value > 9 ? value - 9 : value), 0) % 10 === 0;
 }

@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Config, readConfig } from '../../../config/config.ts';
+import type { SchedulerJob } from '../../../src/engine/scheduler/scheduler.ts';
 import { type Role, type Running, startRooftally } from '../../../src/main.ts';
 import { AS, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
@@ -70,7 +71,9 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
   };
   const config: Config = readConfig(environment);
   const roles = options.roles ?? ['api', 'worker', 'scheduler'];
-  let running: Running = await startRooftally({ config, roles, skippedJobs, readDisk });
+  const chooseJobs = (jobs: readonly SchedulerJob[]) =>
+    jobs.filter(({ name }) => !skippedJobs.includes(name));
+  let running: Running = await startRooftally({ config, roles, chooseJobs, readDisk });
   return {
     store: database.store,
     database,
@@ -81,7 +84,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
     restart: async (meanwhile) => {
       await running.stop();
       await meanwhile();
-      running = await startRooftally({ config, roles, skippedJobs, readDisk });
+      running = await startRooftally({ config, roles, chooseJobs, readDisk });
     },
     stop: async () => {
       await running.stop();

@@ -1,0 +1,49 @@
+/**
+ * Moves the clocks of the measured process and of its database sessions together, so that nights and months pass in
+ * an instant. Timers are not moved.
+ */
+import mysql from 'mysql2';
+
+export interface Calendar {
+  /** A time that has passed is ignored. */
+  goTo(timeMs: number): void;
+}
+
+/** Call it before the first connection is opened. */
+export function takeOverClocks(startMs: number): Calendar {
+  const [realNow, realMonotonic] = [Date.now, performance.now.bind(performance)];
+  const firstOffsetMs = startMs - realNow();
+  let skippedMs = 0;
+  performance.now = () => realMonotonic() + skippedMs;
+  Date.now = () => realNow() + firstOffsetMs + skippedMs;
+  globalThis.Date = new Proxy(Date, {
+    construct: (target, given) => Reflect.construct(target, given.length === 0 ? [Date.now()] : given),
+  });
+  moveSessionClocks(() => firstOffsetMs + skippedMs);
+  return {
+    goTo(timeMs) {
+      skippedMs += Math.max(0, timeMs - Date.now());
+    },
+  };
+}
+
+/** `SET timestamp` stops `NOW()`, so it is sent whenever a connection is taken. `SYSDATE()` ignores it. */
+function moveSessionClocks(offsetMs: () => number): void {
+  // The driver exports both classes, but declares only their interfaces.
+  const { Pool, PoolConnection } = mysql as unknown as {
+    Pool: { prototype: mysql.Pool };
+    PoolConnection: { prototype: { query(text: string, ...rest: unknown[]): unknown } };
+  };
+  const { getConnection } = Pool.prototype;
+  Pool.prototype.getConnection = function (done) {
+    getConnection.call(this, (error, connection) => {
+      if (error) done(error, connection);
+      else connection.query(`SET timestamp = ${Date.now() / 1000}`, (failure) => done(failure, connection));
+    });
+  };
+  const { query } = PoolConnection.prototype;
+  PoolConnection.prototype.query = function (text, ...rest) {
+    const moved = `(SYSDATE(3) + INTERVAL ${offsetMs() * 1000} MICROSECOND)`;
+    return query.call(this, text.replaceAll('SYSDATE(3)', moved), ...rest);
+  };
+}

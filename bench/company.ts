@@ -1,0 +1,110 @@
+/** Sets up a company: partners, stations, payees, and paying accounts with their bank templates. */
+import { BANK_PRESETS } from '../src/domain/payments/lists/bank-presets.ts';
+import type { AdminClient } from './client.ts';
+import { type Basis, monthAt, PARTNERS, payeesFile, roofsOf, stationsFile } from './company-files.ts';
+import { approvePayees, importFile } from './errands.ts';
+import type { BenchServer } from './server.ts';
+import { untilIdle } from './wait.ts';
+
+/** Nine o'clock in Shanghai. */
+export const morningOf = (day: string): string => `${day}T01:00:00Z`;
+/** A company's server begins with this time. */
+export const START_TIME = morningOf(`${monthAt(1)}-01`);
+
+export interface Partner {
+  readonly partnerOrgId: string;
+  readonly paymentBasis: Basis;
+  readonly roofs: readonly number[];
+}
+
+export interface Company {
+  readonly server: BenchServer;
+  /** The first is the largest. */
+  readonly partners: readonly Partner[];
+  /** The ids of the paying accounts, by the name of their project company. */
+  readonly accounts: ReadonlyMap<string, string>;
+  readonly payeeImportId: string;
+}
+
+export interface Watcher {
+  /** Must run the parts, one after another. Each is the work for one partner, and ends when the workers are idle. */
+  step(name: string, parts: readonly { readonly basis?: Basis; run(): Promise<void> }[]): Promise<void>;
+  /** Called between steps, with the requests that pages can send at this point. */
+  pages?(after: string, paths: readonly string[]): Promise<void>;
+}
+
+export const UNWATCHED: Watcher = {
+  async step(_name, parts) {
+    for (const { run } of parts) await run();
+  },
+};
+
+/** @returns a function that takes a step for each partner, and returns their results */
+export function stepsOf({ server, partners }: Pick<Company, 'server' | 'partners'>, watcher: Watcher) {
+  return async <Result>(
+    name: string,
+    work: (partner: Partner, at: number) => Promise<Result>,
+  ): Promise<Result[]> => {
+    const results: Result[] = [];
+    const parts = partners.map((partner, at) => ({
+      basis: partner.paymentBasis,
+      async run() {
+        results.push(await work(partner, at));
+        await untilIdle(server.store);
+      },
+    }));
+    await watcher.step(name, parts);
+    return results;
+  };
+}
+
+export async function setUpCompany(server: BenchServer, size: number, watcher: Watcher): Promise<Company> {
+  const { api } = server;
+  const partners = PARTNERS.map((terms) => ({ ...terms, roofs: roofsOf(terms.paymentBasis, size) })).filter(
+    ({ roofs }) => roofs.length > 0,
+  );
+  for (const { partnerOrgId, paymentBasis } of partners)
+    await api.post('/partners', {
+      partnerOrgId,
+      orgCode: paymentBasis,
+      name: `Partner ${partnerOrgId}`,
+      paymentFlow: 'ENABLED',
+      paymentBasis,
+      paymentCycle: paymentBasis === 'PROPOSAL' ? 'LAST_MONTH' : null,
+      paysToPayees: true,
+    });
+  for (const job of ['move-cut-offs', 'inspect']) await server.call('runJob', job);
+  const clerk = await api.asNewClerk('clerk');
+  const step = stepsOf({ server, partners }, watcher);
+  await step('stations', ({ partnerOrgId, roofs }) =>
+    importFile(api, `kind=stations&partner=${partnerOrgId}`, stationsFile(roofs)),
+  );
+  const [payees] = await step('payees', async ({ roofs }) => {
+    const { id } = await importFile(api, 'kind=payees', payeesFile(roofs));
+    await approvePayees(clerk, id);
+    return id;
+  });
+  return { server, partners, accounts: await addPayingAccounts(api, clerk), payeeImportId: payees! };
+}
+
+async function addPayingAccounts(api: AdminClient, clerk: AdminClient): Promise<Map<string, string>> {
+  const { items } = await api.get<{ items: { projectCompanyId: string; projectCompanyName: string }[] }>(
+    '/project-companies',
+  );
+  const accounts = new Map<string, string>();
+  for (const { projectCompanyId, projectCompanyName: name } of items) {
+    const { id } = await api.post<{ id: string }>(`/project-companies/${projectCompanyId}/paying-accounts`, {
+      holder: name,
+      accountNo: `3705016188080000123${accounts.size}`,
+      bankName: '建设银行',
+    });
+    await clerk.post(`/bank-accounts/${id}/approve`, {});
+    await api.text('PUT', `/bank-accounts/${id}/template`, {
+      ...BANK_PRESETS.CCB,
+      format: 'csv',
+      encoding: 'utf-8',
+    });
+    accounts.set(name, id);
+  }
+  return accounts;
+}

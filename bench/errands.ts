@@ -1,0 +1,147 @@
+/** A clerk's errands through the operators' API. Each waits for its end, and throws if it is refused. */
+import { CFB } from '@e965/xlsx';
+import { parse } from 'csv-parse/sync';
+import type { ImportView } from '../src/api/imports/import-view.ts';
+import { daysOf } from '../src/domain/month.ts';
+import { type AdminClient, expectState } from './client.ts';
+import type { Transfer } from './company-files.ts';
+
+export async function importFile(api: AdminClient, query: string, file: string): Promise<ImportView> {
+  return confirmImport(api, await checkFile(api, query, file));
+}
+
+/** @returns the id of the import */
+export async function checkFile(api: AdminClient, query: string, file: string): Promise<string> {
+  const { id } = await api.post<ImportView>(`/imports?${query}`, file);
+  return (await untilImport(api, id, 'CHECKED')).id;
+}
+
+export async function confirmImport(api: AdminClient, id: string): Promise<ImportView> {
+  await api.post(`/imports/${id}/start`, { reason: 'Benchmark' });
+  return untilImport(api, id, 'DONE');
+}
+
+async function untilImport(api: AdminClient, id: string, goal: ImportView['state']): Promise<ImportView> {
+  const shown = await api.poll<ImportView>(
+    `/imports/${id}`,
+    ({ state }) => state === 'CHECKING' || state === 'RUNNING',
+  );
+  expectState(`The import of ${shown.kind}`, shown.rows.REFUSED > 0 ? 'REFUSED' : shown.state, goal, shown);
+  return shown;
+}
+
+/** @returns the id of the bulk action */
+export async function verify(
+  api: AdminClient,
+  partnerOrgId: string,
+  month: string,
+  comparison: 'MATCHED' | 'DIFFERING',
+): Promise<string> {
+  const takeStep = (body: object) =>
+    api.post<{ id: string; nextCursor: string | null }>('/bulk-verifications/steps', body);
+  let preview = await takeStep({
+    chosenBy: { partnerOrgId, billYearMonth: month, verification: 'NOT_VERIFIED', comparison },
+  });
+  while (preview.nextCursor !== null) preview = await takeStep({ cursor: preview.nextCursor });
+  const { id } = preview;
+  await api.post(`/bulk-verifications/${id}/start`, { reason: 'Benchmark' });
+  const shown = await api.poll<{ state: string }>(`/bulk-actions/${id}`, ({ state }) => state === 'RUNNING');
+  expectState('The verification', shown.state, 'DONE', shown);
+  return id;
+}
+
+interface Selection {
+  readonly id: string;
+  readonly status: string;
+  readonly missingSnapshots: number;
+}
+
+/** @returns the id of the selection */
+export async function select(api: AdminClient, partnerOrgId: string, month: string): Promise<string> {
+  const months = [month];
+  const { id } = await api.post<Selection>('/payment-sessions', {
+    partnerOrgId,
+    months,
+    creatorUserId: 'clerk',
+  });
+  await api.poll<Selection>(`/payment-sessions/${id}`, ({ missingSnapshots }) => missingSnapshots > 0);
+  await api.post(`/payment-sessions/${id}/bills`, { months });
+  return id;
+}
+
+export interface Order {
+  readonly paymentOrderId: string;
+  readonly paymentOrderVersionId: string;
+}
+
+export async function submit(api: AdminClient, sessionId: string): Promise<Order> {
+  const path = `/payment-sessions/${sessionId}`;
+  const order = await api.post<Order>(`${path}/submit`, {});
+  const shown = await api.poll<Selection>(
+    path,
+    ({ status }) => status !== 'PUBLISHED' && status !== 'SUBMIT_FAILED',
+  );
+  expectState('The selection', shown.status, 'PUBLISHED', shown);
+  return order;
+}
+
+export async function approve(
+  api: AdminClient,
+  { paymentOrderId, paymentOrderVersionId }: Order,
+): Promise<void> {
+  await api.post(`/payment-orders/${paymentOrderId}/audit-results`, {
+    eventId: `approval-${paymentOrderVersionId}`,
+    paymentOrderVersionId,
+    result: 'APPROVED',
+  });
+}
+
+export async function makePaymentList(
+  api: AdminClient,
+  { paymentOrderId, paymentOrderVersionId }: Order,
+): Promise<void> {
+  const body = { paymentOrderVersionId, language: 'zh', billsMax: 10_000 };
+  const takeStep = () => api.post<{ status: string }>(`/payment-orders/${paymentOrderId}/payment-list`, body);
+  while ((await takeStep()).status === 'UNFINISHED');
+}
+
+export async function downloadBankFiles(api: AdminClient, { paymentOrderId }: Order): Promise<Transfer[]> {
+  const zip = CFB.read(await api.bytes('GET', `/payment-orders/${paymentOrderId}/bank-files`), {
+    type: 'buffer',
+  });
+  const files: { name: string; content: Buffer }[] = zip.FileIndex;
+  return files
+    .filter(({ name }) => name.endsWith('.csv'))
+    .flatMap(({ content }) => parse<Transfer>(Buffer.from(content), { columns: true }));
+}
+
+export async function importStatement(
+  api: AdminClient,
+  account: string,
+  month: string,
+  file: string,
+): Promise<void> {
+  const id = await checkFile(api, `kind=bank-lines&account=${account}`, file);
+  await api.post(`/imports/${id}/checks`, { bankStatement: { account, ...daysOf(month) } });
+  await untilImport(api, id, 'CHECKED');
+  await confirmImport(api, id);
+}
+
+/** Without a reason, the sign-off is refused unless statement and journal agree. */
+export async function signOff(api: AdminClient, accountId: string, month: string): Promise<void> {
+  const { summary } = await api.get<{ summary: { version: string } }>(
+    `/reconciliation?accountId=${accountId}&month=${month}`,
+  );
+  await api.post('/reconciliation/sign-offs', { accountId, month, version: summary.version });
+}
+
+export async function approvePayees(clerk: AdminClient, importId: string): Promise<void> {
+  const path = `/imports/${importId}/payees`;
+  const { shown } = await clerk.get<{ shown: string }>(path);
+  await clerk.post(`${path}/approve`, { shown });
+  const { last } = await clerk.poll<{ last: { state: string } }>(
+    `${path}/progress`,
+    (one) => one.last.state === 'RUNNING',
+  );
+  expectState('The approval of payees', last.state, 'DONE', last);
+}
