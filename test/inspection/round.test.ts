@@ -1,10 +1,11 @@
 /** Scheduled work in a company with two paid months. Faults are planted by SQL, which locks no guard. */
 import { expect } from 'chai';
-import { AdminClient } from '../../bench/client.ts';
+import { setUpCompany, UNWATCHED, type Watcher } from '../../bench/company.ts';
 import { monthAt } from '../../bench/company-files.ts';
-import { addStations, runMonth, type Watcher } from '../../bench/month.ts';
-import { RARE_JOBS } from '../../bench/server-process.ts';
+import { runMonth } from '../../bench/month.ts';
+import type { BenchServer } from '../../bench/server.ts';
 import { rules } from '../../src/actions/inspection/all.ts';
+import { platformAccountTotals } from '../../src/actions/inspection/checks/platform-account-totals.ts';
 import { projectionTablesDiffer } from '../../src/actions/inspection/checks/projection-tables-differ.ts';
 import { summaryTotals } from '../../src/actions/inspection/checks/summary-totals.ts';
 import { inspect } from '../../src/actions/inspection/inspect.ts';
@@ -14,6 +15,7 @@ import { countDueMonths } from '../../src/actions/overview/jobs/count-months.ts'
 import { ROUND_NIGHTS } from '../../src/domain/inspection/round.ts';
 import { STATION_MONTHS_IN_REQUEST_MAX } from '../../src/domain/overview/month-counts.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
+import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { MonthCount } from '../../src/store/entities/month-count.ts';
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import { readChanges } from '../../src/store/inspection/changes.ts';
@@ -28,8 +30,9 @@ import {
   NO_MONTH,
   noteChangedMonths,
 } from '../../src/store/tasks/guards.ts';
+import { memberText } from '../../src/store/text-in-sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { startBenchServer } from '../growth/bench-server.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import {
   Guards,
@@ -47,14 +50,13 @@ import { withStoppedClock } from '../support/engine/clock.ts';
 import { makeEngine, makeTask } from '../support/engine/engine.ts';
 import { changeTasks } from '../support/engine/tasks.ts';
 import { makeMappings } from '../support/rows/factory.ts';
-import { ADMIN_TOKEN, startTestSystem } from '../support/system/rooftally.ts';
 import { onDay } from './inspect-set-up.ts';
 
 const ROOFS = FINDINGS_SHOWN_MAX + 10;
 const [OLD, NEW] = [monthAt(0), monthAt(1)];
 
 describe('inspection: changed months and the round', () => {
-  let database: TestStore;
+  let server: BenchServer;
   let store: Store;
   let stations: [string, string];
   /** By step of the second month, the months from which stations count as changed. */
@@ -62,26 +64,18 @@ describe('inspection: changed months and the round', () => {
 
   before(async function () {
     this.timeout(600_000);
-    database = await openTestStore();
-    ({ store } = database);
-    const system = await startTestSystem({ database, skippedJobs: RARE_JOBS });
-    try {
-      const company = { api: new AdminClient(system.url, ADMIN_TOKEN), db: store, roofs: ROOFS };
-      const watcher: Watcher = {
-        pages: async () => {},
-        async step(name, work) {
-          await ageGuards();
-          await work();
-          changedMonths.set(name, [
-            ...new Set((await readChanges(store, '2020-01-01')).fromMonths!.values()),
-          ]);
-        },
-      };
-      await addStations(company, watcher);
-      for (const month of [OLD, NEW]) await runMonth(company, month, watcher);
-    } finally {
-      await system.stop();
-    }
+    server = await startBenchServer();
+    ({ store } = server);
+    const watcher: Watcher = {
+      async step(name, parts) {
+        await ageGuards();
+        await UNWATCHED.step(name, parts);
+        changedMonths.set(name, [...new Set((await readChanges(store, '2020-01-01')).fromMonths!.values())]);
+      },
+    };
+    const company = await setUpCompany(server, ROOFS, watcher);
+    for (const index of [0, 1]) await runMonth(company, index, watcher);
+    await server.stop();
     const mappings = await store.many(
       sql`SELECT ${pick(Mappings, 'platformStationId')} FROM ${Mappings} LIMIT 2`,
     );
@@ -91,7 +85,7 @@ describe('inspection: changed months and the round', () => {
     await store.change(sql`UPDATE ${PushCompletions} SET ${PushCompletions.completedAt} = '2020-01-01'`);
     await store.change(sql`DELETE FROM ${OpenPushes}`);
   });
-  after(() => database.drop());
+  after(() => server[Symbol.asyncDispose]());
   beforeEach(async () => {
     await repair();
     await ageGuards();
@@ -186,6 +180,32 @@ describe('inspection: changed months and the round', () => {
     for (let day = 1; day <= ROUND_NIGHTS; day++) counts += (await found(day))[0];
     expect(counts).to.match(/^0+1+$/);
     expect((await findLatestInspection(store))!.everythingTime! > '2020-01-02').to.equal(true);
+  });
+
+  it('INV-2 ACC-18 the next run finds wrong totals of a changed station, and the round wrong carried sums', async () => {
+    const account = alias(PlatformAccount);
+    const { totalRent, carriedSums, smallStationId } = account;
+    const add = (toTotal: number, toCarried: number) =>
+      store.change(sql`UPDATE ${account} SET ${totalRent} = ${totalRent} + ${toTotal}, ${carriedSums} = JSON_SET(${carriedSums},
+        '$.rent', CONCAT(CAST(${memberText(carriedSums, 'rent')} AS DECIMAL(12, 2)) + ${toCarried}))
+        WHERE ${smallStationId} = ${stations[0]}`);
+    // Other tests have changed the carried bills, and changed them back.
+    await store.change(
+      sql`UPDATE ${PlatformBills} SET ${PlatformBills.touchedTime} = NULL WHERE ${PlatformBills.billYearMonth} = ${OLD}`,
+    );
+    const counts: number[] = [];
+    const run = async (day: number) => counts.push(...(await found(day, [platformAccountTotals])));
+    await run(0);
+    await touch(NEW);
+    await add(1, 1);
+    for (const day of [0, ROUND_NIGHTS, ROUND_NIGHTS]) await run(day);
+    await add(-1, -1);
+    await store.change(sql`DELETE FROM ${InspectionRuns}`);
+    await run(0);
+    await add(1, 0);
+    await run(0);
+    await add(-1, 0);
+    expect(counts).to.deep.equal([0, 0, 1, 1, 0, 1]);
   });
 
   it('INV-3 the first run after missed nights does their work', async () => {

@@ -80,3 +80,8 @@ export function inRange([first, second]: readonly Column<unknown>[], range: KeyR
 export function inMonths(month: Statement, range: KeyRange): Statement {
   return 'keys' in range && range.fromMonth ? sql`${month} >= ${range.fromMonth}` : sql`TRUE`;
 }
+
+/** False in the round, for earlier findings, and if all months may have changed. Carried sums are then not trusted. */
+export function hasUnchangedMonths(range: KeyRange): boolean {
+  return 'keys' in range && Boolean(range.fromMonth);
+}

@@ -40,7 +40,7 @@ export interface BookedBill extends CheckedBill {
 
 export type Books = StationBooks<BookedBill> & { readonly carry: Carry | null };
 
-/** With `open months`, stored sums stand for the carried months. This needs the stations' guards (ACC-19). */
+/** With `open months`, stored sums stand for the carried months. Only under the stations' guards is that certain (ACC-19). */
 export type BookMonths = 'all months' | 'open months';
 
 /** @returns by platform station; a station without a mapping of the partner has no entry */

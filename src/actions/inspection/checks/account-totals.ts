@@ -1,7 +1,9 @@
 /** The statement that compares accounts with the sums of their bills, for partners' accounts and for our own. */
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
-import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
-import { type Columns, identifier, joined, type Statement, sql } from '../../../store/statement.ts';
+import { hasUnchangedMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { type AccountSide, SIDES } from '../../../store/ledger/carried-sums.ts';
+import { AS, type Columns, identifier, joined, type Statement, sql } from '../../../store/statement.ts';
+import { memberText } from '../../../store/text-in-sql.ts';
 
 /** How each total of an account is computed from its bills that are not deleted (DEC-5). */
 export const sumsOf = (
@@ -15,6 +17,17 @@ export const sumsOf = (
   totalPayable: sql`SUM(${bill.currentPayable})`,
   totalPaid: sql`SUM(${bill.paidAmount})`,
 });
+/** Where each total is among the carried sums. */
+const CARRIED = {
+  billCount: 'billCount',
+  totalRent: 'rent',
+  totalPreRent: 'preRent',
+  totalFreeze: 'freeze',
+  totalDeduction: 'deduction',
+  cumulativeDeduction: 'deduction',
+  totalPayable: 'payable',
+  totalPaid: 'paid',
+} as const;
 const MONTHS = ['firstBillMonth', 'lastBillMonth'] as const;
 const monthRangeOf = ({ billYearMonth }: Columns<'billYearMonth'>) => ({
   firstBillMonth: sql`MIN(${billYearMonth})`,
@@ -22,10 +35,13 @@ const monthRangeOf = ({ billYearMonth }: Columns<'billYearMonth'>) => ({
 });
 
 /** The tables of one side. `Total` is the names of the account's totals, such as `totalRent`. */
-interface AccountTables<Total extends string> {
+interface AccountTables<Total extends keyof typeof CARRIED> {
+  readonly side: AccountSide;
   readonly accounts: Statement &
-    Columns<NoInfer<Total> | 'id' | 'partnerOrgId' | 'firstBillMonth' | 'lastBillMonth' | 'delFlag'>;
-  readonly bills: Statement & Columns<'customerAccountId' | 'billYearMonth' | 'delFlag'>;
+    Columns<
+      NoInfer<Total> | 'id' | 'partnerOrgId' | 'firstBillMonth' | 'lastBillMonth' | 'delFlag' | 'carriedSums'
+    >;
+  readonly bills: Statement & Columns<'customerAccountId' | 'billYearMonth' | 'delFlag' | 'touchedTime'>;
   /** The column that names the account's station in a finding. */
   readonly stationColumn: Statement;
   /** For each total, the SQL expression that computes it from the bills. */
@@ -35,11 +51,14 @@ interface AccountTables<Total extends string> {
 }
 
 /** A finding has each total twice: as it is stored (`totalRent`), and as the bills give it (`totalRentOfBills`). */
-export function listWrongAccounts<Total extends string>(
+export async function listWrongAccounts<Total extends keyof typeof CARRIED>(
   reader: Reader,
-  range: KeyRange,
-  { accounts, bills, stationColumn, sums, isRefreshPending }: AccountTables<Total>,
+  given: KeyRange,
+  tables: AccountTables<Total>,
 ): Promise<FoundRow[]> {
+  const { accounts, bills, stationColumn, sums, isRefreshPending } = tables;
+  const range = hasUnchangedMonths(given) ? { keys: await listSuspects(reader, given, tables) } : given;
+  if ('keys' in range && range.keys.length === 0) return [];
   // Without the generic totals, so that the compiler can work out the row.
   const a: Statement & Columns<'id' | 'partnerOrgId' | 'delFlag'> = accounts;
   // The inspection reads one range of account ids at a time.
@@ -69,4 +88,32 @@ export function listWrongAccounts<Total extends string>(
                    GROUP BY ${bills.customerAccountId}) computed ON computed.accountId = ${a.id}
       WHERE ${ofAccounts} AND ${a.delFlag} = 0 AND (${joined(mismatches, ' OR ')}) AND NOT ${isRefreshPending}
       ORDER BY ${a.id} ${FINDINGS_LIMIT}`);
+}
+
+/**
+ * The accounts whose totals are not their carried sums plus their open bills (ACC-18). A carried bill that was changed
+ * counts twice here, so its account is among them.
+ */
+async function listSuspects<Total extends keyof typeof CARRIED>(
+  reader: Reader,
+  range: KeyRange,
+  { side, accounts, bills, sums }: AccountTables<Total>,
+): Promise<string[]> {
+  const a: Statement & Columns<'id' | 'carriedSums' | (typeof MONTHS)[number]> = accounts;
+  const { firstBillMonth, lastBillMonth } = monthRangeOf(bills);
+  const agreements: Statement[] = [
+    ...(Object.keys(sums) as Total[]).map(
+      (name) => sql`${accounts[name]} =
+        ${sums[name]} + COALESCE(CAST(${memberText(a.carriedSums, CARRIED[name as keyof typeof CARRIED])} AS DECIMAL(30, 2)), 0)`,
+    ),
+    sql`${a.firstBillMonth} = COALESCE(${memberText(a.carriedSums, 'firstMonth')}, ${firstBillMonth})`,
+    sql`${a.lastBillMonth} = ${lastBillMonth}`,
+  ];
+  const rows = await reader.many(
+    sql`SELECT ${a.id} ${AS.text('id')} FROM ${a} FORCE INDEX (PRIMARY) WHERE ${inRange([a.id], range)}
+           AND (SELECT ${joined(agreements, ' AND ')} FROM ${bills} FORCE INDEX (${SIDES[side].byTouch})
+                 WHERE ${bills.customerAccountId} = ${a.id} AND ${bills.touchedTime} IS NOT NULL
+                   AND ${bills.delFlag} = 0) IS NOT TRUE`,
+  );
+  return rows.map(({ id }) => id);
 }

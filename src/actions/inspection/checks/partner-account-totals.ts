@@ -39,6 +39,7 @@ export const partnerAccountTotals: InvariantRule = {
 /** Partners' accounts with wrong totals. Totals are written together with the bills, so they must fit at any time. */
 function listWrongPartnerAccounts(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listWrongAccounts(reader, range, {
+    side: 'partner',
     accounts,
     bills,
     stationColumn: accounts.partnerStationNo.as('partnerStationNo'),

@@ -47,6 +47,7 @@ export const platformAccountTotals: InvariantRule = {
 /** Our own accounts with wrong totals. After a change of our bills, the account refresh updates the totals. */
 function listWrongPlatformAccounts(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listWrongAccounts(reader, range, {
+    side: 'platform',
     accounts,
     bills,
     stationColumn: accounts.smallStationId.as('platformStationId'),

@@ -9,11 +9,12 @@ import { PartnerTable } from '../../../store/entities/partner.ts';
 import { PushedRowPlace } from '../../../store/entities/push.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { type FoundRow, foundOf, type Reader } from '../../../store/inspection/found.ts';
-import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
+import { hasUnchangedMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { isStationChangeDue } from '../../../store/ledger/platform-changes.ts';
+import type { BookMonths } from '../../../store/ledger/station-books.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
 import { AS, alias, pick, sql } from '../../../store/statement.ts';
 import { checkStations, isOutdated } from '../../ledger/check-stations.ts';
@@ -69,9 +70,13 @@ async function listOutdatedChecks(reader: Reader, range: KeyRange): Promise<Foun
   let page = await listOpenBills(reader, range, BEFORE_FIRST_ID);
   for (; page.length > 0; page = await listOpenBills(reader, range, page.at(-1)!.targetId))
     for (const bills of Map.groupBy(page, (one) => one.partnerOrgId).values()) {
-      const suspects = await keepOutdated(reader, bills);
+      const suspects = await keepOutdated(
+        reader,
+        bills,
+        hasUnchangedMonths(range) ? 'open months' : 'all months',
+      );
       // The books are read without their guard, so a change between two statements can look like a fault.
-      found.push(...(await keepOutdated(reader, await keepAtRest(reader, suspects))));
+      found.push(...(await keepOutdated(reader, await keepAtRest(reader, suspects), 'all months')));
     }
   return found.map((row) => ({ ...row, total: found.length }));
 }
@@ -90,13 +95,14 @@ function listOpenBills(reader: Reader, range: KeyRange, afterId: string) {
 }
 
 /** @param bills of one partner */
-async function keepOutdated(reader: Reader, bills: readonly OpenBill[]) {
+async function keepOutdated(reader: Reader, bills: readonly OpenBill[], months: BookMonths) {
   if (bills.length === 0) return [];
   const terms = await findPartnerTerms(reader, bills[0]!.partnerOrgId);
   const judged = await checkStations(
     reader,
     terms,
     bills.map((bill) => bill.platformStationId),
+    months,
   );
   return bills.flatMap((bill) => {
     const now = judged.get(bill.partnerBillId);
