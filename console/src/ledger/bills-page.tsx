@@ -58,7 +58,10 @@ export function BillsPage() {
     comparison: filters.comparison as ComparisonFilter | undefined,
     lacksAccount: filters.lacksAccount as 'true' | undefined,
   };
-  const query = useInfiniteQuery({ ...listPartnerBillsInfiniteOptions({ query: listFilters }), ...PAGED });
+  const query = useInfiniteQuery({
+    ...listPartnerBillsInfiniteOptions({ query: { ...listFilters, wait: 'false' } }),
+    ...PAGED,
+  });
   const totals = useUndecidedBills(listFilters);
   const isClerk = useHasRole('clerk');
   const [tickedIds, setTickedIds] = useState<readonly string[]>([]);

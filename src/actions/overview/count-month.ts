@@ -45,7 +45,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     failed: sumOfBills([...failed.values()]),
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
-    lackingAccount: await sumBillsLackingAccount(db, month),
+    ...(await sumBillsLackingAccount(db, month)),
     withoutProposal: sumOfBills(groups.filter((group) => group.paymentStatus === 'NO_PROPOSAL').map(rentOf))
       .bills,
     ...(await readBillsToCheck(db, month)),

@@ -74,3 +74,9 @@ export async function withPayments<Row extends Summary>(db: Db, summaries: reado
   }
   return rows;
 }
+
+/** The bills without an account in the stored figures of a month. Null unless Today shows these, and they name them. */
+export async function findCountedLackingIds(db: Db, month: string): Promise<readonly string[] | null> {
+  if ((await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX) return null;
+  return (await listCountedMonths(db)).find((one) => one.month === month)?.figures.lackingAccountIds ?? null;
+}

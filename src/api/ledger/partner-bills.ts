@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { verifyBills } from '../../actions/ledger/verify-bills.ts';
+import { findCountedLackingIds } from '../../actions/overview/read-months.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../../domain/ledger/bill-words.ts';
 import { PAYMENT_BASIS_WORDS } from '../../domain/ledger/term-words.ts';
 import { LOST_VERIFICATIONS, VERDICTS } from '../../domain/ledger/verification.ts';
@@ -26,6 +27,7 @@ import {
   text,
   times,
 } from '../fields.ts';
+import { filter } from '../filters.ts';
 import { amountColumn, column, LAST_NOTE, STATION } from '../headings.ts';
 import { requireStationList } from '../refusals.ts';
 import { command, list, show } from '../route.ts';
@@ -49,7 +51,12 @@ const VERDICTS_MAX = 500;
 export const listPartnerBillsRoute = list('GET /partner-bills', {
   id: 'listPartnerBills',
   summary: 'List current partner bills, newest month first',
-  filters: partnerBillFilters,
+  filters: {
+    ...partnerBillFilters,
+    wait: filter.flag(
+      'False: with `lacksAccount` and one month, a large company is searched only among the bills that Today has counted. Default: true.',
+    ),
+  },
   item: namedSchema(
     'PartnerBill',
     z.strictObject({
@@ -117,7 +124,12 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
     },
   },
   async read({ store }, given, page) {
-    const { rows, next } = await listPartnerBills(store, billFilter(given), billPage(page));
+    const { wait, lacksAccount, billYearMonth } = given;
+    const ids =
+      wait === false && lacksAccount && billYearMonth !== null
+        ? await findCountedLackingIds(store, billYearMonth)
+        : null;
+    const { rows, next } = await listPartnerBills(store, { ...billFilter(given), ids }, billPage(page));
     const items = rows.map((row) => ({
       ...withVerdictMarks(withHolder(withNotes(row))),
       lastPushTime: isoInstant(row.lastPushTime),

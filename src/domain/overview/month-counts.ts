@@ -30,6 +30,8 @@ export interface MonthFigures {
   readonly held: Bills;
   /** Payable bills without an approved payee or paying account. Missing in figures that an earlier release stored. */
   readonly lackingAccount?: Bills;
+  /** Their ids, unless they are many. */
+  readonly lackingAccountIds?: readonly string[] | null;
   /** The number of verified bills that lack their proposal. Counts of earlier releases do not have it. */
   readonly withoutProposal?: number;
   /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */

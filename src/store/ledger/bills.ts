@@ -182,6 +182,8 @@ export interface PartnerBillFilter extends BillFilter {
   readonly comparison?: ComparisonFilter | null;
   /** True: only payable bills that lack a bank account (PYT-2). */
   readonly lacksAccount?: boolean | null;
+  /** Only these bills are tested. */
+  readonly ids?: readonly string[] | null;
 }
 
 export async function listPartnerBills(db: Db, filter: PartnerBillFilter, page: BillPageRequest) {
@@ -227,6 +229,7 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     projectCompanyId = null,
   } = filter;
   return [
+    filter.ids ? sql`${partnerBill.id} IN (${filter.ids})` : null,
     ...(part === null ? [] : filtersOfPart(part)),
     verification === null ? null : sql`${partnerBill.partnerQueryStatus} = ${verification}`,
     paymentStatus === null ? null : sql`${partnerBill.paymentStatus} = ${paymentStatus}`,

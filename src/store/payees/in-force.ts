@@ -21,8 +21,17 @@ function newest(selected: Statement, kind: AccountKind, subjectId: Statement, ow
  * is, unless it has its own owner's name. Then neither owner has a payee, and no older version returns.
  */
 export function payeeIdOf(platformStationId: Statement, month: Statement): Statement {
+  return ofPayee(version.id, platformStationId, month);
+}
+
+/** Not a look-up by `payeeIdOf`, because MySQL runs a subquery three times if its result is a key. */
+export function payeeStatusOf(platformStationId: Statement, month: Statement): Statement {
+  return ofPayee(version.status, platformStationId, month);
+}
+
+function ofPayee(column: Statement, platformStationId: Statement, month: Statement): Statement {
   return newest(
-    sql`IF(${isOwnersVersion(version)}, ${version.id}, NULL)`,
+    sql`IF(${isOwnersVersion(version)}, ${column}, NULL)`,
     'PAYEE',
     platformStationId,
     ownerIdOf(platformStationId, month),
@@ -33,3 +42,14 @@ export function payeeIdOf(platformStationId: Statement, month: Statement): State
 export function payingAccountIdOf(projectCompanyId: Statement): Statement {
   return newest(version.id, 'PAYING', projectCompanyId, sql`0`);
 }
+
+export function payingStatusOf(projectCompanyId: Statement): Statement {
+  return newest(version.status, 'PAYING', projectCompanyId, sql`0`);
+}
+
+const paying = alias(BankAccount, 'any_paying');
+
+/** Selects the project companies whose version in force is approved. DISTINCT makes MySQL do so once in a statement. */
+export const COMPANIES_ABLE_TO_PAY = sql`SELECT able.id FROM (SELECT DISTINCT ${paying.subjectId.as('id')}
+  FROM ${paying} FORCE INDEX (idx_bank_account_subject)
+  WHERE ${paying.kind} = 'PAYING' AND ${payingStatusOf(paying.subjectId)} = 'APPROVED') able`;

@@ -4,6 +4,8 @@
  */
 import { expect } from 'chai';
 import { AWAITED_BILLS_MAX, readFigures } from '../../../src/actions/payments/selection/read-figures.ts';
+import { getSelectingSession } from '../../../src/actions/payments/selection/select-bills.ts';
+import { readCandidateFigures } from '../../../src/actions/payments/selection/session-figures.ts';
 import { SelectionSessionBill } from '../../../src/store/entities/selection.ts';
 import { SelectionFigures } from '../../../src/store/entities/selection-figures.ts';
 import { selectFiltered } from '../../../src/store/payments/selection/session-bills.ts';
@@ -187,6 +189,40 @@ describe('payment: a large selection', function () {
     expect(waiting).to.deep.equal({ ...own, outdated: false });
     sum.resolve(own);
     expect([(await read()).figures, sums]).to.deep.equal([own.figures, 1]);
+  });
+
+  it('PAY-18 CON-2 the few bills that cannot be selected are listed from the totals, and tested again', async () => {
+    const { store } = world;
+    const setVerdict = (verdict: string, ...some: PushedBill[]) =>
+      store.change(sql`UPDATE ${Snapshots} SET ${Snapshots.partnerQueryStatus} = ${verdict}
+        WHERE ${Snapshots.partnerBillId} IN (${some.map(({ partnerBillId }) => partnerBillId)})`);
+    const blocked = async (more = '&wait=false') =>
+      (await get(`${path}/candidates?selectable=false&nothingDue=false${more}`)).items.map(
+        (one: PushedBill) => one.partnerBillId,
+      );
+    const [first, second, later] = [bills[1]!, bills[2]!, bills[3]!];
+    await setVerdict('NOT_VERIFIED', first, second);
+    const addUp = async () => {
+      await store.change(sql`DELETE FROM ${stored} WHERE ${stored.subject} LIKE 'CANDIDATES%'`);
+      const session = await getSelectingSession(store, path.split('/')[2]!);
+      await readCandidateFigures(
+        world.engine,
+        session,
+        { months: [FEBRUARY], stationSelection: null },
+        true,
+        STATIONS - 1,
+      );
+    };
+    await addUp();
+    await setVerdict('VERIFIED', second);
+    expect(await blocked()).to.deep.equal([first.partnerBillId]);
+    expect(await rowsOf(blocked)).to.be.below(STATIONS + FEW_ROWS);
+
+    await setVerdict('NOT_VERIFIED', later);
+    expect(await blocked('')).to.have.members([first.partnerBillId, later.partnerBillId]);
+    await addUp();
+    expect(await blocked()).to.deep.equal(await blocked(''));
+    await setVerdict('VERIFIED', first, later);
   });
 
   it('PAY-18 a filter selects each bill, however the month is divided into statements', async () => {

@@ -16,6 +16,7 @@ import {
   useQueryClient,
 } from '@tanstack/react-query';
 import { Alert, App, Button, Card, Checkbox, Flex, Segmented, Typography } from 'antd';
+import { useEffect, useRef } from 'react';
 import {
   cancelSession,
   listPaymentCandidatesInfiniteOptions,
@@ -91,7 +92,23 @@ function useCandidateTotals(sessionId: string, query: FilteredProps['filter']) {
     ...showCandidateTotalsOptions({ path: { id: sessionId }, query: { ...query, wait: 'false' } }),
     refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : false),
   });
-  return { data: data?.known ? data : undefined, isAddingUp: data?.known === false };
+  return {
+    data: data?.known ? data : undefined,
+    isAddingUp: data?.known === false,
+    isOutdated: data?.outdated === true,
+  };
+}
+
+/** In a large month, the server finds rare candidates by its totals. So their list is read again with new totals. */
+function useRefetchWithTotals(
+  isOutdated: boolean,
+  { refetch, isEnabled }: { refetch: () => unknown; isEnabled: boolean },
+): void {
+  const wasOutdated = useRef(false);
+  useEffect(() => {
+    if (wasOutdated.current && !isOutdated && isEnabled) refetch();
+    wasOutdated.current = isOutdated;
+  }, [isOutdated, refetch, isEnabled]);
 }
 
 export function SelectBills({ session }: { session: PaymentSessionDetail }) {
@@ -230,14 +247,19 @@ function BlockedBills({ session }: { session: PaymentSessionDetail }) {
   const select = useSelect(session.id, 'all');
   const path = { id: session.id };
   // Without such a bill, the list would read the whole selection in vain.
-  const hasBlocked = (useCandidateTotals(session.id, {}).data?.blockedChosen ?? 0) > 0;
+  const totals = useCandidateTotals(session.id, {});
+  const hasBlocked = (totals.data?.blockedChosen ?? 0) > 0;
   const query = useInfiniteQuery({
-    ...listPaymentCandidatesInfiniteOptions({ path, query: { chosen: 'true', selectable: 'false' } }),
+    ...listPaymentCandidatesInfiniteOptions({
+      path,
+      query: { chosen: 'true', selectable: 'false', wait: 'false' },
+    }),
     ...PAGED,
     initialPageParam: { path },
     // A failed submit releases its bills in a moment. Until then, they would wrongly be listed here.
     enabled: hasBlocked && session.selection.chosen > 0 && session.locks.held === 0,
   });
+  useRefetchWithTotals(totals.isOutdated, query);
   const maySelect = useMaySelect(session);
   const blocked = query.data?.pages[0]?.items ?? [];
   if (!hasBlocked || blocked.length === 0 || session.selection.chosen === 0) return null;
@@ -383,11 +405,14 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
   const { select: words } = payments;
   const path = { id: session.id };
   const query = { ...filter, ...VIEWS[view], ...useDifferingFilter() };
+  const totals = useCandidateTotals(session.id, filter);
   const list = useInfiniteQuery({
-    ...listPaymentCandidatesInfiniteOptions({ path, query }),
+    ...listPaymentCandidatesInfiniteOptions({ path, query: { ...query, wait: 'false' } }),
     ...PAGED,
     initialPageParam: { path },
+    enabled: view !== 'others' || !totals.isAddingUp,
   });
+  useRefetchWithTotals(totals.isOutdated, list);
   const emptyTexts = {
     payable: words.emptyPayable,
     others: words.emptyOthers,

@@ -16,7 +16,7 @@ import {
 /** Up to this many bills are added up for each request. */
 export const LIVE_BILLS_MAX = 1_000;
 /** A request waits while up to this many bills are added up again. With more, it gets the outdated figures. */
-export const AWAITED_BILLS_MAX = 20_000;
+export const AWAITED_BILLS_MAX = 5_000;
 
 /** The basis of a stored row whose figures were never added up. */
 const PLACEHOLDER = 'placeholder';

@@ -26,7 +26,8 @@ import {
   storeSum,
 } from '../../../store/payments/selection/stored-figures.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { type FiguresReader, LIVE_BILLS_MAX, readFigures } from './read-figures.ts';
+import { findRareCandidates, type RareCandidates } from './rare-candidates.ts';
+import { AWAITED_BILLS_MAX, type FiguresReader, LIVE_BILLS_MAX, readFigures } from './read-figures.ts';
 
 interface SelectionFigures {
   readonly chosen: readonly ChosenGroup[];
@@ -123,12 +124,14 @@ export async function forgetDifferingFigures(tx: Transaction, sessionId: string)
 /**
  * `partnerBills` also counts the bills that have no snapshot, and so are in no group.
  * @param waits false: the first sum of many bills is made in the background, and `isKnown` is false until then
+ * @param searchedBillsMax with more bills, the totals name the rare candidates
  */
 export async function readCandidateFigures(
   reader: FiguresReader,
   session: SelectingSession & { readonly months: readonly string[] },
   filter: BillsOfFilter,
   waits: boolean,
+  searchedBillsMax = AWAITED_BILLS_MAX,
 ) {
   const { store } = reader;
   const { sessionId, partnerOrgId, months } = session;
@@ -138,10 +141,12 @@ export async function readCandidateFigures(
     const groups = await sumCandidates(store, session, filter);
     const partnerBills = await countPartnerBills(store, session, filter);
     const billCount = session.projectCompanyIds ? await countBillsToRead() : partnerBills;
-    return { figures: { groups, partnerBills }, billCount };
+    const isLarge = billCount > searchedBillsMax && filter.stationSelection === null;
+    const rare = isLarge ? await findRareCandidates(store, session, filter, groups) : null;
+    return { figures: { groups, partnerBills, rare }, billCount };
   };
   const placeholder = async () => ({
-    figures: { groups: [], partnerBills: 0 },
+    figures: { groups: [], partnerBills: 0, rare: null },
     billCount: await countBillsToRead(),
   });
   // The totals of a pasted list read only its stations. A filter has all months of the session, one, or none.
@@ -149,8 +154,7 @@ export async function readCandidateFigures(
     filter.stationSelection !== null || filter.months.length === 0
       ? { ...(await addUp()), outdated: false, isPlaceholder: false }
       : await readFigures(reader, {
-          sessionId,
-          subject: `CANDIDATES ${filter.months.length === 1 ? filter.months[0] : 'ALL'}`,
+          ...candidatesKey(sessionId, filter),
           basis: await basisOfCandidates(store, sessionId, partnerOrgId, months),
           addUp,
           placeholder: waits ? undefined : placeholder,
@@ -169,6 +173,24 @@ export async function readCandidateFigures(
     outdated: candidates.outdated || differing.outdated,
     isKnown: !candidates.isPlaceholder,
   };
+}
+
+/** Null unless the stored totals name them. They are as old as these totals. */
+export async function readRareCandidates(
+  db: Db,
+  { sessionId, partnerOrgId, months }: SelectingSession & { readonly months: readonly string[] },
+  filter: BillsOfFilter,
+): Promise<RareCandidates | null> {
+  if (filter.stationSelection !== null) return null;
+  const stored = await findSum<{ rare?: RareCandidates | null }>(db, candidatesKey(sessionId, filter));
+  if (!stored?.figures.rare) return null;
+  return stored.basis === (await basisOfCandidates(db, sessionId, partnerOrgId, months))
+    ? stored.figures.rare
+    : null;
+}
+
+function candidatesKey(sessionId: string, { months }: BillsOfFilter) {
+  return { sessionId, subject: `CANDIDATES ${months.length === 1 ? months[0] : 'ALL'}` };
 }
 
 /**

@@ -7,19 +7,18 @@
  */
 import { z } from 'zod';
 import { noSuchSession } from '../../../actions/payments/refusals.ts';
+import { reasonOf } from '../../../actions/payments/selection/rare-candidates.ts';
 import { getSelectingSession } from '../../../actions/payments/selection/select-bills.ts';
-import { readCandidateFigures } from '../../../actions/payments/selection/session-figures.ts';
+import {
+  readCandidateFigures,
+  readRareCandidates,
+} from '../../../actions/payments/selection/session-figures.ts';
 import { isId } from '../../../domain/ids.ts';
 import { isNothingDue } from '../../../domain/ledger/payment-status.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { isMonth } from '../../../domain/month.ts';
 import { REASON_AGAINST_WORDS } from '../../../domain/payments/payment-words.ts';
-import {
-  codeOfReason,
-  REASONS_AGAINST,
-  type ReasonAgainst,
-  reasonAgainst,
-} from '../../../domain/payments/selection/reservation.ts';
+import { codeOfReason, REASONS_AGAINST } from '../../../domain/payments/selection/reservation.ts';
 import { AS_RETURNED, malformed } from '../../../http/query.ts';
 import { readVerifiedDespite } from '../../../store/ledger/differing-verifications.ts';
 import { withHolder } from '../../../store/ledger/holders.ts';
@@ -56,6 +55,9 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
   filters: {
     ...candidateFilters,
     selectable: filter.flag('True: only bills that can be selected; false: only the others.'),
+    wait: filter.flag(
+      'False: with `selectable`, a large month is searched only among the bills that its last totals have found. Default: true.',
+    ),
     chosen: filter.flag('True: only selected bills; false: only the others.'),
     differing: filter.flag(
       'True: only bills that were verified despite a difference; false: only the others.',
@@ -101,14 +103,17 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
     ],
     words: { reason: REASON_AGAINST_WORDS },
   },
-  async read({ store }, { selectable, chosen, differing, nothingDue, ...given }, page, { path }) {
+  async read({ store }, { selectable, chosen, differing, nothingDue, wait, ...given }, page, { path }) {
     const session = await getSelectingSession(store, path.id);
     const wanted = filterOf(session, given);
+    const rare =
+      wait === false && selectable !== null ? await readRareCandidates(store, session, wanted) : null;
+    const dueIds = rare?.[selectable ? 'selectable' : 'blocked'] ?? null;
     const { rows, next } = await listCandidates(
       store,
       session,
       wanted,
-      { selectable, chosen, differing, nothingDue },
+      { selectable, chosen, differing, nothingDue, dueIds },
       billPage(page),
     );
     const despite = await readVerifiedDespite(
@@ -284,22 +289,6 @@ function filterOf(
     months: billYearMonth === null ? months : months.filter((month) => month === billYearMonth),
     stationSelection,
   };
-}
-
-/**
- * `reasonAgainst` compares the order that has locked a bill with the session's own order. The query has done that
- * already: `held` is 1 only for a lock that is not the session's own. So placeholders stand for both orders.
- */
-const ANOTHER_ORDER = 'another order';
-const NO_OWN_ORDER = null;
-
-function reasonOf({
-  held,
-  ...bill
-}: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent' | 'rest'>): ReasonAgainst | null {
-  const lock = { lockOrderId: Number(held) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
-  const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
-  return reason === null ? null : codeOfReason(reason);
 }
 
 /** Of the bills that cannot be selected, the most frequent reason first. */

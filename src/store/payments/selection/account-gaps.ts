@@ -1,15 +1,14 @@
 /** SQL for the term `paysToPayees`: which bank account a bill lacks to be paid (PYT-2). */
 
 import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
-import type { Bills } from '../../../domain/overview/today.ts';
+import type { MonthFigures } from '../../../domain/overview/month-counts.ts';
 import type { AccountGap } from '../../../domain/payments/account-gaps.ts';
 import type { Db } from '../../db.ts';
-import { BankAccount } from '../../entities/bank-account.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { isHeld } from '../../ledger/held-or-failed.ts';
-import { payeeIdOf, payingAccountIdOf } from '../../payees/in-force.ts';
-import { AS, alias, type Columns, narrowed, type Statement, sql } from '../../statement.ts';
+import { COMPANIES_ABLE_TO_PAY, payeeStatusOf, payingStatusOf } from '../../payees/in-force.ts';
+import { AS, alias, type Columns, narrowed, pick, type Statement, sql } from '../../statement.ts';
 import { isActiveIn } from '../../stations/mapped-months.ts';
 import { companyIdOf } from '../../stations/periods.ts';
 
@@ -18,7 +17,6 @@ const bill = alias(PartnerBill, 'b');
 const mapping = alias(StationMappingTable, 'gap_mapping');
 const billMapping = alias(StationMappingTable, 'gap_bill_mapping');
 const partner = alias(PartnerTable, 'gap_partner');
-const version = alias(BankAccount, 'gap_version');
 
 export interface BillPlace {
   /** With an id instead of a column, MySQL reads the term once for the whole statement. */
@@ -36,16 +34,13 @@ export function companyIdAt(place: BillPlace): Statement {
     WHERE ${mapping.partnerOrgId} = ${place.partner} AND ${mapping.platformStationId} = ${place.station})`;
 }
 
-function statusOf(versionId: Statement): Statement {
-  return sql`COALESCE((SELECT ${version.status} FROM ${version} FORCE INDEX (PRIMARY)
-    WHERE ${version.id} = ${versionId}), 'NONE')`;
-}
-
 /** An `AccountGap`, or null if both accounts in force are approved. It does not ask for the partner's term. */
 export function gapOfAccounts(place: BillPlace): Statement {
-  return sql`CASE ${statusOf(payeeIdOf(place.station, place.month))}
+  const company = companyIdAt(place);
+  return sql`CASE COALESCE(${payeeStatusOf(place.station, place.month)}, 'NONE')
     WHEN 'NONE' THEN 'NO_PAYEE' WHEN 'WAITING' THEN 'PAYEE_WAITING'
-    WHEN 'APPROVED' THEN CASE ${statusOf(payingAccountIdOf(companyIdAt(place)))}
+    WHEN 'APPROVED' THEN CASE IF(${company} IN (${COMPANIES_ABLE_TO_PAY}), 'APPROVED',
+                                 COALESCE(${payingStatusOf(company)}, 'NONE'))
       WHEN 'NONE' THEN 'NO_PAYING_ACCOUNT' WHEN 'WAITING' THEN 'PAYING_ACCOUNT_WAITING'
       WHEN 'APPROVED' THEN NULL ELSE 'PAYING_ACCOUNT_HELD' END
     ELSE 'PAYEE_HELD' END`;
@@ -76,15 +71,25 @@ export function accountGapOfBill(of: BillColumns): Statement {
       WHERE ${account.id} = ${of.customerAccountId} AND ${isActiveIn(billMapping, of.billYearMonth)}), NULL)`;
 }
 
+/** With more, a page of their list fills soon. */
+const NAMED_BILLS_MAX = 5_000;
+
 /** The month's bills that have a gap, with their payable amount. Only partners with the term are read. */
-export async function sumBillsLackingAccount(db: Db, month: string): Promise<Bills> {
+export async function sumBillsLackingAccount(
+  db: Db,
+  month: string,
+): Promise<Pick<MonthFigures, 'lackingAccount' | 'lackingAccountIds'>> {
   const payer = alias(PartnerTable, 'p');
-  const { bills, amount } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${bill.currentPayable}), 0.00) ${AS.text('amount')}
+  const rows = await db.many(
+    sql`SELECT ${pick(bill, 'id')}, COUNT(*) OVER () ${AS.text('bills')}, SUM(${bill.currentPayable}) OVER () ${AS.text('amount')}
           FROM ${payer} STRAIGHT_JOIN ${bill} FORCE INDEX (idx_partner_bill_status)
             ON ${bill.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${bill.partnerOrgId} = ${payer.partnerOrgId}
            AND ${bill.billYearMonth} = ${month}
-         WHERE ${payer.paysToPayees} = 1 AND ${accountGapOfBill(bill)} IS NOT NULL`,
+         WHERE ${payer.paysToPayees} = 1 AND ${accountGapOfBill(bill)} IS NOT NULL LIMIT ${NAMED_BILLS_MAX}`,
   );
-  return { bills: Number(bills), amount };
+  const bills = Number(rows[0]?.bills ?? 0);
+  return {
+    lackingAccount: { bills, amount: rows[0]?.amount ?? '0.00' },
+    lackingAccountIds: bills === rows.length ? rows.map(({ id }) => id) : null,
+  };
 }

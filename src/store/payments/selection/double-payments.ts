@@ -35,14 +35,15 @@ const storedApproval = alias(DoublePaymentApproval, 'v');
 /**
  * True if a bill must not be paid: another partner was paid for its month, and no approval covers the bill. An approval
  * covers the bill's amount and the other payments up to the values that the clerk saw. The right side of the
- * comparison is the approved amount of other payments, or 0 without such an approval.
+ * comparison is the approved amount of other payments, or 0 without such an approval. The first comparison saves
+ * its look-up for nearly all bills.
  */
 export function isPaidToOther(columns: BillColumns): Statement {
-  return sql`${paidToOthers(columns)} > COALESCE((
+  return sql`(${paidToOthers(columns)} > 0 AND ${paidToOthers(columns)} > COALESCE((
     SELECT ${approval.paidToOthers} FROM ${approval}
       JOIN ${approvedBill} ON ${approvedBill.id} = ${approval.liveBillId}
      WHERE ${approval.liveBillId} = ${columns.bill} AND ${approval.amount} >= ${payableValueOf(approvedBill)}),
-           0)`;
+           0))`;
 }
 
 /** `platformStationId` is null if the partner's station has none, and `paidToOthers` if they were paid nothing. */

@@ -54,6 +54,8 @@ const partner = alias(PartnerTable, 'p');
 /** Up to this many chosen bills are found from the selection, and not by testing each candidate. */
 const FEW_CHOSEN_MAX = 1_000;
 
+const IS_NOTHING_DUE = sql`(${snapshot.paymentStatus} IN (${NOTHING_DUE_STATUSES}))`;
+
 /** 1 if the session has chosen the snapshot's bill, otherwise 0. */
 function countChosen(sessionId: string) {
   return sql`(SELECT COUNT(*) FROM ${sessionBill} FORCE INDEX (PRIMARY) WHERE ${sessionBill.sessionId} = ${sessionId}
@@ -101,11 +103,14 @@ export async function listCandidates(
     chosen: isChosen,
     differing = null,
     nothingDue = null,
+    dueIds = null,
   }: {
     readonly selectable: boolean | null;
     readonly chosen: boolean | null;
     readonly differing?: boolean | null;
     readonly nothingDue?: boolean | null;
+    /** Of the bills with something due, only these snapshots are tested. */
+    readonly dueIds?: readonly string[] | null;
   },
   page: BillPageRequest,
 ) {
@@ -143,17 +148,30 @@ export async function listCandidates(
   };
   const filters = [
     sql`${snapshot.billYearMonth} IN (${months})`,
+    nothingDue === null ? null : sql`${IS_NOTHING_DUE} = ${nothingDue ? 1 : 0}`,
+    dueIds === null ? null : sql`(${IS_NOTHING_DUE} OR ${snapshot.id} IN (${dueIds}))`,
     sql`${snapshot.partnerBillId} IS NOT NULL`,
     differing === null ? null : sql`(${isDifferingCandidate}) = ${differing ? 1 : 0}`,
     selectable === null ? null : sql`${isSelectable(session)} = ${selectable ? 1 : 0}`,
-    nothingDue === null
-      ? null
-      : sql`(${snapshot.paymentStatus} IN (${NOTHING_DUE_STATUSES})) = ${nothingDue ? 1 : 0}`,
     // A chosen bill is listed even if its station has moved to another company, because a submit takes it.
     isChosen === true ? await isChosenCandidate(db, session) : isOfCompanies(session),
     isChosen === false ? sql`${countChosen(session.sessionId)} = 0` : null,
   ];
   return readBillPage(db, source, filter, filters, page);
+}
+
+/** The ids of the snapshots with something due that can be selected, or that cannot. */
+export async function listDueCandidateIds(
+  db: Db,
+  session: SelectingSession,
+  filter: BillsOfFilter,
+  { selectable, limit }: { readonly selectable: boolean; readonly limit: number },
+): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(snapshot, 'id')} ${candidatesOf(session, filter)}
+           AND NOT ${IS_NOTHING_DUE} AND ${isSelectable(session)} = ${selectable ? 1 : 0} LIMIT ${limit}`,
+  );
+  return rows.map(({ id }) => id);
 }
 
 /** The sum of bills that are alike in everything that decides whether a bill can be selected. */

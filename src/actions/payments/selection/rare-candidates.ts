@@ -1,0 +1,56 @@
+/**
+ * Only the look-ups for each bill show whether it can be selected. So a list of the few bills that can, or cannot, would
+ * test a whole month. The totals of a large selection therefore name these bills (PAY-18).
+ */
+import { isNothingDue } from '../../../domain/ledger/payment-status.ts';
+import {
+  codeOfReason,
+  type ReasonAgainst,
+  reasonAgainst,
+} from '../../../domain/payments/selection/reservation.ts';
+import type { Db } from '../../../store/db.ts';
+import type { BillsOfFilter, SelectingSession } from '../../../store/payments/selection/selectable-bills.ts';
+import {
+  type CandidateGroup,
+  listDueCandidateIds,
+} from '../../../store/payments/selection/session-bill-lists.ts';
+
+/** With more, a page of the list fills soon. */
+const RARE_MAX = 5_000;
+
+/** The ids of snapshots; null if they are not rare. Bills with nothing due are in neither list. */
+export type RareCandidates = Readonly<Record<'selectable' | 'blocked', readonly string[] | null>>;
+
+export async function findRareCandidates(
+  db: Db,
+  session: SelectingSession,
+  filter: BillsOfFilter,
+  groups: readonly CandidateGroup[],
+): Promise<RareCandidates> {
+  const idsOf = async (selectable: boolean) => {
+    const bills = groups
+      .filter((group) => !isNothingDue(group.paymentStatus) && (reasonOf(group) === null) === selectable)
+      .reduce((sum, group) => sum + Number(group.bills), 0);
+    if (bills > RARE_MAX) return null;
+    const ids =
+      bills === 0 ? [] : await listDueCandidateIds(db, session, filter, { selectable, limit: RARE_MAX + 1 });
+    return ids.length > RARE_MAX ? null : ids;
+  };
+  return { selectable: await idsOf(true), blocked: await idsOf(false) };
+}
+
+/**
+ * `reasonAgainst` compares the order that has locked a bill with the session's own order. The query has done that
+ * already: `held` is 1 only for a lock that is not the session's own. So placeholders stand for both orders.
+ */
+const ANOTHER_ORDER = 'another order';
+const NO_OWN_ORDER = null;
+
+export function reasonOf({
+  held,
+  ...bill
+}: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent' | 'rest'>): ReasonAgainst | null {
+  const lock = { lockOrderId: Number(held) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
+  const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
+  return reason === null ? null : codeOfReason(reason);
+}
