@@ -34,11 +34,16 @@ export function resealNumber(keys: readonly SecretKey[], sealedNumber: string): 
   return isSealedWith(key, sealedNumber) ? null : sealNumber([key], accountNo);
 }
 
+const fingerprintKeys = new WeakMap<SecretKey['key'], Buffer>();
+
 /**
  * Equal numbers have equal fingerprints under one key. Without the key, trying all card numbers finds nothing. While
  * one key replaces another, stored rows may have the fingerprint of either.
  */
 export function fingerprintOf({ key }: SecretKey, accountNo: string): string {
-  const ownKey = Buffer.from(hkdfSync('sha256', key, '', 'fingerprint of an account number', KEY_BYTES));
+  const ownKey =
+    fingerprintKeys.get(key) ??
+    Buffer.from(hkdfSync('sha256', key, '', 'fingerprint of an account number', KEY_BYTES));
+  fingerprintKeys.set(key, ownKey);
   return createHmac('sha256', ownKey).update(accountNo).digest('hex');
 }
