@@ -199,10 +199,12 @@ const showTotals = show('GET /payment-journal/totals', {
   async read({ store }, _call, { month: asked, projectCompanyId }) {
     const { month: own, hasStatement } = await openStatementMonth(store, asked);
     const state = { month: own, isComplete: await isJournalComplete(store) };
-    const byDay = await sumJournal(store, { month: own, projectCompanyId });
-    const booked = await sumJournal(store, { bookedMonth: own, projectCompanyId });
+    const [byDay, booked, entries] = await Promise.all([
+      sumJournal(store, { month: own, projectCompanyId }),
+      sumJournal(store, { bookedMonth: own, projectCompanyId }),
+      sumEntries(store, { month: own, partnerOrgId: null, projectCompanyId }),
+    ]);
     const sum = (rows: typeof booked) => moneyText(sumOf(rows.map((one) => one.amount)));
-    const entries = await sumEntries(store, { month: own, partnerOrgId: null, projectCompanyId });
     const { paid, earlierPayments, returned, refunded } = addFigures(entries.map(({ figures }) => figures));
     const inStatements = hasStatement ? minus(plus(paid, earlierPayments), plus(returned, refunded)) : null;
     return {

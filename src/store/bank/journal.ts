@@ -5,8 +5,8 @@ import { BankLine, JournalLine } from '../entities/bank.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { ProjectCompanyTable, PropStation } from '../entities/partner.ts';
 import { PaymentOrderTable } from '../entities/payment.ts';
-import { stationsOfSelection } from '../lists/of-stations.ts';
-import { AS, alias, pick, picked, type RowOf, type Statement, sql, where } from '../statement.ts';
+import { byPlatformStations } from '../lists/of-stations.ts';
+import { AS, alias, pick, type RowOf, type Statement, sql, where } from '../statement.ts';
 import { type DayPage, equalIfGiven, isAfter, isInMonth } from './lines.ts';
 
 const entry = alias(JournalLine, 'j');
@@ -59,16 +59,26 @@ function conditionsOf(given: JournalFilter): (Statement | null)[] {
     ...(['accountId', 'projectCompanyId', 'bookedMonth', 'holder', 'matchId', 'kind'] as const).map((name) =>
       equalIfGiven(entry[name], given[name]),
     ),
-    given.stationSelection
-      ? sql`${entry.platformStationId} IN (SELECT ${picked(JournalLine, 'wanted').platformStationId} FROM ${stationsOfSelection(given.stationSelection)})`
-      : null,
     given.month ? isInMonth(entry.day, given.month) : null,
     given.isOpen == null ? null : sql`${entry.matchId} IS ${given.isOpen ? sql`NULL` : sql`NOT NULL`}`,
     equalIfGiven(sql`(LEFT(${entry.day}, 7) <> ${entry.bookedMonth})`, given.acrossMonths),
   ];
 }
 
-function tableFor({ holder, matchId, accountId, isOpen, bookedMonth }: JournalFilter): Statement {
+function tableFor({
+  holder,
+  matchId,
+  accountId,
+  isOpen,
+  bookedMonth,
+  stationSelection,
+}: JournalFilter): Statement {
+  if (stationSelection)
+    return byPlatformStations(
+      stationSelection,
+      sql`${entry} FORCE INDEX (idx_journal_station)`,
+      entry.platformStationId,
+    );
   const [, index] = (
     [
       [holder, sql`idx_journal_holder`],
@@ -130,7 +140,7 @@ export async function sumJournalHolders(
     last &&
     sql`(${entry.holder} > ${last.holder} OR (${entry.holder} = ${last.holder} AND ${entry.platformStationId} > ${last.platformStationId}))`;
   return db.many(
-    sql`SELECT ${OF_HOLDER} FROM ${entry} FORCE INDEX (idx_journal_holder)
+    sql`SELECT ${OF_HOLDER} FROM ${given.stationSelection ? tableFor(given) : sql`${entry} FORCE INDEX (idx_journal_holder)`}
          ${where([sql`${entry.day} BETWEEN ${`${year}-01-01`} AND ${`${year}-12-31`}`, ...conditionsOf(given), isLater ?? null])}
          GROUP BY ${entry.holder}, ${entry.platformStationId} ORDER BY ${entry.holder}, ${entry.platformStationId} LIMIT ${limit}`,
   );

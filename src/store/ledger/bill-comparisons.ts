@@ -26,12 +26,15 @@ const SAMPLED_BILLS = 500;
 /** Adds up the compared bills of a filter that wait for a verdict. */
 export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
   const ofBill = [IS_UNDECIDED, sql`${bill.delFlag} = 0`];
-  const { comparison = null } = filter;
+  const { comparison = null, projectCompanyId = null } = filter;
+  const differences =
+    projectCompanyId === null ? DIFFERENCES : { ...DIFFERENCES, listIndex: DIFFERENCES.ofCompany.index };
   const rows = (await areManyUndecided(db, filter))
-    ? allRowsOf(DIFFERENCES, filter, joinBillOf(difference), [
+    ? allRowsOf(differences, filter, joinBillOf(difference), [
+        projectCompanyId === null ? null : sql`${difference.projectCompanyId} = ${projectCompanyId}`,
         comparison === null ? null : sql`${difference.status} IN (${statusesOf(comparison)})`,
         ...ofBill,
-        ...partnerBillFilters({ ...filter, comparison: null }),
+        ...partnerBillFilters({ ...filter, comparison: null, projectCompanyId: null }),
       ])
     : allRowsOf(PARTNER_BILLS, filter, joinDifferenceOfBill, [...ofBill, ...partnerBillFilters(filter)]);
   return db.many<{ kind: UndecidedKind; bills: string; amount: string }>(
@@ -47,7 +50,9 @@ export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
 async function areManyUndecided(db: Db, filter: PartnerBillFilter): Promise<boolean> {
   const { monthFrom, monthTo, platformStationId, stationSelection, projectCompanyId = null } = filter;
   if (monthFrom === null || monthFrom !== monthTo) return false;
-  if ((platformStationId ?? stationSelection ?? projectCompanyId) !== null) return false;
+  if ((platformStationId ?? stationSelection) !== null) return false;
+  // Only differences have an index by company.
+  if (projectCompanyId !== null) return true;
   const conditions = [IS_UNDECIDED, ...partnerBillFilters({ ...filter, comparison: null })];
   const isWanted = joined(
     conditions.filter((one) => one !== null),

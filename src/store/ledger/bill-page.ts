@@ -34,6 +34,8 @@ import { mappingsOfCompany } from '../stations/company-moves.ts';
 const MONTHS_AT_ONCE = 12;
 /** All rows of such a company are sorted for each page. A larger one has enough rows to fill a page from the index. */
 const SMALL_COMPANY_STATIONS_MAX = 5_000;
+/** A company's rows often lie together, so the first page of a month could pass over those of all others. */
+const FIRST_PAGE_STATIONS_MAX = 60_000;
 
 /** Properties that are null do not filter. */
 export interface BillFilter {
@@ -139,7 +141,9 @@ async function findKeys(
   const ownConditions = [...given, ofCompany ? sql`${ofCompany.ofRow} = ${projectCompanyId}` : null];
   if (filter.platformStationId !== null || filter.stationSelection !== null)
     return db.many(selectKeysOfStations(source, filter, ownConditions, page));
-  if (ofCompany && (await isSmallCompany(db, projectCompanyId!))) {
+  const beginsMonth = page.after === null && filter.monthFrom !== null && filter.monthFrom === filter.monthTo;
+  const stationsMax = beginsMonth ? FIRST_PAGE_STATIONS_MAX : SMALL_COMPANY_STATIONS_MAX;
+  if (ofCompany && (await isSmallCompany(db, projectCompanyId!, stationsMax))) {
     const isOfCompany = sql`${ofCompany.ofRow} = ${projectCompanyId}`;
     const [from, condition] = ofCompany.index
       ? [sql`${source.table} FORCE INDEX (${ofCompany.index})`, isOfCompany]
@@ -164,12 +168,12 @@ async function findKeys(
     ${where([...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions])} ${newestFirst(source, page.limit)}`);
 }
 
-async function isSmallCompany(db: Db, projectCompanyId: string): Promise<boolean> {
+async function isSmallCompany(db: Db, projectCompanyId: string, stationsMax: number): Promise<boolean> {
   const oneTooMany = await db.maybeOne(
     sql`(SELECT 1 FROM ${mapping} FORCE INDEX (idx_mapping_company)
-          WHERE ${mapping.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${SMALL_COMPANY_STATIONS_MAX})
+          WHERE ${mapping.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${stationsMax})
         UNION (SELECT 1 FROM ${moved} FORCE INDEX (idx_mapping_company_company)
-          WHERE ${moved.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${SMALL_COMPANY_STATIONS_MAX})`,
+          WHERE ${moved.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${stationsMax})`,
   );
   return oneTooMany === null;
 }

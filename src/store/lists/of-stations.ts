@@ -143,13 +143,20 @@ export function targetsOfStations(selection: string): Statement {
 }
 
 /**
- * Selects the keys of the stations' guards as (kind, partnerOrgId, platformStationId, partnerStationNo). Columns that a
+ * Selects the keys of the stations' guards as (its_kind, its_partner, its_station, its_number). Columns that a
  * kind of guard does not use are 0 or ''.
  */
 export function guardsOfStations(selection: string): Statement {
   return sql`
-    SELECT ${kindOf('PARTNER_STATION')}, ${wanted.partnerOrgId}, 0, ${wanted.partnerStationNo}
+    SELECT ${kindOf('PARTNER_STATION')} its_kind, ${wanted.partnerOrgId} its_partner, CAST(0 AS UNSIGNED) its_station,
+           ${wanted.partnerStationNo} its_number
       FROM ${stationsOfSelection(selection)}
     UNION SELECT ${kindOf('PLATFORM_STATION')}, 0, ${wanted.platformStationId}, ''
       FROM ${stationsOfSelection(selection)}`;
+}
+
+/** For `FROM`: the rows of the stations' platform stations. @param table with an index that begins with `station` */
+export function byPlatformStations(selection: string, table: Statement, station: Statement): Statement {
+  return sql`(SELECT DISTINCT ${wanted.platformStationId} its_station FROM ${stationsOfSelection(selection)}) of_stations
+    STRAIGHT_JOIN ${table} ON ${station} = its_station`;
 }

@@ -69,7 +69,7 @@ export async function listMissingStations(
 ) {
   const { month, partnerOrgId, stationSelection } = filter;
   const found = await db.many(
-    sql`${expectedStations(partnerOrgId, month)}
+    sql`${expectedStations(partnerOrgId, month, stationSelection === null)}
           SELECT ${EXPECTED.stationId} ${AS.text('id')} FROM expected
           ${where([
             EXPECTED.isMissing,

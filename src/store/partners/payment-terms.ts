@@ -39,7 +39,9 @@ export async function findLastCommittedMonth(db: Db, partnerOrgId: string): Prom
   const lastOf = (table: Statement & Columns<'partnerOrgId'>, month: Statement, condition: Statement) =>
     sql`SELECT MAX(${month}) lastMonth FROM ${table} WHERE ${table.partnerOrgId} = ${partnerOrgId} AND ${condition}`;
   const months = [
-    lastOf(difference, difference.shareMonth, sql`${difference.paidAmount} <> 0`),
+    sql`(SELECT ${difference.shareMonth} lastMonth FROM ${difference} FORCE INDEX (idx_difference_list)
+          WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.paidAmount} <> 0
+          ORDER BY ${difference.shareMonth} DESC LIMIT 1)`,
     lastOf(lock, lock.billYearMonth, isLive(lock)),
     lastOf(earlier, earlier.billYearMonth, sql`${earlier.live} = 1`),
     lastOf(unmatched, unmatched.billYearMonth, sql`${unmatched.status} = 'OPEN'`),
@@ -70,6 +72,7 @@ export function listUnproposedRents(db: Db, partnerOrgId: string, beforeMonth: s
                     AND ${mapping.platformStationId} = ${difference.stationId}
                   LEFT JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
                  WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.shareMonth} < ${beforeMonth}
+                   AND (SELECT ${partner.hasProposals} FROM ${partner} WHERE ${partner.partnerOrgId} = ${partnerOrgId}) = 1
                  GROUP BY ${difference.partnerOrgId}, ${difference.stationId}
                 HAVING amount > 0 AND MAX(${bill.paymentBasis} <=> 'PROPOSAL') = 1) withheld
                ${joinByPlatformStation(sql`withheld.partnerId`, sql`withheld.ourStationId`)}

@@ -64,8 +64,14 @@ export interface ExpectedStation
  *   `unwritten`, and is null if the station is missing.
  *
  * @param partnerOrgId null for all partners
+ * @param seeksMissing leaves out the accounts whose newest bill is of this month. One pass over all accounts finds them
+ * sooner than look-ups do.
  */
-export function expectedStations(partnerOrgId: string | null, month: string): Statement {
+export function expectedStations(
+  partnerOrgId: string | null,
+  month: string,
+  seeksMissing = false,
+): Statement {
   const ofPartner = (column: Statement) =>
     partnerOrgId === null ? sql`TRUE` : sql`${column} = ${partnerOrgId}`;
   return sql`
@@ -83,7 +89,8 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
           AND ${sent.billYearMonth} = ${month}
        GROUP BY ${unwrittenPush.partnerOrgId}, ${sent.partnerStationNo}),
     expected AS (
-      SELECT ${mapping.id} stationId, ${pick(mapping, 'partnerOrgId', 'partnerStationNo')},
+      SELECT ${seeksMissing ? sql`/*+ NO_INDEX(account) */` : sql``}
+             ${mapping.id} stationId, ${pick(mapping, 'partnerOrgId', 'partnerStationNo')},
              ${pick(mapping, 'partnerStationId', 'platformStationId')},
              ${account.id} billingAccount, ${account.lastBillMonth} lastMonth, ${bill.id} billId,
              unwritten.rent unwrittenRent, COALESCE(${bill.rent}, unwritten.rent) rent
@@ -94,7 +101,8 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
         LEFT JOIN ${bill} ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${month}
         LEFT JOIN unwritten ON ${unwritten.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${unwritten.partnerStationNo} = ${mapping.partnerStationNo}
-       WHERE ${ofPartner(mapping.partnerOrgId)} AND ${isActiveIn(mapping, sql`${month}`)})`;
+       WHERE ${ofPartner(mapping.partnerOrgId)} AND ${isActiveIn(mapping, sql`${month}`)}
+         ${seeksMissing ? sql`AND NOT (${account.lastBillMonth} <=> ${month})` : sql``})`;
 }
 
 /** Pushes that are in progress or ended with exceptions. These are few among all pushes. */

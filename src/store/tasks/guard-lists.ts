@@ -34,13 +34,17 @@ export async function listGuardsAfter(
   const { kind, partnerOrgId, platformStationId, stationSelection } = filter;
   const { after } = page;
   const key = joined([g.kind, g.partnerOrgId, g.platformStationId, g.partnerStationNo], ', ');
+  const from =
+    stationSelection === null
+      ? g
+      : sql`(${guardsOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${g} FORCE INDEX (PRIMARY)
+          ON (${key}) = (its_kind, its_partner, its_station, its_number)`;
   return db.many(
     sql`SELECT ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
-            FROM ${g} ${where([
+            FROM ${from} ${where([
               kind === null ? null : sql`${g.kind} = ${kind}`,
               partnerOrgId === null ? null : sql`${g.partnerOrgId} = ${partnerOrgId}`,
               platformStationId === null ? null : sql`${g.platformStationId} = ${platformStationId}`,
-              stationSelection === null ? null : sql`(${key}) IN (${guardsOfStations(stationSelection)})`,
               after === null
                 ? null
                 : sql`(${key}) > (${after.kind}, ${after.partnerOrgId}, ${after.platformStationId},

@@ -62,7 +62,7 @@ export async function listTasks(
   const filters = [
     runningIds === null ? null : sql`${task.id} IN (${runningIds})`,
     condition,
-    ...filtersOf(filter),
+    ...(filter.stationSelection === null ? filtersInIndex(filter, index) : filtersOf(filter)),
   ];
   // With a filter by stations, the search begins with the ids of their tasks (`of_stations`) instead of an index.
   const from =
@@ -132,15 +132,33 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
   const ofStages = sql`${task.stage} IN (${filter.stages ?? stages})`;
   if (filter.status === TaskStatus.FAILED)
     return { index: 'idx_task_failed', condition: sql`${task.failed} = 1 AND ${ofStages}` };
+  // For a rare status, scanning an index that contains the status is cheaper than reading rows.
+  if (filter.status !== null && filter.status !== TaskStatus.SUCCESS)
+    return { index: 'idx_task_push', condition: null };
   if (filter.partnerOrgId !== null || filter.stages !== null)
     return {
       index: 'idx_task_claim',
       // These are the only two values of the index's first column. Naming them lets MySQL use the next columns.
       condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${ofStages}`,
     };
-  // For a rare status, scanning an index that contains the status is cheaper than scanning the table.
-  const isCommon = filter.status === null || filter.status === TaskStatus.SUCCESS;
-  return { index: isCommon ? 'PRIMARY' : 'idx_task_push', condition: null };
+  return { index: 'PRIMARY', condition: null };
+}
+
+/** The same conditions, written so that MySQL need not read the row of each task that has succeeded. */
+function filtersInIndex(filter: TaskFilter, index: ChosenIndex['index']): (Statement | null)[] {
+  const other = alias(Task, 'other');
+  if (index === 'idx_task_claim' && filter.status === TaskStatus.SUCCESS)
+    return [
+      ...filtersOf({ ...filter, status: null }),
+      sql`${task.id} NOT IN (SELECT id FROM (SELECT DISTINCT ${other.id.as('id')} FROM ${other} FORCE INDEX (idx_task_push)
+        WHERE ${other.status} <> ${TaskStatus.SUCCESS}) unfinished)`,
+    ];
+  if (index === 'idx_task_push' && filter.partnerOrgId !== null)
+    return [
+      ...filtersOf({ ...filter, partnerOrgId: null }),
+      sql`(SELECT ${other.partnerOrgId} FROM ${other} FORCE INDEX (PRIMARY) WHERE ${other.id} = ${task.id}) = ${filter.partnerOrgId}`,
+    ];
+  return filtersOf(filter);
 }
 
 function filtersOf(filter: TaskFilter): (Statement | null)[] {

@@ -10,7 +10,7 @@ import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
 import { loadRows } from '../../lists/load-rows.ts';
 import { namesInOrderOf } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
-import { stationsOfSelection } from '../../lists/of-stations.ts';
+import { byPlatformStations, stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { paidFor } from './payment-facts.ts';
 import { listHolds } from './report-holds.ts';
@@ -56,7 +56,14 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
     billYearMonth === null ? null : sql`${unmatched.billYearMonth} = ${billYearMonth}`,
     stationSelection === null ? null : isOfStations(unmatched, stationSelection),
   ];
-  const from = sql`${unmatched} FORCE INDEX (${indexFor(filter)})`;
+  const from =
+    stationSelection === null
+      ? sql`${unmatched} FORCE INDEX (${indexFor(filter)})`
+      : byPlatformStations(
+          stationSelection,
+          sql`${unmatched} FORCE INDEX (idx_unmatched_month)`,
+          unmatched.platformStationId,
+        );
   const { ids, nextCursor } = await findIdPage(db, { from, id: unmatched.id }, filters, page);
   const rows = await loadRows(
     db,

@@ -60,13 +60,13 @@ export function listHeldBackBills(
          FROM ${mappings} FORCE INDEX (idx_mapping_platform)
         WHERE ${mappings.platformStationId} IS NOT NULL GROUP BY ${mappings.platformStationId}
        HAVING COUNT(*) > 1)
-     SELECT ${COLUMNS}
+     SELECT STRAIGHT_JOIN ${COLUMNS}
        FROM shared
-       JOIN ${mapping} ON ${mapping.platformStationId} = ${shared.platformStationId}
+       JOIN ${mapping} FORCE INDEX (idx_mapping_platform) ON ${mapping.platformStationId} = ${shared.platformStationId}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
        JOIN ${account} ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
         AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-       JOIN ${bill} ON ${bill.customerAccountId} = ${account.id}
+       JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
        LEFT JOIN ${platformStation} ON ${platformStation.id} = ${mapping.platformStationId}
       WHERE ${bill.delFlag} = 0 AND ${bill.paymentStatus} IN (${PAYABLE_STATUSES})
         AND ${bill.currentPayable} > 0
