@@ -86,6 +86,13 @@ describe('months that are carried forward', function () {
       expect(await home.states()).to.deep.equal(['SETTLED', 'PAID', 100, 'SETTLED']);
     });
 
+    it('ACC-19 damaged sums are not used', async () => {
+      await world.store.change(sql`UPDATE ${books} SET ${books.sums} = JSON_SET(${books.sums}, '$.ourRent', '999.00')
+        WHERE ${books.partnerOrgId} = ${home.partnerOrgId}`);
+      await home.receive({ 5: [100, 101] });
+      expect((await home.states()).at(-1)).to.equal(HELD);
+    });
+
     it('ACC-19 a return counts before its refresh has run', async () => {
       const { orderBillId } = (await locksOf(world.store, order.orderId))[0]!;
       await ask(world, `/payment-orders/${order.orderId}/payment-results`, {
@@ -156,8 +163,10 @@ describe('months that are carried forward', function () {
         WHERE ${books.partnerOrgId} = ${partnerOrgId}`);
       await home.receive({ 5: [100, 100] });
       const findings = await assertNoFindings(store).catch(String);
-      for (const code of ['PARTNER_ACCOUNT_TOTALS', 'PLATFORM_ACCOUNT_TOTALS', 'PROPOSAL_CHECK_OUTDATED'])
+      for (const code of ['PARTNER_ACCOUNT_TOTALS', 'PLATFORM_ACCOUNT_TOTALS'])
         expect(findings).to.include(code);
+      // The damaged books were not used, so the check is right already.
+      expect(await home.states()).to.deep.equal(['SETTLED', 'PAID', 100, 100]);
       await ask(world, '/full-refreshes', { partnerOrgId, reason: 'Repair' });
       // The refresh of the new cut-offs replaces the waiting one.
       await home.beginMonth(10);

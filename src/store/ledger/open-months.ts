@@ -1,6 +1,6 @@
 /** Decides which months of a station the check of proposals must read, and carries the others forward (ACC-19). */
 import { hash } from 'node:crypto';
-import { carryBooks, isWithinCutOff } from '../../domain/ledger/carried-books.ts';
+import { type CarriedBooks, carryBooks, isWithinCutOff } from '../../domain/ledger/carried-books.ts';
 import type { StationBooks } from '../../domain/ledger/earned-sums.ts';
 import type { MappingPeriod } from '../../domain/stations/mapping-period.ts';
 import type { Db } from '../db.ts';
@@ -19,7 +19,8 @@ export interface Carry {
   readonly stored: StoredBooks | null;
   /** No later month may be carried. */
   readonly lastMonth: string;
-  readonly digestUpTo: (month: string) => string;
+  /** It covers the sums too, so that damaged ones are not used. */
+  readonly digestOf: (books: CarriedBooks) => string;
 }
 
 interface Station extends Pick<StationBooks, 'cycle' | 'currentMonth' | 'history'> {
@@ -49,15 +50,25 @@ export async function readOpenMovements(
     const isShared = station.history !== null || moved.some((one) => one.partnerOrgId !== partnerOrgId);
     if (account === undefined || isShared) continue;
     const { books, lastMonth, version } = account;
-    const digestUpTo = (toMonth: string) => {
+    const digestOf = ({ toMonth, sums }: CarriedBooks) => {
       const outsideOrders = moved
         .filter(({ month, kind }) => month <= toMonth && kind !== 'paidByOrder')
         .map(({ month, kind, amount }) => `${month} ${kind} ${amount}`);
-      return hash('sha256', JSON.stringify([version, basisChanges, station.period, outsideOrders.sort()]));
+      return hash(
+        'sha256',
+        JSON.stringify([
+          version,
+          basisChanges,
+          station.period,
+          outsideOrders.sort(),
+          toMonth,
+          Object.entries(sums).sort(),
+        ]),
+      );
     };
     const isValid =
-      books !== null && books.sourceDigest === digestUpTo(books.toMonth) && isWithinCutOff(books, station);
-    carries.set(station.stationId, { stored: isValid ? books : null, lastMonth, digestUpTo });
+      books !== null && books.sourceDigest === digestOf(books) && isWithinCutOff(books, station);
+    carries.set(station.stationId, { stored: isValid ? books : null, lastMonth, digestOf });
   }
   const outdated = new Set(ids.filter((id) => accounts.get(id)?.books && !carries.get(id)?.stored));
   const whole = outdated.size === 0 ? [] : await listStationMovements(db, [...outdated]);
@@ -88,7 +99,7 @@ export async function carryStationBooks(
     const months = (shortOf.get(platformStationId) ?? []).map((one) => one.billYearMonth);
     const added = new Set(months.filter((month) => month <= next.toMonth));
     const shortMonths = [carry.stored?.shortMonths, ...added].filter(Boolean).join(',');
-    return { ...next, platformStationId, shortMonths, sourceDigest: carry.digestUpTo(next.toMonth) };
+    return { ...next, platformStationId, shortMonths, sourceDigest: carry.digestOf(next) };
   });
   await upsertCarriedBooks(db, partnerOrgId, rows);
 }
