@@ -54,7 +54,7 @@ export async function showPages(
   const routes = GET_ROUTES.filter(({ path }) => !LEFT_OUT.test(path));
   const paths = [...new Set(routes.flatMap((route) => pathsOf(route, subjects, index)))];
   // A selection's page asks for its totals first. The sum that they begin must not fall into other measurements.
-  const totals = paths.filter((path) => path.includes('/candidate-totals'));
+  const totals = paths.filter((path) => /^\/payment-sessions\/\d+($|\/candidate-totals)/.test(path));
   await watcher.pages(after, totals);
   for (const path of totals) await api.poll<{ outdated: boolean }>(path, ({ outdated }) => outdated);
   await watcher.pages(

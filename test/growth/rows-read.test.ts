@@ -15,7 +15,8 @@ import { sql, tableName } from '../../src/store/statement.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { startBenchServer } from './bench-server.ts';
 
-const SMALL = 250;
+/** The larger partner of the large company then has more bills than are added up for each request. */
+const SMALL = 260;
 const LARGE = 5 * SMALL;
 
 const BY_SIZE_MAX = 1.2;
@@ -27,7 +28,7 @@ const ROWS_PER_EARLIER_BILL = { steps: 0, pages: 1 };
 
 /** Progress and totals that pages ask for again and again. */
 const POLLED = /^\/(imports|pushes|bulk-actions|payment-sessions|payment-orders)\/# after /;
-const POLLED_ROWS_MAX = SMALL;
+const POLLED_ROWS_MAX = 250;
 
 /** Rows read for each roof, by the name of what has read them. */
 type Reads = Map<string, number>;
@@ -110,8 +111,12 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
   const watcher: Watcher = {
     step: (name, parts) => count('steps', name, () => UNWATCHED.step(name, parts)),
     async pages(after, paths) {
-      for (const path of paths)
-        await count('pages', `${withoutValues(path)} after ${after}`, () => api.text('GET', path));
+      for (const path of paths) {
+        const name = `${withoutValues(path)} after ${after}`;
+        // An hour has passed since the step, so the first request renews stored totals (PAY-18).
+        if (POLLED.test(name)) await count('pages', `first ${name}`, () => api.text('GET', path));
+        await count('pages', name, () => api.text('GET', path));
+      }
     },
   };
   const company = await setUpCompany(server, roofs, watcher);

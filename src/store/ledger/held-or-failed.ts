@@ -27,6 +27,6 @@ export function isHeld(billId: Statement): Statement {
 export function hasFailedPayment(billId: Statement): Statement {
   return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${x} FORCE INDEX (idx_payment_failure_bill)
     WHERE ${x.partnerBillId} = ${billId}
-      AND NOT EXISTS (SELECT 1 FROM ${f} WHERE ${f.partnerBillId} = ${x.partnerBillId} AND ${f.amount} > 0
-                         AND ${f.createTime} > ${x.createTime}))`;
+      AND (SELECT COUNT(*) FROM ${f} FORCE INDEX (idx_payment_partner_bill)
+            WHERE ${f.partnerBillId} = ${x.partnerBillId} AND ${f.amount} > 0 AND ${f.createTime} > ${x.createTime}) = 0)`;
 }

@@ -46,10 +46,3 @@ export function payingAccountIdOf(projectCompanyId: Statement): Statement {
 export function payingStatusOf(projectCompanyId: Statement): Statement {
   return newest(version.status, 'PAYING', projectCompanyId, sql`0`);
 }
-
-const paying = alias(BankAccount, 'any_paying');
-
-/** Selects the project companies whose version in force is approved. DISTINCT makes MySQL do so once in a statement. */
-export const COMPANIES_ABLE_TO_PAY = sql`SELECT able.id FROM (SELECT DISTINCT ${paying.subjectId.as('id')}
-  FROM ${paying} FORCE INDEX (idx_bank_account_subject)
-  WHERE ${paying.kind} = 'PAYING' AND ${payingStatusOf(paying.subjectId)} = 'APPROVED') able`;

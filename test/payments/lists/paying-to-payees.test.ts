@@ -5,7 +5,9 @@
  * Lin and Wang are clerks; Lin is also an admin, and Chen a viewer.
  */
 import { expect } from 'chai';
+import { countDueMonths } from '../../../src/actions/overview/jobs/count-months.ts';
 import { RESULT_COLUMNS, resultRowOf } from '../../../src/actions/payments/results/result-columns.ts';
+import { STATIONS_IN_REQUEST_MAX } from '../../../src/domain/overview/month-counts.ts';
 import { readTable } from '../../../src/files/read-table.ts';
 import { CompanyChange, OwnerChange } from '../../../src/store/entities/station-history.ts';
 import { insertInto, sql } from '../../../src/store/statement.ts';
@@ -14,7 +16,7 @@ import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { countRowsRead } from '../../support/database/rows-read.ts';
 import { Mappings, ProjectCompanies } from '../../support/database/tables.ts';
-import { insertRow, makePropStations } from '../../support/rows/factory.ts';
+import { insertRow, makeMappings, makePropStations } from '../../support/rows/factory.ts';
 import { type GivenAccount, givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import {
   ask,
@@ -175,6 +177,30 @@ describe('payment: paying to payees', () => {
     expect(await gaps()).to.deep.equal([null, null]);
     expect((await lackingToday())?.count ?? 0).to.equal(lacking.count - 2);
     expect((await ask(world, `${session}/bills`, {})).toSubmit.billCount).to.equal(2);
+  });
+
+  it('PYT-2 CON-2 with wait=false, a large company lists the bills without an account that Today has counted', async () => {
+    const { store } = world;
+    const count = async (more: string) =>
+      (
+        await get(
+          `/partner-bills?partnerOrgId=${roofs.partnerOrgId}&billYearMonth=${JANUARY}&lacksAccount=true${more}`,
+        )
+      ).items.length;
+    const counts = async () => [await count('&wait=false'), await count('')];
+    await givePayingAccounts(store, [companyId]);
+    await givePayees(store, [stations[1]!]);
+    await makeMappings(store, '99', STATIONS_IN_REQUEST_MAX);
+    try {
+      await countDueMonths(store);
+      await givePayees(store, [stations[1]!], { isWaiting: true });
+      expect(await counts()).to.deep.equal([1, 2]);
+      await replaceFirst();
+      expect(await counts()).to.deep.equal([0, 1]);
+    } finally {
+      await store.change(sql`DELETE FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = 99`);
+    }
+    expect(await counts()).to.deep.equal([1, 1]);
   });
 
   it('PYT-2 PYT-4 the accounts of other stations and companies are not read', async () => {

@@ -54,8 +54,8 @@ function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<Foun
             ${pick(l, 'releaseReason', 'releaseTime', 'platformStationId')},
             ${pick(l, 'billYearMonth')},
             ${v.id} paymentOrderVersionId, ${pick(v, 'paymentOrderId', 'publishedTime')}
-       FROM ${l}
-       JOIN ${v} ON ${v.paymentOrderId} = ${l.paymentOrderId}
+       FROM ${l} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${v} FORCE INDEX (uk_order_version) ON ${v.paymentOrderId} = ${l.paymentOrderId}
         AND ${v.targetDataVersion} = ${l.dataVersion} AND ${v.sessionId} = ${l.sessionId}
         AND ${v.submitAttempt} = ${l.submitAttempt}
       WHERE ${inRange([l.id], range)} AND ${l.lockStatus} = 'RELEASED' AND ${l.releaseReason} IN (${FORBIDDEN_REASONS})

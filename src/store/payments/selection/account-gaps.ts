@@ -7,7 +7,7 @@ import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { isHeld } from '../../ledger/held-or-failed.ts';
-import { COMPANIES_ABLE_TO_PAY, payeeStatusOf, payingStatusOf } from '../../payees/in-force.ts';
+import { payeeStatusOf, payingStatusOf } from '../../payees/in-force.ts';
 import { AS, alias, type Columns, narrowed, pick, type Statement, sql } from '../../statement.ts';
 import { isActiveIn } from '../../stations/mapped-months.ts';
 import { companyIdOf } from '../../stations/periods.ts';
@@ -30,17 +30,23 @@ export function paysToPayees(partnerOrgId: BillPlace['partner']): Statement {
 }
 
 export function companyIdAt(place: BillPlace): Statement {
-  return sql`(SELECT ${companyIdOf(mapping, place.month)} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+  return ofMapping(place, companyIdOf(mapping, place.month));
+}
+
+function ofMapping(place: BillPlace, value: Statement): Statement {
+  return sql`(SELECT ${value} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
     WHERE ${mapping.partnerOrgId} = ${place.partner} AND ${mapping.platformStationId} = ${place.station})`;
 }
 
 /** An `AccountGap`, or null if both accounts in force are approved. It does not ask for the partner's term. */
 export function gapOfAccounts(place: BillPlace): Statement {
-  const company = companyIdAt(place);
+  const company = companyIdOf(mapping, place.month);
+  // Both branches give the same status. The usual one has a plain column as its key, which is faster.
+  const paying = sql`IF(${company} = ${mapping.projectCompanyId}, ${payingStatusOf(mapping.projectCompanyId)},
+    ${payingStatusOf(company)})`;
   return sql`CASE COALESCE(${payeeStatusOf(place.station, place.month)}, 'NONE')
     WHEN 'NONE' THEN 'NO_PAYEE' WHEN 'WAITING' THEN 'PAYEE_WAITING'
-    WHEN 'APPROVED' THEN CASE IF(${company} IN (${COMPANIES_ABLE_TO_PAY}), 'APPROVED',
-                                 COALESCE(${payingStatusOf(company)}, 'NONE'))
+    WHEN 'APPROVED' THEN CASE COALESCE(${ofMapping(place, paying)}, 'NONE')
       WHEN 'NONE' THEN 'NO_PAYING_ACCOUNT' WHEN 'WAITING' THEN 'PAYING_ACCOUNT_WAITING'
       WHEN 'APPROVED' THEN NULL ELSE 'PAYING_ACCOUNT_HELD' END
     ELSE 'PAYEE_HELD' END`;

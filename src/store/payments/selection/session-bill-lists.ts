@@ -15,7 +15,7 @@ import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { BillLock } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
-import { type BillPageRequest, readBillPage } from '../../ledger/bill-page.ts';
+import { type BillPageRequest, readBillPage, wanted, wantedStations } from '../../ledger/bill-page.ts';
 import { SNAPSHOT_KEYS } from '../../ledger/bills.ts';
 import { holderColumns, joinHolder } from '../../ledger/holders.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
@@ -30,7 +30,6 @@ import {
   type BillsOfFilter,
   candidatesOf,
   heldByOther,
-  isInSelection,
   isOfCompanies,
   isSelectable,
   openResult,
@@ -239,10 +238,15 @@ export function listChosen(
   // The id as a piece of SQL, because `joinByPlatformStation` expects a column.
   const partner = sql`${partnerOrgId}`;
   const { after } = page;
+  const from =
+    stationSelection === null
+      ? sql`${sessionBill} FORCE INDEX (PRIMARY)`
+      : sql`(${wantedStations({ partnerOrgId, platformStationId: null, stationSelection })}) wanted
+          STRAIGHT_JOIN ${sessionBill} FORCE INDEX (PRIMARY) ON ${sessionBill.platformStationId} = ${wanted.platformStationId}`;
   return db.many(
     sql`SELECT ${pick(sessionBill, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
                ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${namesToPayIn(sessionBill.billYearMonth)}, ${holderColumns}
-          FROM ${sessionBill} FORCE INDEX (PRIMARY)
+          FROM ${from}
           LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot) ON ${snapshotOfChosen.partnerOrgId} = ${partner}
            AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
            AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
@@ -251,7 +255,6 @@ export function listChosen(
         ${where([
           sql`${sessionBill.sessionId} = ${sessionId}`,
           dropped ? sql`${sessionBill.dropReason} IS NOT NULL` : sql`${sessionBill.dropReason} IS NULL`,
-          isInSelection(sessionBill.platformStationId, partnerOrgId, stationSelection),
           after === null
             ? null
             : sql`(${sessionBill.platformStationId} > ${after.platformStationId}
