@@ -138,6 +138,7 @@ function InspectionTimes({ run }: { run: NonNullable<Findings['run']> }) {
     <>
       {states.asOf(formats.time(startedTime))}
       {roundPercent === null ? null : <div>{inspection.round(roundPercent, ROUND_NIGHTS)}</div>}
+      {scope === 'EVERYTHING' ? <div>{inspection.wasWhole}</div> : null}
       {scope === 'EVERYTHING' || everythingTime === null ? null : (
         <div>{inspection.everything(formats.time(everythingTime))}</div>
       )}

@@ -23,6 +23,7 @@ export const inspection: typeof zh.inspection = {
   startTitle: 'Start an inspection now?',
   startAbout:
     'It looks at all data, only reads, and changes nothing. With very many bills it takes some minutes.',
+  wasWhole: 'This run has inspected all data.',
   everything: (time) => `Everything has been inspected since ${time}.`,
   round: (percent, nights) =>
     `Each run inspects the changes. The rest is inspected in a round of ${nights} nights, which is ${percent}% done.`,

@@ -21,6 +21,7 @@ export const inspection = {
   start: '立即巡检',
   startTitle: '现在开始巡检？',
   startAbout: '巡检会检查全部数据，只读取，不更改任何内容。账单很多时需要几分钟。',
+  wasWhole: '本次巡检检查了全部数据。',
   everything: (time: string) => `自 ${time} 起，全部数据都已检查过。`,
   round: (percent: number, nights: number) =>
     `每次巡检检查有变动的数据；其余数据在夜间分批检查，每 ${nights} 天一轮，本轮已完成 ${percent}%。`,

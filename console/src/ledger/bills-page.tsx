@@ -1,6 +1,6 @@
 /** The partners' bills, with their verification and payment status. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Button, Tag, Tooltip } from 'antd';
+import { Alert, Button, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
 import { PAYABLE_STATUSES } from '../../../src/domain/ledger/payment-status.ts';
 import type { ComparisonFilter } from '../../../src/domain/ledger/verification.ts';
@@ -156,6 +156,9 @@ export function BillsPage() {
           </Tag>
         )}
       </div>
+      {filters.lacksAccount === undefined ? null : (
+        <Alert type="info" showIcon title={paying.lacksAccountLate} />
+      )}
       <UndecidedNotice choice={listFilters} totals={totals} show={change} />
       <RecordTable<PartnerBill>
         query={query}

@@ -108,6 +108,7 @@ export const payments: typeof zh.payments = {
     byReason: (reason, count, amount) =>
       `${reason}: ${bills(count)}${amount === null ? '' : `, ${amount} unpaid`}`,
     preparing: (count) => `${bills(count)} more to prepare. They will appear here.`,
+    renewing: 'Updating the totals…',
     addingUp: 'Adding up the bills. The totals and the button to select all appear in a few seconds.',
     changing: 'Changing the selection. A large month can take up to half a minute.',
     blocked: (count) => `Selected bills that cannot be paid now: ${count}`,

@@ -103,6 +103,7 @@ export const payments = {
     byReason: (reason: string, count: string, amount: string | null) =>
       `${reason}：${count} 张${amount === null ? '' : `，未付 ${amount}`}`,
     preparing: (count: string) => `还有 ${count} 张账单正在准备，稍后会自动出现在这里。`,
+    renewing: '正在更新合计…',
     addingUp: '正在汇总账单，几秒后会显示合计和全选按钮。',
     changing: '正在更改所选账单。账单很多时最多需要半分钟左右。',
     blocked: (count: string) => `已选账单中有 ${count} 张现在不能付款`,

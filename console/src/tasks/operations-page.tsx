@@ -22,7 +22,7 @@ const LONG_WAIT_SECONDS = 300;
 const FAILED_TASKS = '/tasks?status=FAILED';
 
 export function OperationsPage() {
-  const { operations: words, paymentHold } = useTexts();
+  const { operations: words, paymentHold, findings } = useTexts();
   const query = useQuery({ ...showWorkloadOptions(), refetchInterval: REFRESH_MS });
   return (
     <Page
@@ -31,6 +31,7 @@ export function OperationsPage() {
       actions={
         <>
           <PausePartner />
+          <LinkButton to="/findings">{findings.title}</LinkButton>
           <LinkButton to="/payment-hold">{paymentHold.title}</LinkButton>
           <Button href="/admin/board" target="_blank">
             {words.board}

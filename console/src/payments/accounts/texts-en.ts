@@ -24,6 +24,8 @@ export const paying: typeof zh.paying = {
     PAYING_ACCOUNT_WAITING: 'Review',
     PAYING_ACCOUNT_HELD: 'Change or free',
   },
+  lacksAccountLate:
+    'With many stations, a bill joins this list when Today has counted it. The export is always complete.',
   lacksAccount: 'Without an approved account',
 
   payee: 'Payee',

@@ -22,6 +22,7 @@ export const paying = {
     PAYING_ACCOUNT_WAITING: '去批准',
     PAYING_ACCOUNT_HELD: '变更或恢复',
   } as Readonly<Record<AccountGap, string>>,
+  lacksAccountLate: '电站较多时，账单经“今日”统计后才会列入本列表；导出的文件始终完整。',
   lacksAccount: '缺少已批准的账户',
 
   payee: '收款账户',

@@ -57,6 +57,8 @@ const VIEWS = {
 type View = keyof typeof VIEWS;
 
 export const REFRESH_MS = 1_000;
+/** Colleagues can block or free bills while the page is open. */
+const FOLLOW_MS = 60_000;
 
 type ByReasons = PaymentCandidateTotals['notPayable'];
 type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
@@ -90,7 +92,7 @@ function useMaySelect({ creatorUserId }: PaymentSessionDetail): boolean {
 function useCandidateTotals(sessionId: string, query: FilteredProps['filter']) {
   const { data } = useQuery({
     ...showCandidateTotalsOptions({ path: { id: sessionId }, query: { ...query, wait: 'false' } }),
-    refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : false),
+    refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : FOLLOW_MS),
   });
   return {
     data: data?.known ? data : undefined,
@@ -150,6 +152,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
             { value: 'selected', label: words.selected(count(session.selection.chosen)) },
           ]}
         />
+        {totals.isOutdated && !totals.isAddingUp ? <LateHint>{words.renewing}</LateHint> : null}
         {session.months.length > 1 ? (
           <ChoiceField
             label={labels.month}
@@ -172,7 +175,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
       {view === 'others' ? <Reasons reasons={totals.data?.notPayable} /> : null}
       {view === 'nothingDue' ? <Reasons reasons={totals.data?.nothingDue} /> : null}
       {view === 'payable' ? <SelectAll session={session} totals={totals.data} filter={listFilters} /> : null}
-      <Candidates session={session} view={view} filter={listFilters} />
+      <Candidates key={view} session={session} view={view} filter={listFilters} />
     </>
   );
 }
