@@ -24,12 +24,15 @@ export function amount(text: string | null | undefined): Amount {
 
 /** The form in the database and in JSON: two decimals, no exponent. */
 export function moneyText(value: Amount): string {
-  return value.toFixed(2);
+  return value === ZERO ? '0.00' : value.toFixed(2);
 }
 
 export function sumOf(texts: Iterable<string | null | undefined>): Amount {
   let total: Amount = ZERO;
-  for (const text of texts) total = total.plus(amount(text));
+  for (const text of texts) {
+    const one = amount(text);
+    if (one !== ZERO) total = total.plus(one);
+  }
   return total;
 }
 
