@@ -247,7 +247,8 @@ describe('console: operations', function () {
       it('INV-3 the page says how far the round is', async () => {
         for (const scope of ['EVERYTHING', 'CHANGES'] as const)
           await inspect(world.system.store, [overpaid], { trigger: 'SCHEDULE', scope });
-        await visit.open('/findings');
+        await visit.open('/operations');
+        await page.getByText(words.findings, { exact: true }).click();
         await page.getByText(/28 .* 100%/).waitFor();
       });
 
