@@ -38,7 +38,7 @@ export async function measureCompanyFigures(company: Company, index: number) {
   await api.setPaused('bill-station', true);
   const { pushId } = await confirmImport(api, await checkBills(company, partner, monthAt(index)));
   const inProgress = await poll(pushId!, 'IN_PROGRESS');
-  return { inspectionsMs, pollsMs: { inProgress, complete } };
+  return { inspectionsMs, polledRows: partner.roofs.length, pollsMs: { inProgress, complete } };
 }
 
 /** @returns the duration of each run in ms */

@@ -1,6 +1,5 @@
 /** The result as `--json` prints it. Programs read the fields of earlier releases, so their names and shapes stay. */
 
-import { roofsOf } from './company-files.ts';
 import type { Cost } from './cost.ts';
 import type { EngineFigures } from './engine-figures.ts';
 import { billsOf } from './push-data.ts';
@@ -82,7 +81,7 @@ function companyFields(company: CompanyResult | undefined) {
   const {
     roofs,
     months,
-    figures: { inspectionsMs, pollsMs },
+    figures: { inspectionsMs, pollsMs, polledRows },
   } = company;
   const ratio = rounded(pushMsOf(months.at(-1)!) / pushMsOf(months[0]!), 2);
   return {
@@ -93,7 +92,7 @@ function companyFields(company: CompanyResult | undefined) {
       monthEndMs: roundedSpread(inspectionsMs.monthEnd),
     },
     poll: {
-      rows: roofsOf('RENT', roofs).length,
+      rows: polledRows,
       inProgressMs: roundedSpread(pollsMs.inProgress, 1),
       completeMs: roundedSpread(pollsMs.complete, 1),
     },

@@ -47,6 +47,7 @@ describe('cli: the JSON of the benchmark', () => {
         peakMemoryMb: 0,
         figures: {
           inspectionsMs: { unchanged: [5.2], monthEnd: [700.2] },
+          polledRows: 500,
           pollsMs: { inProgress: [4.44], complete: [2.22] },
         },
       },
