@@ -16,7 +16,8 @@ interface Parameter {
 }
 
 const API = '/admin/api/v1';
-const PAGING = ['cursor', 'limit', 'format', 'lang'];
+/** `wait` only says how a large month is searched. The tests of PAY-18 and PYT-2 have such months. */
+const NO_FILTERS = ['cursor', 'limit', 'format', 'lang', 'wait'];
 /** No row has one of these: an id, a month, a time, a text. Each filter takes at least one of them. */
 const UNMATCHED_VALUES = [
   '999999999999',
@@ -73,7 +74,7 @@ describe('control: filters', () => {
         empty.push(path.replace(API, ''));
         continue;
       }
-      for (const { name, schema } of filters.filter((one) => !PAGING.includes(one.name))) {
+      for (const { name, schema } of filters.filter((one) => !NO_FILTERS.includes(one.name))) {
         const values = existing[name] ?? schema?.enum ?? UNMATCHED_VALUES;
         if (!(await hasEffect(list, name, values))) ignored.push(`${list}?${name}`);
         await expectRowsWithValue(list, name, body.items);

@@ -245,7 +245,7 @@ describe('actors: station', () => {
       await workDirectly(store, stages.handlerOf(STAGE), claimed, {
         before: async (statement) => {
           // The mapping's row is not locked, so it can be deleted just before the deduction is summed up.
-          if (!/^SELECT .*SUM\(.* FROM station_mapping/.test(statement)) return;
+          if (!/^SELECT .* countedPreRent,.* FROM station_mapping/.test(statement)) return;
           await other.change(
             sql`DELETE FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ${world.partnerOrgId}`,
           );

@@ -69,7 +69,7 @@ describe('actors: station', () => {
       ],
       ['upsert', /^INSERT INTO fi_customer_bill_partner/],
       ['read back', /^SELECT .* won FROM pushed_row/],
-      ['batch deduction', /^SELECT .*SUM\(.* FROM station_mapping/],
+      ['batch deduction', /^SELECT .* countedPreRent,.* FROM station_mapping/],
       [
         'reset verification',
         new RegExp(`^UPDATE ${PartnerBills.text} SET .*${PartnerBills.partnerQueryStatus.text}`),
