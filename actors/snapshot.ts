@@ -18,6 +18,7 @@ import {
   planCreationSteps,
   runCreationSteps,
 } from '../src/actions/ledger/create-snapshots.ts';
+import { earlierMonth } from '../src/domain/month.ts';
 import { WAITING_FOR_SNAPSHOT } from '../src/domain/pushes/place.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import type {
@@ -41,7 +42,6 @@ import {
   guardText,
   lockGuards,
   NO_MONTH,
-  olderOf,
   platformStationGuard,
   probeGuards,
 } from '../src/store/tasks/guards.ts';
@@ -70,7 +70,7 @@ async function work(tx: Transaction, batch: readonly ClaimedTask[]): Promise<Tas
   const refreshes = tasks.map(refreshOf);
   await lockGuards(tx, [
     ...refreshes.map(({ platformStationId, months }) =>
-      guardFromMonth(platformStationId, months.reduce(olderOf, NO_MONTH)),
+      guardFromMonth(platformStationId, months.reduce(earlierMonth, NO_MONTH)),
     ),
     ...creationSteps.flatMap(({ missing }) =>
       missing.map((one) => guardFromMonth(one.stationId, one.shareMonth)),

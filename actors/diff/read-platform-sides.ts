@@ -4,6 +4,7 @@
  * guards of their stations, so an old request never restores an old state.
  */
 import type { PlatformRequestedStation } from '../../src/domain/ledger/difference-request.ts';
+import { earlierMonth } from '../../src/domain/month.ts';
 import {
   listPartnerAccountIds,
   listPartnerBillSidesOfMonths,
@@ -11,7 +12,7 @@ import {
   listPlatformBillSides,
 } from '../../src/store/ledger/difference-inputs.ts';
 import { listStationsMappedTo, unmappedStation } from '../../src/store/pushes/station-units.ts';
-import { guardFromMonth, lockGuards, NO_MONTH, olderOf } from '../../src/store/tasks/guards.ts';
+import { guardFromMonth, lockGuards, NO_MONTH } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import {
   groupPlatformSides,
@@ -32,7 +33,10 @@ export async function lockPlatformStations(
   await lockGuards(
     tx,
     entries.map(({ platformStationId, bills }) =>
-      guardFromMonth(platformStationId, bills.map((bill) => bill.billYearMonth).reduce(olderOf, NO_MONTH)),
+      guardFromMonth(
+        platformStationId,
+        bills.map((bill) => bill.billYearMonth).reduce(earlierMonth, NO_MONTH),
+      ),
     ),
   );
   const mappings = await listStationsMappedTo(tx, partnerOrgId, ids);

@@ -34,6 +34,6 @@ export function readActivityMark(db: Db): Promise<string> {
   ]);
 }
 
-async function readMark(db: Db, parts: readonly Statement[]): Promise<string> {
+export async function readMark(db: Db, parts: readonly Statement[]): Promise<string> {
   return (await db.one(sql`SELECT CONCAT_WS(' ', ${joined(parts, ', ')}) ${AS.text('mark')}`)).mark;
 }

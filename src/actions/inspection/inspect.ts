@@ -21,6 +21,7 @@ import {
   mergeKeys,
   progressOf,
 } from '../../domain/inspection/round.ts';
+import { earlierMonth } from '../../domain/month.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { hadFullRefresh, hasWorkEndedUndone, readChanges } from '../../store/inspection/changes.ts';
 import {
@@ -34,7 +35,7 @@ import {
   saveRoundProgress,
   setCheckedRules,
 } from '../../store/inspection/inspections.ts';
-import { NO_MONTH, olderOf } from '../../store/tasks/guards.ts';
+import { NO_MONTH } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import type { InvariantRule } from './rule.ts';
 import { type ChangesSince, type RuleTrace, runRules } from './run-rules.ts';
@@ -79,7 +80,7 @@ export async function inspect(
     wholeMs,
     findingKeys: await chooseKeysToKeep(store, past, results, traces),
     night: isDay
-      ? { ...plan.night, fromMonth: olderOf(plan.night.fromMonth, changes.changes.fromMonth) }
+      ? { ...plan.night, fromMonth: earlierMonth(plan.night.fromMonth, changes.changes.fromMonth) }
       : { beganMs: nowMs, fromMonth: NO_MONTH },
   };
   await store.transaction('save inspection', async (tx) => {
@@ -151,7 +152,7 @@ async function planChanges(
   const outcomes = new Map(past.outcomes);
   for (const [position, { code }] of rules.entries())
     if (areAllDue || isTurnDue(position, past.wholeMs[code], nowMs)) outcomes.delete(code);
-  const nightFromMonth = isNight ? olderOf(past.night.fromMonth, changes.fromMonth) : undefined;
+  const nightFromMonth = isNight ? earlierMonth(past.night.fromMonth, changes.fromMonth) : undefined;
   return { changes, outcomes, findingKeys: past.findingKeys, nightFromMonth };
 }
 

@@ -1,5 +1,6 @@
 /** Reads the bookings that the payment journal lacks, and writes its lines (JRN-1). */
 
+import { readMark } from '../activity-marks.ts';
 import type { Db } from '../db.ts';
 import { BankLine, JournalLine } from '../entities/bank.ts';
 import { BankAccount } from '../entities/bank-account.ts';
@@ -18,7 +19,6 @@ import {
   alias,
   type Columns,
   insertInto,
-  joined,
   outerAlias,
   pick,
   type RowOf,
@@ -133,9 +133,9 @@ export async function isJournalComplete(db: Db): Promise<boolean> {
 }
 
 /** Changes whenever an open line may have to be judged again. Decisions, withdrawals and new payees are all audited. */
-export async function readChangeMark(db: Db): Promise<string> {
+export function readChangeMark(db: Db): Promise<string> {
   const lastIds = [audit, report, entry, bankLine].map((one) => sql`(SELECT MAX(${one.id}) FROM ${one})`);
-  return (await db.one(sql`SELECT CONCAT_WS(' ', ${joined(lastIds, ', ')}) ${AS.text('mark')}`)).mark;
+  return readMark(db, lastIds);
 }
 
 export async function insertJournalLines(db: Db, lines: readonly Omit<StoredEntry, 'id'>[]): Promise<void> {

@@ -12,6 +12,8 @@
  */
 
 import { NO_PUSH } from '../../domain/ids.ts';
+import { inSteps } from '../../domain/in-steps.ts';
+import { earlierMonth } from '../../domain/month.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference, ProjectIncomeDifference } from '../entities/difference.ts';
@@ -27,7 +29,7 @@ import {
 import { OpenPush, PushCompletion, PushMonth } from '../entities/push.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { AS, alias, type Column, joined, pick, type SqlValue, type Statement, sql } from '../statement.ts';
-import { ALL_MONTHS, kindOf, NO_MONTH, olderOf, periodOf } from '../tasks/guards.ts';
+import { ALL_MONTHS, kindOf, NO_MONTH, periodOf } from '../tasks/guards.ts';
 import { isUnfinished } from '../tasks/task-conditions.ts';
 import { memberText } from '../text-in-sql.ts';
 import type { Changes, PushSpan, Reader } from './found.ts';
@@ -143,7 +145,7 @@ export async function readChanges(db: Db, since: string): Promise<Changes> {
     stationIdsOfLocks: [...fromMonthsOfLocks.keys()],
     fromMonths,
     fromMonthsOfLocks,
-    fromMonth: [...fromMonths.values()].reduce(olderOf, NO_MONTH),
+    fromMonth: [...fromMonths.values()].reduce(earlierMonth, NO_MONTH),
     versionIds: versions.map(({ id }) => id),
     pushes: mergeIntoSpans(pushes.map(({ id }) => BigInt(id))),
   };
@@ -151,7 +153,8 @@ export async function readChanges(db: Db, since: string): Promise<Changes> {
 
 function oldestMonthsOf(stations: readonly { readonly id: string; readonly fromMonth: string }[]) {
   const months = new Map<string, string>();
-  for (const { id, fromMonth } of stations) months.set(id, olderOf(fromMonth, months.get(id) ?? NO_MONTH));
+  for (const { id, fromMonth } of stations)
+    months.set(id, earlierMonth(fromMonth, months.get(id) ?? NO_MONTH));
   return months;
 }
 
@@ -170,7 +173,7 @@ export async function findOldestChangedMonth(db: Db, withinMs: number): Promise<
          UNION
         SELECT ${ALL_MONTHS} FROM ${partner} WHERE ${partner.updateTime} >= ${time}`,
   );
-  return rows.flatMap(({ month }) => month ?? []).reduce(olderOf, NO_MONTH);
+  return rows.flatMap(({ month }) => month ?? []).reduce(earlierMonth, NO_MONTH);
 }
 
 const LEDGER_STAGES = ['income-diff', 'account-shard', 'account-full', 'bill-snapshot'];
@@ -315,8 +318,8 @@ const KEYED_BY_PUSH: readonly ScanKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, 
  */
 const KEYS_AT_ONCE = 190;
 
-function* chunksOf<One>(all: readonly One[], size = KEYS_AT_ONCE): Generator<One[]> {
-  for (let from = 0; from < all.length; from += size) yield all.slice(from, from + size);
+function chunksOf<One>(all: readonly One[], size = KEYS_AT_ONCE): Generator<One[]> {
+  return inSteps(all, size);
 }
 
 /** The ranges of this key that had findings, or may have changed. A key of a list can occur more than once. */

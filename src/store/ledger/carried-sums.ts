@@ -6,6 +6,7 @@
  * and all bills are read. Only a DELETE leaves no trace, and must be followed by `forgetCarriedSums`.
  */
 import { compareIds } from '../../domain/ids.ts';
+import { inSteps } from '../../domain/in-steps.ts';
 import {
   type AccountSums,
   chooseMonthToCarry,
@@ -53,9 +54,8 @@ export interface AccountWithBills extends SummedAccount {
 /** Limits memory, because after an upgrade all bills of each account are read. */
 const ACCOUNTS_AT_ONCE = 250;
 
-export function* inGroups(ids: readonly string[]): Generator<string[]> {
-  const sorted = [...new Set(ids)].sort(compareIds);
-  for (let at = 0; at < sorted.length; at += ACCOUNTS_AT_ONCE) yield sorted.slice(at, at + ACCOUNTS_AT_ONCE);
+export function inGroups(ids: readonly string[]): Generator<string[]> {
+  return inSteps([...new Set(ids)].sort(compareIds), ACCOUNTS_AT_ONCE);
 }
 
 export function listAccountsWithBills(db: Db, side: AccountSide, ids: readonly string[]) {

@@ -7,12 +7,11 @@ import {
 } from '../../domain/payees/bank-account.ts';
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
-import { StationMappingTable } from '../entities/partner.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { stationsOfSelection } from '../lists/of-stations.ts';
+import { byPlatformStations } from '../lists/of-stations.ts';
 import type { Page } from '../lists/page.ts';
-import { AS, alias, outerAlias, picked, type RowOf, type Statement, sql } from '../statement.ts';
+import { AS, alias, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
 import { isOwnersVersion } from '../stations/periods.ts';
 import { VERSION } from './versions.ts';
 import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } from './warnings.ts';
@@ -20,7 +19,6 @@ import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } f
 const v = alias(BankAccount, 'v');
 const replaced = outerAlias(BankAccount, 'replaced');
 const like = alias(BankAccount, 'alike');
-const wanted = picked(StationMappingTable, 'wanted');
 
 export interface AccountFilter {
   readonly kind: AccountKind | null;
@@ -76,8 +74,7 @@ export async function listAccounts(
 function sourceOf(filter: AccountFilter): Statement {
   const bySubject = sql`${v} FORCE INDEX (idx_bank_account_subject)`;
   if (filter.stationSelection !== null)
-    return sql`(SELECT DISTINCT ${wanted.platformStationId} FROM ${stationsOfSelection(filter.stationSelection)}) wanted
-      STRAIGHT_JOIN ${bySubject} ON ${v.kind} = 'PAYEE' AND ${v.subjectId} = ${wanted.platformStationId}`;
+    return sql`${byPlatformStations(filter.stationSelection, bySubject, v.subjectId)} AND ${v.kind} = 'PAYEE'`;
   if ((filter.platformStationId ?? filter.projectCompanyId) !== null || filter.kind === 'PAYING')
     return bySubject;
   if (filter.sameNumberAs !== null) return sql`${v} FORCE INDEX (idx_bank_account_fingerprint)`;

@@ -7,6 +7,7 @@
  */
 
 import { compareIds, NO_PARTNER } from '../../domain/ids.ts';
+import { earlierMonth } from '../../domain/month.ts';
 import type { GuardKind } from '../../domain/tasks/engine-states.ts';
 import { BusyError } from '../../errors/errors.ts';
 import type { Db } from '../db.ts';
@@ -76,8 +77,6 @@ export interface GuardWithFence {
 export const ALL_MONTHS = '';
 /** Sorts after every month. For work that changes no month, or names its months later (`noteChangedMonths`). */
 export const NO_MONTH = '9999-99';
-
-export const olderOf = (one: string, other: string) => (one < other ? one : other);
 
 /** The guard of a platform station, for a change of this month or later ones. */
 export function guardFromMonth(platformStationId: string, fromMonth: string): GuardWithFence {
@@ -266,6 +265,6 @@ function merged(
 ): LockedGuard {
   return {
     fence: BigInt(fence) > BigInt(known.fence) ? fence : known.fence,
-    fromMonth: olderOf(fromMonth, known.fromMonth),
+    fromMonth: earlierMonth(fromMonth, known.fromMonth),
   };
 }
