@@ -20,6 +20,12 @@ interface Form {
 /** A number cell keeps 15 digits, and the text also has a point. */
 const DECIMAL_LENGTH_MAX = 16;
 
+/**
+ * Without a table of its own, a workbook gets the number formats of all that the process handled before. No cell uses
+ * number 56, which is the library's default, but the bytes of earlier downloads contain it.
+ */
+const NUMBER_FORMATS = { 0: 'General', 2: '0.00', 49: '@', 56: '"上午/下午 "hh"時"mm"分"ss"秒 "' };
+
 export async function writeForm(form: Form, rows: Rows): Promise<Buffer> {
   if (form.format === 'csv') return csvOf(form, rows);
   // The library is large, and most processes never need it.
@@ -27,6 +33,7 @@ export async function writeForm(form: Form, rows: Rows): Promise<Buffer> {
   const sheet = utils.aoa_to_sheet(rows.map((cells) => cells.map(cellOf)));
   sheet['!cols'] = rows.at(-1)!.map(() => ({ wch: 22 }));
   const workbook = utils.book_new(sheet, safeName(form.sheetName, SHEET_NAME_LENGTH_MAX));
+  Object.assign(workbook, { SSF: { ...NUMBER_FORMATS } });
   // Without shared strings, XLS cuts texts at 255 characters, and XLSX marks them as results of formulas.
   return write(workbook, { type: 'buffer', bookType: form.format, bookSST: true, compression: true });
 }

@@ -1,5 +1,6 @@
 /** Purposes, shares, accounts and the forms of bank files, without a database. */
 import { createHash } from 'node:crypto';
+import { utils, write } from '@e965/xlsx';
 import { expect } from 'chai';
 import { proposeLayout } from '../../../src/actions/payments/lists/bank-templates.ts';
 import { bankOf } from '../../../src/domain/payees/banks.ts';
@@ -81,6 +82,16 @@ describe('payment: the forms of bank files', () => {
       expect(await proposeLayout(bytes)).to.deep.equal(layout);
       // Other bytes would change the files of batches that are at the bank.
       expect(createHash('sha256').update(bytes).digest('hex').slice(0, 16)).to.equal(digest);
+    });
+
+  for (const format of ['xlsx', 'xls'] as const)
+    it(`TRF-3 a file of ${format} keeps its bytes after the process has written a workbook with another number format`, async () => {
+      const layout = { ...BANK_PRESETS.ABC, format };
+      const download = () => writeForm(layout, rowsOfBatch(layout, PAYER, [TRANSFER]));
+      const first = await download();
+      const sheet = utils.aoa_to_sheet([['金额'], [{ t: 'n', v: 5, z: `0.0"元 ${format}"` }]]);
+      write(utils.book_new(sheet), { type: 'buffer', bookType: 'xls' });
+      expect((await download()).equals(first)).to.equal(true);
     });
 
   it('TRF-4 a name stays text in CSV, and a file without headings is refused', async () => {
