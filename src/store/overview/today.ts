@@ -133,9 +133,9 @@ export async function readLockedOrFailed(db: Db, month: string): Promise<LockedO
 async function readFailedPayments(db: Db, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
-            FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure}
+            FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure} FORCE INDEX (idx_payment_failure_month)
                     WHERE ${failure.billYearMonth} = ${month}) failed_bills
-            JOIN ${monthBill} ON ${monthBill.id} = ${failedBills.partnerBillId}
+            STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${failedBills.partnerBillId}
            WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isHeld(monthBill.id)}`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
@@ -144,7 +144,8 @@ async function readFailedPayments(db: Db, month: string): Promise<Bills> {
 async function readInPayment(db: Db, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
-            FROM ${lock} FORCE INDEX (idx_bill_lock_list) JOIN ${monthBill} ON ${monthBill.id} = ${lock.partnerBillId}
+            FROM ${lock} FORCE INDEX (idx_bill_lock_list)
+            STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${lock.partnerBillId}
            WHERE ${lock.billYearMonth} = ${month} AND ${isLive(lock)}
              AND ${monthBill.currentPayable} > 0`,
   );
@@ -179,17 +180,18 @@ export async function readUnfinishedBills(
                COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
             SELECT ${pick(push, 'partnerOrgId')}, ${pushedRow.partnerStationNo} stationNo,
                    MAX(${rowPlace.place} IN (${UNDER_WAY})) isUnderWay, MAX(${rowPlace.rent}) rent
-              FROM ${pushMonth}
-              JOIN ${push} ON ${push.pushId} = ${pushMonth.pushId}
-              JOIN ${rowPlace} ON ${rowPlace.pushId} = ${push.pushId}
+              FROM ${pushMonth} FORCE INDEX (idx_push_month)
+              STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY) ON ${push.pushId} = ${pushMonth.pushId}
+              STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY) ON ${rowPlace.pushId} = ${push.pushId}
                AND ${rowPlace.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
-              JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
+              STRAIGHT_JOIN ${pushedRow} FORCE INDEX (PRIMARY)
+                ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
                AND ${pushedRow.billYearMonth} = ${month}
               LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
-              LEFT JOIN ${account}
+              LEFT JOIN ${account} FORCE INDEX (uk_partner_account)
                      ON ${account.partnerOrgId} = ${push.partnerOrgId}
                     AND ${account.partnerStationNo} = ${presentNoOf(push.partnerOrgId, pushedRow.partnerStationNo)}
-              LEFT JOIN ${billOfRow}
+              LEFT JOIN ${billOfRow} FORCE INDEX (uk_partner_bill)
                      ON ${billOfRow.customerAccountId} = ${account.id} AND ${billOfRow.billYearMonth} = ${month}
              WHERE ${pushMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}
              GROUP BY ${push.partnerOrgId}, ${pushedRow.partnerStationNo}) stations

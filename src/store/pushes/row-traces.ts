@@ -50,13 +50,12 @@ export interface TracePage {
 
 /** Keeps the rows of the selected stations. */
 const ofSelection = (pushId: string, selectionId: string) => sql`AND ${places.rowNo} IN
-  (SELECT ${rowOfStation.rowNo} FROM ${push}
-     JOIN ${mapping} ON ${mapping.partnerOrgId} = ${push.partnerOrgId}
-     JOIN ${rowOfStation} ON ${rowOfStation.pushId} = ${push.pushId}
-       AND ${rowOfStation.partnerStationNo} = ${mapping.partnerStationNo}
-    WHERE ${push.pushId} = ${pushId} AND ${mapping.id} IN (SELECT ${selectionItem.stationMappingId}
-      FROM ${selectionItem}
-                                                   WHERE ${selectionItem.selectionId} = ${selectionId}))`;
+  (SELECT rowNo FROM (SELECT DISTINCT ${pick(rowOfStation, 'rowNo')} FROM ${selectionItem}
+     STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${selectionItem.stationMappingId}
+     STRAIGHT_JOIN ${rowOfStation} FORCE INDEX (idx_pushed_row_station)
+        ON ${rowOfStation.partnerStationNo} = ${mapping.partnerStationNo} AND ${rowOfStation.pushId} = ${pushId}
+    WHERE ${selectionItem.selectionId} = ${selectionId}
+      AND ${mapping.partnerOrgId} = (SELECT ${push.partnerOrgId} FROM ${push} WHERE ${push.pushId} = ${pushId})) wanted_rows)`;
 
 /** Ascending by row number. The page is selected in the small table of places first; the rest is found by key. */
 export async function listTracedRows(db: Db, pushId: string, page: TracePage): Promise<TracedRow[]> {

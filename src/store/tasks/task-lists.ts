@@ -57,17 +57,19 @@ export async function listTasks(
 }> {
   const runningIds = filter.status === TaskStatus.RUNNING ? await listRunningIds(db, filter) : null;
   if (runningIds?.length === 0 || filter.stages?.length === 0) return { items: [], nextCursor: null };
-  const { index, condition }: ChosenIndex =
-    runningIds === null ? chooseIndex(filter, stages) : { index: 'PRIMARY', condition: null };
+  const {
+    index,
+    condition,
+    outer = sql``,
+  }: ChosenIndex = runningIds === null ? chooseIndex(filter, stages) : { index: 'PRIMARY', condition: null };
   const filters = [
     runningIds === null ? null : sql`${task.id} IN (${runningIds})`,
-    condition,
-    ...(filter.stationSelection === null ? filtersInIndex(filter, index) : filtersOf(filter)),
+    ...(filter.stationSelection === null ? [condition, ...filtersInIndex(filter, index)] : filtersOf(filter)),
   ];
   // With a filter by stations, the search begins with the ids of their tasks (`of_stations`) instead of an index.
   const from =
     filter.stationSelection === null
-      ? sql`${task} FORCE INDEX (${verbatim(index)})`
+      ? sql`${outer} ${task} FORCE INDEX (${verbatim(index)})`
       : sql`(${tasksOfStations(filter.stationSelection)}) of_stations
             STRAIGHT_JOIN ${task}
                 ON ${task.id} = ${OF_STATIONS.id} AND ${task.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
@@ -121,6 +123,8 @@ interface ChosenIndex {
     | 'idx_task_claim';
   /** Needed only to make the index usable, in addition to the filters. */
   readonly condition: Statement | null;
+  /** A join before the tasks, whose values the condition looks up. */
+  readonly outer?: Statement;
 }
 
 /** Chooses the index for a filter. Almost all tasks have succeeded, so a list of these begins with the newest task. */
@@ -138,8 +142,11 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
   if (filter.partnerOrgId !== null || filter.stages !== null)
     return {
       index: 'idx_task_claim',
+      // With a list of stages, MySQL reads the whole index whenever it overestimates the ranges.
+      outer: sql`JSON_TABLE(${JSON.stringify(filter.stages ?? stages)}, '$[*]' COLUMNS (
+        name VARCHAR(32) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) stages STRAIGHT_JOIN`,
       // These are the only two values of the index's first column. Naming them lets MySQL use the next columns.
-      condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${ofStages}`,
+      condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${task.stage} = stages.name`,
     };
   return { index: 'PRIMARY', condition: null };
 }
