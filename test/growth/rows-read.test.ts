@@ -3,12 +3,14 @@
  * the rows that the database reads for every step, page and inspection rule.
  *
  * The statistics of the tables stay those of empty tables. So a plan that depends on them fails in every run, and not
- * only when MySQL happens to be late.
+ * only when MySQL happens to be late. Its estimates of tables and ranges still vary: a page that fails only now and then
+ * has a statement whose join order or index is left to MySQL.
  */
 import { expect } from 'chai';
 import { setUpCompany, UNWATCHED, type Watcher } from '../../bench/company.ts';
 import { closeMonth, payMonth } from '../../bench/month.ts';
 import { GET_ROUTES, LEFT_OUT } from '../../bench/pages.ts';
+import { untilIdle } from '../../bench/wait.ts';
 import { entities } from '../../src/store/entities/all.ts';
 import { PaymentHold } from '../../src/store/entities/installation.ts';
 import { sql, tableName } from '../../src/store/statement.ts';
@@ -108,9 +110,16 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
     await work();
     reads[kind].set(name, ((await countRowsRead(store)) - before - rowsOfCounting) / roofs);
   };
+  // The counter is the whole server's, so a job's rows would be charged to a page or rule.
+  const pauseJobs = async () => {
+    await call('pauseScheduler', true);
+    await untilIdle(store);
+    return { [Symbol.asyncDispose]: () => call('pauseScheduler', false) };
+  };
   const watcher: Watcher = {
     step: (name, parts) => count('steps', name, () => UNWATCHED.step(name, parts)),
     async pages(after, paths) {
+      await using _paused = await pauseJobs();
       for (const path of paths) {
         const name = `${withoutValues(path)} after ${after}`;
         // An hour has passed since the step, so the first request renews stored totals (PAY-18).
@@ -123,8 +132,10 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
   for (const index of all.keys()) {
     reads = all[index]!;
     const paid = await payMonth(company, index, watcher);
-    for (const name of await call('listRareWork'))
+    for (const name of await call('listRareWork')) {
+      await using _paused = await pauseJobs();
       await count('rareWork', name, () => call('runRareWork', name));
+    }
     await closeMonth(company, paid, watcher);
   }
   return all;
