@@ -47,13 +47,18 @@ async function runFile(file: string): Promise<FileResult> {
           })
           .on('fail', (failed, error) => {
             result.failed++;
-            result.firstFailure ??= `${failed.title}: ${String(error).slice(0, 1_000)}`;
+            result.firstFailure ??= `${failed.title}: ${summaryOf(error)}`;
             printFailure(file, failed, error);
           });
       }),
   );
   mocha.dispose();
   return { ...result, setUpS: loadingS + runningS - result.testsS };
+}
+
+/** The message of an assertion shortens lists, and the end of the output may be all that a CI keeps. */
+function summaryOf(error: Error & { actual?: unknown }): string {
+  return [error, ...(typeof error.actual === 'string' ? [error.actual] : [])].join('\n').slice(0, 2_000);
 }
 
 async function secondsOf(work: () => Promise<unknown>): Promise<number> {
