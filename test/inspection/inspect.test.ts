@@ -16,7 +16,8 @@ import { inspectNow, listRunFindings, showInspection } from '../../src/api/inspe
 import { ROUND_NIGHTS } from '../../src/domain/inspection/round.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { readClock } from '../../src/store/clock.ts';
-import { listChangedRanges, readChanges } from '../../src/store/inspection/changes.ts';
+import { listChangedRanges } from '../../src/store/inspection/changed-ranges.ts';
+import { readChanges } from '../../src/store/inspection/changes.ts';
 import { FINDINGS_SHOWN_MAX } from '../../src/store/inspection/found.ts';
 import {
   beginInspection,

@@ -1,7 +1,7 @@
 /** Runs a rule's statement on a large table range by range, or only on the ranges that may have changed. */
 
 import { AS, sql } from '../statement.ts';
-import { listChangedRanges } from './changes.ts';
+import { listChangedRanges } from './changed-ranges.ts';
 import { FINDINGS_SHOWN_MAX, type Found, type FoundRow, type Reader } from './found.ts';
 import { inRange, type KeyRange, type RangeStatement, rangesOf, type ScanKey } from './key-ranges.ts';
 

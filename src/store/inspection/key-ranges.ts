@@ -7,6 +7,12 @@
 import { type Column, joined, type SqlValue, type Statement, sql } from '../statement.ts';
 import type { FoundRow, Reader } from './found.ts';
 
+/**
+ * For fewer than 200 values, MySQL asks the index how many rows each has (`eq_range_index_dive_limit`). For more, it
+ * trusts the table's statistics unless the key is unique, and may read a young table whole.
+ */
+export const KEYS_AT_ONCE = 190;
+
 /** The index by which a table is divided into ranges. `scan-keys.ts` lists them. */
 export interface ScanKey {
   readonly table: Statement;
