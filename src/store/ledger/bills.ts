@@ -27,7 +27,7 @@ import {
   mappedStationId,
   notesOf,
 } from '../lists/names.ts';
-import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
+import { accountGapOfBill, asAccountGap, lacksAccount } from '../payments/selection/account-gaps.ts';
 import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
 import {
   AS,
@@ -240,7 +240,7 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     // Last, because they read other tables.
     projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
-    filter.lacksAccount === true ? sql`${accountGapOfBill(partnerBill)} IS NOT NULL` : null,
+    filter.lacksAccount === true ? lacksAccount(partnerBill) : null,
   ];
 }
 

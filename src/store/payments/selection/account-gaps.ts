@@ -77,6 +77,13 @@ export function accountGapOfBill(of: BillColumns): Statement {
       WHERE ${account.id} = ${of.customerAccountId} AND ${isActiveIn(billMapping, of.billYearMonth)}), NULL)`;
 }
 
+/** Names only columns of the lists' index, so that the rows of bills that are not payable stay unread. */
+export function lacksAccount(of: Columns<'id' | 'paymentStatus'>): Statement {
+  const row = alias(PartnerBill, 'gap_bill');
+  return sql`(${of.paymentStatus} IN (${PAYABLE_STATUSES})
+    AND (SELECT ${accountGapOfBill(row)} FROM ${row} FORCE INDEX (PRIMARY) WHERE ${row.id} = ${of.id}) IS NOT NULL)`;
+}
+
 /** With more, a page of their list fills soon. */
 const NAMED_BILLS_MAX = 5_000;
 
