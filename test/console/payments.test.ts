@@ -346,6 +346,27 @@ describe('console: payments', () => {
     await context.close();
   });
 
+  it('PAY-18 the clerk sees that the totals are renewed, and the blocked bills are then read again', async () => {
+    const opening = { partnerOrgId: PARTNER, months: [MONTH], creatorUserId: DEFAULT_USER };
+    const { page, context } = await world.visit({ locale: 'en-GB' });
+    const { id } = await ask('POST', '/payment-sessions', opening);
+    // The answers of a large month whose stored totals name no blocked bill yet.
+    const totals = await ask('GET', `/payment-sessions/${id}/candidate-totals`);
+    let outdated = true;
+    await page.route('**/candidate-totals?*', (route) => route.fulfill({ json: { ...totals, outdated } }));
+    await page.route('**/candidates?*', (route) =>
+      outdated ? route.fulfill({ json: { items: [], nextCursor: null } }) : route.continue(),
+    );
+    await page.goto(`/console/payment-sessions/${id}?view=others`);
+    const hint = page.getByText('Updating the totals…');
+    await hint.waitFor();
+    await page.getByText('No bill is kept from being paid.').waitFor();
+    outdated = false;
+    await page.locator('.ant-table-row').first().waitFor();
+    expect(await hint.count()).to.equal(0);
+    await context.close();
+  });
+
   it('PAY-13 a clerk sees an earlier payment in a month without a bill, and reverses it', async () => {
     const { store } = world.system;
     const { partnerOrgId } = await makePartner(store);
