@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
 import { entities } from '../../src/store/entities/all.ts';
 import { sql, tableName } from '../../src/store/statement.ts';
+import { findStoredNumbers } from '../../src/store/stations/similar-numbers.ts';
 import { type PayeesWorld, startPayeesWorld } from '../payees/payees-set-up.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { makePropStations } from '../support/rows/factory.ts';
@@ -74,5 +75,13 @@ describe('growth: rows read for payees', function () {
       );
     expect(grown).to.deep.equal([]);
     expect(large.get('progress')! * LARGE).to.be.below(50);
+  });
+
+  it('RUN-35 IMP-11 the numbers of a long file are looked up, and not searched among all stations', async () => {
+    const numbers = (await makePropStations(world.store, STATIONS_AT_ONCE)).map(({ stationNo }) => stationNo);
+    const before = await countRowsRead(world.store);
+    expect((await findStoredNumbers(world.store, null, numbers)).size).to.equal(numbers.length);
+    // The number in the list, its entry in the index, and the next entry.
+    expect((await countRowsRead(world.store)) - before).to.be.below(NOISE_ROWS + 3 * numbers.length);
   });
 });

@@ -12,17 +12,21 @@ const NUMBERS_AT_ONCE = 2000;
 /** For more numbers, one pass through the index costs less than a look-up of each spelling. */
 export const SPELLED_NUMBERS_MAX = 200;
 
-/** @param partnerOrgId null for our own numbers */
+/**
+ * @param partnerOrgId null for our own numbers
+ * @param outer a join before the table of the numbers
+ */
 async function listNumbers(
   db: Db,
   partnerOrgId: string | null,
   where: (column: Statement) => Statement,
+  outer: Statement = sql``,
 ): Promise<string[]> {
   const rows = await db.many(
     partnerOrgId === null
-      ? sql`SELECT ${station.stationNo.as('no')} FROM ${station} FORCE INDEX (idx_station_no)
+      ? sql`SELECT ${station.stationNo.as('no')} FROM ${outer} ${station} FORCE INDEX (idx_station_no)
              WHERE ${where(station.stationNo)}`
-      : sql`SELECT ${mapping.partnerStationNo.as('no')} FROM ${mapping} FORCE INDEX (uk_mapping_partner_station)
+      : sql`SELECT ${mapping.partnerStationNo.as('no')} FROM ${outer} ${mapping} FORCE INDEX (uk_mapping_partner_station)
              WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${where(mapping.partnerStationNo)}`,
   );
   return rows.map(({ no }) => no);
@@ -34,9 +38,18 @@ export async function findStoredNumbers(
   numbers: readonly string[],
 ): Promise<Set<string>> {
   const stored = new Set<string>();
-  for (const some of inSteps(numbers, NUMBERS_AT_ONCE))
-    for (const no of await listNumbers(db, partnerOrgId, (column) => sql`${column} IN (${some})`))
+  for (const some of inSteps(numbers, NUMBERS_AT_ONCE)) {
+    // With IN, MySQL reads the whole index of a young table for each step.
+    const wanted = sql`JSON_TABLE(${JSON.stringify(some.map((no) => no.toWellFormed()))}, '$[*]' COLUMNS (
+      spelling VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) wanted STRAIGHT_JOIN`;
+    for (const no of await listNumbers(
+      db,
+      partnerOrgId,
+      (column) => sql`${column} = wanted.spelling`,
+      wanted,
+    ))
       stored.add(no);
+  }
   return stored;
 }
 
