@@ -44,6 +44,7 @@ const ONLY_IN_FULL_RUN = [
 const LANES = 3;
 /** The slowest come first, so that the lanes end together. */
 const FULL_IN_LANES = [
+  'test/growth/{payees,transfers,reconciliation}.test.ts',
   'test/imports/large.test.ts',
   'test/monitoring/*.test.ts',
   'test/start/package-install.test.ts',
@@ -71,7 +72,6 @@ const FULL_ALONE = [
   'test/bulk/large.test.ts',
   'test/api/{exports,large-lists}.test.ts',
   'test/stations/large-imports.test.ts',
-  'test/growth/{payees,transfers,reconciliation}.test.ts',
   'test/fairness/*.test.ts',
   'test/files/limits.test.ts',
   'test/pushes/{large-push,ndjson-station-source}.test.ts',
