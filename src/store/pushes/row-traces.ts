@@ -50,7 +50,7 @@ export interface TracePage {
 
 /** Keeps the rows of the selected stations. */
 const ofSelection = (pushId: string, selectionId: string) => sql`AND ${places.rowNo} IN
-  (SELECT rowNo FROM (SELECT DISTINCT ${pick(rowOfStation, 'rowNo')} FROM ${selectionItem}
+  (SELECT * FROM (SELECT DISTINCT ${pick(rowOfStation, 'rowNo')} FROM ${selectionItem}
      STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${selectionItem.stationMappingId}
      STRAIGHT_JOIN ${rowOfStation} FORCE INDEX (idx_pushed_row_station)
         ON ${rowOfStation.partnerStationNo} = ${mapping.partnerStationNo} AND ${rowOfStation.pushId} = ${pushId}
