@@ -37,6 +37,19 @@ export function memberText(column: Statement, member: string): Statement {
   return sql`JSON_UNQUOTE(JSON_EXTRACT(${column}, ${`$.${member}`}))`;
 }
 
+/** The column of `askedTexts`. */
+export const ASKED_TEXT = sql`asked.askedText`;
+
+/**
+ * A table with each of these texts once. A STRAIGHT_JOIN from it looks each text up; with IN, MySQL may read the whole
+ * index when its estimates are wrong.
+ */
+export function askedTexts(texts: readonly string[]): Statement {
+  const distinct = new Set(texts.map((text) => text.toWellFormed()));
+  return sql`JSON_TABLE(${JSON.stringify([...distinct])}, '$[*]'
+    COLUMNS (askedText VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) asked`;
+}
+
 /** The value for a JSON column that may be NULL. */
 export function jsonOrNull(value: object | null): string | null {
   return value === null ? null : JSON.stringify(value);

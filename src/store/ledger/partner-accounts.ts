@@ -20,6 +20,7 @@ import {
   sql,
   tableName,
 } from '../statement.ts';
+import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 
 const account = alias(PartnerAccount, 'a');
 const accounts = alias(PartnerAccount);
@@ -106,12 +107,10 @@ export async function listAccountIds(
   partnerOrgId: string,
   stationNos: readonly string[],
 ): Promise<AccountId[]> {
-  // With IN and the statistics of an empty table, MySQL reads all accounts of the partner.
   return db.many(sql`${ACCOUNT_IDS}
-       FROM JSON_TABLE(${JSON.stringify([...new Set(stationNos)])}, '$[*]'
-              COLUMNS (askedNo VARCHAR(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) asked
+       FROM ${askedTexts(stationNos)}
        STRAIGHT_JOIN ${accounts} FORCE INDEX (uk_partner_account)
-         ON ${accounts.partnerOrgId} = ${partnerOrgId} AND ${accounts.partnerStationNo} = asked.askedNo`);
+         ON ${accounts.partnerOrgId} = ${partnerOrgId} AND ${accounts.partnerStationNo} = ${ASKED_TEXT}`);
 }
 
 /** Records in the account's log which push changed it. */

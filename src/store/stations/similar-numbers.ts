@@ -4,6 +4,7 @@ import { numberKey, spellingsOf } from '../../domain/stations/similar-names.ts';
 import type { Db } from '../db.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import { alias, type Statement, sql } from '../statement.ts';
+import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 
 const station = alias(PropStation, 's');
 const mapping = alias(StationMappingTable, 'm');
@@ -39,15 +40,8 @@ export async function findStoredNumbers(
 ): Promise<Set<string>> {
   const stored = new Set<string>();
   for (const some of inSteps(numbers, NUMBERS_AT_ONCE)) {
-    // With IN, MySQL reads the whole index of a young table for each step.
-    const wanted = sql`JSON_TABLE(${JSON.stringify(some.map((no) => no.toWellFormed()))}, '$[*]' COLUMNS (
-      spelling VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) wanted STRAIGHT_JOIN`;
-    for (const no of await listNumbers(
-      db,
-      partnerOrgId,
-      (column) => sql`${column} = wanted.spelling`,
-      wanted,
-    ))
+    const wanted = sql`${askedTexts(some)} STRAIGHT_JOIN`;
+    for (const no of await listNumbers(db, partnerOrgId, (column) => sql`${column} = ${ASKED_TEXT}`, wanted))
       stored.add(no);
   }
   return stored;

@@ -15,6 +15,7 @@ import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, tasksOfStations } from '../lists/of-stations.ts';
 import { AS, alias, type Picked, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 import type { TaskRow } from './tasks.ts';
 
 const outcome = alias(AccountOutcome);
@@ -142,11 +143,9 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
   if (filter.partnerOrgId !== null || filter.stages !== null)
     return {
       index: 'idx_task_claim',
-      // With a list of stages, MySQL reads the whole index whenever it overestimates the ranges.
-      outer: sql`JSON_TABLE(${JSON.stringify(filter.stages ?? stages)}, '$[*]' COLUMNS (
-        name VARCHAR(32) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) stages STRAIGHT_JOIN`,
+      outer: sql`${askedTexts(filter.stages ?? stages)} STRAIGHT_JOIN`,
       // These are the only two values of the index's first column. Naming them lets MySQL use the next columns.
-      condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${task.stage} = stages.name`,
+      condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${task.stage} = ${ASKED_TEXT}`,
     };
   return { index: 'PRIMARY', condition: null };
 }
