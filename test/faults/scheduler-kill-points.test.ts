@@ -238,9 +238,13 @@ describe('kill -9 of a scheduler', function () {
     await insertRows(system.store, Nonces, rows);
   }
 
+  /** Only the first inspection of a night removes old ones, so the last night is moved into the past. */
   async function makeOldInspections(): Promise<void> {
     const started = { run_trigger: 'SCHEDULE', started_time: '2026-01-01 00:00:00.000' };
     await insertRows(system.store, InspectionRuns, Array(INSPECTIONS_KEPT).fill(started));
+    await system.store.change(
+      sql`UPDATE ${runs} SET ${runs.memory} = JSON_SET(${runs.memory}, '$.night.beganMs', ${Date.parse(started.started_time)})`,
+    );
   }
   /** The last run, ended or not, and how many results it has. */
   async function lastInspection(): Promise<{ ended: boolean; results: number }> {
@@ -401,9 +405,10 @@ describe('kill -9 of a scheduler', function () {
       }
       await killSchedulerAt('save inspection committed');
       expect(await lastInspection()).to.deep.equal({ ended: true, results: rules.length });
-      await makeOldInspections();
-      for (const table of ['inspection_finding', 'inspection_result', 'inspection_run'] as const)
+      for (const table of ['inspection_finding', 'inspection_result', 'inspection_run'] as const) {
+        await makeOldInspections();
         await killSchedulerAt(`DELETE ${table} written`);
+      }
       expect(await count(InspectionRuns)).to.equal(INSPECTIONS_KEPT);
     });
 
