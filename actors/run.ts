@@ -68,14 +68,21 @@ async function pingWorkers(workers: readonly Worker<WakeJob>[]): Promise<void> {
 async function stopWorker(worker: Worker<WakeJob>, turns: ReadonlySet<Promise<unknown>>): Promise<void> {
   // `true` in `pause` and `close`: BullMQ does not wait for running jobs.
   await worker.pause(true);
-  const isResponding = await isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS);
+  const [isResponding, blocking] = await Promise.all([
+    isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS),
+    Promise.race([
+      worker.backend.blockingClient?.catch(() => null),
+      pause(REDIS_ANSWERS_WITHIN_MS, null, { ref: false }),
+    ]),
+  ]);
   // If BullMQ is waiting for this connection to come back, it answers the close by opening it again, for good.
   worker.backend.blockingClient
     ?.then((client) => {
       client.connect = async () => {};
     })
     .catch(() => undefined);
-  if (isResponding) return worker.close();
+  // `close()` waits for the end of that connection, which ioredis never reports between two attempts to connect.
+  if (isResponding && blocking?.status === 'ready') return worker.close();
   await Promise.allSettled(turns);
   await worker.close(true);
 }

@@ -41,4 +41,24 @@ describe('queues: a stop during an outage of Redis', () => {
       await testStore.drop();
     }
   });
+
+  it('ENG-11 a worker stops when Redis is back, but its connection for jobs still waits to try again', async () => {
+    const testStore = await openToyStore();
+    const bull = await openBull();
+    const actors = bull.run(makeEngine(testStore.store));
+    try {
+      await actors.ping();
+      const blocking = await actors.workers[0]!.backend.blockingClient!;
+      blocking.options.retryStrategy = () => 3_600_000;
+      const reconnect = true;
+      blocking.disconnect(reconnect);
+      await eventually('it waits to try again', () => blocking.status === 'reconnecting');
+      await actors.stop();
+      await eventually('BullMQ gives up its wait for a job', () => !actors.workers[0]!.isRunning());
+      expect(blocking.status).to.equal('end');
+    } finally {
+      await bull.close();
+      await testStore.drop();
+    }
+  });
 });
