@@ -331,6 +331,22 @@ describe('console', () => {
       await context.close();
     });
 
+    it('CON-5 the search’s results stay under its box while the page scrolls', async () => {
+      const { page, context, open } = await world.visit({ locale: 'en-GB' });
+      await open('/today');
+      await page.getByRole('combobox', { name: /Search/ }).fill(PARTNER);
+      const moved = await optionWith(page, PARTNER)
+        .first()
+        .evaluate((option) => {
+          const root = option.ownerDocument.documentElement;
+          const { y } = option.getBoundingClientRect();
+          root.scrollTop = 80;
+          return { page: root.scrollTop, option: Math.round(Math.abs(option.getBoundingClientRect().y - y)) };
+        });
+      expect(moved).to.deep.equal({ page: 80, option: 0 });
+      await context.close();
+    });
+
     it('CON-9 a number of a push’s funnel leads to its list, with the heading in view', async () => {
       const { page, context, open } = await world.visit({ locale: 'en-GB' });
       await open(`/pushes/${world.pushIds.get('HEGUANG main')}`);

@@ -39,6 +39,8 @@ export function SearchBox() {
         onSelect={(path: string) => open(path)}
         defaultActiveFirstOption
         popupMatchSelectWidth={560}
+        // Outside the sticky header, the list would scroll with the page and then jump back.
+        getPopupContainer={(box: HTMLElement) => box.parentElement!}
         notFoundContent={hasAnswer ? words.nothing : null}
         style={{ width: '100%' }}
       >
