@@ -70,10 +70,7 @@ async function stopWorker(worker: Worker<WakeJob>, turns: ReadonlySet<Promise<un
   await worker.pause(true);
   const [isResponding, blocking] = await Promise.all([
     isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS),
-    Promise.race([
-      worker.backend.blockingClient?.catch(() => null),
-      pause(REDIS_ANSWERS_WITHIN_MS, null, { ref: false }),
-    ]),
+    answerWithin(worker.backend.blockingClient, REDIS_ANSWERS_WITHIN_MS),
   ]);
   // If BullMQ is waiting for this connection to come back, it answers the close by opening it again, for good.
   worker.backend.blockingClient
@@ -115,13 +112,12 @@ function watchConnection(
 
 async function isRedisResponding(worker: Worker<WakeJob>, withinMs: number): Promise<boolean> {
   const answer = worker.backend.client.then((client) => client.info());
-  return Promise.race([
-    answer.then(
-      () => true,
-      () => false,
-    ),
-    pause(withinMs, false, { ref: false }),
-  ]);
+  return (await answerWithin(answer, withinMs)) !== undefined;
+}
+
+/** Undefined if the answer is an error or comes too late. */
+function answerWithin<T>(answer: Promise<T> | undefined, withinMs: number): Promise<T | undefined> {
+  return Promise.race([answer?.catch(() => undefined), pause(withinMs, undefined, { ref: false })]);
 }
 
 function startWorker(
