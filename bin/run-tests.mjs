@@ -39,6 +39,7 @@ const ONLY_IN_FULL_RUN = [
   'test/fairness/flood.test.ts',
   'test/pushes/large-push.test.ts',
   'test/start/package-install.test.ts',
+  'test/tasks/pause-time.test.ts',
 ];
 /** Three lanes keep two cores busy. A fourth only makes each test slower, and waiting tests then poll for longer. */
 const LANES = 3;
@@ -76,6 +77,7 @@ const FULL_ALONE = [
   'test/files/limits.test.ts',
   'test/pushes/{large-push,ndjson-station-source}.test.ts',
   'test/payments/locks/large.test.ts',
+  'test/tasks/pause-time.test.ts',
 ];
 const FULL_REPORT = 'test/test-full.md';
 /** The tests start many processes of the same code. This cache saves a third of the processor time of each start. */

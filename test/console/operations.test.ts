@@ -7,10 +7,9 @@ import { snapshotBehind } from '../../src/actions/inspection/checks/snapshot-beh
 import { inspect } from '../../src/actions/inspection/inspect.ts';
 import type { InvariantRule } from '../../src/actions/inspection/rule.ts';
 import { workload } from '../../src/api/tasks/workload.ts';
-import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Db } from '../../src/store/db.ts';
 import { beginInspection, saveInspectionResults } from '../../src/store/inspection/inspections.ts';
-import { AS, pick, sql } from '../../src/store/statement.ts';
+import { AS, sql } from '../../src/store/statement.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -18,11 +17,9 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
-import { Mappings, Slots } from '../support/database/tables.ts';
-import { countTasks } from '../support/engine/tasks.ts';
+import { Mappings } from '../support/database/tables.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
-import { noteFigure } from '../support/run/figures.ts';
-import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
+import { languagesOf } from '../support/run/full-run.ts';
 import { askControlOrThrow, coverageOf, push, until, untilDone } from '../support/system/rooftally.ts';
 import { makeOpenWork } from '../support/worlds/open-work.ts';
 
@@ -30,7 +27,6 @@ import { makeOpenWork } from '../support/worlds/open-work.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 /** Each test opens several pages. */
 const TEST_TIMEOUT_MS = 180_000;
-const PAUSE_EFFECTIVE_MAX_MS = 2_000;
 const MONTHS = ['2026-09', '2026-10'];
 const REASON = 'Wrong rents, corrected files come tomorrow';
 
@@ -383,56 +379,6 @@ describe('console: operations', function () {
     }
     await context.close();
   });
-
-  if (FULL_RUN)
-    it('ENG-14 the pause of a busy partner is effective within two seconds of the click', async () => {
-      const { store, url } = world.system;
-      const roofs = await makeRoofs(store, {
-        stations: 3_000,
-        months: MONTHS,
-        partner: { name: 'Busy roofs' },
-      });
-      const { partnerOrgId, key } = roofs.partner;
-      const { page, context, open } = await world.visit({ locale: 'en-GB' });
-      await open('/operations');
-      await page.getByRole('button', { name: 'Pause a partner' }).click();
-      const dialog = page.getByRole('dialog');
-      await dialog.getByRole('combobox', { name: 'Partner' }).fill('Busy roofs');
-      await page.locator('.ant-select-item-option').filter({ hasText: 'Busy roofs' }).click();
-      await dialog.getByRole('textbox', { name: /^Reason/ }).fill(REASON);
-      const { pushId } = (await push(url, key, roofs.pushOf())).body;
-      await until('tasks to run', 30_000, async () =>
-        (await countTasks(store, { partnerOrgId, status: TaskStatus.RUNNING })) > 0 ? true : null,
-      );
-
-      const fromMs = performance.now();
-      await Promise.all([
-        page.waitForResponse(/\/pause$/),
-        dialog.getByRole('button', { name: 'Pause a partner' }).press('Enter'),
-      ]);
-      await until('no task to run', 30_000, async () =>
-        (await countTasks(store, { partnerOrgId, status: TaskStatus.RUNNING })) === 0 ? true : null,
-      );
-      const tookMs = performance.now() - fromMs;
-      // A step that began before the pause may create a task although none is running. The lock waits for its commit.
-      await until('all slots to be free', 30_000, async () => {
-        const slots = await store.many(
-          sql`SELECT ${pick(Slots, 'holder', 'fence')} FROM ${Slots}
-               WHERE ${Slots.partnerOrgId} = ${partnerOrgId} FOR SHARE`,
-        );
-        return slots.every(({ holder }) => holder === null) ? true : null;
-      });
-      const waiting = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
-      await open(`/pushes/${pushId}`);
-      const waitingLater = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
-      await context.close();
-      await askControlOrThrow(url, 'POST', `/partners/${partnerOrgId}/resume`);
-      await untilDone(url, key, pushId, TEST_TIMEOUT_MS);
-
-      noteFigure('pause of a busy partner, from the click until no task runs', `${tookMs.toFixed(0)} ms`);
-      expect(waiting).to.be.above(0).and.to.equal(waitingLater);
-      expect(tookMs).to.be.below(PAUSE_EFFECTIVE_MAX_MS);
-    });
 
   it('INV-1 each rule has a text for people in both languages', () => {
     for (const { code, inConsole } of rules)
