@@ -11,6 +11,7 @@ import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { isoInstant } from '../instant.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { alias, outerAlias, pick, type Statement, sql } from '../statement.ts';
+import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 
 const lock = outerAlias(BillLock, 'holding_lock');
 const order = outerAlias(PaymentOrderTable, 'holding_order');
@@ -72,10 +73,12 @@ export async function listHoldersOfStations(
   if (partnerStationNos.length === 0) return new Map();
   const rows = await db.many(
     sql`SELECT ${pick(m, 'partnerStationNo')}, ${lock.billYearMonth.as('month')}, ${holderColumns}
-          FROM ${m} JOIN ${lock} ON ${lock.platformStationId} = ${m.platformStationId}
-           AND ${isLive(lock)}
-          LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}
-         WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${partnerStationNos})`,
+          FROM ${askedTexts(partnerStationNos)}
+          STRAIGHT_JOIN ${m} FORCE INDEX (uk_mapping_partner_station)
+            ON ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} = ${ASKED_TEXT}
+          STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
+            ON ${lock.platformStationId} = ${m.platformStationId} AND ${isLive(lock)}
+          LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}`,
   );
   return new Map(rows.map((one) => [`${one.partnerStationNo}/${one.month}`, withHolder(one).heldBy!]));
 }
