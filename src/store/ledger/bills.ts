@@ -161,7 +161,8 @@ export const PARTNER_BILLS = {
            ${asAccountGap(accountGapOfBill(partnerBill))},
            (${partnerBill.currentPayable} > 0 AND ${hasFailedPayment(partnerBill.id)}) ${AS.numeric('paymentFailed')},
            (${partnerBill.currentPayable} > 0 AND ${hasPaymentStop(mappedStationId)}) ${AS.numeric('paymentStopped')}
-      FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
+      FROM ${partnerBill}
+      STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (PRIMARY) ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
         ${joinHolder(mappedStationId, partnerBill.billYearMonth)}
       LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)

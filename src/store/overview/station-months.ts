@@ -136,7 +136,8 @@ async function readOurSide(
   const { partnerOrgId, platformStationId } = where;
   const platformBills = await db.many(
     sql`SELECT ${pick(ownBill, 'id', 'billYearMonth', ...BILL_AMOUNTS)}
-          FROM ${ownAccount} JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}
+          FROM ${ownAccount}
+          STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}
          WHERE ${ownAccount.partnerOrgId} = ${partnerOrgId} AND ${ownAccount.smallStationId} = ${platformStationId}
            AND ${ownAccount.delFlag} = 0
            AND ${ownBill.billYearMonth} IN (${months}) AND ${ownBill.delFlag} = 0`,
@@ -216,8 +217,10 @@ async function listPushesOf(db: Db, station: ShownStation, months: readonly stri
     sql`SELECT ${pick(pushedRow, 'pushId', 'rowNo', 'accepted', 'pointer', 'message', 'messageZh', 'billYearMonth')},
                ${pick(rowPlace, 'rent', 'place', 'reason')}, ${pick(push, 'acceptedAt')},
                ${pushNoOf(push.pushId)} ${AS.text('pushNo')}
-          FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
-          JOIN ${rowPlace} ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
+          FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+          STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY) ON ${push.pushId} = ${pushedRow.pushId}
+          STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+            ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
          WHERE ${pushedRow.partnerStationNo} IN (${[partnerStationNo, ...changes.map(({ formerNo }) => formerNo)]})
            AND ${pushedRow.billYearMonth} IN (${[...monthBySpelling.keys()]})
            AND ${push.partnerOrgId} = ${partnerOrgId} AND ${isOwn}

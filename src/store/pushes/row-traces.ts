@@ -97,7 +97,8 @@ export async function listTracedRows(db: Db, pushId: string, page: TracePage): P
                 AND ${places.rowNo} > ${page.afterRowNo} ${placeFilter} ${reasonFilter} ${reached} ${ofStations}
                 ORDER BY ${places.rowNo}
               LIMIT ${page.limit}) row_place
-       JOIN ${sent} ON ${sent.pushId} = ${rowPlace.pushId} AND ${sent.rowNo} = ${rowPlace.rowNo}
+       STRAIGHT_JOIN ${sent} FORCE INDEX (PRIMARY)
+              ON ${sent.pushId} = ${rowPlace.pushId} AND ${sent.rowNo} = ${rowPlace.rowNo}
        LEFT JOIN ${bill} ON ${bill.id} = ${rowPlace.billId}
        LEFT JOIN ${stationTask}
               ON ${stationTask.taskCode} = ${textInSql(stationTaskCode, rowPlace.pushId, sent.partnerStationNo)}

@@ -39,10 +39,12 @@ export async function listRowsWaitingForMapping(db: Db, stationId: string): Prom
             ${bill.acceptNo.as('billAcceptNo')}, ${pick(comparisonTask, 'taskCode')}
        FROM ${mapping}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
-       JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
+       STRAIGHT_JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
          ON ${sent.partnerStationNo} = ${mapping.partnerStationNo}
-       JOIN ${push} ON ${push.pushId} = ${sent.pushId} AND ${push.partnerOrgId} = ${mapping.partnerOrgId}
-       JOIN ${place} ON ${place.pushId} = ${sent.pushId} AND ${place.rowNo} = ${sent.rowNo}
+       STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY)
+         ON ${push.pushId} = ${sent.pushId} AND ${push.partnerOrgId} = ${mapping.partnerOrgId}
+       STRAIGHT_JOIN ${place} FORCE INDEX (PRIMARY)
+         ON ${place.pushId} = ${sent.pushId} AND ${place.rowNo} = ${sent.rowNo}
        LEFT JOIN ${account}
               ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
              AND ${account.partnerStationNo} = ${mapping.partnerStationNo}

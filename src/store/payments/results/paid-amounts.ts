@@ -55,7 +55,7 @@ export function paidForMonth(columns: BillColumns): Statement {
 export function paidToOthers(columns: Omit<BillColumns, 'bill'>): Statement {
   return sql`(COALESCE((SELECT SUM(${payment.amount})
      FROM ${paidBill} FORCE INDEX (idx_order_bill_station)
-     JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+     STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
        ON ${payment.partnerBillId} = ${paidBill.partnerBillId} AND ${payment.orderBillId} = ${paidBill.id}
     WHERE ${paidBill.platformStationId} = ${columns.station} AND ${paidBill.billYearMonth} = ${columns.month}
       AND ${paidBill.partnerOrgId} <> ${columns.partner}), 0) + ${paidEarlier(columns, '<>')}
