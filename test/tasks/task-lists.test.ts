@@ -3,10 +3,12 @@
  * the task's code. By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts.
  */
 import { expect } from 'chai';
+import { routeOf } from '../../queues/route.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import type { TestStore } from '../support/database/database.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
 import { Outcomes, Slots, StopRequests, Tasks } from '../support/database/tables.ts';
 import { makeEngine, makeTask, makeTasks, openToyStore } from '../support/engine/engine.ts';
 import { changeTasks } from '../support/engine/tasks.ts';
@@ -162,6 +164,25 @@ describe('control: finding tasks', () => {
       expect(pages).to.equal(3);
     });
   }
+
+  it('CON-2 a page of a type has the newest tasks of its stages, failed or not, and reads no old ones', async () => {
+    const { store } = testStore;
+    const { taskType } = routeOf('account-shard');
+    const done = { task_type: taskType, stage: 'account-shard', status: TaskStatus.SUCCESS } as const;
+    const old = Array.from({ length: 1_000 }, (_, at) => `old-${at}`);
+    await makeTasks(store, old, done);
+    await makeTask(store, 'failed', { ...done, status: TaskStatus.FAILED });
+    const cursor = await makeTask(store, 'full', { ...done, stage: 'account-full' });
+    await makeTask(store, 'of-other-type');
+    await makeTask(store, 'waiting', { ...done, status: TaskStatus.PENDING });
+    const page = `type=${taskType}&limit=3`;
+
+    const before = await countRowsRead(store);
+    expect(await codesOf(page)).to.deep.equal(['waiting', 'full', 'failed']);
+    expect(await codesOf(`${page}&cursor=${cursor}`)).to.deep.equal(['failed', 'old-999', 'old-998']);
+    expect(await codesOf(`${page}&status=SUCCESS`)).to.deep.equal(['full', 'old-999', 'old-998']);
+    expect((await countRowsRead(store)) - before).to.be.below(old.length);
+  });
 
   it('paging continues correctly although new tasks were created in the meantime', async () => {
     await makeTasks(testStore.store, ['a', 'b', 'c']);

@@ -10,7 +10,7 @@ import type { Db } from '../db.ts';
 import { StageSlot, Task, TaskStopRequest } from '../entities/engine.ts';
 import { AccountOutcome } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
-import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
+import { findIdPage, type IdPageRequest, type IdSource } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, tasksOfStations } from '../lists/of-stations.ts';
@@ -62,6 +62,7 @@ export async function listTasks(
     index,
     condition,
     outer = sql``,
+    ranges,
   }: ChosenIndex = runningIds === null ? chooseIndex(filter, stages) : { index: 'PRIMARY', condition: null };
   const filters = [
     runningIds === null ? null : sql`${task.id} IN (${runningIds})`,
@@ -74,7 +75,7 @@ export async function listTasks(
       : sql`(${tasksOfStations(filter.stationSelection)}) of_stations
             STRAIGHT_JOIN ${task}
                 ON ${task.id} = ${OF_STATIONS.id} AND ${task.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: task.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(db, { from, id: task.id, ranges }, filters, page);
   const items = await loadRows(
     db,
     ids,
@@ -126,6 +127,7 @@ interface ChosenIndex {
   readonly condition: Statement | null;
   /** A join before the tasks, whose values the condition looks up. */
   readonly outer?: Statement;
+  readonly ranges?: IdSource['ranges'];
 }
 
 /** Chooses the index for a filter. Almost all tasks have succeeded, so a list of these begins with the newest task. */
@@ -140,12 +142,21 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
   // For a rare status, scanning an index that contains the status is cheaper than reading rows.
   if (filter.status !== null && filter.status !== TaskStatus.SUCCESS)
     return { index: 'idx_task_push', condition: null };
-  if (filter.partnerOrgId !== null || filter.stages !== null)
+  if (filter.partnerOrgId !== null)
     return {
       index: 'idx_task_claim',
       outer: sql`${askedTexts(filter.stages ?? stages)} STRAIGHT_JOIN`,
       // These are the only two values of the index's first column. Naming them lets MySQL use the next columns.
       condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${task.stage} = ${ASKED_TEXT}`,
+    };
+  if (filter.stages !== null && filter.stationSelection === null)
+    return {
+      index: 'idx_task_failed',
+      condition: null,
+      ranges: filter.stages.flatMap((stage) => [
+        sql`${task.failed} = 1 AND ${task.stage} = ${stage}`,
+        sql`${task.failed} IS NULL AND ${task.stage} = ${stage}`,
+      ]),
     };
   return { index: 'PRIMARY', condition: null };
 }
