@@ -24,9 +24,12 @@ import {
 import { goOnAtNextStages, lockNextSlots } from './go-on.ts';
 import { type ConsecutiveFaults, endsTurn } from './infrastructure-fault.ts';
 import { runLongWork } from './long-work.ts';
+import { beginSmallBatch, givingWay } from './right-of-way.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
 import { honourStopRequests, stopIfAsked } from './stop-requests.ts';
 import { countResults, type ResultCounts, writeResults } from './write-results.ts';
+
+const SMALL_BATCH_MAX = 5;
 
 /** A worker's use of one slot, from taking it to releasing it. */
 export interface Turn {
@@ -103,6 +106,7 @@ export async function runRound(
   try {
     return await traceTasks(turn.right.stage, round.tasks, async () => {
       await workLongIfNeeded(turn, round);
+      using _small = sizeOf(turn.right, round) === 'small' ? beginSmallBatch(turn.right.partnerOrgId) : null;
       // The leases are released at the end of this block, after the commit or rollback (ENG-18).
       await using leases = await takeLeases(turn, round);
       round.busy = leases.busy;
@@ -248,13 +252,24 @@ async function doWork(
   round: RunningRound,
 ): Promise<TaskResults> {
   if (tasks.length === 0) return new Map();
-  if (nextSlots.length === 0) return handler.work(tx, tasks, right);
-  return tx.deferringWrites(async () => {
+  // Only here: the rows that all partners need are locked later, at the end of the transaction (ENG-17).
+  using _pauses =
+    sizeOf(right, round) === 'full' ? tx.pauseAfterStatements(givingWay(right.partnerOrgId)) : null;
+  if (nextSlots.length === 0) return await handler.work(tx, tasks, right);
+  return await tx.deferringWrites(async () => {
     const results = await handler.work(tx, tasks, right);
     await goOnAtNextStages(engine, tx, nextSlots, { handler, tasks, results });
     round.triedNextStages = true;
     return results;
   });
+}
+
+/** For the right of way. At a stage without batches, the number of tasks says nothing about the amount of work. */
+function sizeOf({ stage }: SlotRight, { tasks }: Round): 'small' | 'full' | null {
+  const { claimSizeMax } = routeOf(stage);
+  if (claimSizeMax === 1) return null;
+  if (tasks.length >= claimSizeMax) return 'full';
+  return tasks.length <= SMALL_BATCH_MAX ? 'small' : null;
 }
 
 /**

@@ -66,6 +66,8 @@ interface Outermost {
   readonly secretKeys?: readonly SecretKey[];
   /** Set while the transaction defers its writes. */
   deferred?: DeferredWrites | undefined;
+  /** Set while the transaction may have to wait between its statements. */
+  pause?: (() => Promise<void> | null) | undefined;
 }
 
 /** The values that a transaction has written to a guard. */
@@ -192,13 +194,25 @@ export class Transaction extends SqlRunner implements Db {
   protected override async run(statement: Statement, answer: 'all' | 'run'): Promise<unknown> {
     await this.#outermost.deferred?.writeNeededBy(this, statement);
     if (statement.names.some((name) => this.#lockedTables.has(name))) await this.writeChanges();
-    return this.#runUnlessAborted(async () => {
+    const result = await this.#runUnlessAborted(async () => {
       const [, table] = INSERTED_TABLE.exec(statement.text) ?? [];
       const send = () => super.run(statement, answer);
       const { ids } = this.#outermost;
       if (table === undefined || ids === null) return send();
       return ids.insert(this, table, statement.text.includes('ON DUPLICATE KEY'), send);
     });
+    await this.#outermost.pause?.();
+    return result;
+  }
+
+  /** Waits for `pause` after each statement, until the result is disposed of. */
+  pauseAfterStatements(pause: () => Promise<void> | null): Disposable {
+    this.#outermost.pause = pause;
+    return {
+      [Symbol.dispose]: () => {
+        this.#outermost.pause = undefined;
+      },
+    };
   }
 
   /** After a deadlock the session has no transaction any more, and would commit each further statement by itself. */
