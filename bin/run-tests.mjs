@@ -78,6 +78,8 @@ const FULL_ALONE = [
   'test/pushes/{large-push,ndjson-station-source}.test.ts',
   'test/payments/locks/large.test.ts',
   'test/tasks/pause-time.test.ts',
+  // One test starts ten processes, which takes all its time beside other lanes.
+  'test/faults/payment-kill-points.test.ts',
 ];
 const FULL_REPORT = 'test/test-full.md';
 /** The tests start many processes of the same code. This cache saves a third of the processor time of each start. */
@@ -106,7 +108,7 @@ async function runFull(args) {
   const [inLanes, alone] = [FULL_IN_LANES, FULL_ALONE].map((patterns) => patterns.flatMap(filesOf));
   // A run of only some tests, or on other servers, must not replace the report.
   const isWhole = args.length === 0 && !areServersGiven();
-  const files = paths.length > 0 ? paths.flatMap(filesIn) : [...inLanes, ...alone];
+  const files = paths.length > 0 ? paths.flatMap(filesIn) : [...new Set([...inLanes, ...alone])];
   if (mochaArgs.length > 0 || areServersGiven() || files.length < 2) return runTests(files, mochaArgs);
   const startedMs = Date.now();
   const isAlone = (file) => alone.includes(file);

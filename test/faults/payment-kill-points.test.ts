@@ -31,7 +31,7 @@ import {
   until,
   untilDone,
 } from '../support/system/rooftally.ts';
-import { startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
+import { startWorkerProcess } from '../support/system/worker-process.ts';
 
 const MONTH = '2026-01';
 const STATIONS = 2;
@@ -45,7 +45,6 @@ const COMMIT_OF_PUBLISHED = 3;
 describe('kill -9 between two commits of a payment submit', function () {
   this.timeout(150_000);
   let system: TestSystem;
-  let healthy: WorkerProcess;
 
   before(async () => {
     system = await startTestSystem({ roles: ['api', 'scheduler'] });
@@ -55,7 +54,7 @@ describe('kill -9 between two commits of a payment submit', function () {
   const ask: AskOrThrow = (method, path, body) => askControlOrThrow(system.url, method, path, body);
 
   async function withHealthyWorker(work: () => Promise<void>): Promise<void> {
-    healthy = await startWorkerProcess(system, 'healthy');
+    const healthy = await startWorkerProcess(system, 'healthy');
     try {
       await work();
     } finally {
