@@ -331,6 +331,26 @@ describe('console', () => {
       await context.close();
     });
 
+    it('CON-5 Enter opens the result of the whole text, and none that was found for an earlier text', async () => {
+      const { page, context, open } = await world.visit({ locale: 'en-GB' });
+      await page.clock.install();
+      await open('/today');
+      const box = page.getByRole('combobox', { name: /Search/ });
+      await box.fill(LOCKED_HOUSEHOLD);
+      await optionWith(page, LOCKED_HOUSEHOLD).waitFor();
+      // While the clock stands still, the next search does not begin.
+      await page.clock.pauseAt(Date.now() + 60_000);
+      await box.fill(HOUSEHOLD);
+      await page.keyboard.press('Enter');
+      await page.clock.resume();
+      const heading = page.getByRole('heading', {
+        level: 1,
+        name: new RegExp(`${HOUSEHOLD}|${LOCKED_HOUSEHOLD}`),
+      });
+      expect(await heading.textContent()).to.contain(HOUSEHOLD);
+      await context.close();
+    });
+
     it('CON-5 the search’s results stay under its box while the page scrolls', async () => {
       const { page, context, open } = await world.visit({ locale: 'en-GB' });
       await open('/today');

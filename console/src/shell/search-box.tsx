@@ -17,11 +17,13 @@ import { useFound } from './use-found.ts';
 export function SearchBox() {
   const { search: words } = useTexts();
   const [typed, setTyped] = useState('');
+  const [isEnterWaiting, setEnterWaiting] = useState(false);
   const input = useRef<InputRef>(null);
   const navigate = useNavigate();
-  const { searchText, query } = useFound(typed);
+  const { found } = useFound(typed);
   useSlashKey(() => input.current?.focus());
-  const options = useOptions(query.data, searchText);
+  const hasAnswer = found !== undefined;
+  const options = useOptions(found, typed.trim());
   // The value of an option is the address of its page. When one is chosen, it must not become the text of the box.
   const paths = options.flatMap((group) => group.options.map(({ value }) => value));
   const open = (path: string) => {
@@ -29,13 +31,25 @@ export function SearchBox() {
     input.current?.blur();
     navigate(path);
   };
-  const hasAnswer = query.isSuccess && searchText === typed.trim();
+  useEffect(() => {
+    if (!isEnterWaiting || !hasAnswer) return;
+    setEnterWaiting(false);
+    // Among several results, the user must choose.
+    if (paths.length === 1) open(paths[0]!);
+  });
   return (
     <search style={{ flex: 1, maxWidth: 560 }}>
       <AutoComplete
         value={typed}
         options={options}
-        onChange={(value: string) => setTyped(value.startsWith('/') && paths.includes(value) ? '' : value)}
+        onChange={(value: string) => {
+          setEnterWaiting(false);
+          setTyped(value.startsWith('/') && paths.includes(value) ? '' : value);
+        }}
+        onKeyDown={({ key, nativeEvent }) =>
+          setEnterWaiting(key === 'Enter' && !nativeEvent.isComposing && !hasAnswer)
+        }
+        onBlur={() => setEnterWaiting(false)}
         onSelect={(path: string) => open(path)}
         defaultActiveFirstOption
         popupMatchSelectWidth={560}

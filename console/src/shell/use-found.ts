@@ -1,12 +1,13 @@
 /** Searches while a person types. */
-import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useEffect, useState } from 'react';
 import { type Found, search } from '../api/client.ts';
 
 export const SEARCH_LENGTH_MIN = 1;
 const DEBOUNCE_MS = 200;
 
-export function useFound(typed: string): { searchText: string; query: UseQueryResult<Found> } {
+/** `found` is never the answer to an earlier text, of which Enter would choose another household. */
+export function useFound(typed: string): { found: Found | undefined; isFetching: boolean } {
   const searchText = useDebounced(useDeferredValue(typed.trim()));
   const query = useQuery({
     queryKey: ['search', searchText],
@@ -16,7 +17,7 @@ export function useFound(typed: string): { searchText: string; query: UseQueryRe
     // Results are not kept after their search.
     gcTime: 0,
   });
-  return { searchText, query };
+  return { found: searchText === typed.trim() ? query.data : undefined, isFetching: query.isFetching };
 }
 
 /** Returns the value once it has not changed for `DEBOUNCE_MS`, so that not every key press starts a search. */

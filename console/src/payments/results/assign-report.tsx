@@ -67,8 +67,8 @@ function StationField({ report, onChange }: { report: PaymentReport; onChange: (
   const [typed, setTyped] = useState('');
   const [fitting, second] = report.fittingStations;
   const text = typed.trim() || (second === undefined && fitting?.platformStationNo) || report.holder || '';
-  const { query: found } = useFound(text);
-  const options = (found.data?.stations ?? []).flatMap(
+  const { found, isFetching } = useFound(text);
+  const options = (found?.stations ?? []).flatMap(
     ({ partnerOrgId, platformStationId, ...one }: FoundStation) =>
       platformStationId === null
         ? []
@@ -86,7 +86,7 @@ function StationField({ report, onChange }: { report: PaymentReport; onChange: (
           style={{ width: '100%' }}
           placeholder={words.search}
           showSearch={{ filterOption: false, onSearch: setTyped }}
-          loading={found.isFetching}
+          loading={isFetching}
           options={options}
           onSelect={(_, option) => onChange(option.station)}
         />
