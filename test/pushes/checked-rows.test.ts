@@ -1,7 +1,7 @@
 /** The data that is kept of a checked bill or station until its push is stored. */
 import { expect } from 'chai';
 import { ReadStations } from '../../src/actions/pushes/accept/read-stations.ts';
-import { checkBill, checkStation } from '../../src/domain/pushes/check-row.ts';
+import { checkBill, checkStationFields } from '../../src/domain/pushes/check-row.ts';
 import { readRowLine, writeRowLine } from '../../src/domain/pushes/row-line.ts';
 import { jsonStations } from '../../src/partner-api/push/json-station-source.ts';
 
@@ -31,7 +31,7 @@ describe('checked rows of a push', () => {
     // 70,000 + index is the entry's position, for its pointer. The callback stands for writing a station to the spool
     // file, and is called only for a new content: here for the entries 0 and 2.
     for (const [index, fields] of entries.entries())
-      stations.push(70_000 + index, checkStation(new Map(Object.entries(fields)), '', RULES), () => {
+      stations.push(70_000 + index, checkStationFields(new Map(Object.entries(fields)), '', RULES), () => {
         writtenAt.push(index);
         return { offset: index, length: 1 };
       });

@@ -20,7 +20,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
   const path = { code: taskCode };
   const common = { role: 'operator', button: { size: 'small' } } as const;
   const isCancelled = status === 'CANCELLED';
-  const isStopped = activation === 'STOPPED';
+  const isTaskStopped = activation === 'STOPPED';
   // Cancelling the task that creates a month's snapshots does not block any station.
   const isForSnapshots = stage === 'bill-snapshot' && !isSnapshotCreationCode(taskCode);
   const runsByItself = status !== 'FAILED' || task.retryCount < task.maxRetryCount;
@@ -32,7 +32,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
   };
   return (
     <Flex gap={6} wrap>
-      {status === 'FAILED' && !isStopped ? (
+      {status === 'FAILED' && !isTaskStopped ? (
         <ActionButton
           {...common}
           label={words.retry}
@@ -43,7 +43,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
           run={retry}
         />
       ) : null}
-      {isStopped || isCancelled ? (
+      {isTaskStopped || isCancelled ? (
         <ActionButton
           {...common}
           label={words.resume}
@@ -54,7 +54,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
           run={() => resumeTask({ path, body: {} })}
         />
       ) : null}
-      {runsByItself && !isStopped && !isCancelled ? (
+      {runsByItself && !isTaskStopped && !isCancelled ? (
         <ActionButton
           {...common}
           label={words.stop}

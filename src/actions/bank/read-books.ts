@@ -8,7 +8,7 @@ import {
   type Sum,
   sumKeyOf,
 } from '../../domain/bank/candidate.ts';
-import { type Books, fitsSum } from '../../domain/bank/match-lines.ts';
+import { fitsSum, type Matchables } from '../../domain/bank/match-lines.ts';
 import { centsOf, toCents } from '../../domain/decimal-text.ts';
 import { compareIds } from '../../domain/ids.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
@@ -74,7 +74,7 @@ export async function readBooks(
   account: Account,
   recent: RecentLists,
   lines: readonly Line[],
-): Promise<Books> {
+): Promise<Matchables> {
   const { payments, sent } = await readPaymentsOf(db, account, recent, lines);
   const earlier = await readEarlierLines(db, account, lines[0]!, [...payments.keys(), ...sent.keys()]);
   const impersonal = lines.filter(

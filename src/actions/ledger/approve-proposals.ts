@@ -2,7 +2,7 @@
 import { withKept } from '../../domain/ledger/books-by-period.ts';
 import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import { dueMonthOf } from '../../domain/ledger/payment-terms.ts';
-import { isStopped, judgeBills, type ProposalResult } from '../../domain/ledger/proposal-check.ts';
+import { judgeBills, needsApproval, type ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import { amount } from '../../domain/money.ts';
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -113,7 +113,7 @@ export function approveProposals(store: Store, request: ProposalApprovals): Prom
 }
 
 function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): RefusedError | null {
-  if (bill === undefined || !bill.isVerified || bill.hasOldBasis || !isStopped(bill.judgement?.result))
+  if (bill === undefined || !bill.isVerified || bill.hasOldBasis || !needsApproval(bill.judgement?.result))
     return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
       en: 'Only a verified bill that is held or not due can be approved.',
       zh: '只有已校核且暂缓或未到付款期的账单可以批准。',

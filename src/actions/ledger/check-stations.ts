@@ -1,15 +1,15 @@
 /** Makes the check of proposals for some stations, and says which bills it changes. It writes nothing (AMT-4). */
 import type { StationBooks } from '../../domain/ledger/earned-sums.ts';
 import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
-import { checkStation, type Judgement } from '../../domain/ledger/proposal-check.ts';
+import { checkProposals, type Judgement } from '../../domain/ledger/proposal-check.ts';
 import { amount } from '../../domain/money.ts';
 import type { Db } from '../../store/db.ts';
 import type { PartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import {
   type BookedBill,
   type BookMonths,
-  type Books,
   readStationBooks,
+  type StoredBooks,
 } from '../../store/ledger/station-books.ts';
 
 export interface JudgedBill extends BookedBill {
@@ -17,7 +17,7 @@ export interface JudgedBill extends BookedBill {
   readonly billYearMonth: string;
   readonly books: StationBooks;
   /** The books with the lapsed amounts still in them. */
-  readonly booksAsRead: Books;
+  readonly booksAsRead: StoredBooks;
   readonly judgement: Judgement | null;
   readonly hasApprovalEnded: boolean;
   /** The part of its kept excess that is still stored in the opening balance, but no longer counts (AMT-5). */
@@ -42,7 +42,7 @@ export async function checkStations(
     months,
   );
   for (const [platformStationId, books] of stations) {
-    const { judgements, endedApprovals, lapsed, books: checked } = checkStation(books);
+    const { judgements, endedApprovals, lapsed, books: checked } = checkProposals(books);
     for (const bill of books.bills)
       judged.set(bill.partnerBillId, {
         ...bill,

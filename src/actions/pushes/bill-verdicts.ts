@@ -9,7 +9,7 @@ import { type BasisChanges, basisOfRow, type PaymentBasis } from '../../domain/l
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
-import { checkBill, checkStation, type RowRules } from '../../domain/pushes/check-row.ts';
+import { checkBill, checkStationFields, type RowRules } from '../../domain/pushes/check-row.ts';
 import { judgeRow } from '../../domain/pushes/judge-row.ts';
 import { withFieldWords } from '../../domain/pushes/pushed-field-words.ts';
 import type { BillValues, StationValues } from '../../domain/pushes/pushed-fields.ts';
@@ -97,7 +97,7 @@ function basisOf({ values }: ReadRow, { basisChanges }: JudgedTable): PaymentBas
 }
 
 function readRow(row: BillRow, index: number, rules: RowRules): ReadRow {
-  const station = checkStation(row.station, '', rules);
+  const station = checkStationFields(row.station, '', rules);
   const bill = checkBill(row.bill, '', rules);
   return {
     ...row,

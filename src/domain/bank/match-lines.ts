@@ -22,7 +22,7 @@ const DEBIT_DELAY_DAYS = 9;
 const BATCH_WORDS = /代发|代付|批量|过渡|内部户|清算|batch/i;
 const RETURN_WORDS = /退票|退汇|退回|失败|冲正/;
 
-export interface Books {
+export interface Matchables {
   /** By their keys. */
   readonly payments: ReadonlyMap<string, Payment>;
   readonly sums: ReadonlyMap<string, Sum>;
@@ -43,7 +43,10 @@ export interface Verdict {
 }
 
 /** @param lines debits before credits, each oldest first */
-export function matchLines(lines: readonly Line[], given: Books): { verdicts: Verdict[]; matches: Match[] } {
+export function matchLines(
+  lines: readonly Line[],
+  given: Matchables,
+): { verdicts: Verdict[]; matches: Match[] } {
   const books = structuredClone(given);
   const matches: Match[] = [];
   const verdicts = lines.map((line): Verdict => {
@@ -62,7 +65,7 @@ export function matchLines(lines: readonly Line[], given: Books): { verdicts: Ve
   return { verdicts, matches };
 }
 
-function judge(line: Line, books: Books, matches: Match[]): Partial<Verdict> {
+function judge(line: Line, books: Matchables, matches: Match[]): Partial<Verdict> {
   const found = identify(line, books);
   if (typeof found === 'string') {
     const rule = books.rules.find(({ field, phrase }) => line[field]?.includes(phrase));
@@ -90,7 +93,7 @@ function judge(line: Line, books: Books, matches: Match[]): Partial<Verdict> {
 }
 
 /** No rule hides a household's name, a return, or what may turn out to be a part of a batch once its results come. */
-function mayBeOurs(line: Line, { payments, awaited }: Books): boolean {
+function mayBeOurs(line: Line, { payments, awaited }: Matchables): boolean {
   if ([...payments.values()].some((one) => isPersonOf(line, one))) return true;
   if (line.cents > 0n && RETURN_WORDS.test(line.remark ?? '')) return true;
   return awaited.some(
@@ -99,7 +102,7 @@ function mayBeOurs(line: Line, { payments, awaited }: Books): boolean {
 }
 
 /** By the reference, else by the person, else as a sum. */
-function identify(line: Line, books: Books): Candidate | LineIssue {
+function identify(line: Line, books: Matchables): Candidate | LineIssue {
   const isDebit = line.cents < 0n;
   if (line.reference !== null) {
     const payment = books.payments.get(line.reference);
@@ -131,7 +134,7 @@ function identify(line: Line, books: Books): Candidate | LineIssue {
 }
 
 /** The bank calls it a batch's return, and no result is still to come that could explain it. */
-function isNamelessReturn(line: Line, { awaited }: Books): boolean {
+function isNamelessReturn(line: Line, { awaited }: Matchables): boolean {
   const text = `${line.counterparty} ${line.remark}`;
   return (
     line.cents > 0n &&
@@ -189,7 +192,7 @@ function firstCase(
 function chooseDebited(
   line: Line,
   candidates: readonly Candidate[],
-  books: Books,
+  books: Matchables,
 ): Candidate | LineIssue | undefined {
   const isRecent = ({ resultDay }: Candidate) =>
     resultDay === null || line.day <= addDays(resultDay, DEBIT_DELAY_DAYS);
@@ -212,7 +215,7 @@ function chooseDebited(
 function chooseCredited(
   line: Line,
   candidates: readonly Candidate[],
-  books: Books,
+  books: Matchables,
 ): Candidate | LineIssue | undefined {
   return firstCase(candidates, [
     [(one) => hasEntry(line, one), 'SEVERAL'],
@@ -225,16 +228,16 @@ function hasEntry({ cents }: Line, { entries }: Candidate): boolean {
   return entries.some((one) => one.cents === cents);
 }
 
-function sumOf(one: Candidate, { sums }: Books): Sum | undefined {
+function sumOf(one: Candidate, { sums }: Matchables): Sum | undefined {
   return 'sumKey' in one ? sums.get(one.sumKey ?? '') : undefined;
 }
 
-function isDebited(one: Candidate, books: Books): boolean {
+function isDebited(one: Candidate, books: Matchables): boolean {
   return one.isProven || total(one.lines) < 0n || total(sumOf(one, books)?.lines ?? []) < 0n;
 }
 
 /** The sum whose open debit contains this unpaid payment. */
-function debitedSumOf(one: Candidate, books: Books): Sum | undefined {
+function debitedSumOf(one: Candidate, books: Matchables): Sum | undefined {
   const sum = sumOf(one, books);
   return 'isPaid' in one && !one.isPaid && one.lines.length === 0 && total(sum?.lines ?? []) < 0n
     ? sum
@@ -272,7 +275,7 @@ function findMatch(line: Line, { entries, lines, isAwaited }: Candidate): Match 
 }
 
 /** A payment's entries are also a part of its sum's, and must be matched only once. */
-function take(match: Match, target: Candidate, books: Books): void {
+function take(match: Match, target: Candidate, books: Matchables): void {
   const paid = total(target.entries.filter((one) => one.kind === 'PAID' && match.entries.includes(one)));
   target.lines = target.lines.filter((one) => !match.lines.includes(one));
   target.entries = target.entries.filter((one) => !match.entries.includes(one));
@@ -293,7 +296,7 @@ function take(match: Match, target: Candidate, books: Books): void {
         });
 }
 
-function issueOf({ cents }: Line, one: Candidate, books: Books): LineIssue {
+function issueOf({ cents }: Line, one: Candidate, books: Matchables): LineIssue {
   if (cents > 0n) {
     if ('isPaid' in one && one.isPaid) return 'RETURN_NOT_BOOKED';
     return one.isAwaited ? 'RESULT_MISSING' : 'DEBIT_OPEN';

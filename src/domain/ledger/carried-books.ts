@@ -47,10 +47,10 @@ export function carryBooks(books: StationBooks, lastMonth: string): CarriedBooks
 }
 
 /** The books with these sums in place of the carried months. */
-export function withCarried<Books extends StationBooks>(
-  books: Books,
+export function withCarried<Given extends StationBooks>(
+  books: Given,
   { toMonth, sums }: CarriedBooks,
-): Books {
+): Given {
   const isLater = ({ month }: { readonly month: string }) => month > toMonth;
   const ourRent = sums.ourLastMonth === null ? [] : [{ month: sums.ourLastMonth, amount: sums.ourRent }];
   return {

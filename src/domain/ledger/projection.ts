@@ -16,7 +16,7 @@ export interface ProjectionBasis extends ValuedBill {
   readonly partnerQueryStatus: string | null;
   /** The result of `checkPreRent`; null if the check has not run. */
   readonly preRentCheckResult: string | null;
-  /** The result of `checkStation`; null if the bill has none. */
+  /** The result of `checkProposals`; null if the bill has none. */
   readonly proposalCheck: ProposalResult | null;
 }
 

@@ -30,11 +30,11 @@ import { remainderOf, worthOf } from './worth.ts';
 export const PROPOSAL_RESULTS = ['PASSED', 'HELD', 'NOT_DUE', 'APPROVED'] as const;
 export type ProposalResult = (typeof PROPOSAL_RESULTS)[number];
 
-export const STOPPED_RESULTS: readonly ProposalResult[] = ['HELD', 'NOT_DUE'];
+export const RESULTS_NEEDING_APPROVAL: readonly ProposalResult[] = ['HELD', 'NOT_DUE'];
 
 /** Whether the bill needs an approval to be paid now. */
-export function isStopped(result: ProposalResult | null | undefined): boolean {
-  return STOPPED_RESULTS.some((stopped) => stopped === result);
+export function needsApproval(result: ProposalResult | null | undefined): boolean {
+  return RESULTS_NEEDING_APPROVAL.some((one) => one === result);
 }
 
 export interface Judgement {
@@ -64,7 +64,7 @@ export interface StationVerdict {
   readonly books: StationBooks;
 }
 
-export function checkStation(books: StationBooks): StationVerdict {
+export function checkProposals(books: StationBooks): StationVerdict {
   const endedApprovals = new Set<string>();
   // The end of an approval lets other bills pass, whose claims can end further approvals.
   for (;;) {
@@ -130,7 +130,7 @@ export function judgeBills(
   const periods = periodsOf(books);
   const judgements = new Map(periods.flatMap((period) => [...judgePeriod(period, isApproved)]));
   const isClaiming = (bill: CheckedBill) =>
-    isOpen(bill) && (bill.isInOrder || !isStopped(judgements.get(bill.month)!.result));
+    isOpen(bill) && (bill.isInOrder || !needsApproval(judgements.get(bill.month)!.result));
   for (const own of periods)
     for (const { month } of own.bills) {
       const one = judgements.get(month);

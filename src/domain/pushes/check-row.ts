@@ -81,7 +81,7 @@ export interface CheckedBill {
  * @param given the station's fields without its bills
  * @param pointer JSON pointer to the station in the request body
  */
-export function checkStation(given: RawFields, pointer: string, rules: RowRules): CheckedStation {
+export function checkStationFields(given: RawFields, pointer: string, rules: RowRules): CheckedStation {
   const raw = rules.exactSpellings ? given : STATION_RULES.respell(given);
   const checked = checkFields(raw, pointer, STATION_RULES, rules.strict);
   return {

@@ -14,7 +14,7 @@ import { AS, alias, pick, type Statement, sql } from '../statement.ts';
 import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
 import { listCompanies } from '../stations/project-companies.ts';
 import { findPartnerTerms } from './difference-inputs.ts';
-import { type Books, readStationBooks } from './station-books.ts';
+import { readStationBooks, type StoredBooks } from './station-books.ts';
 
 const item = alias(StationSelectionItem, 'item');
 const mapping = alias(StationMappingTable, 'm');
@@ -34,7 +34,7 @@ export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, pag
   const { ids, nextCursor } = await findHouseholds(db, filter, page);
   const households = await loadHouseholds(db, ids);
   const currentMonth = shanghaiMonth(await readMonthTimeMs(db));
-  const booksOfPartners = new Map<string, Map<string, Books>>();
+  const booksOfPartners = new Map<string, Map<string, StoredBooks>>();
   for (const [partnerOrgId, ofPartner] of Map.groupBy(households, (one) => one.partnerOrgId)) {
     const terms = await findPartnerTerms(db, partnerOrgId);
     if (terms === null) continue;

@@ -38,7 +38,7 @@ export interface BookedBill extends CheckedBill {
   readonly proposalCheck: ProposalResult | null;
 }
 
-export type Books = StationBooks<BookedBill> & { readonly carry: Carry | null };
+export type StoredBooks = StationBooks<BookedBill> & { readonly carry: Carry | null };
 
 /** With `open months`, stored sums stand for the carried months. Only under the stations' guards is that certain (ACC-19). */
 export type BookMonths = 'all months' | 'open months';
@@ -51,7 +51,7 @@ export async function readStationBooks(
   },
   stationIds: readonly string[],
   months: BookMonths = 'all months',
-): Promise<Map<string, Books>> {
+): Promise<Map<string, StoredBooks>> {
   if (stationIds.length === 0) return new Map();
   const { partnerOrgId } = terms;
   const byStation = <Row extends { stationId: string }>(rows: Row[]) =>
@@ -103,9 +103,9 @@ export async function readStationBooks(
 function withPayments(
   partnerOrgId: string,
   rows: Awaited<ReturnType<typeof listBills>>,
-  ourRents: Books['ourRents'],
+  ourRents: StoredBooks['ourRents'],
   movements: readonly Movement[],
-): Pick<Books, 'bills' | 'payments'> {
+): Pick<StoredBooks, 'bills' | 'payments'> {
   const byMonth = Map.groupBy(movements, ({ month }) => month);
   const sums = new Map([...byMonth].map(([month, ofMonth]) => [month, sumMovements(ofMonth, partnerOrgId)]));
   const bills = rows.map((row) => ({

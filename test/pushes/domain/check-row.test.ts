@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { checkBill, checkStation, type RowRules } from '../../../src/domain/pushes/check-row.ts';
+import { checkBill, checkStationFields, type RowRules } from '../../../src/domain/pushes/check-row.ts';
 import {
   JsonNumber,
   NestedValue,
@@ -307,7 +307,7 @@ describe('the content of a pushed bill', () => {
 
 describe('checking a pushed station', () => {
   const station = (fields: Fields, rules: Partial<RowRules> = {}) =>
-    checkStation(new Map(Object.entries(fields)), '/stations/4', { ...RULES, ...rules });
+    checkStationFields(new Map(Object.entries(fields)), '/stations/4', { ...RULES, ...rules });
 
   const wrong: [string, RawValue | undefined][] = [
     ['missing', undefined],

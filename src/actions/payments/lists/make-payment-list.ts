@@ -10,7 +10,7 @@
  */
 
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
-import { isStopped } from '../../../domain/ledger/proposal-check.ts';
+import { needsApproval } from '../../../domain/ledger/proposal-check.ts';
 import { amount } from '../../../domain/money.ts';
 import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../../../domain/payments/account-gaps.ts';
 import type { Concern } from '../../../domain/payments/audit/concern.ts';
@@ -242,7 +242,9 @@ async function judgeAgain(
   const isToLeave = ({ partnerBillId, amount: ordered }: BillToList) => {
     const judgement = judged.get(partnerBillId)?.judgement;
     // The check has covered the bill's rest, so the order must not pay more than that.
-    return judgement == null || isStopped(judgement.result) || amount(ordered).greaterThan(judgement.rest);
+    return (
+      judgement == null || needsApproval(judgement.result) || amount(ordered).greaterThan(judgement.rest)
+    );
   };
   const idsOf = (some: readonly BillToList[]) => new Set(some.map(({ partnerBillId }) => partnerBillId));
   const passed = bills.filter(

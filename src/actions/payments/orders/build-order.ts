@@ -166,7 +166,7 @@ async function checkBills(
         paymentEnabled: terms?.paymentFlow === 'ENABLED',
         paidToOther: Number(bill.paidToOther) === 1,
         isOutsideMapping: Number(bill.outsideMapping) === 1,
-        isStopped: Number(bill.stopped) === 1,
+        hasPaymentStop: Number(bill.stopped) === 1,
         hasOpenResult: Number(bill.openResult) === 1,
         underWay: underWay.has(bill.partnerBillId) || judged.get(bill.partnerBillId)?.hasOldBasis === true,
         lock: lockOf(bill),

@@ -2,7 +2,7 @@
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { amount, moneyText, sumOf } from '../../../domain/money.ts';
 import { shanghaiTime } from '../../../domain/month.ts';
-import { headOf, type Place } from '../../../domain/payments/results/place-reports.ts';
+import { headOf, type ReportPlace } from '../../../domain/payments/results/place-reports.ts';
 import type { Report } from '../../../domain/payments/results/report.ts';
 import { standingPayments } from '../../../domain/payments/results/result-history.ts';
 import * as why from '../../../domain/payments/results/result-refusals.ts';
@@ -17,7 +17,7 @@ export function endOfRow(
     report,
     place,
     doubt,
-  }: { readonly report: Report; readonly place: Place; readonly doubt: RowRefusal | null },
+  }: { readonly report: Report; readonly place: ReportPlace; readonly doubt: RowRefusal | null },
   payment: OrderPayment | undefined,
 ): RowEnd {
   if (isBookedBy(place, report)) return { outcome: 'CREATED' };
@@ -47,7 +47,10 @@ export function joinEnds<End extends RowEnd>(ends: readonly End[]): End {
   return { ...refused, refusal: why.joinRefusals([refused.refusal, why.OTHER_MONTHS_FIT]) };
 }
 
-function explain(place: Place, { history, amount: ordered, isLocked, isExcluded }: OrderPayment): RowRefusal {
+function explain(
+  place: ReportPlace,
+  { history, amount: ordered, isLocked, isExcluded }: OrderPayment,
+): RowRefusal {
   const standing = standingPayments(history);
   const paid = moneyText(sumOf(standing.map((one) => one.amount)));
   switch (place.mismatch) {

@@ -7,7 +7,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { NO_PARTNER } from '../../../domain/ids.ts';
-import { headOf, type Place, placeReports } from '../../../domain/payments/results/place-reports.ts';
+import { headOf, placeReports, type ReportPlace } from '../../../domain/payments/results/place-reports.ts';
 import type { Report } from '../../../domain/payments/results/report.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
@@ -52,7 +52,7 @@ export interface Intake {
 }
 
 export interface Taken {
-  readonly place: Place;
+  readonly place: ReportPlace;
   /** The booking of this arrival; null if it waits, repeats another report, or was stored before. */
   readonly booking: Booking | null;
 }
@@ -60,7 +60,7 @@ export interface Taken {
 interface Group {
   readonly order: OrderRow | null;
   readonly payment: OrderPayment | null;
-  readonly places: readonly Place[];
+  readonly places: readonly ReportPlace[];
 }
 
 /** @returns for each arrival, in their order, what has become of it */
@@ -100,7 +100,7 @@ export async function takeReports(
 }
 
 /** Whether this arrival has its movement booked now. It may be the repeat that has removed a doubt. */
-export function isBookedBy(place: Place, report: Report): boolean {
+export function isBookedBy(place: ReportPlace, report: Report): boolean {
   const { toBook } = headOf(place);
   return toBook === report || toBook === place;
 }
@@ -131,7 +131,7 @@ export async function placeUnknown(db: Db, orderId: string | null, arrivals: rea
     stored.filter((one) => one.paymentOrderId === orderId || isKnownAnywhere(one)),
     unknownKeyOf,
   );
-  const placeOf = new Map<Arrival, Place>();
+  const placeOf = new Map<Arrival, ReportPlace>();
   const groups = [...Map.groupBy(unknown, ({ report }) => unknownKeyOf(report))].map(([key, own]) => {
     const payment = { ...NO_PAYMENT, reports: storedOf.get(key) ?? [] };
     const { places, ofArrivals } = placeReports(
@@ -146,7 +146,7 @@ export async function placeUnknown(db: Db, orderId: string | null, arrivals: rea
 
 /** A place has one booking, because a part that comes back needs a person. Programs choose their own event ids, so ours may be taken. */
 async function planBookings(tx: Transaction, groups: readonly Group[], actor: string) {
-  const wished = new Map<Place, string>();
+  const wished = new Map<ReportPlace, string>();
   for (const { payment, places } of groups)
     for (const place of places) {
       if (place.toBook === null) continue;
@@ -156,7 +156,7 @@ async function planBookings(tx: Transaction, groups: readonly Group[], actor: st
       wished.set(place, place.toBook.eventId ?? `file-${bill.orderBillId}${suffix}`);
     }
   const taken = new Set((await listEvents(tx, [...wished.values()])).keys());
-  const bookings = new Map<Place, Booking[]>();
+  const bookings = new Map<ReportPlace, Booking[]>();
   for (const { payment, places } of groups) {
     const toBook = places.filter((place) => wished.has(place));
     if (toBook.length === 0) continue;
@@ -189,9 +189,9 @@ export function subjectOf(order: OrderRow | null, payment: OrderPayment | null):
 async function storePlaces(
   tx: Transaction,
   groups: readonly Group[],
-  holds: ReadonlyMap<Place, readonly string[]>,
+  holds: ReadonlyMap<ReportPlace, readonly string[]>,
   actor: string,
-  bookingOf: (place: Place) => Booking | undefined,
+  bookingOf: (place: ReportPlace) => Booking | undefined,
 ): Promise<void> {
   const fresh: NewReport[] = [];
   for (const { order, payment, places } of groups) {

@@ -10,7 +10,7 @@
  */
 import { hash } from 'node:crypto';
 import { toCents } from '../../../domain/decimal-text.ts';
-import { checkBill, checkStation, type RowRules } from '../../../domain/pushes/check-row.ts';
+import { checkBill, checkStationFields, type RowRules } from '../../../domain/pushes/check-row.ts';
 import type { ControlTotals } from '../../../domain/pushes/push-outcome.ts';
 import type { StationValues } from '../../../domain/pushes/pushed-fields.ts';
 import { writeRowLine } from '../../../domain/pushes/row-line.ts';
@@ -156,7 +156,7 @@ class PushReader {
 
   #closeStation(event: StationEvent): void {
     // The pointer is empty, because equal stations share one result. `ReadStations` adds the pointer of each.
-    const station = checkStation(event.fields, '', this.#rules);
+    const station = checkStationFields(event.fields, '', this.#rules);
     this.#limits.countStation(station.shownStationNo);
     for (let index = this.#firstRowOfStation; index < this.#rows.length; index++) {
       const contentHash = hash('sha256', `${station.content}\n${this.#rows.contentHash(index)}`);

@@ -4,7 +4,7 @@
  */
 
 import { isPayableStatus } from '../../ledger/payment-status.ts';
-import { isStopped, type ProposalResult } from '../../ledger/proposal-check.ts';
+import { needsApproval, type ProposalResult } from '../../ledger/proposal-check.ts';
 import { type Amount, amount, maxOfZeroAnd, moneyText } from '../../money.ts';
 import type { Text } from '../../text.ts';
 
@@ -128,7 +128,7 @@ export function obstacleToOffset(overpaid: SettlingBill, target: SettlingBill): 
   if (target.lockedBy !== null) return monthIsLocked(target);
   if (
     target.partnerQueryStatus !== 'VERIFIED' ||
-    !(isPayableStatus(target.paymentStatus) || isStopped(target.proposalCheck))
+    !(isPayableStatus(target.paymentStatus) || needsApproval(target.proposalCheck))
   )
     return refusal(
       'MONTH_NOT_PAYABLE',

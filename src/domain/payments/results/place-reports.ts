@@ -24,7 +24,7 @@ export interface Payment {
   readonly reports: readonly PlacedReport[];
 }
 
-export interface Place
+export interface ReportPlace
   extends Omit<PlacedReport, 'status' | 'mismatch' | 'doubt' | 'amount' | 'partnerReason'> {
   partnerReason: string | null;
   status: PlacedReport['status'];
@@ -32,7 +32,7 @@ export interface Place
   doubt: Mismatch | null;
   /** A waiting failure or return gets the amount that booking it would take back. */
   amount: string | null;
-  original: Place | null;
+  original: ReportPlace | null;
   /** The arrival that is to be booked for this movement. Its event and time count. */
   toBook: Report | null;
   /** The first arrival that reports it without a doubt. */
@@ -42,9 +42,9 @@ export interface Place
 }
 
 export interface Placement {
-  readonly places: readonly Place[];
+  readonly places: readonly ReportPlace[];
   /** The place of each arrival. An arrival that was stored before has that report's place. */
-  readonly ofArrivals: readonly Place[];
+  readonly ofArrivals: readonly ReportPlace[];
 }
 
 /** @param isPromised the arrivals have passed the checks of the API, and are booked like a person's decision */
@@ -68,23 +68,23 @@ export function placeReports(payment: Payment, arrivals: readonly Report[], isPr
 }
 
 /** The place that stands for the movement. */
-export function headOf(place: Place): Place {
+export function headOf(place: ReportPlace): ReportPlace {
   return place.original ?? place;
 }
 
-function placeOf(report: Report, before: PlacedReport | null): Place {
+function placeOf(report: Report, before: PlacedReport | null): ReportPlace {
   const fresh = { id: null, status: 'OPEN', mismatch: null, repeatOfId: null, bookedEventId: null } as const;
   return { ...fresh, ...report, original: null, toBook: null, clearedBy: null, before };
 }
 
 /** These doubts end only by a person's decision. */
-function isForPerson({ doubt }: Place): boolean {
+function isForPerson({ doubt }: ReportPlace): boolean {
   return (
     doubt === 'TAKEN_BACK' || doubt === 'REOPENED' || doubt === 'OTHER_PERSON' || doubt === 'OTHER_AMOUNT'
   );
 }
 
-function admit(places: Place[], report: Report): Place {
+function admit(places: ReportPlace[], report: Report): ReportPlace {
   let place = places.find((one) => isSameArrival(report, one));
   if (place === undefined) {
     const original = findOriginal(places, report);
@@ -101,7 +101,7 @@ function admit(places: Place[], report: Report): Place {
   return place;
 }
 
-function promise(places: Place[], report: Report): Place {
+function promise(places: ReportPlace[], report: Report): ReportPlace {
   const waiting = places.filter(
     (one) => one.status === 'OPEN' && (one.doubt === 'REOPENED' || !isForPerson(one)),
   );
@@ -115,18 +115,18 @@ function promise(places: Place[], report: Report): Place {
   return Object.assign(place, { status: 'BOOKED', doubt: null, toBook: report });
 }
 
-function makeRepeat(places: readonly Place[], repeat: Place, original: Place): void {
+function makeRepeat(places: readonly ReportPlace[], repeat: ReportPlace, original: ReportPlace): void {
   for (const one of places) if (one.original === repeat) one.original = original;
   Object.assign(repeat, { status: 'REPEAT', original });
 }
 
-function findOriginal(places: readonly Place[], report: Report): Place | undefined {
+function findOriginal(places: readonly ReportPlace[], report: Report): ReportPlace | undefined {
   // An unknown payment whose bills were found later repeats a report of those bills, and still stands for its movement.
   const heads = places.filter(
     (one) => one.status !== 'REPEAT' || (one.namedAs !== null && one.original === null),
   );
   // A further failure may repeat a return, but says nothing about which return that is.
-  const witnessesOf = (head: Place) =>
+  const witnessesOf = (head: ReportPlace) =>
     places.filter((one) => headOf(one) === head && (one.outcome !== 'FAILED' || head.outcome === 'FAILED'));
   const byId = places.find((one) => hasSameId(one, report) && isSameMovement(one, report));
   if (byId !== undefined) return headOf(byId);
@@ -160,7 +160,7 @@ function findOriginal(places: readonly Place[], report: Report): Place | undefin
 }
 
 /** A reversal takes back a clerk's entry, but not the bank's own report that has confirmed it (RES-7). */
-function reopenWitness(places: readonly Place[], { reversedEventId }: Place): void {
+function reopenWitness(places: readonly ReportPlace[], { reversedEventId }: ReportPlace): void {
   const [witness, ...others] = places.filter(
     ({ original, source }) =>
       original?.source === 'HAND' && original.bookedEventId === reversedEventId && source !== 'HAND',
@@ -176,7 +176,7 @@ function reopenWitness(places: readonly Place[], { reversedEventId }: Place): vo
   for (const other of others) other.original = witness;
 }
 
-function isReversed({ outcome, bookedEventId }: Place, heads: readonly Place[]): boolean {
+function isReversed({ outcome, bookedEventId }: ReportPlace, heads: readonly ReportPlace[]): boolean {
   return (
     outcome === 'PAID' &&
     heads.some(
@@ -186,7 +186,7 @@ function isReversed({ outcome, bookedEventId }: Place, heads: readonly Place[]):
 }
 
 /** @param isByHand such an entry may be a mistake, which could not be reversed if a waiting return took it back */
-function settle(payment: Payment, places: readonly Place[], isByHand: boolean): void {
+function settle(payment: Payment, places: readonly ReportPlace[], isByHand: boolean): void {
   const { history } = payment;
   const live = places.filter(({ status }) => status === 'BOOKED' || status === 'OPEN');
   const clear = live.filter((one) => one.status === 'BOOKED' || one.doubt === null);
@@ -201,7 +201,8 @@ function settle(payment: Payment, places: readonly Place[], isByHand: boolean): 
         ({ eventId, tookPaymentBack }) => eventId === one.bookedEventId && !tookPaymentBack,
       ),
   );
-  const book = (place: Place) => Object.assign(place, { status: 'BOOKED', toBook: place.clearedBy ?? place });
+  const book = (place: ReportPlace) =>
+    Object.assign(place, { status: 'BOOKED', toBook: place.clearedBy ?? place });
 
   const hasResult = history.payments.length + history.failures.length > 0 || live.some((one) => one.toBook);
   const isExpected = payment.closedBecause === null && !hasResult;
@@ -236,7 +237,7 @@ function settle(payment: Payment, places: readonly Place[], isByHand: boolean): 
 
 /** A failure has no amount of its own. It brings back a payment from before it, as long as there is one. */
 function amountOfWaiting(
-  { outcome, amount, time }: Place,
+  { outcome, amount, time }: ReportPlace,
   payments: readonly Pick<Report, 'amount' | 'time'>[],
 ): string | null {
   if (outcome === 'FAILED') return payments.findLast((one) => !isEarlier(time, one.time))?.amount ?? null;
@@ -249,8 +250,8 @@ function amountOfWaiting(
  */
 function takeBackPayments(
   history: ResultHistory,
-  live: readonly Place[],
-  book: (place: Place) => void,
+  live: readonly ReportPlace[],
+  book: (place: ReportPlace) => void,
 ): Pick<Report, 'amount' | 'time'>[] {
   const toBook = live.flatMap((one) => (one.toBook === null ? [] : { ...one, eventId: one.toBook.eventId }));
   const standing = [...standingPayments(history), ...toBook.filter(({ outcome }) => outcome === 'PAID')];
@@ -271,7 +272,7 @@ function takeBackPayments(
 
 /** The most telling reason comes first. */
 function mismatchOf(
-  { outcome, doubt, amount: reported }: Place,
+  { outcome, doubt, amount: reported }: ReportPlace,
   payment: Payment,
   { isPaid, hasResult }: { readonly isPaid: boolean; readonly hasResult: boolean },
 ): Mismatch {

@@ -30,7 +30,7 @@ export interface BillToReserve {
   /** The partner's mapping does not have the bill's month (NUM-7). */
   readonly isOutsideMapping: boolean;
   /** The station has a payment stop (AUD-5). */
-  readonly isStopped?: boolean;
+  readonly hasPaymentStop?: boolean;
   /** The bill is being processed (DEC-24). */
   readonly underWay: boolean;
   readonly lock: LiveLockOwner | null;
@@ -61,7 +61,7 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
   if (bill.underWay) return refuse('WORK_UNDER_WAY');
   const { paymentStatus, currentPayable } = project(basis, bill.paymentEnabled);
   if (!isPayableStatus(paymentStatus)) return refuse(paymentStatus);
-  if (bill.isStopped) return refuse('PAYMENT_STOPPED');
+  if (bill.hasPaymentStop) return refuse('PAYMENT_STOPPED');
   if (bill.isOutsideMapping) return refuse('MONTH_NOT_MAPPED');
   if (bill.hasOpenResult) return refuse('UNMATCHED_RESULT');
   if (bill.paidToOther) return refuse(PAID_TO_OTHER);

@@ -1,6 +1,6 @@
 /** Reads bills with everything that decides about a settlement. This stays true while their station's guard is locked. */
 
-import { STOPPED_RESULTS } from '../../../domain/ledger/proposal-check.ts';
+import { RESULTS_NEEDING_APPROVAL } from '../../../domain/ledger/proposal-check.ts';
 import type { SettlingBill } from '../../../domain/payments/overpayments/overpayment.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
@@ -63,7 +63,7 @@ export async function findBillOfMonth(
 export function listPayableBillsBeside(db: Db, partnerBillId: string): Promise<SettlingBill[]> {
   return listWhere(
     db,
-    sql`${isOfSameAccount(partnerBillId)} AND (${bill.currentPayable} > 0 OR ${bill.proposalCheck} IN (${STOPPED_RESULTS}))`,
+    sql`${isOfSameAccount(partnerBillId)} AND (${bill.currentPayable} > 0 OR ${bill.proposalCheck} IN (${RESULTS_NEEDING_APPROVAL}))`,
   );
 }
 
