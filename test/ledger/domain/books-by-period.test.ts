@@ -1,0 +1,185 @@
+/**
+ * Cases of proposals at a station that changes its owner or project company, in yuan. A bill is [rent, proposal], under
+ * the number of its month. A result is the rest that has passed, or else its code. Today is in September.
+ */
+import { expect } from 'chai';
+import { periodsOf, splitsPayments } from '../../../src/domain/ledger/books-by-period.ts';
+import { MemoryStation } from './memory-station.ts';
+import { itPlays } from './station-cases.ts';
+
+const QUARTER = { 7: [100, 0], 8: [100, 0], 9: [100, 300] } as const;
+const QUARTER_AHEAD = { 7: [100, 300], 8: [100, 0], 9: [100, 0] } as const;
+const CROSSES = { result: 'HELD', crossesPeriods: true } as const;
+
+describe('the books by period: a proposal that asks for the rent of another period', () => {
+  for (const subject of ['OWNER', 'COMPANY'] as const)
+    itPlays(
+      `AMT-10 a quarter across a change of ${subject.toLowerCase()} is held until the months are proposed apart`,
+      {},
+      [
+        (s) => s.receive(QUARTER).change(subject, 8),
+        {
+          shows: { 9: { ...CROSSES, excess: '100.00', ourRent: '200.00', fromMonth: '2025-08' } },
+          withheld: [100, 200],
+        },
+      ],
+      [(s) => s.push({ 7: [100, 100], 9: [100, 200] }), { results: { 7: 100, 9: 200 } }],
+    );
+
+  itPlays('AMT-10 an excess can be approved if the other period’s own bills claim all its rent', {}, [
+    (s) => s.receive({ 7: [100, 100], 8: [100, 130] }).sell(8),
+    { shows: { 8: { result: 'HELD', crossesPeriods: false } } },
+  ]);
+
+  itPlays('AMT-10 the seller is not paid the months of the buyer in advance', { cycle: 'QUARTER_AHEAD' }, [
+    (s) => s.receive(QUARTER_AHEAD).sell(9),
+    { shows: { 7: { ...CROSSES, excess: '100.00' } } },
+  ]);
+
+  itPlays('AMT-10 later rent of the buyer, which the bill could not pay, does not prevent its approval', {}, [
+    (s) => s.receive(QUARTER_AHEAD).sell(9),
+    { shows: { 7: { result: 'HELD', crossesPeriods: false } } },
+  ]);
+
+  itPlays(
+    'AMT-10 a sale ends an approval that covered months of the seller for which our bills are missing',
+    {},
+    [(s) => s.setOurRents({ 9: 100 }).push(QUARTER).approve(9), { results: { 9: 'APPROVED' } }],
+    [(s) => s.sell(9), { shows: { 9: CROSSES } }],
+  );
+
+  for (const keepsExcess of [false, true])
+    itPlays(
+      `AMT-10 an approval ends when its ${keepsExcess ? 'kept ' : ''}excess turns out to be the rent of the seller`,
+      {},
+      [
+        (s) =>
+          s
+            .receive({ 9: [100, 300] })
+            .sell(9)
+            .approve(9, { keepsExcess }),
+        { results: { 9: 'APPROVED' } },
+      ],
+      [(s) => s.setOurRents({ 7: 100, 8: 100 }), { shows: { 9: CROSSES }, opening: 0 }],
+    );
+
+  itPlays(
+    'AMT-10 the opening balance belongs to the seller, and an excess to the owner who got it',
+    { opening: 50 },
+    [(s) => s.receive({ 7: [100, 150], 8: [100, 130] }).sell(8), { results: { 7: 150, 8: 'HELD' } }],
+    [
+      (s) =>
+        s
+          .approve(8)
+          .pay(8)
+          .receive({ 9: [100, 100] }),
+      { results: { 7: 150, 9: 'HELD' } },
+    ],
+    [(s) => s.approve(9, { keepsExcess: true }), { withheld: [150, 100] }],
+  );
+
+  itPlays(
+    'AMT-10 an overpayment of the seller holds no bill of the buyer',
+    {},
+    [
+      (s) =>
+        s
+          .receive({ 7: [100, 100], 8: [100, 100], 9: [100, 100] })
+          .pay(7)
+          .sell(9),
+    ],
+    [(s) => s.receive({ 7: [70, 70] }), { results: { 8: 'HELD', 9: 100 } }],
+  );
+});
+
+describe('the books by period: a change that is recorded after a payment', () => {
+  itPlays(
+    'AMT-10 months that a proposal has paid are not paid again',
+    {},
+    [
+      (s) =>
+        s
+          .receive({ 6: [100, 0], 7: [100, 0], 8: [100, 300] })
+          .pay(8)
+          .sell(7),
+      { withheld: [0, 0] },
+    ],
+    [(s) => s.receive({ 6: [100, 100], 9: [100, 100] }), { results: { 6: 'HELD', 9: 100 } }],
+  );
+
+  for (const subject of ['OWNER', 'COMPANY'] as const)
+    itPlays(
+      `AMT-10 a paid quarter that is proposed apart after a change of ${subject.toLowerCase()} is not paid again`,
+      {},
+      [(s) => s.receive(QUARTER).pay(9).change(subject, 9), { withheld: [0, 0] }],
+      [(s) => s.push({ 8: [100, 200], 9: [100, 100] }), { results: { 8: 'HELD' } }],
+    );
+
+  itPlays(
+    'AMT-10 a quarter that is still in its order claims the months of the seller',
+    {},
+    [
+      (s) =>
+        s
+          .receive(QUARTER)
+          .order(9)
+          .sell(9)
+          .push({ 8: [100, 200] }),
+      { results: { 8: 'HELD', 9: 'HELD' } },
+    ],
+    [(s) => s.pay(9, 0), { results: { 8: 200, 9: 'HELD' } }],
+  );
+
+  itPlays('AMT-10 a quarter that was paid outside Rooftally has paid the months of the seller', {}, [
+    (s) => s.receive(QUARTER).payOutside(9, 300).sell(9),
+    { withheld: [0, 0] },
+  ]);
+
+  itPlays(
+    'AMT-10 a part payment to the seller pays the months of the seller first',
+    {},
+    [(s) => s.receive(QUARTER).pay(9, 150).sell(9), { withheld: [50, 100] }],
+    [(s) => s.push({ 8: [100, 50], 9: [100, 250] }), { results: { 8: 50, 9: 100 } }],
+  );
+
+  itPlays(
+    'AMT-10 a month that the seller was paid stays paid, and holds no other bill',
+    {},
+    [
+      (s) =>
+        s
+          .receive({ 7: [100, 100], 8: [100, 100], 9: [100, 100] })
+          .pay(8)
+          .sell(8),
+      { results: { 7: 100, 9: 100 } },
+    ],
+    [(s) => s.pay(7).receive({ 8: [40, 40] }), { results: { 9: 100 }, withheld: [-60, 100] }],
+  );
+
+  itPlays(
+    'AMT-10 months that were paid in advance, or are in an order, are not paid again',
+    { cycle: 'QUARTER_AHEAD' },
+    [
+      (s) =>
+        s
+          .receive(QUARTER_AHEAD)
+          .order(7)
+          .sell(9)
+          .push({ 9: [100, 100] }),
+      { results: { 7: 'HELD', 9: 'HELD' } },
+    ],
+    [(s) => s.pay(7), { results: { 9: 'HELD' }, withheld: [0, 0] }],
+    [(s) => s.push({ 7: [100, 200] }), { results: { 9: 'HELD' } }],
+  );
+
+  for (const [proposal, saleMonth, isSplit] of [
+    [300, 8, true],
+    [100, 8, true],
+    [300, 9, false],
+  ] as const)
+    it(`AMT-10 ${proposal} paid for August ${isSplit ? 'is' : 'is not'} split by a sale from month ${saleMonth}`, () => {
+      const station = new MemoryStation().receive({ 6: [100, 0], 7: [100, 0], 8: [100, proposal] });
+      const books = station.pay(8).sell(saleMonth).books();
+      expect(splitsPayments(books, periodsOf(books))).to.equal(isSplit);
+    });
+});
