@@ -106,6 +106,11 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
   const cycle = books.cycle === 'LAST_BILL' ? null : books.cycle;
   let opening = amount(books.opening).minus(sumOf(keeping.map(({ kept }) => kept)));
   for (const bill of keeping) {
+    // Only the approval records whose excess this is. Without it, the amount would count as the first owner's for good.
+    if (!isApproved(bill)) {
+      lapsed.set(bill.month, bill.kept);
+      continue;
+    }
     const claiming = books.bills.filter(
       (one) => isOpen(one) && (one.month < bill.month || one.isInOrder || isApproved(one)),
     );

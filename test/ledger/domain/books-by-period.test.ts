@@ -79,6 +79,15 @@ describe('the books by period: a proposal that asks for the rent of another peri
   );
 
   itPlays(
+    'AMT-5 AMT-10 the kept excess of the buyer does not pass to the seller when its approval ends',
+    {},
+    [(s) => s.receive({ 7: [100, 100], 8: [100, 600] }).sell(8)],
+    [(s) => s.approve(8, { keepsExcess: true }).pay(8), { withheld: [100, 0] }],
+    [(s) => s.push({ 8: [100, 601] }), { withheld: [100, -500] }],
+    [(s) => s.push({ 7: [100, 600] }), { results: { 7: 'HELD', 8: 'HELD' } }],
+  );
+
+  itPlays(
     'AMT-10 an overpayment of the seller holds no bill of the buyer',
     {},
     [

@@ -299,6 +299,17 @@ describe('the check of proposals: approvals', () => {
       { results: { 7: 'HELD', 8: 'HELD' }, opening: 0 },
     ]);
 
+    itPlays(
+      'when the approval ends after a payment, so that a refund leaves no credit',
+      {},
+      keep500,
+      [
+        (s) => s.pay(7).push({ 7: [100, 601] }),
+        { shows: { 7: { result: 'HELD', excess: '501.00' } }, opening: 0 },
+      ],
+      [(s) => s.push({ 7: [100, 100] }).payOutside(7, -500), { results: { 8: 'HELD' } }],
+    );
+
     itPlays('when the bill is rejected', {}, keep500, [
       (s) => s.reject(7),
       { results: { 8: 'HELD' }, opening: 0 },
