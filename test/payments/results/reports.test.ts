@@ -136,6 +136,8 @@ describe('payments: every report of the bank has a place', () => {
       'done',
     ]);
     expect(await paid()).to.equal('220.00');
+    await byHand({ outcome: 'RETURNED', reason: 'closed account', ...NOW });
+    expect([await decide('TAKE_BACK', 1), await paid()]).to.deep.equal(['ALREADY_REVERSED', '110.00']);
   });
 
   it('RES-1 LST-6 a later order’s file books the return of an earlier order’s payment', async () => {

@@ -99,6 +99,11 @@ export class BillBooks {
 
   /** Books the opposite of a booked payment. @throws RefusedError */
   undoPayment(report: PlacedReport, reason: string): Booking[] {
+    const { history, reports } = this.#of;
+    const back = history.payments.find(({ eventId }) => eventId === report.bookedEventId)?.takenBack;
+    // Otherwise another payment of the bill would be reversed in its place.
+    if (back && reports.some((one) => one.status === 'BOOKED' && one.bookedEventId === back.eventId))
+      throw NOTHING_TO_TAKE_BACK;
     const ids = {
       eventId: correctionId(),
       restId: restEventId(randomUUID()),

@@ -83,6 +83,19 @@ describe('payments: the bookings of a report', () => {
       expect(rows).to.deep.equal(['110.00', 'failure']);
     });
 
+  for (const back of ['RETURNED 110', 'RETURNED 40', 'REVERSED 0'])
+    it(`RES-10 a payment is not taken back at the cost of a later one while this is booked: ${back}`, () => {
+      const bill = billAfter(['PAID 110', back, 'PAID 110']);
+      const payment = { ...reportOf('PAID 110'), bookedEventId: 'earlier-0' };
+      const refusalWhile = (status: 'BOOKED' | 'DISMISSED') => {
+        bill.reports[0] = { ...reportOf(back), status, bookedEventId: 'earlier-1' };
+        return refusalOf(() => bill.openBooks().undoPayment(payment, 'A mistake'));
+      };
+      expect(refusalWhile('BOOKED')).to.equal(NOTHING_TO_TAKE_BACK);
+      bill.write([bill.openBooks().redoPayment(reportOf(back).amount ?? '110.00', timeOf(1))]);
+      expect(refusalWhile('DISMISSED')).to.equal(null);
+    });
+
   it('RES-10 of two equal payments, the one of the report is taken back', () => {
     const books = billAfter(['PAID 110', 'PAID 110']).openBooks();
     const bookings = books.undoPayment({ ...reportOf('PAID 110'), bookedEventId: 'earlier-0' }, 'A mistake');
