@@ -291,7 +291,7 @@ function take(match: Match, target: Candidate, books: Matchables): void {
     for (const one of books.payments.values())
       if (one.sumKey === target.key)
         Object.assign(one, {
-          isProven: one.isPaid,
+          isProven: one.isProven || one.entries.some(({ kind }) => kind === 'PAID'),
           entries: one.entries.filter(({ kind }) => kind !== 'PAID'),
         });
 }
