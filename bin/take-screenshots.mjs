@@ -1,4 +1,4 @@
-// `npm run screenshots`: takes pictures of the console for the documents, with the data of the example.
+// `npm run screenshots`: takes pictures of the console and of Bull Board for the documents, with the data of the example.
 //
 // The script starts the demo's servers with fresh data, pushes the example, and works through a part of October as a clerk
 // would. On the way it takes each picture in both languages. A running demo must be stopped first.
@@ -10,6 +10,7 @@ import { PROJECT_FOLDER } from './launch.mjs';
 const IMAGES = join(PROJECT_FOLDER, 'docs', 'images');
 const MONTH = '2026-10';
 const PAYING_PARTNER = '860101';
+const WAITING_PUSH = '1-qinggeng.json';
 const EARLIER_MONTH = '2026-09';
 const PAID_TIME = '2026-11-05T02:00:00.000Z';
 const LANGUAGES = [
@@ -17,9 +18,13 @@ const LANGUAGES = [
   { locale: 'zh-CN', ending: '.zh-CN.png' },
 ];
 const WINDOW = { width: 1280, height: 720 };
+/** The same proportions as the picture of Today, which stands beside it in the README. */
+const BOARD_WINDOW = { width: 1024, height: 792 };
 
 const { bringUpWorld } = await import('../examples/demo/world.ts');
 const { tellStory } = await import('../examples/demo/story.ts');
+const { readExpectation } = await import('../examples/demo/expectation.ts');
+const { sendExample } = await import('../examples/demo/send-example.ts');
 const { listAll, openSession, submit, listBills, showSession, waitFor, ADMIN_API } = await import(
   '../examples/demo/payment-api.ts'
 );
@@ -60,6 +65,8 @@ try {
     ({ months }) => months.every(({ asOf }) => asOf > lastChange),
   );
   await take('today', '/today', 990);
+  await pushWhilePaused();
+  await takeBoard();
 } finally {
   await browser?.close();
   await world.stop();
@@ -155,6 +162,13 @@ async function uploadEarlierPayments() {
   return body.id;
 }
 
+/** The push is accepted, and its stations wait as tasks. */
+async function pushWhilePaused() {
+  await admin.post(`${ADMIN_API}/partners/${PAYING_PARTNER}/pause`, { reason: 'For the picture' });
+  const push = readExpectation().pushes.find(({ file }) => file === WAITING_PUSH);
+  await sendExample(world, push);
+}
+
 async function openWindows() {
   mkdirSync(IMAGES, { recursive: true });
   const program = await findBrowser({
@@ -186,4 +200,15 @@ async function take(name, path, height = WINDOW.height) {
     await page.screenshot({ path: join(IMAGES, `${name}${ending}`), animations: 'disabled' });
     console.log(`docs/images/${name}${ending}`);
   }
+}
+
+/** Both READMEs show the English picture. */
+async function takeBoard() {
+  const [{ page }] = windows;
+  await page.setViewportSize(BOARD_WINDOW);
+  await page.goto(`${world.url}/admin/board/queue/bill-station?status=waiting`);
+  await page.getByText('PARTNER_STATION_BILL').first().waitFor();
+  await page.evaluate('document.fonts.ready');
+  await page.screenshot({ path: join(IMAGES, 'bull-board.png'), animations: 'disabled' });
+  console.log('docs/images/bull-board.png');
 }
