@@ -79,7 +79,7 @@ function judge(line: Line, books: Matchables, matches: Match[]): Partial<Verdict
     (line.cents > 0n && findMatch(line, found) === undefined && debitedSumOf(found, books)) || found;
   const about = { subject: found.key, countsFor: target.key };
   const match = findMatch(line, target);
-  if (match === undefined) {
+  if (match === undefined || mayBeOfLaterBatch(match, target, books)) {
     const issue = issueOf(line, found, books);
     target.lines.push(line);
     return { ...about, issue };
@@ -272,6 +272,22 @@ function findMatch(line: Line, { entries, lines, isAwaited }: Candidate): Match 
   return ofBank
     .flatMap((some) => ofBooks.map((own) => ({ lines: some, entries: own })))
     .find((one) => total(one.lines) === total(one.entries));
+}
+
+/**
+ * A debit and a credit that only cancel each other do not prove that they are about this sum. A debit of 110 may be the
+ * successes of a later batch of 220, whose results are still missing. So the match waits for these results.
+ */
+function mayBeOfLaterBatch({ lines, entries }: Match, target: Candidate, { awaited }: Matchables): boolean {
+  return (
+    'count' in target &&
+    total(entries) === 0n &&
+    awaited.some(
+      ({ sentDay, ordered }) =>
+        target.sentDay < sentDay &&
+        lines.some(({ day, cents }) => sentDay <= day && ordered <= cents && cents < 0n),
+    )
+  );
 }
 
 /** A payment's entries are also a part of its sum's, and must be matched only once. */

@@ -355,3 +355,24 @@ for (const [subject, cases] of Object.entries(CASES))
         expect(account.openItems()).to.deep.equal(open);
       });
   });
+
+describe('bank: matching a statement that comes before its results', () => {
+  it('REC-4 a debit and a credit do not cancel each other on an old batch while a later one may explain them', () => {
+    const account = new Account();
+    const [oldA, oldB] = account.send({ A: 110, B: 110 }) as [Transfer, Transfer];
+    account.answer(oldA, 'paid');
+    account.answer(oldB, 'failed');
+    account.post(line(-110));
+    account.reconcile();
+
+    const day = '2026-05-10';
+    const [a, b] = account.send({ A: 110, B: 110 }, { sentDay: day }) as [Transfer, Transfer];
+    account.post(line(-110, { day }), creditOf(b, { ...BARE, day }));
+    account.reconcile();
+    expect(account.openItems()).to.deep.equal(['SECOND_DEBIT -110.00', 'DEBIT_OPEN 110.00']);
+    account.answer(a, 'failed', day);
+    account.answer(b, 'returned', day);
+    account.reconcile();
+    expect(account.openItems()).to.deep.equal([]);
+  });
+});
