@@ -147,7 +147,7 @@ async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure
   const task = await lockClaimedTask(tx, claimed);
   const batch = await lockBatchOf(tx, task);
   if (batch !== null && (await shouldFailBatch(tx, task, batch))) batch.fail(task, failure);
-  // The task's cursor has passed locks that are still held, so the next attempt must begin with the first lock.
+  // The task's cursor has passed locks that are still live, so the next attempt must begin with the first lock.
   if (failure.code === LOCKS_LEFT) await recordProgressIfRunning(tx, task, resetCursor(progressOf(task)));
   return { kind: 'failed', failure };
 }

@@ -25,7 +25,7 @@ export function afterBatch(before: ReleaseProgress, cursor: string, released: nu
 }
 
 /**
- * Used if the cursor has passed locks that are still held. The next attempt begins with the first lock, and the counts
+ * Used if the cursor has passed locks that are still live. The next attempt begins with the first lock, and the counts
  * go on.
  */
 export function resetCursor(progress: ReleaseProgress): ReleaseProgress {

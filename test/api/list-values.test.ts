@@ -178,7 +178,7 @@ describe('control: filters', () => {
         );
         expectOne(candidates.rows, { ...held, deduction: '2.00' });
         expect(
-          candidates.rows.flatMap((one) => [one.held, one.paidToOther, one.isChosen]).map(Number),
+          candidates.rows.flatMap((one) => [one.inAnotherOrder, one.paidToOther, one.isChosen]).map(Number),
         ).to.deep.equal([1, 0, 1]);
         expectOne((await searchStations(db, searchTerms('3'), 1)).stations, {
           lastMonth: '2026-10',
@@ -518,7 +518,9 @@ describe('control: filters', () => {
           const groups = await sumCandidates(db, SESSION, MONTHS);
           expect(
             groups.map((one) =>
-              [one.deduction, one.held, one.paidToOther, one.bills, one.payable, one.rent].map(Number),
+              [one.deduction, one.inAnotherOrder, one.paidToOther, one.bills, one.payable, one.rent].map(
+                Number,
+              ),
             ),
           ).to.have.deep.members([
             // The first three values are flags. The groups are stations 1 and 2, station 3, and station 4.

@@ -49,11 +49,11 @@ describe('words for clerks', () => {
   });
 
   it('CON-6 each bill is in only one part of the month’s total', () => {
-    // A part selects bills by payment status, by whether an order has locked them (`held`), and by whether their
+    // A part selects bills by payment status, by whether an order has locked them (`inOrder`), and by whether their
     // payment has failed. No two parts may have the same condition.
     const seen = BILL_PARTS.flatMap((part) => {
-      const { statuses, held, failed } = billsOfPart(part);
-      return statuses.map((status) => `${status} ${held} ${failed}`);
+      const { statuses, inOrder, failed } = billsOfPart(part);
+      return statuses.map((status) => `${status} ${inOrder} ${failed}`);
     });
     expect(new Set(seen).size).to.equal(seen.length);
   });

@@ -25,7 +25,7 @@ import {
   listOrderBillsById,
   listOrderBillsByStation,
 } from '../../src/store/payments/results/named-order-bills.ts';
-import { listHeldBackBills } from '../../src/store/payments/selection/double-payment-lists.ts';
+import { listBillsPaidToAnother } from '../../src/store/payments/selection/double-payment-lists.ts';
 import {
   findListedOrder,
   findListedSession,
@@ -306,7 +306,7 @@ describe('payment: lists', () => {
         },
         async (db) =>
           (
-            await listHeldBackBills(
+            await listBillsPaidToAnother(
               db,
               { partnerOrgId: '1', stationSelection: '1' },
               { beforeId: '3', limit: 5 },

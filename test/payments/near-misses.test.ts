@@ -22,7 +22,7 @@ import {
 import { refreshExistingSnapshots } from '../../src/store/ledger/snapshots.ts';
 import { listVerifiableBills, writeVerdicts } from '../../src/store/ledger/verifications.ts';
 import { listLocksOf } from '../../src/store/payments/locks/bill-locks.ts';
-import { listHeldOrderBills } from '../../src/store/payments/locks/lock-activation.ts';
+import { listBillsWithLiveLocks } from '../../src/store/payments/locks/lock-activation.ts';
 import { readAuditEvidence, readPaymentEvidence } from '../../src/store/payments/locks/release-evidence.ts';
 import { listExcludedOrderBills, listLockedOrderBills } from '../../src/store/payments/orders/order-bills.ts';
 import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
@@ -31,7 +31,7 @@ import { holdsLiveLocks, listReservableBills } from '../../src/store/payments/or
 import { hasAnyPayment } from '../../src/store/payments/results/payment-facts.ts';
 import {
   findBillToApprove,
-  isHeldOrPaid,
+  isInOrderOrPaid,
   markApprovalsUsed,
 } from '../../src/store/payments/selection/double-payments.ts';
 import {
@@ -42,8 +42,8 @@ import {
   forgetDrops,
   listNamedBills,
   selectFiltered,
-  selectHeld,
   selectNamed,
+  selectOwnLockedBills,
 } from '../../src/store/payments/selection/session-bills.ts';
 import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import { pick, type Statement, sql } from '../../src/store/statement.ts';
@@ -346,7 +346,7 @@ describe('payment: rows that miss one condition', () => {
     it('PAY-1 PAY-9 a revision begins only with the live locks of the published version', () =>
       expectFound(
         async (tx) => {
-          await selectHeld(tx, rows.sessionId, selecting().ownLocks);
+          await selectOwnLockedBills(tx, rows.sessionId, selecting().ownLocks);
           return isSelected(tx);
         },
         // `given` takes the bill out of the selection first.
@@ -356,7 +356,7 @@ describe('payment: rows that miss one condition', () => {
     it('DEC-11 PAY-9 a bill that was left out can be selected again in each way, and stays selected individually', async () => {
       const ways: ((tx: Transaction) => Promise<void>)[] = [
         (tx) => selectFiltered(tx, selecting(), { months: [MONTH], stationSelection: null }),
-        (tx) => selectHeld(tx, rows.sessionId, selecting().ownLocks),
+        (tx) => selectOwnLockedBills(tx, rows.sessionId, selecting().ownLocks),
         (tx) => selectNamed(tx, rows.sessionId, [{ ...stationMonth(), partnerBillId: rows.billId }]),
       ];
       // `named` marks a bill that was selected by its id and not by a filter.
@@ -625,7 +625,8 @@ describe('payment: rows that miss one condition', () => {
       }));
 
     it('PAY-8 only a lock or a payment of the approved bill itself prevents the withdrawal', async () => {
-      const inUse = (tx: Transaction) => isHeldOrPaid(tx, { ...stationMonth(), partnerBillId: rows.billId });
+      const inUse = (tx: Transaction) =>
+        isInOrderOrPaid(tx, { ...stationMonth(), partnerBillId: rows.billId });
       await expectFound(inUse, {
         given: payment({ partner_bill_id: OTHER }),
         hits: [reserved],
@@ -645,7 +646,7 @@ describe('payment: rows that miss one condition', () => {
         hits: [reserved],
         misses: [released, ...foreignLocks, lock({ session_id: OTHER }), lock({ submit_attempt: 2 })],
       };
-      await expectFound(async (tx) => listHeldOrderBills(tx, await versionOf(tx)), cases);
+      await expectFound(async (tx) => listBillsWithLiveLocks(tx, await versionOf(tx)), cases);
       await expectFound(async (tx) => holdsLiveLocks(tx, await versionOf(tx)), cases);
       await expectFound(
         async (tx) => (await listLockedOrderBills(tx, await versionOf(tx), [orderBillId])).size,

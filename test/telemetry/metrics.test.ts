@@ -125,7 +125,7 @@ describe('metrics: figures of the whole installation', () => {
       stages: [{ ...stage, pausedOldestS: 11, pausedS: 12 }],
       pausedPartners: 13,
       unmatchedResults: 23,
-      paymentsHeld: 1,
+      paymentsOnHold: 1,
       largestBacklogs: [{ partner: 'P', tasks: 14 }],
     });
     metrics.figures.update({

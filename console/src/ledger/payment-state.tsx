@@ -27,7 +27,7 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
   if (approvalNeededBy(bill) === 'DEDUCTION')
     return (
       <>
-        <div>{deductions.held}</div>
+        <div>{deductions.exceedPreRent}</div>
         <ApproveDeduction partnerBillId={bill.id} />
       </>
     );

@@ -68,6 +68,6 @@ export function usePaymentStatus({
 }: Pick<PartnerBill, 'paymentStatus' | 'proposalCheck'>): string {
   const { paymentStatuses, proposals } = useTexts();
   return paymentStatus === 'PRE_RENT_FAILED' && proposalCheck?.crossesPeriods
-    ? proposals.heldUntilApart
+    ? proposals.untilProposedApart
     : paymentStatuses[paymentStatus];
 }

@@ -116,7 +116,7 @@ export const verifying: typeof zh.verifying = {
 };
 
 export const deductions: typeof zh.deductions = {
-  held: 'Held: deductions exceed the pre-rent',
+  exceedPreRent: 'Held: deductions exceed the pre-rent',
   approve: 'Approve deduction',
   title: 'Approve a deduction beyond the pre-rent',
   about:
@@ -146,7 +146,7 @@ export const proposals: typeof zh.proposals = {
   excess: 'Excess',
   sinceChange: (month) =>
     `Only the months from ${month} count. Earlier ones had another owner or project company.`,
-  heldUntilApart: 'Held until proposed apart',
+  untilProposedApart: 'Held until proposed apart',
   crossesPeriods: (amount) =>
     `${amount} of it concerns another owner or project company. The partner must propose the months apart`,
   early: 'Not due yet',

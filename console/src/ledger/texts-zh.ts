@@ -109,7 +109,7 @@ export const verifying = {
 };
 
 export const deductions = {
-  held: '暂缓：抵扣超过预付租金',
+  exceedPreRent: '暂缓：抵扣超过预付租金',
   approve: '批准抵扣',
   title: '批准超过预付租金的抵扣',
   about:
@@ -138,7 +138,7 @@ export const proposals = {
   rest: '本账单待付',
   excess: '超出我方账面',
   sinceChange: (month: string) => `只计算${month}起的账期。此前是另一位户主或另一个项目公司。`,
-  heldUntilApart: '暂缓，待分开拟付',
+  untilProposedApart: '暂缓，待分开拟付',
   crossesPeriods: (amount: string) =>
     `其中 ${amount} 涉及其他户主或项目公司的租金，请合作方按账期分开填写拟付租金`,
   early: '尚未到期',

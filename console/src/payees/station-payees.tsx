@@ -46,7 +46,7 @@ function OwnerPayees({ platformStationId, owner }: { platformStationId: string; 
   const newest = versions.find(({ status }) => status !== 'REJECTED');
   const notices: Partial<Record<BankAccount['status'], string>> = {
     WAITING: words.ofStation.waits,
-    HELD: words.ofStation.held,
+    HELD: words.ofStation.suspended,
   };
   const notice = newest && (inForceId === null ? words.ownerUnclearAbout : notices[newest.status]);
   return (

@@ -104,7 +104,7 @@ export const bankAccounts: typeof zh.bankAccounts = {
     none: 'There is no payee yet.',
     waits:
       'An account waits for approval. Until it is approved or rejected, no account of this owner is paid.',
-    held: 'The account is held. Change it, or let another person free it.',
+    suspended: 'The account is held. Change it, or let another person free it.',
     ofNobody: 'These versions do not count, because their change of owner was undone',
   },
   ofImport: {

@@ -87,7 +87,7 @@ export const bankAccounts = {
     unnamed: '未登记姓名的户主',
     none: '还没有收款账户。',
     waits: '有账户等待批准。批准或驳回之前，不向该户主的账户付款。',
-    held: '账户已暂停。请变更账户，或由另一人恢复。',
+    suspended: '账户已暂停。请变更账户，或由另一人恢复。',
     ofNobody: '过户已撤销，以下记录不再生效',
   },
   ofImport: {

@@ -135,7 +135,7 @@ export const payments: typeof zh.payments = {
     again: 'Submit again',
     releasing: (count) => `Taking back ${bills(count)}`,
     released: (count) => `${bills(count)} can be selected again`,
-    nothingHeld: 'No bill is left in an order',
+    nothingLocked: 'No bill is left in an order',
     cancelled: 'Cancelled. Nothing was paid',
     done: (order) => `Payment order ${order} is ready`,
     doneAbout: (count) =>
@@ -148,7 +148,7 @@ export const payments: typeof zh.payments = {
     bills: 'Bills',
     amount: 'Amount',
     paid: 'Paid',
-    held: 'Bills without a result',
+    withoutResult: 'Bills without a result',
     toAudit: 'The payment order waits for its audit.',
     toAuditByOther: 'You submitted it, so another clerk must audit it.',
     toList: 'The audit was passed. Next, make the payment list and give it to the treasury.',

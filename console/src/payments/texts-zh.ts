@@ -130,7 +130,7 @@ export const payments = {
     again: '重新提交',
     releasing: (count: string) => `正在撤回 ${count} 张账单`,
     released: (count: string) => `${count} 张账单都可以重新选择`,
-    nothingHeld: '没有账单留在付款单中',
+    nothingLocked: '没有账单留在付款单中',
     cancelled: '已取消，没有付款',
     done: (order: string) => `付款单 ${order} 已生成`,
     doneAbout: (count: string) =>
@@ -143,7 +143,7 @@ export const payments = {
     bills: '账单',
     amount: '金额',
     paid: '已付',
-    held: '尚无结果的账单',
+    withoutResult: '尚无结果的账单',
     toAudit: '付款单等待审核。',
     toAuditByOther: '付款单由您提交，请由其他财务人员审核。',
     toList: '审核通过。下一步：生成付款清单，交给出纳。',

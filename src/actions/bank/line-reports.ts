@@ -157,7 +157,7 @@ async function reportsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> 
     Map.groupBy(failed, (one) => one.amount),
     Map.groupBy(nameless, (one) => one.amount),
   ];
-  // Of two equal failures with one credit, either may have been paid, so both are held.
+  // Of two equal failures with one credit, either may have been paid, so both wait for a clerk.
   const isBack = ({ isFailed, amount }: SentTransfer) =>
     isFailed && (areAllBack || failedBy.get(amount)!.length <= (namelessBy.get(amount)?.length ?? 0));
   return transfers

@@ -155,11 +155,11 @@ async function listRejectionsInOrders(
       requested.partnerQueryStatus === 'UNQUALIFIED' &&
       !alreadyHasVerdict(bills.get(requested.partnerBillId)!, requested),
   );
-  const held = await listBillsInOrders(
+  const inOrders = await listBillsInOrders(
     tx,
     rejections.map((requested) => requested.partnerBillId),
   );
-  return held.map((partnerBillId) => ({ kind: 'conflict', code: 'PAYMENT_LOCKED', partnerBillId }));
+  return inOrders.map((partnerBillId) => ({ kind: 'conflict', code: 'PAYMENT_LOCKED', partnerBillId }));
 }
 
 /** If a request has several faults, the first kind in this list decides the error code. */

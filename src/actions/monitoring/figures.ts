@@ -130,10 +130,10 @@ function remembered<Value>(readVersion: () => Promise<unknown>, read: () => Prom
 
 export async function readUnmatchedResults(
   db: Db,
-): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsHeld'>> {
+): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsOnHold'>> {
   return {
     unmatchedResults: (await sumOpenResults(db)).results,
-    paymentsHeld: (await findPaymentHold(db)) === null ? 0 : 1,
+    paymentsOnHold: (await findPaymentHold(db)) === null ? 0 : 1,
   };
 }
 

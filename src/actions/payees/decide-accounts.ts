@@ -13,13 +13,13 @@ import type { RefusedError } from '../../errors/errors.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
 import {
   decideIfWaiting,
-  freeIfHeld,
+  freeIfSuspended,
   getSealedNumber,
   holdIfApproved,
   listLiveVersions,
   listVersions,
   lockSubjects,
-  replaceIfApprovedOrHeld,
+  replaceIfApprovedOrSuspended,
   type StoredVersion,
 } from '../../store/payees/versions.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
@@ -74,7 +74,7 @@ export async function approveVersions(
   const all = [...renewed, ...versions.filter(({ status }) => status !== 'WAITING')];
   const obstacles = all.map(obstacleOf);
   const approved = all.filter((_, at) => obstacles[at] === null);
-  await replaceIfApprovedOrHeld(tx, idsOf(await listPredecessors(tx, approved)));
+  await replaceIfApprovedOrSuspended(tx, idsOf(await listPredecessors(tx, approved)));
   await decideIfWaiting(tx, idsOf(approved), 'APPROVED', approval.actor);
   await recordVersions(tx, 'APPROVE', approved, approval);
   return obstacles.filter((obstacle) => obstacle !== null);
@@ -121,8 +121,8 @@ export async function rejectVersions(
 
 /**
  * Stops payments to or from these versions, until a newer one is approved or another person frees them. Versions that
- * are held already, or were replaced, stay as they are. It locks the stations' guards, unless the caller has them.
- * @returns the ids of the versions that it has held
+ * are suspended already, or were replaced, stay as they are. It locks the stations' guards, unless the caller has them.
+ * @returns the ids of the versions that it has suspended
  */
 export async function holdPayees(tx: Transaction, ids: readonly string[], author: Author): Promise<string[]> {
   const approved = (await lockVersions(tx, ids)).filter(({ status }) => status === 'APPROVED');
@@ -146,8 +146,8 @@ export async function freeAccount(store: Store, id: string, author: Author): Pro
     const version = await lockVersion(tx, id);
     if (version.status !== 'HELD') throw refusals.wrongStatus(version.status);
     if (!namesUser(author.actor)) throw refusals.userNeeded();
-    if (isSamePerson(version.heldBy!, author.actor)) throw refusals.heldYourself();
-    await freeIfHeld(tx, id);
+    if (isSamePerson(version.heldBy!, author.actor)) throw refusals.suspendedYourself();
+    await freeIfSuspended(tx, id);
     await recordVersions(tx, 'FREE', [version], author);
   });
 }

@@ -54,7 +54,7 @@ export function enteredYourself(): RefusedError {
   });
 }
 
-export function heldYourself(): RefusedError {
+export function suspendedYourself(): RefusedError {
   return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
     en: 'You held this account, so you cannot free it. Ask another clerk.',
     zh: '该账户由您暂停，您不能恢复它。请由其他财务人员恢复。',

@@ -51,12 +51,12 @@ function hasOwner(version: StoredVersion, owners: Periods): boolean {
   return isOwners(version, changes);
 }
 
-/** A payee that counts for nobody is not held, because freeing it would not make it payable. */
+/** A payee that counts for nobody is not suspended, because freeing it would not make it payable. */
 export function payeesToHold({ stoppedPayees, unclearPayees }: AffectedPayees): StoredVersion[] {
   return stoppedPayees.filter((one) => !unclearPayees.includes(one));
 }
 
-/** A waiting version cannot be held. The new warning refuses an approval by a clerk who has looked before the change. */
+/** A waiting version cannot be suspended. The new warning refuses an approval by a clerk who has looked before the change. */
 export async function stopPayees(
   tx: Transaction,
   versions: readonly StoredVersion[],

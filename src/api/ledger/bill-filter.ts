@@ -27,7 +27,7 @@ export const partnerBillFilters = {
   verification: filter.oneOf(VERIFICATIONS, 'Only bills with this verification.'),
   paymentStatus: filter.oneOf(PAYMENT_STATUSES, 'Only bills in this payment status.'),
   // The start page divides a month's money into parts, such as paid, payable and not verified, and links to this
-  // list. A bill is "held" while a payment order has locked it.
+  // list.
   part: filter.oneOf(
     BILL_PARTS,
     'Only bills that this part of the month’s money counts; see GET /today. Held bills are in IN_PAYMENT, not in PAYABLE.',

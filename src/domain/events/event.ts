@@ -73,7 +73,7 @@ export const EVENT_TYPES = [...partnerEventSchema.options, ...companyEventSchema
 /** An event before it has its place in a feed. */
 export type EventContent<Event = FeedEvent> = Event extends FeedEvent ? Pick<Event, 'type' | 'data'> : never;
 
-/** Callbacks get these also while payments are held (HLD-1). */
+/** Callbacks get these also while payments are on hold (HLD-1). */
 export const NOT_ABOUT_PAYMENTS: readonly EventType[] = [
   'push.completed',
   'bills.rejected',

@@ -26,7 +26,7 @@ export interface MonthFigures {
   /** Pushed rows that were refused or have failed. */
   readonly failed: Bills;
   readonly pushesWithExceptions: number;
-  /** The bills that the pre-rent check holds, with their rent. */
+  /** The bills with the status `PRE_RENT_FAILED`, with their rent. Stored counts have this name. */
   readonly held: Bills;
   /** Payable bills without an approved payee or paying account. Missing in figures that an earlier release stored. */
   readonly lackingAccount?: Bills;

@@ -125,7 +125,7 @@ const PART_OF_STATUS: Readonly<Record<PaymentStatus, BillPart>> = {
 export interface BillsOfPart {
   readonly statuses: readonly PaymentStatus[];
   /** Whether a payment order has locked them; null if it does not matter. */
-  readonly held: boolean | null;
+  readonly inOrder: boolean | null;
   /** Whether their last payment failed; null if it does not matter. */
   readonly failed: boolean | null;
 }
@@ -136,9 +136,9 @@ export function billsOfPart(part: BillPart): BillsOfPart {
   const statuses = Object.entries(PART_OF_STATUS).flatMap(([status, statusPart]) =>
     statusPart === basePart ? [status as PaymentStatus] : [],
   );
-  if (basePart !== 'PAYABLE') return { statuses, held: null, failed: null };
-  if (part === 'IN_PAYMENT') return { statuses, held: true, failed: null };
-  return { statuses, held: false, failed: part === 'PAYMENT_FAILED' };
+  if (basePart !== 'PAYABLE') return { statuses, inOrder: null, failed: null };
+  if (part === 'IN_PAYMENT') return { statuses, inOrder: true, failed: null };
+  return { statuses, inOrder: false, failed: part === 'PAYMENT_FAILED' };
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * A version of a bank account: a household's payee, or the paying account of a project company (PYE-1). Holder, bank
- * and number are never changed. A payee's version is added, decided or held only under the guard of its station.
+ * and number are never changed. A payee's version is added, decided or suspended only under the guard of its station.
  */
 import { defineEntity } from '@mikro-orm/core';
 import type { AccountKind, AccountStatus } from '../../domain/payees/bank-account.ts';

@@ -38,7 +38,7 @@ export const PaymentHold = defineEntity({
   tableName: 'payment_hold',
   properties: {
     id: p.tinyint().unsigned().primary().autoincrement(false),
-    /** Null: payments are not held. The next four columns then describe the last hold. */
+    /** Null: payments are not on hold. The next four columns then describe the last hold. */
     cause: text(16).$type<HoldCause>().nullable(),
     missingSince: instant().nullable(),
     heldTime: instant().nullable(),

@@ -38,7 +38,7 @@ const IS_DUE = sql`${d.state} = 'PENDING'
   AND (${d.nextTime} <= NOW(3) OR ${d.nextTime} > ${after(2 * RETRY_DELAY_MAX_MS)})`;
 
 /** The condition that no hold of payments keeps the delivery back (HLD-1). */
-async function isNotHeld(db: Db): Promise<Statement> {
+async function isNotOnHold(db: Db): Promise<Statement> {
   if ((await findPaymentHold(db)) === null) return sql`TRUE`;
   return sql`(SELECT ${e.type} FROM ${e} WHERE ${e.id} = ${d.publishedEventId}) IN (${NOT_ABOUT_PAYMENTS})`;
 }
@@ -59,7 +59,7 @@ export async function countWaitingDeliveries(db: Db) {
                COALESCE(TIMESTAMPDIFF(SECOND, MIN(${d.startTime}), NOW(3)), 0) ${AS.numeric('oldestS')}
           FROM ${c} LEFT JOIN ${d} FORCE INDEX (idx_delivery_due)
             ON ${d.callbackId} = ${c.id} AND ${d.state} = 'PENDING'
-           AND ${await isNotHeld(db)}
+           AND ${await isNotOnHold(db)}
          GROUP BY ${c.id}`,
   );
 }
@@ -78,7 +78,7 @@ export async function beginAttempt(tx: Db, callbackId: string, leaseMs: number):
   const due = await tx.maybeOne(
     sql`SELECT ${pick(d, 'id', 'publishedEventId', 'attempts')},
                TIMESTAMPDIFF(SECOND, ${d.startTime}, NOW(3)) ${AS.numeric('ageSeconds')}
-          FROM ${d} FORCE INDEX (idx_delivery_due) WHERE ${d.callbackId} = ${callbackId} AND ${IS_DUE} AND ${await isNotHeld(tx)}
+          FROM ${d} FORCE INDEX (idx_delivery_due) WHERE ${d.callbackId} = ${callbackId} AND ${IS_DUE} AND ${await isNotOnHold(tx)}
          ORDER BY ${d.nextTime}, ${d.id} LIMIT 1`,
   );
   if (due === null) return null;

@@ -123,7 +123,7 @@ export function clearHold(tx: Transaction): Promise<void> {
   return changeRow(tx, 'ending the hold of payments', assign(h, { cause: null }));
 }
 
-/** If payments are held already, data is missing since the earlier of the two times. */
+/** If payments are on hold already, data is missing since the earlier of the two times. */
 async function writeHold(tx: Transaction, { cause, actor = SYSTEM, ...given }: NewHold): Promise<void> {
   const before = (await lockRow(tx))!;
   const times = [before.cause && instantOrNull(before.missingSince), given.missingSince?.toISOString()];

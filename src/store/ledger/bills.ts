@@ -43,8 +43,8 @@ import {
 import { bookedCompanyIdOf } from '../stations/periods.ts';
 import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
 import { DIFFERENCE_AMOUNTS, hasComparison, joinBillOf } from './difference-of-bill.ts';
-import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { holderColumns, joinHolder } from './holders.ts';
+import { hasFailedPayment, isInOrder } from './in-order-or-failed.ts';
 import { verdictMarkColumns } from './verdict-marks.ts';
 import { STATE_HASH } from './verifications.ts';
 import { lacksProposalColumn } from './worth.ts';
@@ -245,15 +245,15 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
   ];
 }
 
-/** `held`: an order has locked the bill. `failed`: its last payment failed. Null means that it does not matter. */
+/** `failed`: its last payment failed. Null means that it does not matter. */
 function filtersOfPart(part: BillPart) {
-  const { statuses, held, failed } = billsOfPart(part);
+  const { statuses, inOrder, failed } = billsOfPart(part);
   const mustBe = (isTrue: boolean, condition: Statement) => (isTrue ? condition : sql`NOT ${condition}`);
   return [
     sql`${partnerBill.paymentStatus} IN (${statuses})`,
     // Few payments fail, so this condition comes first.
     failed === null ? null : mustBe(failed, hasFailedPayment(partnerBill.id)),
-    held === null ? null : mustBe(held, isHeld(partnerBill.id)),
+    inOrder === null ? null : mustBe(inOrder, isInOrder(partnerBill.id)),
   ];
 }
 

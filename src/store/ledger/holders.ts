@@ -21,7 +21,7 @@ interface HolderColumns {
   readonly holderId: string | null;
   readonly holderNo: string | null;
   readonly holderUserId: string | null;
-  readonly heldSince: string | null;
+  readonly lockedSince: string | null;
 }
 
 export interface Holder {
@@ -34,7 +34,7 @@ export interface Holder {
 
 export const holderColumns: Statement<HolderColumns> = sql`
   ${lock.paymentOrderId.as('holderId')}, ${order.orderNo.as('holderNo')}, ${order.createUserId.as('holderUserId')},
-  ${lock.createTime.as('heldSince')}`;
+  ${lock.createTime.as('lockedSince')}`;
 
 /** Until its release, a lock has the unique key `station:month`. So the join finds at most one. */
 export function joinHolder(platformStationId: Statement, month: Statement): Statement {
@@ -49,7 +49,7 @@ export function withHolder<Row extends HolderColumns>({
   holderId,
   holderNo,
   holderUserId,
-  heldSince,
+  lockedSince,
   ...rest
 }: Row): Omit<Row, keyof HolderColumns> & { readonly heldBy: Holder | null } {
   const heldBy =
@@ -59,7 +59,7 @@ export function withHolder<Row extends HolderColumns>({
           paymentOrderId: holderId,
           orderNo: holderNo,
           creatorUserId: holderUserId,
-          since: isoInstant(heldSince!),
+          since: isoInstant(lockedSince!),
         };
   return { ...rest, heldBy };
 }

@@ -15,7 +15,7 @@ import { BillLock } from '../entities/payment.ts';
 import { PaymentFailure } from '../entities/payment-result.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { SelectionSessionTable } from '../entities/selection.ts';
-import { hasFailedPayment, isHeld } from '../ledger/held-or-failed.ts';
+import { hasFailedPayment, isInOrder } from '../ledger/in-order-or-failed.ts';
 import { billedAmountOf } from '../ledger/worth.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
@@ -136,7 +136,7 @@ async function readFailedPayments(db: Db, month: string): Promise<Bills> {
             FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure} FORCE INDEX (idx_payment_failure_month)
                     WHERE ${failure.billYearMonth} = ${month}) failed_bills
             STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${failedBills.partnerBillId}
-           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isHeld(monthBill.id)}`,
+           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isInOrder(monthBill.id)}`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
 }

@@ -32,7 +32,7 @@ export interface AccountFilter {
   readonly sameNumberAs: string | null;
 }
 
-/** An owner has at most one approved or held version. */
+/** An owner has at most one approved or suspended version. */
 const JOIN_REPLACED = sql`LEFT JOIN ${replaced} FORCE INDEX (idx_bank_account_subject)
   ON ${v.status} = 'WAITING' AND ${replaced.kind} = ${v.kind} AND ${replaced.subjectId} = ${v.subjectId}
  AND ${replaced.ownerId} = ${v.ownerId} AND ${replaced.status} IN ('APPROVED', 'HELD')`;

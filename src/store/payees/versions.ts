@@ -72,7 +72,7 @@ export function decideIfWaiting(
   return changeStatus(db, ids, ['WAITING'], set);
 }
 
-export function replaceIfApprovedOrHeld(db: Db, ids: readonly string[]): Promise<void> {
+export function replaceIfApprovedOrSuspended(db: Db, ids: readonly string[]): Promise<void> {
   return changeStatus(db, ids, ['APPROVED', 'HELD'], sql`${v.status} = 'REPLACED', ${v.heldBy} = NULL`);
 }
 
@@ -80,7 +80,7 @@ export function holdIfApproved(db: Db, ids: readonly string[], actor: string): P
   return changeStatus(db, ids, ['APPROVED'], sql`${v.status} = 'HELD', ${v.heldBy} = ${actor}`);
 }
 
-export function freeIfHeld(db: Db, id: string): Promise<void> {
+export function freeIfSuspended(db: Db, id: string): Promise<void> {
   return changeStatus(db, [id], ['HELD'], sql`${v.status} = 'APPROVED', ${v.heldBy} = NULL`);
 }
 

@@ -1,14 +1,14 @@
 /** The bills of partners' stations, as the preview of a change of number shows them (NUM-2). */
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
-import { isHeld } from '../ledger/held-or-failed.ts';
+import { isInOrder } from '../ledger/in-order-or-failed.ts';
 import { AS, alias, pick, type RowOf, sql } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
 
 const COLUMNS = sql`${pick(account, 'partnerStationNo')}, ${pick(bill, 'billYearMonth', 'paymentStatus')},
-  ${isHeld(bill.id)} ${AS.numeric('isInOrder')}`;
+  ${isInOrder(bill.id)} ${AS.numeric('isInOrder')}`;
 export type NumberedBill = RowOf<typeof COLUMNS>;
 
 /** Oldest first. */

@@ -46,7 +46,7 @@ export interface FigureParts {
   readonly stages: readonly StageFigures[];
   readonly pausedPartners: number;
   readonly unmatchedResults: number;
-  readonly paymentsHeld: 0 | 1;
+  readonly paymentsOnHold: 0 | 1;
   readonly largestBacklogs: readonly { readonly partner: string; readonly tasks: number }[];
   readonly inspection: {
     /** Unix time; null before the first inspection has ended. */
@@ -174,7 +174,7 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
   {
     name: 'rooftally_payments_held',
     help: '1 while all payments are held, after a restore or on request',
-    samplesOf: ({ paymentsHeld }) => (paymentsHeld === undefined ? undefined : [[paymentsHeld]]),
+    samplesOf: ({ paymentsOnHold }) => (paymentsOnHold === undefined ? undefined : [[paymentsOnHold]]),
   },
   {
     name: 'rooftally_innodb_history_length',

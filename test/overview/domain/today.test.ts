@@ -9,7 +9,7 @@ import { BILL_PARTS, billsOfPart, partsOf, sumOfBills } from '../../../src/domai
 
 describe('domain: the parts of a month', () => {
   const none = { bills: 0, amount: '0.00' };
-  const nothingHeld = { inPayment: none, paymentFailed: none };
+  const nothingLocked = { inPayment: none, paymentFailed: none };
   const linesOf = (parts: ReturnType<typeof partsOf>) =>
     parts.map((part) => `${part.code} ${part.bills} ${part.amount}`);
 
@@ -27,7 +27,7 @@ describe('domain: the parts of a month', () => {
   ] as const)
     it(`CON-6 ${paymentStatus}: the bills count in one part, and their rent is divided`, () => {
       const group = { paymentStatus, bills: 3, rent: '100.00', paid: '10.00', payable };
-      expect(linesOf(partsOf([group], nothingHeld, none))).to.deep.equal(lines);
+      expect(linesOf(partsOf([group], nothingLocked, none))).to.deep.equal(lines);
     });
 
   it('ACC-8 CON-6 bills in payment and failed payments are taken out of the payable ones; bills without rent are shown', () => {
@@ -66,7 +66,7 @@ describe('domain: the parts of a month', () => {
       paid: '0.00',
       payable: '0.00',
     }));
-    const parts = partsOf(groups, nothingHeld, { bills: 1, amount: '0.05' });
+    const parts = partsOf(groups, nothingLocked, { bills: 1, amount: '0.05' });
     expect(parts.map((part) => part.code)).to.deep.equal([
       'PAID',
       'PAYABLE',

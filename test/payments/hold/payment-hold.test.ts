@@ -76,7 +76,7 @@ describe('the hold of payments', function () {
 
     await backup.restore();
     expect(await cause()).to.equal('LOADED_DUMP');
-    expect((await readUnmatchedResults(t.world.store)).paymentsHeld).to.equal(1);
+    expect((await readUnmatchedResults(t.world.store)).paymentsOnHold).to.equal(1);
     const session = await ask(t.world, '/payment-sessions', {
       partnerOrgId: unordered.partnerOrgId,
       months: QUARTER,

@@ -16,7 +16,7 @@ const BILL = {
   paid: '0.00',
   paidTime: '2026-02-01T02:00:00.000Z',
   hasResult: false,
-  isHeld: true,
+  isLocked: true,
   isExcluded: false,
 };
 type BillState = typeof BILL;
@@ -52,13 +52,13 @@ function rowOf(cells: Cells, unread: string[] = []): ResultRow {
 
 /** For each row of a file about one bill of 100.00: the code of its refusal, `known`, or the result that is booked. */
 function judgeRows(rows: ResultRow[], state: Partial<BillState> = {}, file: Partial<ResultFile> = {}) {
-  const { paid, paidTime: time, hasResult, isHeld, isExcluded } = { ...BILL, ...state };
+  const { paid, paidTime: time, hasResult, isLocked, isExcluded } = { ...BILL, ...state };
   const failure = { eventId: 'E', time, reason: null, isReturn: false, tookPaymentBack: false };
   const history = {
     payments: paid === '0.00' ? [] : [{ eventId: 'E', amount: paid, time, takenBack: null }],
     failures: hasResult && paid === '0.00' ? [failure] : [],
   };
-  const closedBecause = isHeld && !isExcluded ? null : 'BILL_NOT_HELD';
+  const closedBecause = isLocked && !isExcluded ? null : 'BILL_NOT_HELD';
   const reports = reportsOfUnreported(history, []);
   const payment = {
     amount: '100.00',
@@ -198,11 +198,11 @@ describe('payments: a row in a file of payment results', () => {
   const cases: readonly [string, Partial<BillState>, string, string][] = [
     ['paid and still locked', { hasResult: true, paid: '100.00' }, 'known', DIFFERS],
     ['failed and still locked', { hasResult: true }, DIFFERS, 'known'],
-    ['paid in full', { hasResult: true, isHeld: false, paid: '100.00' }, 'known', DIFFERS],
-    ['paid in part', { hasResult: true, isHeld: false, paid: '1.00' }, DIFFERS, DIFFERS],
-    ['failed or reversed', { hasResult: true, isHeld: false }, DIFFERS, 'known'],
+    ['paid in full', { hasResult: true, isLocked: false, paid: '100.00' }, 'known', DIFFERS],
+    ['paid in part', { hasResult: true, isLocked: false, paid: '1.00' }, DIFFERS, DIFFERS],
+    ['failed or reversed', { hasResult: true, isLocked: false }, DIFFERS, 'known'],
     ['excluded and still locked', { isExcluded: true }, 'BILL_NOT_LOCKED', 'BILL_NOT_LOCKED'],
-    ['without a lock', { isHeld: false }, 'BILL_NOT_LOCKED', 'BILL_NOT_LOCKED'],
+    ['without a lock', { isLocked: false }, 'BILL_NOT_LOCKED', 'BILL_NOT_LOCKED'],
   ];
   for (const [state, bill, payment, failure] of cases)
     it(`PAY-10 DEC-13 DEC-26 for a bill that is ${state}, a payment is ${payment} and a failure is ${failure}`, () => {

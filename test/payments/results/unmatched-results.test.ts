@@ -145,7 +145,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await outcome()).to.include({ code: 'RESULT_UNMATCHED', actor: 'CLERK' });
     expect(await readUnmatchedResults(world.store)).to.deep.equal({
       unmatchedResults: before + 1,
-      paymentsHeld: 0,
+      paymentsOnHold: 0,
     });
     const { attention } = (await world.plane.ask('GET', '/today')).body;
     expect(attention[0]).to.include({ code: 'RESULTS_UNMATCHED', count: before + 1 });

@@ -1,4 +1,4 @@
-/** Says above every page that payments are held (HLD-3). */
+/** Says above every page that payments are on hold (HLD-3). */
 import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
 import { useMatch } from 'react-router';
@@ -18,7 +18,7 @@ export function HoldBanner() {
       type="warning"
       showIcon
       style={{ maxWidth: 1320, margin: '0 auto 14px' }}
-      title={`${words.held} · ${words.causes[hold.cause]}`}
+      title={`${words.onHold} · ${words.causes[hold.cause]}`}
       action={
         <LinkButton to="/payment-hold" size="small">
           {words.whatToDo}

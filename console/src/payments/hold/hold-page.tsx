@@ -34,18 +34,18 @@ export function HoldPage() {
   const query = useQuery({ ...showPaymentHoldOptions(), staleTime: 0 });
   return (
     <Page title={words.title} about={words.about}>
-      <Loaded query={query}>{({ hold }) => (hold === null ? <NotHeld /> : <Held hold={hold} />)}</Loaded>
+      <Loaded query={query}>{({ hold }) => (hold === null ? <NoHold /> : <OnHold hold={hold} />)}</Loaded>
     </Page>
   );
 }
 
-function NotHeld() {
+function NoHold() {
   const { paymentHold: words } = useTexts();
   const [since, setSince] = useState('');
   const id = useId();
   const missing = since === '' ? {} : { missingSince: instantOf(dayjs(since)) };
   return (
-    <Step title={words.notHeld} about={words.whenToHold}>
+    <Step title={words.noHold} about={words.whenToHold}>
       <div>
         <ActionButton
           role="admin"
@@ -71,7 +71,7 @@ function NotHeld() {
   );
 }
 
-function Held({ hold }: { hold: NonNullable<PaymentHold['hold']> }) {
+function OnHold({ hold }: { hold: NonNullable<PaymentHold['hold']> }) {
   const { paymentHold: words } = useTexts();
   const formats = useFormats();
   const query = useQuery({ ...showHoldItemsOptions(), staleTime: 0 });
@@ -80,7 +80,7 @@ function Held({ hold }: { hold: NonNullable<PaymentHold['hold']> }) {
       <Alert
         type="warning"
         showIcon
-        title={`${words.held} · ${words.causes[hold.cause]}`}
+        title={`${words.onHold} · ${words.causes[hold.cause]}`}
         description={
           <>
             {hold.missingSince && <div>{words.missingSince(formats.time(hold.missingSince))}</div>}

@@ -7,9 +7,9 @@ export const paymentHold: typeof zh.paymentHold = {
   title: 'Payment hold',
   about:
     'After a restore, paid months may look unpaid. So nothing is submitted, no list or bank file is given out, and no callback about payments is sent, until the books have all payments of the bank.',
-  held: 'All payments are held',
+  onHold: 'All payments are held',
   whatToDo: 'What to do',
-  notHeld: 'Payments are not held.',
+  noHold: 'Payments are not held.',
   whenToHold:
     'Hold them if data may be missing, for example after a disk or a machine was set back to a snapshot.',
   hold: 'Hold payments',

@@ -83,7 +83,7 @@ function Order({ order }: { order: PaymentOrderDetail }) {
           { key: 'amount', label: paymentList.submitted, children: <Amount value={order.submittedAmount} /> },
           { key: 'approved', label: paymentList.approved, children: <Amount value={order.approvedAmount} /> },
           { key: 'paid', label: payments.order.paid, children: <Amount value={order.paidAmount} /> },
-          { key: 'held', label: payments.order.held, children: formats.count(order.locks.held) },
+          { key: 'locked', label: payments.order.withoutResult, children: formats.count(order.locks.held) },
           { key: 'creator', label: words.creator, children: order.creatorUserId },
           { key: 'created', label: words.created, children: formats.time(order.createTime) },
           { key: 'months', label: labels.month, children: order.months.join(', ') || '–' },

@@ -1,5 +1,5 @@
 /**
- * Bills that are held back because another partner was paid for the same station and month. A clerk can approve their
+ * Bills that cannot be selected because another partner was paid for the same station and month. A clerk can approve their
  * payment here.
  */
 import { useInfiniteQuery } from '@tanstack/react-query';
@@ -41,7 +41,7 @@ export function ApprovalsPage() {
         />
       </div>
       <Heading>{words.waiting}</Heading>
-      <HeldBackBills partnerOrgId={filters.partnerOrgId} stationSelection={filters.stationSelection} />
+      <BillsPaidToAnother partnerOrgId={filters.partnerOrgId} stationSelection={filters.stationSelection} />
       <Heading>{words.given}</Heading>
       <div className="filters">
         <ChoiceField
@@ -97,7 +97,7 @@ function nameOf({ householdName, partnerStationNo }: HeldBackBill | ListedDouble
   return householdName ?? partnerStationNo ?? '';
 }
 
-function HeldBackBills({
+function BillsPaidToAnother({
   partnerOrgId,
   stationSelection,
 }: {

@@ -166,11 +166,13 @@ function LeftOut({ session, title }: { session: PaymentSessionDetail; title: str
   );
 }
 
-/** A submit without a published order must release its bill locks. Shows how many are still held. */
+/** A submit without a published order must release its bill locks. Shows how many are still live. */
 function Locks({ session: { locks } }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const { submit: words } = payments;
   const formats = useFormats();
   if (locks.held > 0) return <div>{words.releasing(formats.count(locks.held))}</div>;
-  return <div>{locks.released > 0 ? words.released(formats.count(locks.released)) : words.nothingHeld}</div>;
+  return (
+    <div>{locks.released > 0 ? words.released(formats.count(locks.released)) : words.nothingLocked}</div>
+  );
 }

@@ -32,7 +32,7 @@ import { type Decision, decideReports } from '../results/decide-reports.ts';
 
 const REPORTS_PER_REQUEST = 100;
 
-export const NOT_HELD = refuse('PAYMENTS_NOT_HELD', { en: 'Payments are not held.', zh: '付款未暂停。' });
+export const NOT_ON_HOLD = refuse('PAYMENTS_NOT_HELD', { en: 'Payments are not held.', zh: '付款未暂停。' });
 
 interface ReportPlan extends LostPaymentPlan {
   /** The report of a statement's line that repeats the payment. */
@@ -41,17 +41,17 @@ interface ReportPlan extends LostPaymentPlan {
 
 export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<ReportPlan> {
   const named = await listReportsNamedLike(db, findReferences(report.namedAs!)[0] ?? report.namedAs!);
-  const held = (await listHolds(db, [report.id])).map((one) => one.platformStationId);
+  const suspected = (await listHolds(db, [report.id])).map((one) => one.platformStationId);
   // The payee may have been lost too, and entered again since the report came.
-  const payees = await listPayeesEndingIn(db, held.length === 0 ? [report.accountLastFour ?? ''] : []);
+  const payees = await listPayeesEndingIn(db, suspected.length === 0 ? [report.accountLastFour ?? ''] : []);
   const entered = payees.flatMap(({ holder, subjectId }) => (holder === report.holder ? subjectId : []));
-  const near = await listReportsBy(db, 'id', await listReportIdsOfStations(db, [...held, ...entered]));
+  const near = await listReportsBy(db, 'id', await listReportIdsOfStations(db, [...suspected, ...entered]));
   const plan = planLostPayment({
     report,
     others: [...named, ...near.filter((one) => mayBeSamePayment(one, report))].filter(
       ({ id }) => id !== report.id,
     ),
-    months: await listPayableMonths(db, [...held, ...entered]),
+    months: await listPayableMonths(db, [...suspected, ...entered]),
     missingSince: hold?.missingSince ?? null,
   });
   return {
@@ -76,7 +76,7 @@ export async function bookLostPayments(
   { afterId, takesOldest, ...decision }: BookingRequest,
 ): Promise<Step> {
   const hold = await findPaymentHold(store);
-  if (hold === null) throw NOT_HELD;
+  if (hold === null) throw NOT_ON_HOLD;
   const reports = await listUnknownReports(store, afterId, REPORTS_PER_REQUEST);
   const nextCursor = reports[REPORTS_PER_REQUEST - 1]?.id ?? null;
   const step: Step = { booked: 0, dismissed: 0, left: 0, refused: [], nextCursor };

@@ -1,4 +1,4 @@
-/** Keeps submits, lists and bank files back while payments are held (HLD-1). */
+/** Keeps submits, lists and bank files back while payments are on hold (HLD-1). */
 
 import { HOLD_CAUSE_WORDS } from '../../../domain/payments/hold/payment-hold.ts';
 import type { Db } from '../../../store/db.ts';
@@ -11,7 +11,7 @@ export async function requireNoHold(db: Db): Promise<void> {
   if (hold === null) return;
   const { en, zh } = HOLD_CAUSE_WORDS[hold.cause];
   throw refuse('PAYMENTS_HELD', {
-    en: `All payments are held. ${en}, so paid months may look unpaid. Follow the console’s page “Payment hold”; then an admin resumes payments.`,
+    en: `All payments are on hold. ${en}, so paid months may look unpaid. Follow the console’s page “Payment hold”; then an admin resumes payments.`,
     zh: `全部付款已暂停：${zh}，已付的账期可能显示为未付。请按“付款暂停”页面的步骤核对，再由管理员恢复付款。`,
   });
 }

@@ -7,14 +7,14 @@ import { hasRunningBankImport } from '../../../store/payments/hold/recovery.ts';
 import { countUnknownReports } from '../../../store/payments/results/reports.ts';
 import type { Store } from '../../../store/transaction.ts';
 import { refuse } from '../refusals.ts';
-import { NOT_HELD } from './lost-payments.ts';
+import { NOT_ON_HOLD } from './lost-payments.ts';
 
 /** @throws RefusedError `PAYMENTS_NOT_HELD`, `IMPORT_RUNNING`, `UNKNOWN_PAYMENTS_WAIT` */
 export function resumePayments(store: Store, actor: string, reason: string): Promise<void> {
   return store.transaction('resume payments', async (tx) => {
     await noticeLoadedDump(tx);
     const hold = await findPaymentHold(tx);
-    if (hold === null) throw NOT_HELD;
+    if (hold === null) throw NOT_ON_HOLD;
     if (await hasRunningBankImport(tx))
       throw refuse('IMPORT_RUNNING', {
         en: 'A file of the bank is still being imported. Wait until it has ended.',

@@ -77,7 +77,7 @@ async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): P
   const isOld = await isListBeforeHold(tx, batches[0]!.paymentOrderVersionId);
   for (const batch of batches) {
     const bills = await listBillsOfBatch(tx, batch);
-    if (isOld || batch.downloads > 0 || bills.some((bill) => bill.isAnswered || bill.isHeld))
+    if (isOld || batch.downloads > 0 || bills.some((bill) => bill.isAnswered || bill.hasOpenReport))
       warned.push(batch);
     for (const { stoppedStationNo } of bills) if (stoppedStationNo !== null) stopped.add(stoppedStationNo);
   }

@@ -207,11 +207,11 @@ async function sortBills(
     await findLateConcerns(tx, order, version, unchanged, passedProposals),
     (one) => one.orderBillId,
   );
-  const isHeld = ({ partnerBillId, orderBillId }: BillToList) =>
+  const failsProposalCheck = ({ partnerBillId, orderBillId }: BillToList) =>
     stopped.has(partnerBillId) || changes.has(orderBillId) || late.has(orderBillId);
   const { toPay = [], others = [] } = Object.groupBy(
     locked.filter((bill) => !excluded.has(bill.orderBillId)),
-    (bill) => (Number(bill.isToPay) === 1 && !isHeld(bill) ? 'toPay' : 'others'),
+    (bill) => (Number(bill.isToPay) === 1 && !failsProposalCheck(bill) ? 'toPay' : 'others'),
   );
   const leftOffNow = [...(await readHistories(tx, others))]
     .filter(([, { payments, failures }]) => payments.length + failures.length === 0)

@@ -17,7 +17,7 @@ import { PaymentOrderVersion } from '../../../store/entities/payment.ts';
 import {
   activateReserved,
   type KeptBill,
-  listHeldOrderBills,
+  listBillsWithLiveLocks,
   listKeptBills,
   relabelLocks,
 } from '../../../store/payments/locks/lock-activation.ts';
@@ -34,7 +34,7 @@ import { followPayments } from '../../ledger/move-to-companies.ts';
 import type { Submit } from '../orders/submit-context.ts';
 import { beginPhase } from '../orders/submit-context.ts';
 import { createPhaseTask } from '../orders/submit-task.ts';
-import { addHeldLocks } from '../selection/session-figures.ts';
+import { addLiveLocks } from '../selection/session-figures.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
@@ -72,7 +72,7 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
   const kept = await listKeptBills(tx, version.id, progress.lastItemId, locksMax);
   if (kept.length > 0) {
     await moveKeptLocks(tx, submit, earlier, kept);
-    await addHeldLocks(tx, version.sessionId, kept.length);
+    await addLiveLocks(tx, version.sessionId, kept.length);
     return saveProgress(tx, task, submit, {
       lastItemId: kept.at(-1)!.platformStationId,
       processed: kept.length,
@@ -140,7 +140,7 @@ async function finish(
 ): Promise<TaskResult> {
   const { version, session, progress } = submit;
   // The kept locks have moved, so the earlier version now holds only bills that the revision has removed.
-  const removed = earlier === null ? [] : await listHeldOrderBills(tx, earlier);
+  const removed = earlier === null ? [] : await listBillsWithLiveLocks(tx, earlier);
   session.move(version, 'PUBLISHED_LOCK_SYNCING', 'PUBLISHED');
   // The phase ends before the releases are requested. Until then, releases from the earlier version are refused
   // (LCK-3).

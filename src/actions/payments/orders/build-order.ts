@@ -24,7 +24,7 @@ import { markChangedInRevision } from '../../../store/payments/orders/kept-accou
 import { keepOrderApprovals } from '../../../store/payments/orders/order-approvals.ts';
 import { keepNames } from '../../../store/payments/orders/order-bill-names.ts';
 import {
-  countHeldBills,
+  countVersionLocks,
   insertKeptBills,
   insertReservedBills,
   insertReservedLocks,
@@ -42,7 +42,7 @@ import { checkStations, type JudgedBill } from '../../ledger/check-stations.ts';
 import { recheckStations } from '../../ledger/recheck-stations.ts';
 import { postponeWhileReleasing } from '../locks/unfinished-releases.ts';
 import { findWorkUnderWay } from '../selection/find-work-under-way.ts';
-import { addHeldLocks, changeChosenBills } from '../selection/session-figures.ts';
+import { addLiveLocks, changeChosenBills } from '../selection/session-figures.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
 import { createPhaseTask } from './submit-task.ts';
@@ -120,7 +120,7 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   const droppedIds = drops.map((bill) => bill.partnerBillId);
   if (drops.length > 0)
     await changeChosenBills(tx, session, droppedIds, () => dropBills(tx, session.id, drops));
-  await addHeldLocks(tx, session.id, reserved.length);
+  await addLiveLocks(tx, session.id, reserved.length);
 
   // Rare: a bill was reserved with the approval of a second payment, which this order now uses.
   await markApprovalsUsed(
@@ -241,7 +241,7 @@ export async function requireAllBillsLocked(
   submit: Submit,
   expected: number | null = null,
 ): Promise<number> {
-  const { bills, reserved, kept } = await countHeldBills(
+  const { bills, reserved, kept } = await countVersionLocks(
     tx,
     submit.version,
     submit.order.currentPublishVersion,

@@ -88,7 +88,7 @@ export async function takeAuditResult(
     );
     const earlier = await listAudits(tx, version.id);
     const exclusions = [...earlier.flatMap((one) => one.exclusions), ...unqualifiedBills];
-    const excluded = await lockStillHeld(tx, version, exclusions);
+    const excluded = await lockBillsStillInOrder(tx, version, exclusions);
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
     if (plan?.status !== 'PENDING')
       throw refuse('NO_OPEN_AUDIT', {
@@ -161,17 +161,17 @@ function concernsChanged({ orderNo }: OrderRow): RefusedError {
 }
 
 /** A bill that the first approver has excluded may have left the order since. */
-async function lockStillHeld(
+async function lockBillsStillInOrder(
   tx: Transaction,
   version: VersionRow,
   exclusions: readonly Exclusion[],
 ): Promise<BillOfOrder[]> {
-  const held = await listLockedOrderBills(
+  const stillLocked = await listLockedOrderBills(
     tx,
     version,
     exclusions.map((bill) => bill.orderBillId),
   );
-  return lockOrderBills(tx, version.paymentOrderId, [...held]);
+  return lockOrderBills(tx, version.paymentOrderId, [...stillLocked]);
 }
 
 /** The next audit of these months shows them, even if a revision clears this approval (AUD-1). */

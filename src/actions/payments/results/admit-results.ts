@@ -60,8 +60,8 @@ export function admitResults(
     // A person may record results only after the order has passed its audit. A program need not wait for the audit.
     requireApproved(order, requester);
   }
-  const notHeld = paidOrFailed.find((one) => !one.isLocked || one.version.id !== version.id);
-  if (notHeld !== undefined) throw billNotLocked(version, notHeld.bill.orderBillId);
+  const notLocked = paidOrFailed.find((one) => !one.isLocked || one.version.id !== version.id);
+  if (notLocked !== undefined) throw billNotLocked(version, notLocked.bill.orderBillId);
   const excluded = paidOrFailed.find(({ isExcluded }) => isExcluded);
   if (excluded !== undefined) throw refuseExcluded(order, excluded.bill);
   for (const [at, result] of results.entries()) requireFitting(result, payments[at]!);

@@ -9,7 +9,7 @@ import { standingPayments } from '../../../domain/payments/results/result-histor
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
-import { findHeldOrderBillId } from '../../../store/payments/hold/recovery.ts';
+import { findLockedOrderBillId } from '../../../store/payments/hold/recovery.ts';
 import { listMonthStates } from '../../../store/payments/results/earlier-payments.ts';
 import {
   type BillWithOrder,
@@ -120,14 +120,14 @@ async function listTakingBills(db: Db, assignment: Assignment): Promise<BillWith
   const months = assignment.months.map((one) => one.billYearMonth);
   const listed = await listListedBills(db, assignment, months);
   if ((await findPaymentHold(db)) === null) return listed;
-  const heldIds: (string | null)[] = [];
+  const lockedIds: (string | null)[] = [];
   for (const month of months)
-    heldIds.push(await findHeldOrderBillId(db, assignment.platformStationId, month));
-  const held = await listOrdersOfBills(
+    lockedIds.push(await findLockedOrderBillId(db, assignment.platformStationId, month));
+  const inOrders = await listOrdersOfBills(
     db,
-    heldIds.filter((id) => id !== null),
+    lockedIds.filter((id) => id !== null),
   );
-  return [...listed, ...held.filter(({ partnerOrgId }) => partnerOrgId === assignment.partnerOrgId)];
+  return [...listed, ...inOrders.filter(({ partnerOrgId }) => partnerOrgId === assignment.partnerOrgId)];
 }
 
 /** A return goes to the last payment that stands, and anything else to the month's last list. */

@@ -36,8 +36,8 @@ export async function holdBlamedPayees(
 
 /**
  * For failures that were recorded before, for example from a file.
- * @returns the versions that it has held; the others were held or replaced already
- * @throws RefusedError `OTHER_ORDER_BILL`, `NO_FAILED_PAYMENT`, `NO_KEPT_PAYEE`; then nothing was held
+ * @returns the versions that it has suspended; the others were suspended or replaced already
+ * @throws RefusedError `OTHER_ORDER_BILL`, `NO_FAILED_PAYMENT`, `NO_KEPT_PAYEE`; then nothing was suspended
  */
 export function holdPayeesOfOrder(
   store: Store,

@@ -68,7 +68,7 @@ export async function* checkResults(
     ...survey,
     claimedBy,
     keys,
-    isHeld: (await findPaymentHold(db)) !== null,
+    arePaymentsOnHold: (await findPaymentHold(db)) !== null,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
     takesOtherHouseholds: findAnswer(OTHER_HOUSEHOLD_IN_RESULTS, statements.answers) === 'take',
     now: isoInstant((await readClock(db)).now),

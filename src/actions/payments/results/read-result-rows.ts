@@ -63,8 +63,8 @@ export interface Check extends RowSource {
   /** A person has answered that rows with another household's name belong to their stations (IMP-10). */
   readonly takesOtherHouseholds: boolean;
   readonly now: string;
-  /** Payments are held (HLD-4). */
-  readonly isHeld?: boolean;
+  /** See HLD-4. */
+  readonly arePaymentsOnHold?: boolean;
 }
 
 /** A row about a transfer has one for each bill. */
@@ -120,9 +120,9 @@ export async function readRows(
 }
 
 /** For a row that fits no payee. With the amount of a transfer, it may be one that has gone to another account. */
-function isOtherBusiness({ order, hasReferences, batch, isHeld }: Check, row: ResultRow): boolean {
+function isOtherBusiness({ order, hasReferences, batch, arePaymentsOnHold }: Check, row: ResultRow): boolean {
   // After a restore, the payee may be lost too (HLD-4).
-  if (row.byAccount === undefined || isHeld) return false;
+  if (row.byAccount === undefined || arePaymentsOnHold) return false;
   return order === null || (hasReferences && batch !== null && !batch.transfers.has(amountIn(row)));
 }
 
@@ -181,7 +181,8 @@ export function readRow(
     ...namesOf(row),
     wholeAmount: row.whole?.reported?.replace('-', '') ?? null,
   } as const;
-  const [namedAs] = check.isHeld && bill === null ? findReferences(row.unknownReference ?? '') : [];
+  const [namedAs] =
+    check.arePaymentsOnHold && bill === null ? findReferences(row.unknownReference ?? '') : [];
   const isUnanswered = reading.isPending || faults.includes(why.ALL_PAID_NOT_STATED);
   // No list holds the months of a lost transfer, and the bank may still pay it.
   if (isUnanswered && namedAs !== undefined) {

@@ -61,11 +61,16 @@ async function writeOfBills(
   if (requests.length === 0) return [];
   const { paymentOrderId, requester } = source;
   const misplaced = (await listEqualReports(tx, requests)).filter(({ status }) => status === 'OPEN');
-  const held = requests.flatMap(({ holds = [] }) =>
+  const suspectedStations = requests.flatMap(({ holds = [] }) =>
     holds.map((platformStationId) => ({ platformStationId })),
   );
   const ids = [...requests, ...misplaced].flatMap(({ orderBillId }) => orderBillId ?? []);
-  const payments = await lockPayments(tx, ids, paymentOrderId === null ? [] : [paymentOrderId], held);
+  const payments = await lockPayments(
+    tx,
+    ids,
+    paymentOrderId === null ? [] : [paymentOrderId],
+    suspectedStations,
+  );
   const owner = await findOrderOfFile(tx, source.fileDigest);
   const refusal =
     owner === null || owner.paymentOrderId === paymentOrderId ? null : fileOfOtherOrder(owner.orderNo);

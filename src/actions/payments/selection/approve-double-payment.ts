@@ -17,7 +17,7 @@ import {
   findBillToApprove,
   findLiveApproval,
   insertApproval,
-  isHeldOrPaid,
+  isInOrderOrPaid,
   withdrawApproval,
 } from '../../../store/payments/selection/double-payments.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
@@ -93,7 +93,7 @@ export async function withdrawDoublePaymentApproval(
     await lockGuards(tx, [{ key: platformStationGuard(beforeLock.platformStationId) }]);
     const before = await getApproval(tx, id);
     if (before.status === 'WITHDRAWN') return before;
-    if (before.status === 'USED' && (await isHeldOrPaid(tx, before)))
+    if (before.status === 'USED' && (await isInOrderOrPaid(tx, before)))
       throw inUse(before, await readOrderNo(tx, before.paymentOrderId!));
     await withdrawApproval(tx, id, command);
     await recheckStations(tx, [before]);

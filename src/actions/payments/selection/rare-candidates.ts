@@ -41,16 +41,16 @@ export async function findRareCandidates(
 
 /**
  * `reasonAgainst` compares the order that has locked a bill with the session's own order. The query has done that
- * already: `held` is 1 only for a lock that is not the session's own. So placeholders stand for both orders.
+ * already: `inAnotherOrder` is 1 only for a lock that is not the session's own. So placeholders stand for both orders.
  */
 const ANOTHER_ORDER = 'another order';
 const NO_OWN_ORDER = null;
 
 export function reasonOf({
-  held,
+  inAnotherOrder,
   ...bill
 }: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent' | 'rest'>): ReasonAgainst | null {
-  const lock = { lockOrderId: Number(held) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
+  const lock = { lockOrderId: Number(inAnotherOrder) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
   const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
   return reason === null ? null : codeOfReason(reason);
 }

@@ -2,7 +2,7 @@
  * Selects bills for payment in a session (DEC-11): by a filter, by their ids, or because the revised order has them.
  *
  * A request replaces the selection, adds to it or removes from it. Selecting locks no bill; the submit does that
- * (`start-submit.ts`). In the names of the store's functions, *named* bills are given by id, and *held* bills are those
+ * (`start-submit.ts`). In the names of the store's functions, *named* bills are given by id, and *own locked* bills are those
  * that the revised order has locked.
  */
 
@@ -24,8 +24,8 @@ import {
   listNamedBills,
   type NamedBill,
   selectFiltered,
-  selectHeld,
   selectNamed,
+  selectOwnLockedBills,
 } from '../../../store/payments/selection/session-bills.ts';
 import { findSession, type SessionRow } from '../../../store/payments/selection/sessions.ts';
 import { listCompaniesOfMonths } from '../../../store/stations/company-moves.ts';
@@ -112,7 +112,7 @@ async function select(
   if ('partnerBillIds' in bills) await selectByIds(tx, session, selecting, bills.partnerBillIds);
   else if ('orderBills' in bills) {
     if (selecting.ownLocks === null) throw noOrderBills();
-    await selectHeld(tx, session.id, selecting.ownLocks);
+    await selectOwnLockedBills(tx, session.id, selecting.ownLocks);
   } else if ('unpayable' in bills) throw onlyRemoved();
   else await selectFiltered(tx, selecting, { ...bills, months: monthsOf(session, bills.months) });
 }

@@ -108,7 +108,7 @@ function addGroups(groups: readonly ChosenGroup[]): ChosenGroup[] {
 }
 
 /** Called when a step of a submit has reserved locks, or has taken them over from the version before. */
-export async function addHeldLocks(tx: Transaction, sessionId: string, count: number): Promise<void> {
+export async function addLiveLocks(tx: Transaction, sessionId: string, count: number): Promise<void> {
   const key = selectionKey(sessionId);
   const stored = count === 0 ? null : await findSum<SelectionFigures>(tx, key, true);
   if (stored === null) return;

@@ -12,7 +12,7 @@ import {
 import { APPROVAL_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
 import { APPROVAL_STATUSES } from '../../../domain/payments/selection/reservation.ts';
 import { instantOrNull, isoInstant } from '../../../store/instant.ts';
-import { listHeldBackBills } from '../../../store/payments/selection/double-payment-lists.ts';
+import { listBillsPaidToAnother } from '../../../store/payments/selection/double-payment-lists.ts';
 import { type ApprovalRow, listApprovals } from '../../../store/payments/selection/double-payments.ts';
 import * as fields from '../../body-fields.ts';
 import { id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
@@ -45,7 +45,7 @@ const approvalFields = {
 };
 const approval = namedSchema('DoublePaymentApproval', z.strictObject(approvalFields));
 
-const heldBackRoute = list('GET /held-back-bills', {
+const paidToAnotherRoute = list('GET /held-back-bills', {
   id: 'listHeldBackBills',
   summary: 'List bills that are not paid because another partner was paid for the same station and month',
   filters: { partnerOrgId: filter.partnerOrgId, stationSelection: filter.stationSelection },
@@ -68,7 +68,10 @@ const heldBackRoute = list('GET /held-back-bills', {
   },
   async read({ store }, given, { cursor, limit }) {
     // One row more than the limit shows whether there is a next page.
-    const bills = await listHeldBackBills(store, given, { beforeId: readIdCursor(cursor), limit: limit + 1 });
+    const bills = await listBillsPaidToAnother(store, given, {
+      beforeId: readIdCursor(cursor),
+      limit: limit + 1,
+    });
     const items = bills.slice(0, limit);
     return { items, nextCursor: bills.length > limit ? items.at(-1)!.partnerBillId : null };
   },
@@ -139,7 +142,7 @@ const withdrawRoute = command('POST /double-payment-approvals/{id}/withdraw', {
     approvalView(await withdrawDoublePaymentApproval(store, path.id, { actor: operator.name, reason })),
 });
 
-export const APPROVAL_ROUTES = [heldBackRoute, listRoute, approveRoute, withdrawRoute] as const;
+export const APPROVAL_ROUTES = [paidToAnotherRoute, listRoute, approveRoute, withdrawRoute] as const;
 
 function approvalView<Row extends ApprovalRow>(approval: Row) {
   return {

@@ -1,4 +1,4 @@
-/** Why all payments are held (HLD-2). */
+/** Why all payments are on hold (HLD-2). */
 
 import type { Text } from '../../text.ts';
 export const HOLD_CAUSES = ['RESTORE', 'LOADED_DUMP', 'COPIED_FOLDER', 'REQUEST'] as const;

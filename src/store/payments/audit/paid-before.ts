@@ -88,7 +88,7 @@ const DISMISSED: Finder = {
 const IS_ANSWERED = sql`${report.bankReason} <=> ${NO_RESULT_YET} AND (SELECT COUNT(*) FROM ${answer} FORCE INDEX (idx_unmatched_named)
   WHERE ${answer.namedAs} = ${report.namedAs} AND ${answer.outcome} <> 'UNCLEAR') > 0`;
 
-/** Such a payment names no month. It had held all months of the stations that it fits (RES-8). */
+/** Such a payment names no month. It had blocked all months of the stations that it fits (RES-8). */
 const UNKNOWN_DISMISSED: Finder = {
   ...DISMISSED,
   rare: { key: 'platformStationId', column: hold.platformStationId, from: () => sql`${hold}` },

@@ -35,25 +35,29 @@ const token = alias(ProgramToken, 't');
 const user = alias(ConsoleUserTable, 'u');
 
 /** The order bill that holds a month, or null. */
-function heldOrderBillId(station: Statement | string, month: Statement | string): Statement {
+function lockedOrderBillId(station: Statement | string, month: Statement | string): Statement {
   return sql`(SELECT MAX(${lock.orderBillId}) FROM ${lock} FORCE INDEX (idx_bill_lock_station)
     WHERE ${lock.platformStationId} = ${station} AND ${lock.billYearMonth} = ${month} AND ${isLive(lock)})`;
 }
 
-export async function findHeldOrderBillId(db: Db, stationId: string, month: string): Promise<string | null> {
-  return (await db.one(sql`SELECT ${heldOrderBillId(stationId, month)} ${AS.textOrNull('id')}`)).id;
+export async function findLockedOrderBillId(
+  db: Db,
+  stationId: string,
+  month: string,
+): Promise<string | null> {
+  return (await db.one(sql`SELECT ${lockedOrderBillId(stationId, month)} ${AS.textOrNull('id')}`)).id;
 }
 
 /** Of all partners, oldest first. Amounts come from the payments, because a bill's own figures follow later. */
 export async function listPayableMonths(db: Db, stationIds: readonly string[]): Promise<PayableMonth[]> {
   if (stationIds.length === 0) return [];
   const { partnerOrgId, stationId: station, shareMonth: month } = difference;
-  const held = heldOrderBillId(station, month);
+  const lockedId = lockedOrderBillId(station, month);
   const rows = await db.many(
     sql`SELECT ${pick(difference, 'partnerOrgId')}, ${station.as('platformStationId')}, ${month.as('billYearMonth')},
           ${payableValueOf(bill)} - ${paidForMonth({ partner: partnerOrgId, station, month, bill: bill.id })} ${AS.text('amount')},
           (SELECT ${payee.lastFour} FROM ${payee} WHERE ${payee.id} = ${payeeIdOf(station, month)}) ${AS.textOrNull('lastFour')},
-          (SELECT ${line.orderBillId} FROM ${line} WHERE ${line.orderBillId} = ${held}) ${AS.textOrNull('listedId')}
+          (SELECT ${line.orderBillId} FROM ${line} WHERE ${line.orderBillId} = ${lockedId}) ${AS.textOrNull('listedId')}
         FROM ${mapping} FORCE INDEX (idx_mapping_platform)
         STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
           ON ${partnerOrgId} = ${mapping.partnerOrgId} AND ${station} = ${mapping.platformStationId}

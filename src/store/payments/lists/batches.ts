@@ -108,26 +108,28 @@ export async function listTransfers(
   }));
 }
 
-/** `isAnswered`: a result is or was booked. `isHeld`: a report about its month waits, in any order. */
+/** `isAnswered`: a result is or was booked. `hasOpenReport`: a report about its month waits, in any order. */
 export async function listBillsOfBatch(
   db: Db,
   key: BatchKey,
-): Promise<{ orderBillId: string; isAnswered: boolean; isHeld: boolean; stoppedStationNo: string | null }[]> {
+): Promise<
+  { orderBillId: string; isAnswered: boolean; hasOpenReport: boolean; stoppedStationNo: string | null }[]
+> {
   const rows = await db.many(
     sql`SELECT ${pick(line, 'orderBillId')},
                (SELECT COUNT(${report.bookedEventId}) FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
                  WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
-               ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })} ${AS.numeric('held')},
+               ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })} ${AS.numeric('openReports')},
                IF(${hasPaymentStop(bill.platformStationId)}, ${line.platformStationNo}, NULL) ${AS.textOrNull('stoppedStationNo')}
           FROM ${transfer} FORCE INDEX (PRIMARY)
           STRAIGHT_JOIN ${line} FORCE INDEX (idx_list_line_transfer) ON ${line.transferReference} = ${transfer.reference}
           STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId}
          WHERE ${isOf(transfer, key)}`,
   );
-  return rows.map(({ booked, held, ...row }) => ({
+  return rows.map(({ booked, openReports, ...row }) => ({
     ...row,
     isAnswered: Number(booked) > 0,
-    isHeld: Number(held) > 0,
+    hasOpenReport: Number(openReports) > 0,
   }));
 }
 

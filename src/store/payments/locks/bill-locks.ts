@@ -8,7 +8,7 @@ import type { Db } from '../../db.ts';
 import { BillLock, PaymentOrderTable } from '../../entities/payment.ts';
 import { AS, alias, type Columns, type Statement, sql } from '../../statement.ts';
 
-const locks = alias(BillLock, 'held');
+const locks = alias(BillLock, 'live');
 const order = alias(PaymentOrderTable, 'holding_order');
 
 /** The SQL condition that a lock holds its month. */

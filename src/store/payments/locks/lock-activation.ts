@@ -102,7 +102,7 @@ export async function relabelLocks(
 }
 
 /** Order bills for which the submit still holds live locks. */
-export async function listHeldOrderBills(db: Db, version: VersionRow): Promise<string[]> {
+export async function listBillsWithLiveLocks(db: Db, version: VersionRow): Promise<string[]> {
   const rows = await db.many<{ orderBillId: string }>(
     sql`SELECT ${pick(billLock, 'orderBillId')} FROM ${billLock} FORCE INDEX (idx_bill_lock_submit)
       WHERE ${ofSubmit(version)} AND ${isLive(billLock)} AND ${billLock.orderBillId} IS NOT NULL

@@ -231,7 +231,7 @@ export async function holdsLiveLocks(db: Db, version: VersionRow): Promise<boole
   return lock !== null;
 }
 
-export interface HeldBills {
+export interface VersionLocks {
   /** All order bills of the version. */
   readonly bills: number;
   /** Bills with a live lock of the submit. */
@@ -244,11 +244,11 @@ export interface HeldBills {
  * `reserved` and `kept` must add up to `bills` (PAY-3, PAY-4). `publishedVersion` is the number of the order's
  * published version, or null if it has none.
  */
-export async function countHeldBills(
+export async function countVersionLocks(
   db: Db,
   version: VersionRow,
   publishedVersion: string | null,
-): Promise<HeldBills> {
+): Promise<VersionLocks> {
   const row = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')},
                  COALESCE(SUM(${orderBill.kept} = 0 AND ${billLock.orderBillId} = ${orderBill.id}

@@ -20,7 +20,7 @@ const itsOrder = outerAlias(PaymentOrderTable, 'its_order');
 const order = alias(PaymentOrderTable, 'o');
 const original = outerAlias(UnmatchedResult, 'original');
 const version = alias(PaymentOrderVersionTable, 'v');
-const held = alias(OrderBill, 'held');
+const ordered = alias(OrderBill, 'ordered');
 const hold = alias(ReportHold, 'h');
 const unmatched = alias(UnmatchedResult, 'u');
 
@@ -107,9 +107,9 @@ function isForMonthOf(orderId: string): Statement {
   return sql`NOT (${unmatched.paymentOrderId} <=> ${orderId}) AND (SELECT COUNT(*) FROM ${order}
       STRAIGHT_JOIN ${version} FORCE INDEX (uk_order_version)
          ON ${version.paymentOrderId} = ${order.id} AND ${version.targetDataVersion} = ${order.currentPublishVersion}
-      STRAIGHT_JOIN ${held} FORCE INDEX (uk_order_bill) ON ${held.paymentOrderVersionId} = ${version.id}
-      WHERE ${order.id} = ${orderId} AND ${held.platformStationId} = ${unmatched.platformStationId}
-        AND ${held.billYearMonth} = ${unmatched.billYearMonth}) > 0`;
+      STRAIGHT_JOIN ${ordered} FORCE INDEX (uk_order_bill) ON ${ordered.paymentOrderVersionId} = ${version.id}
+      WHERE ${order.id} = ${orderId} AND ${ordered.platformStationId} = ${unmatched.platformStationId}
+        AND ${ordered.billYearMonth} = ${unmatched.billYearMonth}) > 0`;
 }
 
 export function isOfStations(

@@ -6,7 +6,7 @@ import type { AccountGap } from '../../../domain/payments/account-gaps.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
-import { isHeld } from '../../ledger/held-or-failed.ts';
+import { isInOrder } from '../../ledger/in-order-or-failed.ts';
 import { payeeStatusOf, payingStatusOf } from '../../payees/in-force.ts';
 import { AS, alias, type Columns, narrowed, pick, type Statement, sql } from '../../statement.ts';
 import { isActiveIn } from '../../stations/mapped-months.ts';
@@ -69,7 +69,7 @@ export function accountGapOfBill(of: BillColumns): Statement {
   // This subquery runs once, and saves a look-up for each bill in a company that does not use the term.
   const isUsed = sql`(SELECT MAX(${partner.paysToPayees}) FROM ${partner}) = 1`;
   return sql`IF(${isUsed} AND ${of.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${paysToPayees(of.partnerOrgId)}
-      AND NOT ${isHeld(of.id)},
+      AND NOT ${isInOrder(of.id)},
     (SELECT ${gapOfAccounts(place)} FROM ${account} FORCE INDEX (PRIMARY)
        STRAIGHT_JOIN ${billMapping} FORCE INDEX (uk_mapping_partner_station)
           ON ${billMapping.partnerOrgId} = ${account.partnerOrgId}

@@ -21,7 +21,7 @@ const partner = alias(PartnerTable, 'p');
 const platformStation = outerAlias(PropStation, 's');
 const shared = picked(StationMappingTable, 'shared');
 
-export interface HeldBackBill extends RowOf<typeof COLUMNS> {
+export interface BillPaidToAnother extends RowOf<typeof COLUMNS> {
   readonly platformStationId: string;
 }
 
@@ -48,13 +48,13 @@ const COLUMNS = sql`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')
  * several mappings (`shared`) are searched. This is enough, because used mappings stay. A filter that is null
  * is not applied.
  */
-export function listHeldBackBills(
+export function listBillsPaidToAnother(
   db: Db,
   filter: { readonly partnerOrgId: string | null; readonly stationSelection: string | null },
   page: { readonly beforeId: string | null; readonly limit: number },
-): Promise<HeldBackBill[]> {
+): Promise<BillPaidToAnother[]> {
   const { partnerOrgId, stationSelection } = filter;
-  return db.many<HeldBackBill>(
+  return db.many<BillPaidToAnother>(
     sql`WITH shared AS (
        SELECT ${pick(mappings, 'platformStationId')}
          FROM ${mappings} FORCE INDEX (idx_mapping_platform)

@@ -186,11 +186,11 @@ export async function markApprovalsUsed(
 }
 
 /** Whether an order holds a lock on the bill, or has paid a part of it. */
-export async function isHeldOrPaid(
+export async function isInOrderOrPaid(
   db: Db,
   bill: Pick<ApprovalRow, 'partnerBillId' | 'platformStationId' | 'billYearMonth'>,
 ): Promise<boolean> {
-  const { held } = await db.one(
+  const { taken } = await db.one(
     sql`SELECT EXISTS (SELECT 1 FROM ${lock}
                      WHERE ${lock.platformStationId} = ${bill.platformStationId}
                        AND ${lock.billYearMonth} = ${bill.billYearMonth}
@@ -198,7 +198,7 @@ export async function isHeldOrPaid(
                        AND ${lock.partnerBillId} = ${bill.partnerBillId})
          OR COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
          WHERE ${payment.partnerBillId} = ${bill.partnerBillId}),
-                     0) > 0 ${AS.numeric('held')}`,
+                     0) > 0 ${AS.numeric('taken')}`,
   );
-  return Number(held) === 1;
+  return Number(taken) === 1;
 }

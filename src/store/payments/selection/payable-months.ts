@@ -2,7 +2,7 @@
 import { PAYABLE_STATUSES, type PaymentStatus } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
 import { PARTNER_BILLS } from '../../ledger/bills.ts';
-import { isHeld } from '../../ledger/held-or-failed.ts';
+import { isInOrder } from '../../ledger/in-order-or-failed.ts';
 import { type Statement, sql } from '../../statement.ts';
 
 const { table: bill, ofCompany } = PARTNER_BILLS;
@@ -34,7 +34,7 @@ async function findNextMonth(db: Db, isWanted: Statement, status: PaymentStatus,
   const next = await db.maybeOne(
     sql`SELECT ${bill.billYearMonth.as('month')} FROM ${bill} FORCE INDEX (idx_partner_bill_status)
          WHERE ${bill.paymentStatus} = ${status} AND ${isWanted}
-           AND ${bill.billYearMonth} > ${afterMonth} AND NOT ${isHeld(bill.id)}
+           AND ${bill.billYearMonth} > ${afterMonth} AND NOT ${isInOrder(bill.id)}
          ORDER BY ${bill.billYearMonth} LIMIT 1`,
   );
   return next?.month ?? null;

@@ -43,7 +43,7 @@ export interface BillsOfFilter {
 
 /** The snapshot to which the conditions refer. */
 export const snapshot = alias(BillSnapshot, 's');
-const held = alias(BillLock, 'held');
+const liveLock = alias(BillLock, 'live_lock');
 const item = alias(StationSelectionItem, 'item');
 const chosenMapping = alias(StationMappingTable, 'chosen_mapping');
 const companyMapping = alias(StationMappingTable, 'company_mapping');
@@ -81,16 +81,16 @@ export function accountGap(partnerOrgId: string): Statement {
 }
 
 /** Whether another order has a live lock on this month of the station, for any partner (DEC-12). */
-export function heldByOther(own: OwnLocks | null): Statement {
+export function isInAnotherOrder(own: OwnLocks | null): Statement {
   const notOwn =
     own === null
       ? sql``
-      : sql`AND NOT (${held.paymentOrderId} = ${own.paymentOrderId}
-                     AND ${held.dataVersion} = ${own.dataVersion})`;
-  return sql`(SELECT COUNT(*) > 0 FROM ${held} FORCE INDEX (idx_bill_lock_station)
-    WHERE ${held.platformStationId} = ${snapshot.platformStationId}
-      AND ${held.billYearMonth} = ${snapshot.billYearMonth}
-      AND ${isLive(held)} ${notOwn})`;
+      : sql`AND NOT (${liveLock.paymentOrderId} = ${own.paymentOrderId}
+                     AND ${liveLock.dataVersion} = ${own.dataVersion})`;
+  return sql`(SELECT COUNT(*) > 0 FROM ${liveLock} FORCE INDEX (idx_bill_lock_station)
+    WHERE ${liveLock.platformStationId} = ${snapshot.platformStationId}
+      AND ${liveLock.billYearMonth} = ${snapshot.billYearMonth}
+      AND ${isLive(liveLock)} ${notOwn})`;
 }
 
 /**
@@ -104,7 +104,7 @@ export function isSelectable({ partnerOrgId, ownLocks: own }: SelectingSession):
   return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
     AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
     AND ${openResult} = 0 AND ${outsideMapping} = 0 AND ${paymentStopped} = 0
-    AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})
+    AND ${snapshot.partnerBillId} IS NOT NULL AND ${isInAnotherOrder(own)} = 0 AND NOT (${paidToOther})
     AND ${accountGap(partnerOrgId)} IS NULL) IS TRUE)`;
 }
 

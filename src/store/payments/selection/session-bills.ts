@@ -103,7 +103,7 @@ async function findLastOfChunk(db: Db, partnerOrgId: string, month: string, afte
 }
 
 /** For the revision of an order: selects the bills that its published version (number `own.dataVersion`) has locked. */
-export async function selectHeld(db: Db, sessionId: string, own: OwnLocks): Promise<void> {
+export async function selectOwnLockedBills(db: Db, sessionId: string, own: OwnLocks): Promise<void> {
   await db.change(
     sql`INSERT INTO ${tableName(SelectionSessionBill)}
        (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},

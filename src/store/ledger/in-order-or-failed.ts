@@ -15,7 +15,7 @@ const x = alias(PaymentFailure, 'failure');
 const f = alias(PaymentFact, 'later_payment');
 
 /** The bill has a lock that is not released. @param billId a column of the surrounding statement */
-export function isHeld(billId: Statement): Statement {
+export function isInOrder(billId: Statement): Statement {
   return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${l} FORCE INDEX (idx_bill_lock_bill)
     WHERE ${l.partnerBillId} = ${billId} AND ${isLive(l)})`;
 }
