@@ -17,12 +17,19 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { EXACT_VALUES, listInserts, rowsOf } from '../support/database/copied-rows.ts';
 import { Tasks } from '../support/database/tables.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { until } from '../support/system/rooftally.ts';
 import { offersOfAnswer, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
 import { ADMIN_PATH, DUMP, folderOf, OFFERS } from './releases.ts';
 
 const PROJECT = join(import.meta.dirname, '../..');
-const ENVIRONMENT = { PATH: process.env.PATH, LANG: 'C', ROOFTALLY_PORT: '0' };
+const ENVIRONMENT = {
+  PATH: process.env.PATH,
+  LANG: 'C',
+  ROOFTALLY_PORT: '0',
+  // The demo's own key would be lost with its folder, and the dump's account numbers could not be read.
+  ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+};
 
 const commit = process.argv[2]!;
 const checkout = mkdtempSync(join(tmpdir(), 'rooftally-release-'));

@@ -22,6 +22,7 @@ import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
 import { listTasks } from '../support/engine/tasks.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { spawnRooftally } from '../support/system/served.ts';
@@ -99,11 +100,23 @@ for (const commit of RELEASES)
       await run('verify');
     });
 
-    const hasStatements = readDump(commit).some((text) =>
-      text.startsWith(`CREATE TABLE \`${tableName(StatementEntry).text}\``),
-    );
+    const hasTable = (name: string) =>
+      readDump(commit).some((text) => text.startsWith(`CREATE TABLE \`${name}\``));
 
-    if (hasStatements)
+    if (hasTable('bank_account'))
+      it('RUN-15 the account numbers that the release has encrypted can be read', async () => {
+        const accounts = await database.rowsOf<{ id: string; last_four: string }>(
+          'SELECT id, last_four FROM bank_account',
+        );
+        expect(accounts).to.have.length.above(1);
+        for (const { id, last_four } of accounts) {
+          const path = `/bank-accounts/${id}/reveal` as const;
+          const { accountNo } = await askControlOrThrow(running.address, 'POST', path, { reason: 'upgrade' });
+          expect(accountNo).to.match(new RegExp(`^\\d{8,}${last_four}$`));
+        }
+      });
+
+    if (hasTable(tableName(StatementEntry).text))
       it('STM-2 the release’s statement goes on: when the work has ended, each bill is booked', async () => {
         await finishWork();
         const { stored, missing } = await compareWithBooking(store);
@@ -182,6 +195,7 @@ async function restore(commit: string) {
       ROOFTALLY_LOG_LEVEL: 'silent',
       ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
       ROOFTALLY_SCAN_INTERVAL_MS: '500',
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
     },
     async drop() {
       await connection.query(`DROP DATABASE ${name}`);
