@@ -2,6 +2,10 @@
 import { Migration } from '@mikro-orm/migrations';
 
 export abstract class ResumableMigration extends Migration {
+  /** The end of each `alter table`. Released migrations have none; new ones extend `OnlineMigration`. */
+  protected readonly columnOptions: string = '';
+  protected readonly indexOptions: string = '';
+
   override isTransactional(): boolean {
     return false;
   }
@@ -26,11 +30,11 @@ export abstract class ResumableMigration extends Migration {
   protected async addColumns(table: string, columns: Readonly<Record<string, string>>): Promise<void> {
     if (await this.has('columns', table, `column_name = '${Object.keys(columns)[0]}'`)) return;
     const added = Object.entries(columns).map(([name, type]) => `add column ${name} ${type}`);
-    this.addSql(`alter table ${table} ${added.join(', ')}`);
+    this.addSql(`alter table ${table} ${added.join(', ')}${this.columnOptions}`);
   }
 
   protected async addIndex(table: string, name: string, columns: string): Promise<void> {
     if (!(await this.has('statistics', table, `index_name = '${name}'`)))
-      this.addSql(`alter table ${table} add index ${name} (${columns})`);
+      this.addSql(`alter table ${table} add index ${name} (${columns})${this.indexOptions}`);
   }
 }
