@@ -14,7 +14,7 @@ import type { Text } from '../../src/domain/text.ts';
 import { releaseExampleLock, reserveExampleLock } from '../store/example-locks.ts';
 import type { DemoContext } from './demo-context.ts';
 import { type Expectation, type ExpectedPush, readExpectation } from './expectation.ts';
-import { STAGE_PAUSED_FOR_REVISION } from './payment-api.ts';
+import { ADMIN_API, listAll, STAGE_PAUSED_FOR_REVISION } from './payment-api.ts';
 import { printCoverage } from './print-coverage.ts';
 import { type Repair, repairStation } from './repair.ts';
 import { type SentPush, sendExample } from './send-example.ts';
@@ -70,9 +70,11 @@ export async function tellStory(context: DemoContext): Promise<StoryResult> {
   }
 }
 
-/** Creates the same conditions for every run: releases the lock of an earlier run, and pauses the stages. */
+/** Creates the same conditions for every run: releases an earlier run's lock, resumes partners, and pauses the stages. */
 async function prepareStory({ world, say }: DemoContext, expectation: Expectation): Promise<void> {
   await world.store.transaction('prepare data', (tx) => releaseExampleLock(tx, expectation.lockedMeanwhile));
+  for (const { partnerOrgId } of await listAll<{ partnerOrgId: string }>(world.admin, 'partners?paused=true'))
+    await world.admin.post(`${ADMIN_API}/partners/${partnerOrgId}/resume`);
   say({
     en: 'Pausing the stages bill-station, income-diff and account-shard, to show what can happen between accepting and processing a push.',
     zh: '暂停处理阶段 bill-station、income-diff 和 account-shard，以便在接收与处理之间发生一些事情。',

@@ -48,6 +48,9 @@ describe('the demo, on a complete system', () => {
   before(async function () {
     this.timeout(STORY_TIMEOUT_MS);
     system = await startTestSystem({ environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING } });
+    // A visitor may have left a partner paused. The demo must resume it.
+    const { partners } = await loadExample(system.store);
+    await askControlOrThrow(system.url, 'POST', `/partners/${partners[0]!.partnerOrgId}/pause`);
     firstRun = { differences: await runDemoPushes(), text: output.join('\n') };
   });
   after(() => system.stop());
