@@ -5,6 +5,7 @@
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { addMonths, laterMonth } from '../month.ts';
 import {
+  isOpen,
   type OrderedBill,
   type PeriodBooks,
   type StationBooks,
@@ -14,6 +15,7 @@ import {
   sumWhere,
 } from './earned-sums.ts';
 import { lastBillMonthOf } from './payment-terms.ts';
+import { remainderOf } from './worth.ts';
 
 const NOTHING = amount(null);
 
@@ -121,7 +123,7 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
       sumWhere(own.payments, (one) => one === month),
     ),
   );
-  const earned = maxOfZeroAnd(amount(sumByMonth(own, month, NOTHING).available).plus(paid));
+  const earned = maxOfZeroAnd(unpaidUpTo(own, month, order).plus(paid));
   const beyond = maxOfZeroAnd(amount(order.amount).minus(earned));
   const moved = lesserOf(beyond, paid);
   periods[from] = withPayment(own, month, moved.negated());
@@ -144,12 +146,29 @@ function coverLaterMonths(periods: PeriodBooks[], at: number, reached: string): 
   let covered = NOTHING;
   for (const [index, later] of periods.entries()) {
     if (index <= at || later.fromMonth! > reached) continue;
-    const unpaid = amount(sumByMonth({ ...later, cycle: null }, reached, NOTHING).available);
+    const unpaid = unpaidUpTo({ ...later, cycle: null }, reached);
     const taken = lesserOf(left, maxOfZeroAnd(unpaid));
     periods[index] = withPayment(later, later.fromMonth!, taken);
     [left, covered] = [left.minus(taken), covered.plus(taken)];
   }
   periods[at] = withPayment(own, own.toMonth, lesserOf(covered, maxOfZeroAnd(short)).negated());
+}
+
+/**
+ * What the period has earned up to this month, less its payments. Kept excesses of later bills, and those that are still
+ * to be paid, are left out: the seller's order cannot have paid the 30 that the buyer was granted afterwards.
+ * @param order an order for this month. A kept excess that it asks for counts, even if it is not paid yet.
+ */
+function unpaidUpTo(books: PeriodBooks, month: string, order?: OrderedBill): Amount {
+  const stillAsked = amount(order?.amount).minus(amount(order?.paid));
+  let unpaid = amount(sumByMonth(books, month, NOTHING).available);
+  for (const bill of books.bills.filter(({ kept }) => !amount(kept).isZero())) {
+    const [kept, rest] = [amount(bill.kept), remainderOf(bill)];
+    const isAsked = bill.month === month && rest.lessThanOrEqualTo(stillAsked);
+    if (bill.month > month) unpaid = unpaid.minus(kept);
+    else if (isOpen(bill) && !isAsked) unpaid = unpaid.minus(lesserOf(kept, rest));
+  }
+  return unpaid;
 }
 
 function withPayment(books: PeriodBooks, month: string, paid: Amount): PeriodBooks {

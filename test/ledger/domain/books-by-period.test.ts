@@ -181,6 +181,71 @@ describe('the books by period: a change that is recorded after a payment', () =>
     [(s) => s.push({ 7: [100, 200] }), { results: { 9: 'HELD' } }],
   );
 
+  itPlays(
+    'AMT-5 AMT-10 an excess that the buyer keeps later does not make months of the seller unpaid again',
+    { today: 10 },
+    [
+      (s) =>
+        s
+          .receive(QUARTER)
+          .pay(9)
+          .sell(9)
+          .receive({ 10: [100, 130] }),
+      { withheld: [0, 100] },
+    ],
+    [(s) => s.approve(10, { keepsExcess: true }), { withheld: [0, 130] }],
+    [(s) => s.push({ 8: [100, 30] }), { results: { 8: 'HELD', 10: 'APPROVED' } }],
+  );
+
+  itPlays(
+    'AMT-5 AMT-10 an excess that the buyer keeps later does not pay the debt of the seller',
+    {},
+    [
+      (s) =>
+        s
+          .receive({ 7: [100, 100], 8: [100, 100] })
+          .pay(7)
+          .pay(8)
+          .sell(8),
+    ],
+    [(s) => s.receive({ 7: [40, 40], 9: [100, 130] }), { withheld: [-60, 100] }],
+    [(s) => s.approve(9, { keepsExcess: true }), { withheld: [-60, 130] }],
+  );
+
+  itPlays(
+    'AMT-5 AMT-10 an excess that the buyer keeps for a bill that has paid the seller is not paid to both',
+    {},
+    [
+      (s) =>
+        s
+          .receive(QUARTER)
+          .pay(9)
+          .sell(9)
+          .push({ 8: [100, 30], 9: [100, 330] }),
+      { withheld: [0, 0] },
+    ],
+    [
+      (s) => s.approve(9, { keepsExcess: true }),
+      { results: { 8: 'HELD', 9: 'APPROVED' }, withheld: [0, 30] },
+    ],
+    [(s) => s.order(9), { results: { 8: 'HELD', 9: 'APPROVED' } }],
+    [(s) => s.pay(9), { results: { 8: 'HELD' }, withheld: [0, 0] }],
+  );
+
+  itPlays(
+    'AMT-5 AMT-10 a kept excess that was ordered before the sale claims no rent of the seller',
+    {},
+    [
+      (s) =>
+        s
+          .receive({ 8: [100, 100], 9: [100, 130] })
+          .approve(9, { keepsExcess: true })
+          .order(9),
+    ],
+    [(s) => s.sell(9), { results: { 8: 100, 9: 'APPROVED' } }],
+    [(s) => s.pay(9, 50), { results: { 8: 100, 9: 'APPROVED' }, withheld: [100, 80] }],
+  );
+
   for (const [proposal, saleMonth, isSplit] of [
     [300, 8, true],
     [100, 8, true],
