@@ -1,5 +1,5 @@
 /** The books of a station, and what it has earned by them: by a bill's month, and by today (AMT-4, AMT-7). */
-import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
+import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
 import { isActive, type MappingPeriod } from '../stations/mapping-period.ts';
 import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
@@ -131,17 +131,29 @@ export function sumByMonth(books: PeriodBooks, billMonth: string, claimed: Amoun
 /** Without claims, this is the household's account: `available` is the rent that is withheld (AMT-7). */
 export function sumByToday(books: PeriodBooks, claimed: Amount = amount(null)): EarnedSum {
   const cutOff = cutOffIn(books, books.currentMonth);
-  // A deduction after the cut-off is first taken from the rent of its own month, which does not count yet. If our rent
-  // of that month is lower than the partner's, it covers less.
-  const uncoveredOf = ({ month, deduction, rent }: CheckedBill) => {
-    const ours = books.ourRents.find((one) => one.month === month)?.amount ?? rent;
-    return maxOfZeroAnd(amount(deduction).minus(lesserOf(amount(ours), amount(rent))));
-  };
+  const uncoveredOf = (bill: CheckedBill) => amount(bill.deduction).minus(coveredDeductionOf(books, bill));
   const deductions = books.bills.reduce(
     (sum, bill) => sum.plus(isUpTo(bill.month, cutOff) ? amount(bill.deduction) : uncoveredOf(bill)),
     amount(null),
   );
   return sumOfParts(books, cutOff, deductions, sumOf(books.payments.map((one) => one.amount)), claimed);
+}
+
+/**
+ * A deduction after the cut-off is first taken from the rent of its own month, which does not count yet. Of the two
+ * sides' rents, the lower one applies: with a deduction of 150 and rents of 100 and 200, 100 are covered.
+ */
+function coveredDeductionOf({ ourRents }: PeriodBooks, { month, deduction, rent }: CheckedBill): Amount {
+  const ours = ourRents.find((one) => one.month === month)?.amount ?? rent;
+  return lesserOf(amount(deduction), lesserOf(amount(ours), amount(rent)));
+}
+
+/** What these months after the cut-off will add to the sum by today: 70 for our rent of 100 with a deduction of 30. */
+export function netRentOf(books: PeriodBooks, includes: (month: string) => boolean): Amount {
+  const rents = books.ourRents.filter(({ month }) => includes(month));
+  return books.bills
+    .filter((bill) => rents.some(({ month }) => month === bill.month))
+    .reduce((sum, bill) => sum.minus(coveredDeductionOf(books, bill)), sumOf(rents.map((one) => one.amount)));
 }
 
 function sumOfParts(

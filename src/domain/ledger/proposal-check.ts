@@ -17,6 +17,7 @@ import {
   type EarnedSum,
   isOpen,
   isUpTo,
+  netRentOf,
   type PeriodBooks,
   type StationBooks,
   sumByMonth,
@@ -180,7 +181,8 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
     const overOf = (sum: EarnedSum) => maxOfZeroAnd(hasProposals ? rest.minus(sum.available) : amount(null));
     const [overByMonth, overByToday] = [overOf(byMonth), overOf(byToday)];
     const isAfterCutOff = !isUpTo(bill.month, cutOff);
-    const comingRent = sumWhere(books.ourRents, (month) => !isUpTo(month, cutOff) && month <= bill.month);
+    const isComing = (month: string) => !isUpTo(month, cutOff) && month <= bill.month;
+    const comingRent = sumWhere(books.ourRents, isComing);
 
     let result: ProposalResult = 'PASSED';
     if (isApproved(bill)) result = 'APPROVED';
@@ -194,10 +196,10 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
       sumWhere(books.payments, isEarly),
     );
     const overForGood = maxOfZeroAnd(
-      overByToday.minus(comingRent).minus(lesserOf(takenEarly, sumWhere(books.ourRents, isEarly))),
+      overByToday.minus(netRentOf(books, isComing)).minus(lesserOf(takenEarly, netRentOf(books, isEarly))),
     );
     const isTodayDecisive = overByMonth.isZero() || overForGood.greaterThan(overByMonth);
-    const excess = result === 'NOT_DUE' ? amount(null) : isTodayDecisive ? overForGood : overByMonth;
+    const excess = isTodayDecisive ? overForGood : overByMonth;
     const notCovered = bill.paymentBasis === 'RENT' && isAfterCutOff ? rest : lesserOf(rest, overByToday);
     const taken = [...reserved, ...books.payments.filter((one) => !amount(one.amount).isZero())];
     judgements.set(bill.month, {
@@ -225,6 +227,9 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
 
 function hasEnded(approved: ApprovedFigures, now: Judgement | undefined): boolean {
   if (now === undefined) return false;
-  const names = ['worth', 'overByMonth', 'overByToday', 'overForGood'] as const;
-  return now.crossesPeriods || names.some((name) => amount(now.figures[name]).greaterThan(approved[name]));
+  const names = ['worth', 'overByMonth', 'overByToday'] as const;
+  const hasGrown = names.some((name) => amount(now.figures[name]).greaterThan(approved[name]));
+  const excess = amount(now.excess);
+  const hasExcessGrown = excess.greaterThan(approved.overByMonth) && excess.greaterThan(approved.overForGood);
+  return now.crossesPeriods || hasGrown || hasExcessGrown;
 }

@@ -187,6 +187,51 @@ describe('the check of proposals: when a bill is due', () => {
   );
 
   itPlays(
+    'AMT-5 a bill that is not due shows the excess that no later cut-off will cover',
+    { cycle: 'LAST_QUARTER' },
+    [
+      (s) =>
+        s
+          .setOurRents({ 7: 100 })
+          .receive({ 8: [100, 200] })
+          .approve(8)
+          .pay(8),
+    ],
+    [
+      (s) => s.push({ 7: [100, 100] }),
+      { shows: { 7: { result: 'NOT_DUE', excess: '100.00', early: '0.00' } } },
+    ],
+    [(s) => s.beginMonth(10), { shows: { 7: { result: 'HELD', excess: '100.00' } } }],
+  );
+
+  itPlays(
+    'AMT-5 later rent covers what was paid early only after its own deduction',
+    { cycle: 'LAST_MONTH' },
+    [(s) => s.receive({ 8: [100, 0], 9: [100, 100, 30] }).pay(9)],
+    [(s) => s.push({ 8: [100, 100] }), { shows: { 8: { result: 'HELD', excess: '30.00', early: '70.00' } } }],
+  );
+
+  itPlays(
+    'AMT-5 an approval does not end because its bill becomes due',
+    { cycle: 'LAST_MONTH' },
+    [
+      (s) => s.receive({ 9: [100, 100, 10] }).approve(9),
+      { shows: { 9: { excess: '10.00', early: '90.00' } } },
+    ],
+    [(s) => s.beginMonth(10), { results: { 9: 'APPROVED' } }],
+  );
+
+  itPlays(
+    'AMT-5 an approval lasts while the excess stays the same, whichever sum gave it',
+    {},
+    [(s) => s.receive({ 9: [100, 130] }).approve(9)],
+    [
+      (s) => Object.assign(s.bills.get(9)!.approval!, { overForGood: '0.00' }),
+      { results: { 9: 'APPROVED' } },
+    ],
+  );
+
+  itPlays(
     'AMT-5 later bills that are only ordered early are no excess of an earlier one',
     {},
     [
