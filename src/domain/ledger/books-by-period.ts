@@ -117,13 +117,15 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
   if (from === to) return to;
   const own = periods[from]!;
   // Refunds, offsets and write-offs have lowered what counts as paid for the month.
-  const paid = maxOfZeroAnd(
-    lesserOf(
-      amount(order.paid),
-      sumWhere(own.payments, (one) => one === month),
-    ),
-  );
-  const earned = maxOfZeroAnd(unpaidUpTo(own, month, order).plus(paid));
+  const paidForMonth = sumWhere(own.payments, (one) => one === month);
+  const stillPaidOf = (orders: readonly OrderedBill[]) =>
+    maxOfZeroAnd(lesserOf(sumOf(orders.map((one) => one.paid)), paidForMonth));
+  const paid = stillPaidOf([order]);
+  // An order of 100 that has paid 35 asked for no more than the rent, even after a later order has paid the other 65.
+  const at = history.orders.indexOf(order);
+  const later = at < 0 ? [] : history.orders.slice(at + 1).filter((one) => one.month === month);
+  const before = withoutPaid(own, month, stillPaidOf([order, ...later]).minus(paid));
+  const earned = maxOfZeroAnd(unpaidUpTo(before, month, order).plus(paid));
   const beyond = maxOfZeroAnd(amount(order.amount).minus(earned));
   const moved = lesserOf(beyond, paid);
   periods[from] = withPayment(own, month, moved.negated());
@@ -169,6 +171,14 @@ function unpaidUpTo(books: PeriodBooks, month: string, order?: OrderedBill): Amo
     else if (isOpen(bill) && !isAsked) unpaid = unpaid.minus(lesserOf(kept, rest));
   }
   return unpaid;
+}
+
+/** The books before this amount was paid for the month's bill. */
+function withoutPaid(books: PeriodBooks, month: string, paid: Amount): PeriodBooks {
+  const bills = books.bills.map((bill) =>
+    bill.month === month ? { ...bill, paid: moneyText(amount(bill.paid).minus(paid)) } : bill,
+  );
+  return withPayment({ ...books, bills }, month, paid.negated());
 }
 
 function withPayment(books: PeriodBooks, month: string, paid: Amount): PeriodBooks {

@@ -246,6 +246,27 @@ describe('the books by period: a change that is recorded after a payment', () =>
     [(s) => s.pay(9, 50), { results: { 8: 100, 9: 'APPROVED' }, withheld: [100, 80] }],
   );
 
+  itPlays(
+    'AMT-10 a month that is paid in parts across a sale holds no bill of the seller',
+    {},
+    [
+      (s) =>
+        s
+          .receive({ 7: [100, 100], 8: [100, 100] })
+          .pay(8, 35)
+          .sell(8),
+      { results: { 7: 100, 8: 65 } },
+    ],
+    [(s) => s.pay(8), { results: { 7: 100 }, withheld: [100, 0] }],
+  );
+
+  itPlays(
+    'AMT-10 a quarter that is paid in parts across a sale pays each month once',
+    {},
+    [(s) => s.receive(QUARTER).pay(9, 250).sell(9), { results: { 9: 50 }, withheld: [0, 50] }],
+    [(s) => s.pay(9), { withheld: [0, 0] }],
+  );
+
   for (const [proposal, saleMonth, isSplit] of [
     [300, 8, true],
     [100, 8, true],
