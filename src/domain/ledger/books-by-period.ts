@@ -142,7 +142,9 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
 function coverLaterMonths(periods: PeriodBooks[], at: number, reached: string): void {
   const own = periods[at]!;
   if (own.toMonth === null || reached <= own.toMonth) return;
-  const short = amount(sumByMonth({ ...own, cycle: null }, own.toMonth, NOTHING).available).negated();
+  const { available, paid } = sumByMonth({ ...own, cycle: null }, own.toMonth, NOTHING);
+  // A debt from deductions or the opening balance has paid no month, so it stays with its period.
+  const short = lesserOf(amount(available).negated(), amount(paid));
   const ordered = sumOfRests(own.bills.filter(({ isInOrder }) => isInOrder));
   let left = maxOfZeroAnd(short.plus(ordered));
   let covered = NOTHING;

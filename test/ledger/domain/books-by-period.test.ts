@@ -267,6 +267,19 @@ describe('the books by period: a change that is recorded after a payment', () =>
     [(s) => s.pay(9), { withheld: [0, 0] }],
   );
 
+  itPlays(
+    'AMT-10 the months of the buyer cover only what the seller was paid, not an older debt',
+    { cycle: 'QUARTER_AHEAD', opening: -120 },
+    [
+      (s) =>
+        s
+          .receive({ ...QUARTER_AHEAD, 7: [100, 180] })
+          .pay(7)
+          .sell(8),
+      { withheld: [-20, 20] },
+    ],
+  );
+
   for (const [proposal, saleMonth, isSplit] of [
     [300, 8, true],
     [100, 8, true],
