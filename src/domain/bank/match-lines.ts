@@ -1,6 +1,17 @@
 /**
- * Matches lines of an account statement with the books (REC-4, REC-5). A line first finds what it is about. It is then
- * matched if both sides add up to the same amount, and otherwise gets the reason why it stays open.
+ * Matches the lines of an account statement with the payment journal (REC-4, REC-5). It writes nothing.
+ *
+ * For each line, it first finds the subject: one payment, or a sum such as a batch. The line is matched if the bank's
+ * side and the journal's side of that subject add up to the same amount. Otherwise the line stays open, and gets an
+ * issue that says why. The examples are in yuan, and money out is negative.
+ *
+ * | the books say                 | the statement has | outcome                                 |
+ * |-------------------------------|-------------------|-----------------------------------------|
+ * | 110 paid                      | -110              | matched                                 |
+ * | 110 paid                      | -110, -110        | one is matched, one is a `SECOND_DEBIT` |
+ * | 110 failed                    | -110, +110        | the two lines match each other          |
+ * | 110 failed                    | -110              | `NOT_BOOKED`                            |
+ * | a batch: 110 paid, 110 failed | -220, +110        | both lines match the payment of 110     |
  */
 import { addDays } from '../month.ts';
 import { isSameName } from '../payments/results/row-doubts.ts';
@@ -17,28 +28,30 @@ import {
   total,
 } from './candidate.ts';
 
-/** A debit may follow its result by this many days, as over a holiday. A later one is another payment. */
+/** The bank may debit a payment this many days after its result, as over a holiday. A later debit is another payment. */
 const DEBIT_DELAY_DAYS = 9;
 const BATCH_WORDS = /代发|代付|批量|过渡|内部户|清算|batch/i;
 const RETURN_WORDS = /退票|退汇|退回|失败|冲正/;
 
+/** Everything in the books that the lines may be about. */
 export interface Matchables {
-  /** By their keys. */
+  /** Both maps have the key of the payment or sum as their key. */
   readonly payments: ReadonlyMap<string, Payment>;
   readonly sums: ReadonlyMap<string, Sum>;
-  /** All recent sums that lack results. */
+  /** All recent sums that are at the bank and still lack results, also those that fit no line. */
   readonly awaited: readonly Sum[];
   readonly rules: readonly Rule[];
 }
 
-/** A line that is also in a match is matched, whatever its verdict says. */
+/** The outcome for one line. A later line may complete a match with it; then the match counts, and not the issue. */
 export interface Verdict {
   readonly id: string;
   readonly issue: LineIssue | null;
   /** The key of the payment or sum that the line is about. */
   readonly subject: string | null;
-  /** The sum against whose debit a failure's credit counts; otherwise the subject. */
+  /** Usually the subject. For the credit of a failed transfer that was debited with its batch, the key of the batch. */
   readonly countsFor: string | null;
+  /** The rule that marks the line as other business, such as a fee. */
   readonly ruleId: string | null;
 }
 
@@ -65,6 +78,7 @@ export function matchLines(
   return { verdicts, matches };
 }
 
+/** Adds the line's match to `matches`, and changes `books` so that the following lines see the outcome. */
 function judge(line: Line, books: Matchables, matches: Match[]): Partial<Verdict> {
   const found = identify(line, books);
   if (typeof found === 'string') {
@@ -84,7 +98,8 @@ function judge(line: Line, books: Matchables, matches: Match[]): Partial<Verdict
     target.lines.push(line);
     return { ...about, issue };
   }
-  // An undone match still takes its payment. Otherwise a second debit would pass as the first.
+  // A match that a person has undone is not made again, but still uses up its payment. Otherwise, of two debits of 110
+  // for one payment, the second would be matched in place of the first.
   take(match, target, books);
   if (match.lines.some(({ isUndone }) => isUndone))
     return { ...about, issue: line.isUndone ? 'UNDONE' : 'DEBIT_OPEN' };
@@ -92,7 +107,11 @@ function judge(line: Line, books: Matchables, matches: Match[]): Partial<Verdict
   return about;
 }
 
-/** No rule hides a household's name, a return, or what may turn out to be a part of a batch once its results come. */
+/**
+ * Whether the line may be a household's money, which no rule may mark as other business (REC-7). That is so if it names
+ * a household, is called a return, or is at most the amount of a batch without results. While a batch of 220 lacks its
+ * results, a debit of 110 may be its successes, but a debit of 220.01 cannot be.
+ */
 function mayBeOurs(line: Line, { payments, awaited }: Matchables): boolean {
   if ([...payments.values()].some((one) => isPersonOf(line, one))) return true;
   if (line.cents > 0n && RETURN_WORDS.test(line.remark ?? '')) return true;
@@ -101,13 +120,13 @@ function mayBeOurs(line: Line, { payments, awaited }: Matchables): boolean {
   );
 }
 
-/** By the reference, else by the person, else as a sum. */
+/** Finds the line's subject by its reference, else by its payee and amount, else as a sum. Else returns the issue. */
 function identify(line: Line, books: Matchables): Candidate | LineIssue {
   const isDebit = line.cents < 0n;
   if (line.reference !== null) {
     const payment = books.payments.get(line.reference);
     if (payment === undefined) return isDebit ? 'OUTSIDE_ORDER' : 'RETURN_NOT_BOOKED';
-    // The line of a whole batch may have the text of its first transfer.
+    // Some banks copy the text of the first transfer to the line of the whole batch: -220 has the reference of a 110.
     const sum = sumOf(payment, books);
     return line.cents !== payment.ordered && line.payees.length === 0 && sum?.debits.includes(line.cents)
       ? sum
@@ -133,7 +152,7 @@ function identify(line: Line, books: Matchables): Candidate | LineIssue {
   );
 }
 
-/** The bank calls it a batch's return, and no result is still to come that could explain it. */
+/** A credit that the bank calls the return of a batch (代发退回), while no batch lacks results that could explain it. */
 function isNamelessReturn(line: Line, { awaited }: Matchables): boolean {
   const text = `${line.counterparty} ${line.remark}`;
   return (
@@ -144,6 +163,7 @@ function isNamelessReturn(line: Line, { awaited }: Matchables): boolean {
   );
 }
 
+/** If both sides have an account, only the account counts, because two households may have the same name. */
 function isPersonOf({ payees, lastFour, counterparty }: Line, payment: Payment): boolean {
   if (payment.payeeId !== null && lastFour !== null) return payees.some(({ id }) => id === payment.payeeId);
   return (
@@ -156,7 +176,10 @@ function wasSentBefore(line: Line, { sentDay, createTime }: Candidate): boolean 
   return sentDay <= line.day && createTime <= line.createTime;
 }
 
-/** A sum has no counterparty, or one of the bank's own accounts. A stranger's line may have its amount by chance. */
+/**
+ * The line of a sum has no counterparty, or has one of the bank's words for batches and returns. So 220 to a supplier
+ * is not taken for a batch of 220.
+ */
 function mayBeOfSum(line: Line, sum: Sum): boolean {
   const text = `${line.counterparty} ${line.remark}`;
   const isOfBank =
@@ -174,9 +197,10 @@ export function fitsSum(line: Line, sum: Sum): boolean {
   return (line.cents < 0n ? sum.debits : sum.credits).includes(line.cents) && mayBeOfSum(line, sum);
 }
 
-/** The candidates of a case, and the issue if there are several. */
+/** One step of a choice: which candidates it accepts, and the line's issue if it accepts more than one. */
 type Case = readonly [fits: (one: Candidate) => boolean, several: LineIssue];
 
+/** The first step that accepts any candidate decides. */
 function firstCase(
   candidates: readonly Candidate[],
   cases: readonly Case[],
@@ -188,7 +212,11 @@ function firstCase(
   return undefined;
 }
 
-/** Rents are often equal each month, so the state of a payment and the day of its result tell it from the last one. */
+/**
+ * Chooses among payments or sums of the debit's amount, because a household often gets the same rent each month. Of two
+ * rents of 110, a debit takes the one with a result of its own day, then one that is paid or awaited, then one that has
+ * failed. If all were debited already, it is a second debit.
+ */
 function chooseDebited(
   line: Line,
   candidates: readonly Candidate[],
@@ -207,11 +235,13 @@ function chooseDebited(
     [(one) => isPaid(one) || (isFree(one) && one.isAwaited), several],
     [isFree, several],
     [isRecent, 'SECOND_DEBIT'],
-    // Weeks later, the usual rent to a payee is rather another month's.
+    // Weeks after its result, another 110 to a payee is probably another month's rent, paid outside any order. A line
+    // without a payee's account still counts as a second debit.
     [(one) => isDebited(one, books) && line.payees.length === 0, 'SECOND_DEBIT'],
   ]);
 }
 
+/** A credit takes a booked return of its amount, then a payment whose debit is open, then any payment that is paid. */
 function chooseCredited(
   line: Line,
   candidates: readonly Candidate[],
@@ -232,11 +262,15 @@ function sumOf(one: Candidate, { sums }: Matchables): Sum | undefined {
   return 'sumKey' in one ? sums.get(one.sumKey ?? '') : undefined;
 }
 
+/** Whether a statement has shown its debit already, matched or open, alone or as a part of its sum. */
 function isDebited(one: Candidate, books: Matchables): boolean {
   return one.isProven || total(one.lines) < 0n || total(sumOf(one, books)?.lines ?? []) < 0n;
 }
 
-/** The sum whose open debit contains this unpaid payment. */
+/**
+ * Finds the sum whose open debit includes this unpaid payment. If a batch was debited with 220 and a transfer of 110 has
+ * failed, the credit of 110 counts against the 220, even if it names the transfer.
+ */
 function debitedSumOf(one: Candidate, books: Matchables): Sum | undefined {
   const sum = sumOf(one, books);
   return 'isPaid' in one && !one.isPaid && one.lines.length === 0 && total(sum?.lines ?? []) < 0n
@@ -244,7 +278,10 @@ function debitedSumOf(one: Candidate, books: Matchables): Sum | undefined {
     : undefined;
 }
 
-/** Money that comes back often names an account of the bank itself, so only debits are compared. */
+/**
+ * Checks that the line has the paying account and the payee of its payment. The payee is compared only for debits,
+ * because money that comes back often names an account of the bank itself.
+ */
 function findDoubt(
   { cents, lastFour, counterparty, reference, payeeId, payees }: Line,
   payment: Payment,
@@ -260,11 +297,15 @@ function findDoubt(
   return isOtherNumber || isOtherName ? 'OTHER_PAYEE' : null;
 }
 
-/** A debit and the credit of its failure match each other, without any entry. */
+/**
+ * Looks for open lines and journal entries of the subject that have the same total, and include this line. The journal's
+ * side may be empty: -110 and +110 of a failed transfer match each other. While a result is missing, a line can only be
+ * matched alone and with entries, because the result may still book a payment and its return.
+ */
 function findMatch(line: Line, { entries, lines, isAwaited }: Candidate): Match | undefined {
   const { out = [], back = [] } = Object.groupBy(entries, ({ cents }) => (cents < 0n ? 'out' : 'back'));
   const ofBooks = [...entries.map((one) => [one]), out, back, ...(isAwaited ? [] : [[]])];
-  // A second debit must not keep the first one from being matched.
+  // The first debit with the credits. Of -220, -220 and +110, the second -220 must not keep the others from matching.
   const firstRound = lines.filter(({ cents }, at) => at === 0 || cents > 0n);
   const ofBank = isAwaited
     ? [[line]]
@@ -290,7 +331,11 @@ function mayBeOfLaterBatch({ lines, entries }: Match, target: Candidate, { await
   );
 }
 
-/** A payment's entries are also a part of its sum's, and must be matched only once. */
+/**
+ * Removes the matched lines and entries from the books. A payment is there twice, alone and as a part of its sum, and
+ * is removed from both. After a transfer of 110 is matched, only 110 of its batch of 220 are left. After the batch is
+ * matched, a further debit of the transfer is a second debit.
+ */
 function take(match: Match, target: Candidate, books: Matchables): void {
   const paid = total(target.entries.filter((one) => one.kind === 'PAID' && match.entries.includes(one)));
   target.lines = target.lines.filter((one) => !match.lines.includes(one));
@@ -312,6 +357,7 @@ function take(match: Match, target: Candidate, books: Matchables): void {
         });
 }
 
+/** Why a line stays open although its subject is known. */
 function issueOf({ cents }: Line, one: Candidate, books: Matchables): LineIssue {
   if (cents > 0n) {
     if ('isPaid' in one && one.isPaid) return 'RETURN_NOT_BOOKED';

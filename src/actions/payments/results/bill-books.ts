@@ -1,4 +1,17 @@
-/** Works out the payments, reversals and failures that book reports of one order bill (DEC-13, RES-4). It writes nothing. */
+/**
+ * Works out the rows that book the reports of one order bill (DEC-13, RES-4). It writes nothing.
+ *
+ * A row of a payment is never changed. A reversal cancels one whole payment with a negative row. So if only a part comes
+ * back, the rest is booked as a new payment. The examples are in yuan.
+ *
+ * | paid before | report          | rows                         | paid after |
+ * |-------------|-----------------|------------------------------|------------|
+ * | 0           | 110 paid        | +110                         | 110        |
+ * | 0           | failed          | a failure                    | 0          |
+ * | 110         | 110 returned    | -110 with a failure          | 0          |
+ * | 110         | 40 returned     | +70, and -110 with a failure | 70         |
+ * | 110         | 110.01 returned | none: it is refused          | 110        |
+ */
 import { randomUUID } from 'node:crypto';
 import { amount, moneyText, sumOf } from '../../../domain/money.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
@@ -16,7 +29,7 @@ import type { OrderPayment } from './read-payments.ts';
 
 export type PaymentAnswer = Readonly<Record<string, unknown>>;
 
-/** The effects of a report: the rows to write, the release to request, and the answer. */
+/** One event of a bill: the rows to write, the release of the bill lock to request, and the answer for the sender. */
 export interface Booking {
   readonly eventId: string;
   readonly contentDigest: string | null;
@@ -24,16 +37,17 @@ export interface Booking {
   /** A reversal is a payment with a negative amount. */
   readonly payment: NewPayment | null;
   readonly failure: NewFailure | null;
-  /** The money that left the bank or came back; null if none did. */
+  /** The money that left the bank or came back: 40 if 40 of 110 came back. Null for a failure that takes nothing back. */
   readonly moved: string | null;
   readonly release: PaymentReason | null;
   readonly answer: PaymentAnswer;
 }
 
+/** A payment that no reversal or return has cancelled. */
 interface Standing {
   readonly eventId: string;
   readonly amount: string;
-  /** Null: now. */
+  /** Null if it is unknown; then the time of the booking is stored. */
   readonly time: string | null;
 }
 
@@ -48,11 +62,12 @@ export const NOTHING_TO_TAKE_BACK = refuse('NO_SUCH_PAYMENT', {
   zh: '没有足额的已入账付款可以冲销。请先将对应的付款入账，或忽略该结果。',
 });
 
+/** It remembers its own bookings, so a payment and then its return can be booked with one instance. */
 export class BillBooks {
   readonly #of: OrderPayment;
   readonly #actor: string;
   #standing: readonly Standing[];
-  /** The void of an order has requested the release of its locks. */
+  /** Whether a result releases the bill lock. Not in a void order, because the void has requested the release already. */
   readonly releases: boolean;
 
   constructor(payment: OrderPayment, actor: string) {
@@ -67,7 +82,12 @@ export class BillBooks {
     return moneyText(sumOf(this.#standing.map((one) => one.amount)));
   }
 
-  /** A failure with an amount takes that amount back. One of the bookings has `eventId`. @throws RefusedError */
+  /**
+   * After a payment, a failure with an amount is booked as a return of that amount. A return without an amount takes back
+   * the last payment.
+   * @returns the bookings; exactly one of them has `eventId`
+   * @throws RefusedError if more would be taken back than is paid, or the reversed payment does not stand
+   */
   book(report: PlacedReport, eventId: string): Booking[] {
     const { contentDigest } = report;
     return this.#book(report, eventId).map((one) =>
@@ -97,11 +117,11 @@ export class BillBooks {
     );
   }
 
-  /** Books the opposite of a booked payment. @throws RefusedError */
+  /** Reverses the payment of a booked report (RES-10). @throws RefusedError while its return or reversal is booked */
   undoPayment(report: PlacedReport, reason: string): Booking[] {
     const { history, reports } = this.#of;
     const back = history.payments.find(({ eventId }) => eventId === report.bookedEventId)?.takenBack;
-    // Otherwise another payment of the bill would be reversed in its place.
+    // If 110 were paid and returned, and another 110 were paid, the second payment would be reversed in place of the first.
     if (back && reports.some((one) => one.status === 'BOOKED' && one.bookedEventId === back.eventId))
       throw NOTHING_TO_TAKE_BACK;
     const ids = {
@@ -112,12 +132,16 @@ export class BillBooks {
     return this.#takeBack(report.amount!, ids, { time: null, reason, isReturn: false });
   }
 
-  /** Books again what a return or a reversal has taken back. */
+  /** Books a payment again after a person has taken back its return or reversal (RES-10). It releases no lock. */
   redoPayment(paid: string, time: string): Booking {
     return this.#pay({ eventId: correctionId(), amount: paid, time }, false);
   }
 
-  /** A reversal takes back a whole payment. The part that did not come back is booked again. */
+  /**
+   * Reverses whole payments until `moved` is covered, and books any rest again. It takes the payment with the event id
+   * `preferred`, else one of exactly the amount, else a larger one, else the last. Of payments of 70 and 40, a return of
+   * 50 reverses the 70 and books 20 again. A return of 100 reverses both and books 10 again.
+   */
   #takeBack(
     moved: string,
     { eventId, restId, preferred }: { eventId: string; restId: string; preferred?: string | null },
@@ -136,7 +160,7 @@ export class BillBooks {
           ? { ...this.#reverse(eventId, payment, back), moved }
           : this.#reverse(correctionId(), payment, { ...back, isReturn: false });
       left = left.minus(payment.amount);
-      // The rest stands directly before its reversal, where the roof's page looks for it (ROF-2).
+      // The household's page expects the row of the rest directly before the row of its reversal (ROF-2).
       if (left.lessThan(0))
         bookings.push(this.#pay({ ...payment, eventId: restId, amount: moneyText(left.negated()) }, false));
       bookings.push(reversal);
@@ -197,8 +221,8 @@ export class BillBooks {
   }
 
   /**
-   * It releases nothing, because the payment has requested the release. A return is a reversal and a failure with one
-   * event id, so the bill is listed among the failed payments (RES-6).
+   * A reversal releases no lock, because its payment has requested the release. A return is a reversal and a failure
+   * with one event id, so the bill is listed among the failed payments (RES-6).
    */
   #reverse(eventId: string, payment: Standing, back: TakingBack): Booking {
     const { ids, empty, paymentOrderVersionId } = this.#entry(eventId);

@@ -1,6 +1,19 @@
 /**
- * Gives each report of a payment its place: it is booked, repeats another, or waits for a person (RES-1, RES-2, RES-9).
- * Only a person takes back a booked payment, or reopens a dismissed report.
+ * Decides for each report of one payment whether it is booked, repeats another report, or waits for a person (RES-1,
+ * RES-2, RES-9). This status is the report's place. It writes nothing.
+ *
+ * A movement is one thing that the bank has done, such as a payment or a return. Several reports may tell of it. One of
+ * them, the head, is booked or waits, and the others are its repeats. An arrival is a report that has just come. Each
+ * arrival is first assigned to its movement, and then all movements are judged together. Only a person changes the place
+ * of a booked payment or of a dismissed report (RES-10). The examples are for a bill of 110 yuan.
+ *
+ * | booked before       | arrival                      | place of the arrival |
+ * |---------------------|------------------------------|----------------------|
+ * | nothing             | 110 paid                     | booked               |
+ * | 110 paid, serial S1 | 110 paid, S1 in another file | repeat               |
+ * | 110 paid, serial S1 | 110 paid, serial S2          | waits                |
+ * | 110 paid            | 110 returned                 | booked               |
+ * | 110 paid            | 40 returned, or failed       | waits                |
  */
 import { amount } from '../../money.ts';
 import { byTime, mayTakeBack, stateOfPayment } from './payment-state.ts';
@@ -24,6 +37,7 @@ export interface Payment {
   readonly reports: readonly PlacedReport[];
 }
 
+/** A report while it is being placed. The caller stores the fields that have changed. */
 export interface ReportPlace
   extends Omit<PlacedReport, 'status' | 'mismatch' | 'doubt' | 'amount' | 'partnerReason'> {
   partnerReason: string | null;
@@ -32,10 +46,11 @@ export interface ReportPlace
   doubt: Mismatch | null;
   /** A waiting failure or return gets the amount that booking it would take back. */
   amount: string | null;
+  /** For a repeat, the head of its movement. */
   original: ReportPlace | null;
-  /** The arrival that is to be booked for this movement. Its event and time count. */
+  /** Set if the movement is to be booked now. The booking takes its event id and time from this report. */
   toBook: Report | null;
-  /** The first arrival that reports it without a doubt. */
+  /** The first arrival that reports this waiting movement and has no doubt itself. */
   clearedBy: Report | null;
   /** As it was stored; null for a report that has just come. */
   readonly before: PlacedReport | null;
@@ -47,9 +62,9 @@ export interface Placement {
   readonly ofArrivals: readonly ReportPlace[];
 }
 
-/** @param isPromised the arrivals have passed the checks of the API, and are booked like a person's decision */
+/** @param isPromised the arrivals have passed the checks of the API, so they are booked without being judged again */
 export function placeReports(payment: Payment, arrivals: readonly Report[], isPromised = false): Placement {
-  // Until it is booked, the report of a statement's line is compared with results by the reconciliation (REC-6).
+  // Reports from an account statement are left out until they are booked. The reconciliation finds their repeats (REC-6).
   const places = payment.reports
     .filter(({ source, status }) => source !== 'BANK' || status === 'BOOKED')
     .map((report) => placeOf(report, report));
@@ -67,7 +82,7 @@ export function placeReports(payment: Payment, arrivals: readonly Report[], isPr
   return { places, ofArrivals };
 }
 
-/** The place that stands for the movement. */
+/** The head of the report's movement: its original if it is a repeat, and otherwise the report itself. */
 export function headOf(place: ReportPlace): ReportPlace {
   return place.original ?? place;
 }
@@ -77,13 +92,17 @@ function placeOf(report: Report, before: PlacedReport | null): ReportPlace {
   return { ...fresh, ...report, original: null, toBook: null, clearedBy: null, before };
 }
 
-/** These doubts end only by a person's decision. */
+/** Only a person's decision ends these doubts. Any other doubt ends when a report without one confirms the movement. */
 function isForPerson({ doubt }: ReportPlace): boolean {
   return (
     doubt === 'TAKEN_BACK' || doubt === 'REOPENED' || doubt === 'OTHER_PERSON' || doubt === 'OTHER_AMOUNT'
   );
 }
 
+/**
+ * Adds an arrival as a new movement or as a repeat, unless the same row or event is stored already. If it repeats a
+ * waiting row that could not be read, the arrival becomes the head.
+ */
 function admit(places: ReportPlace[], report: Report): ReportPlace {
   let place = places.find((one) => isSameArrival(report, one));
   if (place === undefined) {
@@ -101,11 +120,12 @@ function admit(places: ReportPlace[], report: Report): ReportPlace {
   return place;
 }
 
+/** Marks an arrival of the API for booking. A waiting report of the same movement becomes its repeat. */
 function promise(places: ReportPlace[], report: Report): ReportPlace {
   const waiting = places.filter(
     (one) => one.status === 'OPEN' && (one.doubt === 'REOPENED' || !isForPerson(one)),
   );
-  // The sender may have given a refused event a new id. Then their times must agree.
+  // A sender may send a refused result again with a new event id. That is the same movement only if the times agree.
   const same =
     waiting.find((one) => isSameArrival(report, one)) ??
     waiting.find((one) => isSameMovement(report, one) || isSameMovement({ ...report, eventId: null }, one));
@@ -120,12 +140,15 @@ function makeRepeat(places: readonly ReportPlace[], repeat: ReportPlace, origina
   Object.assign(repeat, { status: 'REPEAT', original });
 }
 
+/** Finds the head of the movement that the report repeats, if there is one (RES-2). */
 function findOriginal(places: readonly ReportPlace[], report: Report): ReportPlace | undefined {
-  // An unknown payment whose bills were found later repeats a report of those bills, and still stands for its movement.
+  // The report of an unknown payment becomes a repeat when its bills are found (RES-12). Its original then belongs to
+  // those bills and is not among these places, so the repeat counts as the head here.
   const heads = places.filter(
     (one) => one.status !== 'REPEAT' || (one.namedAs !== null && one.original === null),
   );
-  // A further failure may repeat a return, but says nothing about which return that is.
+  // The witnesses of a movement are its head and its repeats. A failure that repeats a return is left out, because its
+  // time and serial number need not be those of the return.
   const witnessesOf = (head: ReportPlace) =>
     places.filter((one) => headOf(one) === head && (one.outcome !== 'FAILED' || head.outcome === 'FAILED'));
   const byId = places.find((one) => hasSameId(one, report) && isSameMovement(one, report));
@@ -133,16 +156,20 @@ function findOriginal(places: readonly ReportPlace[], report: Report): ReportPla
   const same = heads.find((head) => {
     const witnesses = witnessesOf(head);
     if (witnesses.some((one) => areProvenTwo(one, report))) return false;
-    // A row with only a day agrees with two payments of that day, but must not make them one.
+    // The report must agree with every witness. A row with only a date agrees with payments at 9:00 and at 15:00, but
+    // these are still two payments.
     const readable = witnesses.filter((one) => one === head || one.outcome !== 'UNCLEAR');
     if (!readable.every((one) => isSameMovement(one, report))) return false;
-    // The bank may really do what was dismissed or reversed as a mistake.
+    // A payment of 110 that was reversed or dismissed as a mistake may really be made later, and must not vanish as a
+    // repeat. So a reversed payment gets no such repeats, and a dismissed report only those of its own kind of source.
     if (head.status !== 'DISMISSED') return !isReversed(head, heads);
     const isOfSameKind = head.source === report.source || head.source === null;
     return isOfSameKind && head.outcome === report.outcome && (head.time !== null || report.time === null);
   });
   if (same !== undefined || report.outcome !== 'FAILED' || report.doubt === 'OTHER_PERSON') return same;
-  // A further failure moves no money, unless a payment stands that it may take back, or may still be reported.
+  // The rest is about a failure that equals no stored report. It moves no money, so it repeats an earlier failure or
+  // return. But it is a movement of its own if it may take a payment back: one that still stands, or, if the failure has
+  // a new serial number, one that is reported later. Failed (S1), failed (S2) and 110 paid (S2) leave nothing paid.
   if (report.serialNo !== null && places.some((one) => one.serialNo !== null && one.outcome === 'FAILED'))
     return undefined;
   const { PAID = [], others = [] } = Object.groupBy(
@@ -159,7 +186,10 @@ function findOriginal(places: readonly ReportPlace[], report: Report): ReportPla
   return report.time === null ? undefined : takenBack.find((one) => isSameTime(one.time, report.time));
 }
 
-/** A reversal takes back a clerk's entry, but not the bank's own report that has confirmed it (RES-7). */
+/**
+ * A clerk enters 110 by hand, the bank's file confirms it, and the clerk reverses the entry. The bank still says that it
+ * has paid, so its report is no longer a repeat, and waits (RES-7).
+ */
 function reopenWitness(places: readonly ReportPlace[], { reversedEventId }: ReportPlace): void {
   const [witness, ...others] = places.filter(
     ({ original, source }) =>
@@ -185,14 +215,18 @@ function isReversed({ outcome, bookedEventId }: ReportPlace, heads: readonly Rep
   );
 }
 
-/** @param isByHand such an entry may be a mistake, which could not be reversed if a waiting return took it back */
+/**
+ * Judges all movements together: marks those that fit for booking, and gives each waiting one its amount and reason.
+ * @param isByHand the arrivals were entered by hand. Then no waiting return is booked with them, because the entry may be
+ *   a mistake, and a payment that has come back can no longer be reversed (RES-6).
+ */
 function settle(payment: Payment, places: readonly ReportPlace[], isByHand: boolean): void {
   const { history } = payment;
   const live = places.filter(({ status }) => status === 'BOOKED' || status === 'OPEN');
   const clear = live.filter((one) => one.status === 'BOOKED' || one.doubt === null);
   const { state, accepted } = stateOfPayment(clear, payment.amount);
   const payments = live.filter(({ outcome }) => outcome === 'PAID');
-  // Such a return was booked as a failure, because its payment had not been reported.
+  // An early return came before the report of its payment, and so was booked as a mere failure (RES-6).
   const early = live.filter(
     (one) =>
       one.outcome === 'RETURNED' &&
@@ -206,12 +240,14 @@ function settle(payment: Payment, places: readonly ReportPlace[], isByHand: bool
 
   const hasResult = history.payments.length + history.failures.length > 0 || live.some((one) => one.toBook);
   const isExpected = payment.closedBecause === null && !hasResult;
-  // A payment whose return is booked already changes no amount, so it needs no open order.
+  // If 110 came back early and the payment of 110 is reported now, both are booked and nothing is paid. So the order
+  // need not expect a result.
   const isUndone =
     state === 'PAID' && payments.length === 1 && early.some((one) => mayTakeBack(one, payments[0]!));
   const isAnswer = state === 'CAME_BACK' ? isExpected && payments.length === 0 : isExpected || isUndone;
   if (isAnswer) for (const place of accepted) if (place.status === 'OPEN') book(place);
 
+  // An early return is opened again when a payment from before it is reported, so that it can take that payment back.
   const fresh = payments.filter((one) => one.before?.status !== 'BOOKED');
   for (const returned of early) {
     const its = fresh.find((one) => !isEarlier(returned.time, one.time));
@@ -230,12 +266,15 @@ function settle(payment: Payment, places: readonly ReportPlace[], isByHand: bool
     if (place.doubt !== 'TAKEN_BACK') place.amount = amountOfWaiting(place, [...remaining, ...waiting]);
     if (place.before?.status === 'OPEN' || place.doubt === 'REOPENED') continue;
     place.mismatch = mismatchOf(place, payment, { isPaid: standing.length > 0, hasResult });
-    // A return that was refused only because it came first is booked when its payment comes.
+    // A return that was refused only because its payment was missing loses its doubt, and so is booked with that payment.
     if (place.mismatch === 'NO_SUCH_PAYMENT') place.doubt = null;
   }
 }
 
-/** A failure has no amount of its own. It brings back a payment from before it, as long as there is one. */
+/**
+ * The amount that booking a waiting report would move. A failure has none of its own: after a payment of 110 it would
+ * take back 110, and without a payment before it nothing.
+ */
 function amountOfWaiting(
   { outcome, amount, time }: ReportPlace,
   payments: readonly Pick<Report, 'amount' | 'time'>[],
@@ -245,7 +284,8 @@ function amountOfWaiting(
 }
 
 /**
- * A return or reversal of a whole booked payment needs no open order. A part that comes back needs a person.
+ * Books each return or reversal of a whole booked payment, even if the order expects no result. After a payment of 110,
+ * a return of 110 is booked, and a return of 40 waits for a person.
  * @returns the booked payments that still stand
  */
 function takeBackPayments(
@@ -270,7 +310,7 @@ function takeBackPayments(
   return standing;
 }
 
-/** The most telling reason comes first. */
+/** Why a report waits. If several reasons apply, the first one here is the most useful for the clerk. */
 function mismatchOf(
   { outcome, doubt, amount: reported }: ReportPlace,
   payment: Payment,

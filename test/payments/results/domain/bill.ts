@@ -14,8 +14,8 @@ import type { ResultHistory } from '../../../../src/domain/payments/results/resu
 const NOW = '2026-03-01T02:00:00.000Z';
 const UNPLACED = { id: null, status: 'OPEN', mismatch: null, repeatOfId: null, bookedEventId: null } as const;
 
-/** Ten o'clock in Shanghai, on this day of February. */
-export const timeOf = (day: number) => `2026-02-${String(day).padStart(2, '0')}T02:00:00.000Z`;
+/** In Shanghai, on this day of February. */
+export const timeOf = (day: number, hour = 10) => new Date(Date.UTC(2026, 1, day, hour - 8)).toISOString();
 
 export function waitingReport(values: Pick<Report, 'outcome'> & Partial<PlacedReport>): PlacedReport {
   return { ...newReport({ source: 'FILE', outcome: values.outcome }), ...UNPLACED, ...values };

@@ -9,7 +9,7 @@ import { newReport, type Report } from '../../../../src/domain/payments/results/
 import { MISMATCHES } from '../../../../src/domain/payments/results/unmatched-result.ts';
 import { Bill, timeOf } from './bill.ts';
 
-/** `PAID 110 day=2 serial=S1 OTHER_PERSON`. Only the outcome is needed, and the day is 1 if none is named. */
+/** `PAID 110 day=2 hour=9 serial=S1 OTHER_PERSON`. Only the outcome is needed. Hour 0 is a row with only a date. */
 function valuesOf(text: string) {
   const [outcome, ...words] = text.split(' ') as [Report['outcome'], ...string[]];
   const named = (name: string) => words.find((one) => one.startsWith(`${name}=`))?.split('=')[1] ?? null;
@@ -17,7 +17,7 @@ function valuesOf(text: string) {
   return {
     outcome,
     amount: amount === undefined ? null : Number(amount).toFixed(2),
-    time: timeOf(Number(named('day') ?? 1)),
+    time: timeOf(Number(named('day') ?? 1), Number(named('hour') ?? 10)),
     serialNo: named('serial'),
     reversedEventId: named('of'),
     doubt: MISMATCHES.find((one) => words.includes(one)) ?? null,
@@ -91,6 +91,12 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     {
       title: 'RES-2 the same serial number is a repeat on any day, and another one is a second payment',
       steps: [file('PAID 110 serial=S1'), file('PAID 110 serial=S1 day=2', 'PAID 110 serial=S2')],
+      places: ['BOOKED', 'REPEAT', 'SECOND_PAYMENT'],
+      paid: '110.00',
+    },
+    {
+      title: 'RES-2 a row with only a date does not make one payment of two on that day',
+      steps: [file('PAID 110 hour=0'), file('PAID 110 hour=9'), file('PAID 110 hour=15')],
       places: ['BOOKED', 'REPEAT', 'SECOND_PAYMENT'],
       paid: '110.00',
     },
