@@ -306,4 +306,25 @@ describe('bank: matching the statement of an honest bank', () => {
       },
     );
   });
+
+  it('REC-4 REC-8 the payments of a batch that the bank has never paid stay open, and no others', async () => {
+    const cases = fc.record({ bank, monthNo: fc.nat(2) });
+    const percentsMin = { 'equal rents of other months': 30 };
+    await assertPromise(
+      'statements without a batch',
+      { runs: 500, cases, percentsMin },
+      ({ bank, monthNo }) => {
+        const account = new Account();
+        const months = pay(account, bank);
+        const unpaid = months[monthNo % months.length]!;
+        for (const month of months) if (month !== unpaid) month.answer();
+        for (const transfer of unpaid.transfers) account.answer(transfer, 'paid', unpaid.day);
+        account.post(...months.flatMap((month) => (month === unpaid ? [] : month.lines)));
+        account.reconcile();
+        const open = account.journal.filter(({ of }) => unpaid.transfers.includes(of));
+        expect([account.openLines(), account.openJournal()]).to.deep.equal([[], open]);
+        return [months.length > 1 && 'equal rents of other months'];
+      },
+    );
+  });
 });
