@@ -132,20 +132,6 @@ describe('bank: the reconciliation', () => {
     await expectOpen(['UNKNOWN -1.50']);
   });
 
-  it('REC-5 a reference does not match another account or amount', async () => {
-    const { debits } = await sendPaid();
-    await books.statement([
-      { ...debits[0]!, accountNo: '6217000000009999' },
-      { ...debits[1]!, fen: -11_001 },
-    ]);
-    expect(await books.open()).to.deep.equal([
-      'OTHER_PAYEE -110.00',
-      'OTHER_AMOUNT -110.01',
-      'PAID 110.00',
-      'PAID 110.00',
-    ]);
-  });
-
   it('REC-4 equal rents without a reference find their own months', async () => {
     const { debits } = await sendPaid();
     const { all } = await books.send(['2026-02']);

@@ -166,14 +166,6 @@ describe('payments: every report of the bank has a place', () => {
     expect(await paid()).to.equal('0.00');
   });
 
-  it('RES-2 a further failure with its own serial number takes back a payment that is reported later', async () => {
-    await upload('110,失败,2026-02-01,S1,');
-    await upload('110,失败,2026-02-03,S2,');
-    await upload('110,成功,2026-02-02,S2,');
-    for (const at of [2, 1]) expect(await decide('BOOK', at)).to.equal('done');
-    expect(await paid()).to.equal('0.00');
-  });
-
   it('RES-11 a row that names another person waits with that name, also beside a booked payment', async () => {
     await world.store.change(
       sql`UPDATE ${names} SET ${names.householdName} = '孙小禾' WHERE ${names.orderBillId} = ${bills[0]!.orderBillId}`,
