@@ -1,0 +1,177 @@
+/** What the check of proposals promises over the life of a station. Amounts are yuan. */
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { MemoryStation, rounded, total } from './memory-station.ts';
+import {
+  anyCycle,
+  anyHistory,
+  anySubject,
+  assertPromise,
+  cutOffIn,
+  deductionsOf,
+  FIRST_MONTH,
+  hasProposals,
+  lastBillMonth,
+  ourRentOf,
+  playEvent,
+  type RandomEvent,
+} from './random-stations.ts';
+
+const begin = ({ cycle, opening }: Pick<MemoryStation, 'cycle' | 'opening'>) =>
+  new MemoryStation({ cycle, opening, today: FIRST_MONTH - 1 }).refresh();
+
+/** What these orders have paid, or will pay if nothing stops them. */
+const sumOfOrders = (orders: MemoryStation['orders']) =>
+  total(orders.map(({ isLocked, amount, paid }) => (isLocked ? amount : paid)));
+
+function periodOf(station: MemoryStation, month: number): (other: number) => boolean {
+  const nameOf = (one: number) => Object.values(station.partiesIn(one)).join();
+  return (other) => nameOf(other) === nameOf(month);
+}
+
+describe('the check of proposals, over any history', () => {
+  it('AMT-4 AMT-5 AMT-6 AMT-10 no owner is paid more than the earnings of the owner’s months and the excesses that a clerk has approved', () =>
+    assertPromise(
+      'histories with approvals and sales',
+      {
+        runs: 400,
+        percentMin: {
+          'a passed bill': 20,
+          'an approved excess': 7,
+          'a kept excess': 1,
+          'after a sale': 8,
+          'a crossing proposal': 8,
+        },
+      },
+      anyHistory,
+      (history, reach) => {
+        const station = begin(history);
+        let approvedExcess = 0;
+        const onRelease = (month: number) => {
+          if (!hasProposals(station)) return;
+          const isOwn = periodOf(station, month);
+          const isDue = (one: number) => one <= cutOffIn(station, station.today);
+          const earnedIn = (includes: (one: number) => boolean) =>
+            (isOwn(0) ? history.opening : 0) +
+            ourRentOf(station, (one) => isOwn(one) && includes(one)) -
+            deductionsOf(station, (one) => isOwn(one) && includes(one));
+          const { ownerId, projectCompanyId } = station.partiesIn(month);
+          const got = sumOfOrders(
+            station.orders.filter(
+              (one) =>
+                isOwn(one.month) && one.ownerId === ownerId && one.projectCompanyId === projectCompanyId,
+            ),
+          );
+          if (station.judgementOf(month)!.result === 'APPROVED') {
+            const earned = earnedIn((one) => isDue(one) || station.ourRents.has(one));
+            // Money that a former owner has got for later months counts as paid there, and needs no approval.
+            const ordered = station.orders.filter((one) => one.ownerId === ownerId).map((one) => one.month);
+            const reached = lastBillMonth(station, Math.max(month, ...ordered));
+            const later = ourRentOf(station, (one) => !isOwn(one) && one > month && one <= reached);
+            expect(got, `approved month ${month}`).to.be.at.most(rounded(earned + later + approvedExcess));
+            return reach('an approved excess', got > earned);
+          }
+          const bills = [...station.bills.values()].filter((bill) => isOwn(bill.month));
+          const kept = total(bills.map(({ approval }) => Number(approval?.kept ?? 0)));
+          expect(got, `month ${month}`).to.be.at.most(rounded(earnedIn(isDue) + kept));
+          reach('a passed bill');
+          reach('a kept excess', kept > 0);
+          reach('after a sale', station.changes.length > 0);
+        };
+        for (const event of history.events) {
+          const unapproved = [...station.bills.values()].filter(({ approval }) => approval === null);
+          playEvent(station, event, onRelease);
+          approvedExcess += total(unapproved.map(({ approval }) => Number(approval?.excess ?? 0)));
+          reach(
+            'a crossing proposal',
+            [...station.verdict.judgements.values()].some((one) => one.crossesPeriods),
+          );
+        }
+      },
+    ));
+
+  it('AMT-10 no month is paid twice, however late a change is recorded and however the partner proposes again', () =>
+    assertPromise(
+      'histories with late changes',
+      { runs: 400, percentMin: { 'a payment after a late change': 2 } },
+      anyHistory,
+      (history, reach) => {
+        // Only approvals, deductions and lower rents can make a station's payments exceed its earnings.
+        const events = history.events.flatMap((event): RandomEvent | [] => {
+          if (event.kind === 'approve') return { kind: 'change', subject: 'OWNER', at: event.at };
+          if (event.kind === 'correct our rent') return { kind: 'order', at: event.at };
+          return 'deduction' in event
+            ? { ...event, deduction: 0, proposal: event.proposal === 'RENT' ? 0 : event.proposal }
+            : event;
+        });
+        // AMT-10 does not promise this for LAST_BILL, where the books do not record how far an order reached.
+        const cycle = history.cycle === 'LAST_BILL' ? null : history.cycle;
+        const station = begin({ cycle, opening: Math.max(0, history.opening) });
+        for (const event of events) {
+          playEvent(station, event, () => {
+            reach(
+              'a payment after a late change',
+              station.orders.some(
+                (one) => one.paid > 0 && one.ownerId !== station.partiesIn(one.month).ownerId,
+              ),
+            );
+          });
+          const earned = station.opening + ourRentOf(station, () => true);
+          expect(total(station.orders.map(({ paid }) => paid))).to.be.at.most(earned);
+        }
+      },
+    ));
+
+  it('AMT-3 AMT-4 AMT-10 a partner that proposes the rent by month or by quarter is never held, and every owner gets all of it', () =>
+    assertPromise(
+      'an honest partner',
+      { runs: 300, percentMin: { 'a bill that is not due': 20, 'a sale': 20, 'a quarter': 8 } },
+      fc.record({
+        cycle: anyCycle,
+        prefersQuarters: fc.boolean(),
+        months: fc.array(
+          fc.record({
+            rent: fc.constantFrom(100, 100, 50, 33.33),
+            deduction: fc.constantFrom(0, 0, 10, 33.33),
+            share: fc.constantFrom(1, 1, 0.35, 0, null),
+            change: fc.oneof(
+              { weight: 5, arbitrary: fc.constant(null) },
+              fc.record({ subject: anySubject, monthsAgo: fc.nat(2) }),
+            ),
+          }),
+          { minLength: 3, maxLength: 8 },
+        ),
+      }),
+      ({ cycle, prefersQuarters, months }, reach) => {
+        const isQuarterly = prefersQuarters && cycle !== 'LAST_MONTH';
+        let unproposed = 0;
+        const station = begin({ cycle, opening: 0 });
+        const payAll = (share: number | null) => {
+          station.refresh();
+          for (const [month, { result, excess }] of station.verdict.judgements) {
+            expect(result, month).not.to.equal('HELD');
+            expect(excess, month).to.equal('0.00');
+            reach('a bill that is not due', result === 'NOT_DUE');
+          }
+          for (const month of [...station.bills.keys()].filter((one) => station.canPay(one)))
+            if (share !== null) station.pay(month, rounded(station.restOf(month) * share));
+            else if (station.findOrder(month) === undefined) station.order(month);
+        };
+        for (const { rent, deduction, share, change } of months) {
+          const month = station.today + 1;
+          const waits = isQuarterly && month % 3 !== 0 && month < FIRST_MONTH + months.length - 1;
+          unproposed = rounded(unproposed + rent - deduction);
+          station.beginMonth(month).receive({ [month]: [rent, waits ? 0 : unproposed, deduction] });
+          if (!waits) unproposed = 0;
+          // A quarter across a change would have to be proposed apart.
+          if (change !== null && !isQuarterly) station.change(change.subject, month - change.monthsAgo);
+          payAll(share);
+        }
+        station.beginMonth(station.today + 12);
+        payAll(1);
+        expect(station.listWithheld().filter((withheld) => withheld !== 0)).to.deep.equal([]);
+        reach('a sale', station.changes.length > 0);
+        reach('a quarter', isQuarterly);
+      },
+    ));
+});

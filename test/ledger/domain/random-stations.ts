@@ -1,0 +1,282 @@
+/** Random stations and events for the properties of the check of proposals. Amounts are yuan. */
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { cutOffOf, lastBillMonthOf, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
+import { assertProperty } from '../../support/run/properties.ts';
+import { MemoryStation, monthOf, numberOf, rounded, total } from './memory-station.ts';
+
+/** Notes that a case has come to a situation that the property is about. */
+export type Reach<Situation> = (situation: Situation, isReached?: boolean) => void;
+
+/**
+ * Tests a property, and that its cases prove something.
+ * @param percentMin the least share of the cases that must reach each situation. Keep it below half of the usual share,
+ * so that no seed fails by chance.
+ */
+export async function assertPromise<Case, Situation extends string>(
+  what: string,
+  { runs, percentMin }: { readonly runs: number; readonly percentMin: Record<Situation, number> },
+  cases: fc.Arbitrary<Case>,
+  holdsFor: (one: Case, reach: Reach<Situation>) => void,
+): Promise<void> {
+  const size = {
+    runs: { short: runs, full: 20 * runs },
+    runsMin: { short: runs, full: runs },
+    limitMs: { short: 0, full: 30_000 },
+    unbiased: true,
+  };
+  const reachedByCase: Set<Situation>[] = [];
+  await assertProperty(what, size, cases, async (one) => {
+    const reached = new Set<Situation>();
+    reachedByCase.push(reached);
+    holdsFor(one, (situation, isReached = true) => isReached && reached.add(situation));
+  });
+  for (const situation of Object.keys(percentMin) as Situation[]) {
+    const percent = (100 * reachedByCase.filter((one) => one.has(situation)).length) / reachedByCase.length;
+    expect(percent, `per cent of the cases with: ${situation}`).to.be.at.least(percentMin[situation]);
+  }
+}
+
+export const FIRST_MONTH = 4;
+
+/** With few round amounts, a rest often equals a sum, or misses it by one fen. */
+const anyRent = fc.constantFrom(100, 100, 100, 100, 50, 150, 0);
+const anyDeduction = fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 0, 10, 50, 120);
+/** UNCLAIMED is all rent up to the bill's month that no earlier bill has proposed. */
+const anyProposal = fc.constantFrom(
+  ...([
+    'NET',
+    'NET',
+    'NET',
+    0,
+    0,
+    0,
+    'UNCLAIMED',
+    'UNCLAIMED',
+    'UNCLAIMED + 0.01',
+    130,
+    300,
+    null,
+    'RENT',
+  ] as const),
+);
+export const anyCycle = fc.constantFrom(null, null, 'QUARTER_AHEAD' as const, ...PAYMENT_CYCLES);
+export const anySubject = fc.constantFrom('OWNER' as const, 'OWNER' as const, 'COMPANY' as const);
+const oneIn = (count: number) => fc.nat(count - 1).map((drawn) => drawn === count - 1);
+
+type Drawn<Of> = Of extends fc.Arbitrary<infer Value> ? Value : never;
+
+function propose(
+  station: MemoryStation,
+  month: number,
+  kind: Drawn<typeof anyProposal>,
+  deduction = 0,
+): void {
+  const rent = station.ourRents.get(month) ?? 100;
+  const earlier = [...station.bills.values()].filter((bill) => bill.month < month);
+  const unclaimed =
+    station.opening +
+    ourRentOf(station, (one) => one <= lastMonthPaidBy(station, month)) -
+    total(earlier.map((bill) => bill.deduction + station.paidFor(bill.month) + station.restOf(bill.month))) -
+    deduction;
+  const amounts = { NET: rent - deduction, UNCLAIMED: unclaimed, 'UNCLAIMED + 0.01': unclaimed + 0.01 };
+  const isNamed = typeof kind === 'string' && kind !== 'RENT';
+  station.push({ [month]: [rent, isNamed ? Math.max(0, rounded(amounts[kind])) : kind, deduction] });
+}
+
+const anyMonth = fc.record({
+  rent: anyRent,
+  lacking: fc.constantFrom(...Array<null>(10).fill(null), 'ours', 'theirs'),
+  proposal: anyProposal,
+  deduction: anyDeduction,
+  state: fc.constantFrom(
+    ...([
+      'open',
+      'open',
+      'open',
+      'open',
+      'paid',
+      'paid',
+      'paid in part',
+      'paid outside',
+      'ordered',
+      'rejected',
+    ] as const),
+  ),
+  approval: fc.constantFrom(null, null, 'plain', 'keeping'),
+});
+
+/** The books of 3 to 7 months from April. Orders and payments need not have passed the check. */
+export function anyBooks({ changesMin = 0, changesMax = 2, paidMonthsMax = 1 } = {}) {
+  return fc.record({
+    cycle: anyCycle,
+    opening: fc.constantFrom(0, 0, 0, 0, 100, -50),
+    months: fc.array(anyMonth, { minLength: 3, maxLength: 7 }),
+    /** So many of the oldest bills are paid, whatever their own state says. */
+    paidMonths: fc.nat(paidMonthsMax),
+    changes: fc.array(fc.record({ subject: anySubject, at: fc.nat(5), isLate: fc.boolean() }), {
+      minLength: changesMin,
+      maxLength: changesMax,
+    }),
+    /** A rent of ours that changes after the approvals. */
+    correction: fc.option(fc.record({ at: fc.nat(6), rent: anyRent }), { freq: 2 }),
+    monthsLater: fc.constantFrom(0, 0, 0, 1, 3),
+  });
+}
+type RandomBooks = Drawn<ReturnType<typeof anyBooks>>;
+
+/** @returns a station whose last changes are not refreshed yet */
+export function makeStation(drawn: RandomBooks): MemoryStation {
+  const { cycle, opening, changes, correction } = drawn;
+  const months = drawn.months.map((one, at) => ({ ...one, month: FIRST_MONTH + at }));
+  const station = new MemoryStation({ cycle, opening, today: months.at(-1)!.month + drawn.monthsLater });
+  const recordChanges = (areLate: boolean) => {
+    for (const { subject, at } of changes.filter(({ isLate }) => isLate === areLate))
+      station.change(subject, FIRST_MONTH + 1 + (at % (months.length - 1)));
+  };
+  recordChanges(false);
+  for (const { month, rent, lacking } of months)
+    if (lacking !== 'ours') station.setOurRents({ [month]: rent });
+  for (const { month, proposal, deduction, approval, ...one } of months) {
+    if (one.lacking === 'theirs') continue;
+    propose(station, month, proposal, deduction);
+    const rest = station.restOf(month);
+    if (rest === 0) continue;
+    if (approval !== null && station.refresh().canApprove(month))
+      station.approve(month, { keepsExcess: approval === 'keeping' });
+    const state = month < FIRST_MONTH + drawn.paidMonths ? 'paid' : one.state;
+    if (state === 'paid') station.pay(month);
+    else if (state === 'paid in part') station.pay(month, rounded(rest * 0.35));
+    else if (state === 'paid outside') station.payOutside(month, rest);
+    else if (state === 'ordered') station.order(month);
+    else if (state === 'rejected') station.reject(month);
+  }
+  recordChanges(true);
+  if (correction !== null)
+    station.setOurRents({ [FIRST_MONTH + (correction.at % months.length)]: correction.rent });
+  return station;
+}
+
+/** `at` selects one of the months or orders to which the event can apply. */
+const eventOf = <Kind extends string, Fields>(
+  weight: number,
+  kind: Kind,
+  fields: { [Name in keyof Fields]: fc.Arbitrary<Fields[Name]> },
+) => ({
+  weight,
+  arbitrary: fc.tuple(fc.nat(11), fc.record<Fields>(fields)).map(([at, drawn]) => ({ kind, at, ...drawn })),
+});
+
+const EVENTS = [
+  eventOf(5, 'next month', {
+    rent: anyRent,
+    proposal: anyProposal,
+    deduction: anyDeduction,
+    lacksOurs: oneIn(8),
+  }),
+  eventOf(3, 'propose again', { proposal: anyProposal, deduction: anyDeduction }),
+  eventOf(2, 'correct our rent', { rent: anyRent }),
+  eventOf(1, 'reject', {}),
+  eventOf(3, 'approve', { keepsExcess: fc.boolean() }),
+  eventOf(5, 'order', {}),
+  eventOf(5, 'pay', { share: fc.constantFrom(1, 1, 1, 1, 0.35, 0) }),
+  eventOf(1, 'return', {}),
+  eventOf(1, 'change', { subject: anySubject }),
+] as const;
+export type RandomEvent = Drawn<(typeof EVENTS)[number]['arbitrary']>;
+
+export const anyHistory = fc.record({
+  cycle: anyCycle,
+  opening: fc.constantFrom(0, 0, 0, 100, -50),
+  events: fc.array(fc.oneof(...EVENTS) as fc.Arbitrary<RandomEvent>, { maxLength: 50, size: 'max' }),
+});
+
+/**
+ * Lets an event happen as far as the product allows it: only a bill that has passed or is approved is ordered, and it
+ * is judged again before it is paid (AMT-6).
+ * @param onRelease called with the month of a bill that the check has just let into an order or a payment
+ */
+export function playEvent(
+  station: MemoryStation,
+  event: RandomEvent,
+  onRelease: (month: number) => void,
+): MemoryStation {
+  const pick = <Item>(items: readonly Item[], act: (item: Item) => unknown) => {
+    if (items.length === 0) return station;
+    act(items[event.at % items.length]!);
+    return station.refresh();
+  };
+  const months = [...station.bills.keys()];
+  const free = months.filter((month) => station.findOrder(month) === undefined);
+  switch (event.kind) {
+    case 'next month':
+      return pick([station.today + 1], (month) => {
+        station.beginMonth(month);
+        for (let ours = month; ours <= lastBillMonth(station, month) && !event.lacksOurs; ours++)
+          if (!station.ourRents.has(ours)) station.setOurRents({ [ours]: event.rent });
+        propose(station, month, event.proposal, event.deduction);
+      });
+    case 'propose again':
+      return pick(free, (month) => propose(station, month, event.proposal, event.deduction));
+    case 'correct our rent':
+      return pick(free, (month) => station.setOurRents({ [month]: event.rent }));
+    case 'reject':
+      return pick(free, (month) => station.reject(month));
+    case 'approve':
+      return pick(
+        months.filter((month) => station.canApprove(month)),
+        (month) => station.approve(month, event),
+      );
+    case 'order':
+      return pick(
+        free.filter((month) => station.canPay(month)),
+        (month) => {
+          station.order(month);
+          onRelease(month);
+        },
+      );
+    case 'pay':
+      return pick(
+        station.orders.filter(({ isLocked }) => isLocked),
+        ({ month, amount }) => {
+          const isListed = station.canPay(month) && amount <= station.restOf(month);
+          if (isListed) onRelease(month);
+          station.pay(month, isListed ? rounded(amount * event.share) : 0);
+        },
+      );
+    case 'return':
+      return pick(
+        station.orders.filter(({ paid }) => paid > 0),
+        (order) => Object.assign(order, { paid: 0 }),
+      );
+    case 'change':
+      return pick(months.slice(1), (month) => station.change(event.subject, month));
+  }
+}
+
+/** The last month whose rent is due in `month`; 0 if there is none. */
+export function cutOffIn({ cycle, ourRents }: MemoryStation, month: number): number {
+  const ourLastMonth = ourRents.size === 0 ? null : monthOf(Math.max(...ourRents.keys()));
+  return numberOf(cutOffOf(cycle, monthOf(month), ourLastMonth) ?? monthOf(0));
+}
+
+/** The last month whose rent the bill of `month` may ask for. */
+export function lastMonthPaidBy(station: MemoryStation, month: number): number {
+  return Math.max(month, cutOffIn(station, month));
+}
+
+export function lastBillMonth({ cycle }: MemoryStation, month: number): number {
+  return numberOf(lastBillMonthOf(cycle, monthOf(month)));
+}
+
+export function ourRentOf({ ourRents }: MemoryStation, includes: (month: number) => boolean): number {
+  return total([...ourRents].filter(([month]) => includes(month)).map(([, rent]) => rent));
+}
+
+export function deductionsOf({ bills }: MemoryStation, includes: (month: number) => boolean): number {
+  return total([...bills.values()].filter(({ month }) => includes(month)).map(({ deduction }) => deduction));
+}
+
+export function hasProposals({ bills }: MemoryStation): boolean {
+  return [...bills.values()].some(({ basis }) => basis === 'PROPOSAL');
+}
