@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { expect } from 'chai';
+import { readExpectation } from '../../examples/demo/expectation.ts';
 import { type LoadedExample, loadExample } from '../../examples/demo/load-example.ts';
 import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
@@ -65,7 +66,7 @@ describe('the examples in the documents', () => {
       adminToken: ADMIN_TOKEN,
       userPassword: '',
       partners: example.partners.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),
-      files: { '4-qinggeng-correction.json': 'QINGGENG' },
+      files: Object.fromEntries(readExpectation().pushes.map(({ file, orgCode }) => [file, orgCode])),
     };
     writeDemoState(state, join(project, '.stack/demo'));
     const admin = signedInAs(ADMIN_TOKEN, await addUser(system.store, 'sun', ['admin']));
