@@ -20,6 +20,7 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
   { page: 'docs/operations/imports.md', part: 'make-order.mjs', test: 'test/imports/first-month.test.ts' },
+  { page: 'docs/operations/from-java.md', part: 'rooftally import', test: 'test/examples/from-java.test.ts' },
   { page: 'docs/operations/install.md', part: 'npm install', test: 'test/start/package-install.test.ts' },
   { page: 'docs/operations/running.md', part: 'serve --role', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'rooftally backup', test: 'test/backups/bad-day.test.ts' },
