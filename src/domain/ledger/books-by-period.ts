@@ -1,6 +1,10 @@
 /**
  * Splits a station's books at each change of owner or project company, so that no proposal pays the rent of one period
  * to another (AMT-10).
+ *
+ * Rents, deductions and payments belong to the period of their month. But a sale can be recorded after one proposal has
+ * paid months of both owners. Such a payment is divided between the periods, so that no month is paid twice. The
+ * examples are in yuan, with a rent of 100 in each month. A change of company works like a sale.
  */
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { addMonths, laterMonth } from '../month.ts';
@@ -19,6 +23,7 @@ import { remainderOf } from './worth.ts';
 
 const NOTHING = amount(null);
 
+/** The whole station as one period, even if its owner or company has changed. */
 export function asOnePeriod(books: StationBooks): PeriodBooks {
   return {
     ...books,
@@ -35,7 +40,7 @@ export function periodsOf(books: StationBooks): PeriodBooks[] {
   const { history } = books;
   if (history === null) return [asOnePeriod(books)];
   const periods = splitByMonth(books, history);
-  // A change can be recorded after a proposal has paid several months. Those months must not be paid again.
+  // For each period: the last month whose rent its orders can have paid.
   const reached = periods.map(() => '');
   for (const order of listOrders(books, history)) {
     const payee = moveToPayee(periods, history, order);
@@ -45,7 +50,7 @@ export function periodsOf(books: StationBooks): PeriodBooks[] {
   return periods;
 }
 
-/** Whether money counts as paid in another period than that of its month, or of the owner who got it. */
+/** Whether the accounts differ from what the owners got: a payment was divided, or went to another month's owner. */
 export function splitsPayments(
   { history, payments }: StationBooks,
   periods: readonly PeriodBooks[],
@@ -60,6 +65,7 @@ export function splitsPayments(
   );
 }
 
+/** A kept excess goes to the period of its bill, and the rest of the opening balance to that of `openingMonth`. */
 function splitByMonth(books: StationBooks, { periods, openingMonth }: StationHistory): PeriodBooks[] {
   const entered = amount(books.opening).minus(sumOf(books.bills.map(({ kept }) => kept)));
   return periods.map(({ fromMonth }, at) => {
@@ -83,7 +89,10 @@ function indexOfMonth(periods: StationHistory['periods'], month: string): number
   return periods.findLastIndex(({ fromMonth }) => fromMonth === null || fromMonth <= month);
 }
 
-/** Oldest first. A proposal that was paid outside Rooftally counts as an order of the period before its month's. */
+/**
+ * Oldest month first. A proposal that was paid outside Rooftally has no recorded payee. It counts as an order for the
+ * previous period: 300 for September, the buyer's first month, have then also paid the seller's July and August.
+ */
 function listOrders({ bills }: StationBooks, { periods, orders }: StationHistory): OrderedBill[] {
   const outside = bills.flatMap(({ month, paid, paymentBasis }) => {
     const rest = amount(paid).minus(
@@ -97,7 +106,7 @@ function listOrders({ bills }: StationBooks, { periods, orders }: StationHistory
   return [...orders, ...outside].toSorted((one, other) => one.month.localeCompare(other.month));
 }
 
-/** The period with the order's owner and company, or else with its owner. Of several, the one nearest to its month. */
+/** The period with the order's owner and company, or else with its owner. If several fit, the nearest to its month. */
 function indexOfPayee(periods: StationHistory['periods'], order: OrderedBill): number {
   const own = indexOfMonth(periods, order.month);
   const owners = [...periods.keys()]
@@ -107,8 +116,10 @@ function indexOfPayee(periods: StationHistory['periods'], order: OrderedBill): n
 }
 
 /**
- * An order may pay another period than that of its month. What it asks beyond the rent of its month's period then
- * belongs to the payee's period, and the bank's money goes there first. The rest stays with its month.
+ * Divides an order that pays the seller for a month of the buyer, or the other way round. For example, September's
+ * order pays 300 to the seller, and then a sale from September is recorded. The buyer's period has earned 100, which
+ * stay paid there. The other 200 count as paid in the seller's period. A part payment goes to the seller's period
+ * first: of 150, all count there.
  * @returns the index of the payee's period
  */
 function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: OrderedBill): number {
@@ -116,7 +127,7 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
   const [from, to] = [indexOfMonth(history.periods, month), indexOfPayee(history.periods, order)];
   if (from === to) return to;
   const own = periods[from]!;
-  // Refunds, offsets and write-offs have lowered what counts as paid for the month.
+  // After a refund, an offset or a write-off, the month counts less as paid than its orders have paid.
   const paidForMonth = sumWhere(own.payments, (one) => one === month);
   const stillPaidOf = (orders: readonly OrderedBill[]) =>
     maxOfZeroAnd(lesserOf(sumOf(orders.map((one) => one.paid)), paidForMonth));
@@ -129,7 +140,8 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
   const beyond = maxOfZeroAnd(amount(order.amount).minus(earned));
   const moved = lesserOf(beyond, paid);
   periods[from] = withPayment(own, month, moved.negated());
-  // An order that has not paid yet only claims the payee's rent. Its bill is still held when the list is made.
+  // An unpaid order already counts against the seller's rent, so that no other bill takes it. The buyer's period gets no
+  // credit for that, so the bill stays held and is left off the payment list.
   periods[to] = withPayment(
     periods[to]!,
     periods[to]!.toMonth ?? periods[to]!.fromMonth!,
@@ -138,12 +150,16 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
   return to;
 }
 
-/** A period's payments beyond its rent cover the unpaid rent of the later months that its orders could reach. */
+/**
+ * Counts a period's payments above its own rent as paid in later periods, up to the month `reached`. For example, July's
+ * order pays the quarter's 300 in advance, and then a sale from September is recorded. The seller has earned 200. The
+ * other 100 count as the buyer's September, which is not paid again. Any amount left over is the seller's debt.
+ */
 function coverLaterMonths(periods: PeriodBooks[], at: number, reached: string): void {
   const own = periods[at]!;
   if (own.toMonth === null || reached <= own.toMonth) return;
   const { available, paid } = sumByMonth({ ...own, cycle: null }, own.toMonth, NOTHING);
-  // A debt from deductions or the opening balance has paid no month, so it stays with its period.
+  // Only money can have paid later months. With an opening balance of −120 and 180 paid, at most 180 are moved.
   const short = lesserOf(amount(available).negated(), amount(paid));
   const ordered = sumOfRests(own.bills.filter(({ isInOrder }) => isInOrder));
   let left = maxOfZeroAnd(short.plus(ordered));
@@ -159,8 +175,8 @@ function coverLaterMonths(periods: PeriodBooks[], at: number, reached: string): 
 }
 
 /**
- * What the period has earned up to this month, less its payments. Kept excesses of later bills, and those that are still
- * to be paid, are left out: the seller's order cannot have paid the 30 that the buyer was granted afterwards.
+ * The period's earnings up to this month, less its payments. Kept excesses of later bills, and those that are still to
+ * be paid, are left out: the seller's order cannot have paid an excess of 30 that was approved for the buyer afterwards.
  * @param order an order for this month. A kept excess that it asks for counts, even if it is not paid yet.
  */
 function unpaidUpTo(books: PeriodBooks, month: string, order?: OrderedBill): Amount {
@@ -189,7 +205,7 @@ function withPayment(books: PeriodBooks, month: string, paid: Amount): PeriodBoo
     : { ...books, payments: [...books.payments, { month, amount: moneyText(paid) }] };
 }
 
-/** The books after the kept excess of this month's bill, and with it the opening balance, has changed by `change`. */
+/** Adds `change` to the kept excess of this month's bill, and to the opening balance. It may be negative. */
 export function withKept(books: StationBooks, month: string, change: Amount): StationBooks {
   return {
     ...books,

@@ -1,4 +1,8 @@
-/** Replaces the oldest months of a station's books by their sums, where that changes no judgement (ACC-19). */
+/**
+ * Replaces the oldest months of a station's books by their sums, so that a refresh need not read them. This changes no
+ * judgement (ACC-19). For example, June to August have 300 yuan of rent, 10 of deductions and 250 paid. From these three
+ * sums, September's bill with a rent of 100 may propose 140.
+ */
 import { amount, moneyText, sumOf } from '../money.ts';
 import { addMonths, earlierMonth } from '../month.ts';
 import { asOnePeriod } from './books-by-period.ts';
@@ -14,7 +18,10 @@ export interface CarriedBooks {
   };
 }
 
-/** Every sum of the check must include all carried months, so these must not reach beyond the cut-off. */
+/**
+ * Whether the sums can be used. They cannot be divided again, so all their months must be due. Sums up to August are
+ * useless in September if the cycle has changed to LAST_QUARTER, whose cut-off is then June.
+ */
 export function isWithinCutOff(
   { toMonth, sums }: CarriedBooks,
   { cycle, currentMonth }: Pick<StationBooks, 'cycle' | 'currentMonth'>,
@@ -23,7 +30,8 @@ export function isWithinCutOff(
 }
 
 /**
- * Adds up as many months as possible, but none after `lastMonth`.
+ * Adds up as many months as possible, but none after `lastMonth` or the cut-off. It stops before the first bill that the
+ * check needs by itself: one with a rest, an order or a kept excess. A station with several periods is never carried.
  * @returns null if this would carry no further bill
  */
 export function carryBooks(books: StationBooks, lastMonth: string): CarriedBooks | null {

@@ -1,16 +1,21 @@
-/** The books of a station, and what it has earned by them: by a bill's month, and by today (AMT-4, AMT-7). */
+/**
+ * The books of a station, and the two sums that limit a proposal: what the station has earned by a bill's month, and by
+ * today (AMT-4, AMT-7). The examples are in yuan.
+ */
 import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
 import { isActive, type MappingPeriod } from '../stations/mapping-period.ts';
 import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
 import { lacksProposal, remainderOf, type ValuedBill } from './worth.ts';
 
-/** The figures that an approval covers. It ends when one of them grows (AMT-5). */
+/** The figures that an approval covers. It ends when one of the first three grows, or the excess does (AMT-5). */
 export interface ApprovedFigures {
   readonly worth: string;
+  /** By how much the bill's rest exceeds the sum by its month. */
   readonly overByMonth: string;
+  /** By how much it exceeds the sum by today. */
   readonly overByToday: string;
-  /** The part of `overByToday` that no later cut-off will cover. */
+  /** The part of `overByToday` that no later cut-off will cover. The excess is this or `overByMonth`, if larger. */
   readonly overForGood: string;
 }
 
@@ -41,27 +46,29 @@ export interface MonthAmount {
   readonly amount: string;
 }
 
-/** Who gets the rent, and who pays it. */
+/** The owner gets the rent, and the project company pays it. */
 export interface Parties {
   readonly ownerId: string;
   readonly projectCompanyId: string | null;
 }
 
-/** A bill in an order, with the parties that the order has kept. */
+/** A bill in an order, with the owner and company that were recorded when it was ordered. */
 export interface OrderedBill extends Parties, MonthAmount {
   readonly paid: string;
+  /** The order may still pay the bill. */
   readonly isLocked: boolean;
 }
 
 export interface StationHistory {
   /** Oldest first. The first period has no first month. */
   readonly periods: readonly (Parties & { readonly fromMonth: string | null })[];
-  /** The month whose owner has earned the opening balance. */
+  /** The opening balance belongs to the period of this month. */
   readonly openingMonth: string;
+  /** The orders of one month must be oldest first. */
   readonly orders: readonly OrderedBill[];
 }
 
-/** Stands for bills before all others that have no rest and are within the cut-off (ACC-19). */
+/** Replaces the oldest bills, which are due and have nothing left to pay (ACC-19). */
 export interface CarriedBills {
   readonly deductions: string;
   readonly hasProposals: boolean;
@@ -78,7 +85,7 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   /** Oldest first. */
   readonly bills: readonly Bill[];
   readonly carried?: CarriedBills;
-  /** The paid amounts, as `counted-as-paid.ts` calculates them. */
+  /** The paid amounts, as `counted-as-paid.ts` calculates them. In any order; a month can have several. */
   readonly payments: readonly MonthAmount[];
   /** Null if the station has never changed its owner or project company. */
   readonly history: StationHistory | null;
@@ -106,11 +113,12 @@ export interface EarnedSum {
   readonly ourRent: string;
   readonly deductions: string;
   readonly paid: string;
-  /** The rests of other bills, which come first. */
+  /** The rests of other bills that have priority over this one. */
   readonly claimed: string;
   readonly available: string;
 }
 
+/** Whether the bill has a rest to judge. A rejected bill has one only while it is in an order. */
 export function isOpen(bill: CheckedBill): boolean {
   return (!bill.isRejected || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero();
 }
@@ -119,6 +127,10 @@ export function sumOfRests(bills: readonly CheckedBill[]): Amount {
   return bills.reduce((sum, bill) => sum.plus(remainderOf(bill)), amount(null));
 }
 
+/**
+ * The most that the bill of this month may ask for. Later deductions and payments do not count, and later rent counts
+ * only if the cycle pays it in advance: with 100 a month from July, July has 100, or 300 with QUARTER_AHEAD.
+ */
 export function sumByMonth(books: PeriodBooks, billMonth: string, claimed: Amount): EarnedSum {
   const upToMonth = laterMonth(billMonth, cutOffIn(books, billMonth) ?? billMonth);
   const deductions = sumOf(
@@ -128,7 +140,10 @@ export function sumByMonth(books: PeriodBooks, billMonth: string, claimed: Amoun
   return sumOfParts(books, upToMonth, deductions, paid, claimed);
 }
 
-/** Without claims, this is the household's account: `available` is the rent that is withheld (AMT-7). */
+/**
+ * The most that may be paid today: the rent up to today's cut-off, less the deductions and all payments. Without claims,
+ * this is the household's account, and `available` is its withheld rent (AMT-7).
+ */
 export function sumByToday(books: PeriodBooks, claimed: Amount = amount(null)): EarnedSum {
   const cutOff = cutOffIn(books, books.currentMonth);
   const uncoveredOf = (bill: CheckedBill) => amount(bill.deduction).minus(coveredDeductionOf(books, bill));
@@ -189,7 +204,11 @@ export function sumWhere(amounts: readonly MonthAmount[], includes: (month: stri
   return sumOf(amounts.filter(({ month }) => includes(month)).map((one) => one.amount));
 }
 
-/** A month that the mapping has given up is paid by the next partner, so its rent covers no proposal of this one. */
+/**
+ * Our rents that can cover this partner's proposals. Another partner pays the mapping's absent months and those after
+ * its end: if it ends in August, September's 100 do not count, unless this partner has a bill for September that is not
+ * rejected.
+ */
 export function coveringRents(
   ourRents: readonly MonthAmount[],
   period: MappingPeriod,

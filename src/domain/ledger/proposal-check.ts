@@ -4,7 +4,13 @@
  *
  * The check is made for one partner, one of our stations, and each period of owner and project company (AMT-10). It
  * takes the bills with an unpaid rest, oldest first, and compares each rest with two sums: what the period had earned
- * by the bill's month, and what it has earned by today.
+ * by the bill's month, and what it has earned by today. A bill that passes claims its rest, so later bills have less.
+ *
+ * Examples are in yuan, and "100/130" is our rent of 100 with a proposal of 130. With 100/100 in July and 100/200 in
+ * August, July passes, and August is held with an excess of 100.
+ *
+ * A clerk can approve such a bill, and can let the household keep the excess. A "kept excess" is added to the opening
+ * balance, so that it is not recovered from later months (AMT-5).
  */
 
 import { amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
@@ -41,15 +47,15 @@ export function needsApproval(result: ProposalResult | null | undefined): boolea
 export interface Judgement {
   readonly result: ProposalResult;
   readonly rest: string;
-  /** The sum that the rest exceeds, or else the one by today. */
+  /** The sum to show to a clerk: the one that gives the excess, or else the one by today. */
   readonly sum: EarnedSum;
-  /** By how much the rest exceeds our books for good: the part that no later cut-off will cover. */
+  /** The amount that our books lack even when the bill is due: 30 for 100/130. */
   readonly excess: string;
   /** The part of the rest that our books cover only after a later cut-off. An approval pays it early. */
   readonly early: string;
   /** The last month whose rent covers `early`. */
   readonly waitsFor: string;
-  /** The bill's excess is rent of another owner or project company. */
+  /** The excess may be rent of another owner or project company, so it cannot be approved. */
   readonly crossesPeriods: boolean;
   readonly figures: ApprovedFigures;
 }
@@ -59,32 +65,37 @@ export interface StationVerdict {
   readonly judgements: ReadonlyMap<string, Judgement>;
   /** The months whose approval has ended. */
   readonly endedApprovals: ReadonlySet<string>;
-  /** By month: the part of a kept excess that has to leave the opening balance. */
+  /** By month: the part of a kept excess that the caller must subtract from the stored opening balance. */
   readonly lapsed: ReadonlyMap<string, string>;
-  /** The books without those parts. The judgements use them. */
+  /** The books after this subtraction. The judgements are based on them. */
   readonly books: StationBooks;
 }
 
+/** Judges a station's bills, and finds the approvals and kept excesses that no longer apply. */
 export function checkProposals(books: StationBooks): StationVerdict {
   const endedApprovals = new Set<string>();
-  // The end of an approval lets other bills pass, whose claims can end further approvals.
+  // When an approval ends, other bills can pass. Their claims can end further approvals, so the check is repeated.
   for (;;) {
     const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
     const lapsed = findLapsedAtStation(books, isApproved);
-    const rest = [...lapsed].reduce(
+    const reduced = [...lapsed].reduce(
       (one, [month, gone]) => withKept(one, month, amount(gone).negated()),
       books,
     );
-    const judgements = judgeBills(rest, isApproved);
+    const judgements = judgeBills(reduced, isApproved);
     const grown = books.bills.filter(
       (bill) => isApproved(bill) && hasEnded(bill.approval!, judgements.get(bill.month)),
     );
-    if (grown.length === 0) return { judgements, endedApprovals, lapsed, books: rest };
+    if (grown.length === 0) return { judgements, endedApprovals, lapsed, books: reduced };
     for (const { month } of grown) endedApprovals.add(month);
   }
 }
 
-/** A kept excess also leaves as far as another period's rent would cover it, because it would then pay that rent. */
+/**
+ * Checks each kept excess against its own period and against the whole station, and takes the larger reduction. For
+ * example, a buyer keeps 200 of September's 100/300. Then our bills of 100 arrive for July and August, which belong to
+ * the seller. The 200 were the seller's rent, so they are taken back (AMT-10).
+ */
 function findLapsedAtStation(
   books: StationBooks,
   isApproved: (bill: CheckedBill) => boolean,
@@ -97,17 +108,20 @@ function findLapsedAtStation(
 }
 
 /**
- * A kept excess stays in the opening balance only as far as its own month or a later one would be short without it.
- * Otherwise it would be a credit that later proposals could spend (AMT-5).
+ * Finds the part of each kept excess that neither its own month nor a later one needs. Left in the opening balance, it
+ * would be a credit for later proposals. For example, a household keeps 500 of 100/600. If the proposal is lowered to
+ * 120, only 20 are still needed, and 480 lapse (AMT-5).
  */
 function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boolean): Map<string, string> {
   const keeping = books.bills.filter(({ kept }) => !amount(kept).isZero());
   const lapsed = new Map<string, string>();
-  // With LAST_BILL, each new bill of ours would seem to cover the excess, although its own proposal is still to come.
+  // With LAST_BILL, July's sum includes our later bills. August's rent of 100 would then seem to cover the 30 that were
+  // kept in July, although August's own proposal needs it.
   const cycle = books.cycle === 'LAST_BILL' ? null : books.cycle;
   let opening = amount(books.opening).minus(sumOf(keeping.map(({ kept }) => kept)));
   for (const bill of keeping) {
-    // Only the approval records whose excess this is. Without it, the amount would count as the first owner's for good.
+    // Only the approval records to which bill the amount belongs. If a buyer's 500 stayed after it has ended, they would
+    // count as the seller's opening balance.
     if (!isApproved(bill)) {
       lapsed.set(bill.month, bill.kept);
       continue;
@@ -128,7 +142,10 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
   return lapsed;
 }
 
-/** @param isApproved an approved bill passes, whatever its figures */
+/**
+ * Judges the bills by the books as they are. It ends no approval and reduces no kept excess.
+ * @param isApproved such a bill has the result APPROVED, whatever its figures are
+ */
 export function judgeBills(
   books: StationBooks,
   isApproved: (bill: CheckedBill) => boolean,
@@ -150,6 +167,10 @@ export function judgeBills(
   return judgements;
 }
 
+/**
+ * Whether a period has rent up to this month that none of its own bills claims. If the seller's July is 100/0, an excess
+ * in the buyer's September may be that rent. If July is 100/100, it cannot be.
+ */
 function hasUnclaimedRent(
   books: PeriodBooks,
   upToMonth: string,
@@ -157,7 +178,7 @@ function hasUnclaimedRent(
 ): boolean {
   if (books.fromMonth !== null && books.fromMonth > upToMonth) return false;
   const bills = books.bills.filter((bill) => bill.month <= upToMonth);
-  // Until our own bill has come, the partner's shows that the period is owed the month.
+  // If our bill is missing, the partner's rent counts instead. Otherwise that rent could be approved for another owner.
   const lackingOurs = bills.filter(
     (bill) => !bill.isRejected && !books.ourRents.some(({ month }) => month === bill.month),
   );
@@ -173,6 +194,7 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
   let claimed = amount(null);
   for (const bill of open) {
     const rest = remainderOf(bill);
+    // Later bills come first if they are ordered or approved: with August's 100/200 in an order, July's 100/100 is held.
     const reserved = open.filter(
       (later) => later.month > bill.month && (later.isInOrder || isApproved(later)),
     );
@@ -190,7 +212,9 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
     else if (!overByToday.isZero()) result = rest.lessThanOrEqualTo(comingRent) ? 'NOT_DUE' : 'HELD';
     else if (bill.paymentBasis === 'RENT' && isAfterCutOff) result = 'NOT_DUE';
 
-    // Later bills that are paid or ordered before they are due get their own rent too.
+    // A later bill that was paid or ordered before it was due has used this bill's rent. That is no excess as far as its
+    // own rent will replace the money. Example: only August is due, and September's 100/100 is paid. August's 100/130
+    // then lacks 130 today, of which 100 are early and 30 are its excess.
     const isEarly = (month: string) => month > bill.month && !isUpTo(month, cutOff);
     const takenEarly = sumOfRests(reserved.filter(({ month }) => isEarly(month))).plus(
       sumWhere(books.payments, isEarly),
@@ -225,6 +249,10 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
   return judgements;
 }
 
+/**
+ * An approval covers only the figures that the clerk saw. It ends if 100/130 becomes 110/140, or 99.99/130. It stays if
+ * a figure falls, and once the bill has no rest.
+ */
 function hasEnded(approved: ApprovedFigures, now: Judgement | undefined): boolean {
   if (now === undefined) return false;
   const names = ['worth', 'overByMonth', 'overByToday'] as const;
