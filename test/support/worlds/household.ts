@@ -3,7 +3,7 @@
 import { moveCutOffsTo } from '../../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { listAudit } from '../api/control-plane.ts';
-import { countTasks } from '../engine/tasks.ts';
+import { turnWhereTasksAre } from '../engine/tasks.ts';
 import { type MadeMapping, makeMapping } from '../rows/factory.ts';
 import { ask, listPushedBills, locksOf, type OpenSubmit, type Payments, submitAll } from './payments.ts';
 import { acceptPush, makeStagedPartner } from './stages.ts';
@@ -50,16 +50,10 @@ export async function makeHousehold(
   let lastEvent = 0;
 
   async function settle(): Promise<void> {
-    for (
-      let round = 0;
-      await countTasks(store, { partnerOrgId, stage: [...STAGES], status: WAITING });
-      round++
-    ) {
+    const waiting = { partnerOrgId, status: WAITING };
+    const work = (stage: (typeof STAGES)[number]) => world.turn(stage, partnerOrgId);
+    for (let round = 0; await turnWhereTasksAre(store, STAGES, waiting, work); round++)
       if (round === 10) throw new Error('The partner’s tasks do not end');
-      for (const stage of STAGES)
-        if (await countTasks(store, { partnerOrgId, stage, status: WAITING }))
-          await world.turn(stage, partnerOrgId);
-    }
   }
   const settled = async <Result>(work: Promise<Result>) => {
     const result = await work;

@@ -30,7 +30,7 @@ import {
   Tasks,
 } from '../database/tables.ts';
 import type { RecordingWake } from '../engine/engine.ts';
-import { countTasks, UNFINISHED } from '../engine/tasks.ts';
+import { turnWhereTasksAre, UNFINISHED } from '../engine/tasks.ts';
 import {
   type Columns,
   type MadeMapping,
@@ -116,11 +116,10 @@ export async function openPayments(options: StagesOptions = {}): Promise<Payment
         { contended: false },
       ),
     settle: async (partnerOrgId) => {
+      const unfinished = { partnerOrgId, status: UNFINISHED };
+      const work = (stage: StageName) => turn(stage, partnerOrgId);
       for (let round = 0; round < SETTLE_ROUNDS; round++)
-        for (const stage of AFTER_PAYMENT) {
-          const unfinished = await countTasks(stages.store, { stage, partnerOrgId, status: UNFINISHED });
-          if (unfinished > 0) await turn(stage, partnerOrgId);
-        }
+        if (!(await turnWhereTasksAre(stages.store, AFTER_PAYMENT, unfinished, work))) return;
     },
     close: async () => {
       await plane.close();
