@@ -23,6 +23,7 @@ const COMMANDS = {
   console: ['bin/build-console.mjs'],
   screenshots: ['bin/take-screenshots.mjs'],
   test: ['bin/run-tests.mjs'],
+  'test-system': ['bin/run-tests.mjs', '--system'],
   'test-full': ['bin/run-tests.mjs', '--full'],
   'test-quick': ['bin/run-tests.mjs', '--quick'],
   // These tests start their own servers, and their first run downloads them.

@@ -1,28 +1,32 @@
 // Runs the steps of `npm test` group by group, and stops after the first group in which one fails. The steps of a
 // group run at the same time.
 //
-// With files or folders as arguments, only their tests run, without the checks before them. Other arguments are passed
-// to mocha, which then runs without lanes: `npm test -- --grep ENG-9` is for working on one thing.
+// With files or folders as arguments, their tests run, system tests too, without the checks before them. Other
+// arguments are passed to mocha, which then runs without lanes: `npm test -- --grep ENG-9` is for working on one thing.
+//
+// With `--system` (`npm run test:system`), it runs the system tests, which `npm test` leaves out (`test-suites.mjs`).
 //
 // With `--full` (`npm run test:full`), it runs the tests whose size can be set, at their full size, which takes too
 // long for `npm test`. Their measurements are written to test/test-full.md.
 //
-// With `--quick` (`npm run test:quick`), it checks the types and runs every cheap file (`test-times.mjs`).
+// With `--quick` (`npm run test:quick`), it checks the types and runs the cheap files of `npm test` (`test-times.mjs`).
 //
-// With `--record-times`, it runs all of `npm test`, and writes the seconds of each file to test/times.json.
+// With `--record-times`, `npm test` and `npm run test:system` write the seconds of each file to test/times.json.
 
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { launch, PROJECT_FOLDER } from './launch.mjs';
 import { printSum, runInLanes } from './test-lanes.mjs';
 import { reportOf } from './test-report.mjs';
+import { suiteOf } from './test-suites.mjs';
 import { cheapFiles, readTimes, slowestFirst, writeTimes } from './test-times.mjs';
 
 const TYPES = { heading: 'Types', script: 'types' };
+const CONSOLE = { heading: 'Web console', script: 'build:console' };
 /** Scripts of package.json, so that each check can also be run alone. The second group reads the console's build. */
 const CHECKS = [
   [
-    { heading: 'Web console', script: 'build:console' },
+    CONSOLE,
     { heading: 'Rules and their tests', script: 'rules:check' },
     { heading: 'Generated files', script: 'generate:check' },
   ],
@@ -33,54 +37,55 @@ const CHECKS = [
     { heading: 'Who imports whom', script: 'lint:imports' },
   ],
 ];
-/** These need much data or time, so `npm test` leaves them to the full run. */
-const ONLY_IN_FULL_RUN = [
-  'test/backups/data-folder.test.ts',
-  'test/fairness/flood.test.ts',
-  'test/pushes/large-push.test.ts',
-  'test/start/package-install.test.ts',
-  'test/tasks/pause-time.test.ts',
-];
 /** Three lanes keep two cores busy. A fourth only makes each test slower, and waiting tests then poll for longer. */
 const LANES = 3;
 /** The slowest come first, so that the lanes end together. */
 const FULL_IN_LANES = [
-  'test/growth/{payees,transfers,reconciliation}.test.ts',
-  'test/imports/large.test.ts',
+  'test/growth/payees.system.test.ts',
+  'test/growth/transfers.system.test.ts',
+  'test/growth/reconciliation.system.test.ts',
+  'test/imports/large.system.test.ts',
   'test/monitoring/*.test.ts',
-  'test/start/package-install.test.ts',
+  'test/start/package-install.full.test.ts',
   'test/bulk/whole-month.test.ts',
   'test/bank/statements.property.test.ts',
-  'test/payments/results/{bank.property,bank-files.property,large-results}.test.ts',
+  'test/payments/results/bank.property.test.ts',
+  'test/payments/results/bank-files.property.test.ts',
+  'test/payments/results/large-results.system.test.ts',
   'test/ledger/proposals.property.test.ts',
   'test/imports/undo.property.test.ts',
   'test/faults/*.test.ts',
   'test/console/*.test.ts',
-  'test/chain/{any-order,combined-stages}.test.ts',
+  'test/chain/any-order.test.ts',
+  'test/chain/combined-stages.test.ts',
   'test/tasks/state-machine.test.ts',
-  'test/start/redis-forms.test.ts',
-  'test/examples/{story,own-servers}.test.ts',
-  'test/backups/data-folder.test.ts',
+  'test/start/redis-forms.system.test.ts',
+  'test/examples/story.system.test.ts',
+  'test/examples/own-servers.system.test.ts',
+  'test/backups/data-folder.full.test.ts',
   'test/stations/mapping-imports.test.ts',
   'test/pushes/formats.property.test.ts',
-  'test/queues/stalled-start.test.ts',
+  'test/queues/stalled-start.system.test.ts',
   'test/statements/six-months.test.ts',
-  'test/events/whole-way.test.ts',
+  'test/events/whole-way.system.test.ts',
   'test/files/properties.test.ts',
 ];
 /** These measure time, or the memory of the tests' own process. */
 const FULL_ALONE = [
-  'test/bulk/large.test.ts',
-  'test/api/{exports,large-lists}.test.ts',
-  'test/stations/large-imports.test.ts',
+  'test/bulk/large.system.test.ts',
+  'test/api/exports.test.ts',
+  'test/api/large-lists.system.test.ts',
+  'test/stations/large-imports.system.test.ts',
   'test/fairness/*.test.ts',
-  'test/files/limits.test.ts',
-  'test/pushes/{large-push,ndjson-station-source}.test.ts',
-  'test/payments/locks/large.test.ts',
-  'test/tasks/pause-time.test.ts',
+  'test/files/limits.system.test.ts',
+  'test/pushes/large-push.full.test.ts',
+  'test/pushes/ndjson-station-source.test.ts',
+  'test/payments/locks/large.system.test.ts',
+  'test/tasks/pause-time.full.test.ts',
   // One test starts ten processes, which takes all its time beside other lanes.
   'test/faults/payment-kill-points.test.ts',
 ];
+const RECORD_TIMES = '--record-times';
 const FULL_REPORT = 'test/test-full.md';
 /** The tests start many processes of the same code. This cache saves a third of the processor time of each start. */
 const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
@@ -90,15 +95,26 @@ async function main(args) {
   const [mode, ...rest] = args;
   if (mode === '--full') return runFull(rest);
   if (mode === '--quick') return runQuick(rest);
-  if (mode === undefined || mode === '--record-times')
-    return (await runChecks(CHECKS)) || runTests(usualFilesIn('test'), [], mode && writeTimes);
+  if (mode === '--system') return runSystem(rest);
+  if (mode === undefined || mode === RECORD_TIMES)
+    return (await runChecks(CHECKS)) || runTests(filesOfSuite('main', ['test']), [], mode && writeTimes);
   const { paths, mochaArgs } = splitArguments(args, ['test']);
   return runTests(paths.flatMap(usualFilesIn), mochaArgs);
 }
 
+async function runSystem(args) {
+  const { paths, mochaArgs } = splitArguments(
+    args.filter((arg) => arg !== RECORD_TIMES),
+    ['test'],
+  );
+  const onPassed = args.includes(RECORD_TIMES) ? writeTimes : undefined;
+  // The first browser test would build the console too, but within its own time limit.
+  return (await runChecks([[CONSOLE]])) || runTests(filesOfSuite('system', paths), mochaArgs, onPassed);
+}
+
 async function runQuick(args) {
   const { paths, mochaArgs } = splitArguments(args, ['test']);
-  const files = cheapFiles(paths.flatMap(usualFilesIn), readTimes());
+  const files = cheapFiles(filesOfSuite('main', paths), readTimes());
   return (await runChecks([[TYPES]])) || runTests(files, mochaArgs);
 }
 
@@ -179,7 +195,11 @@ function splitArguments(args, defaultPaths) {
 
 /** A file of the full run is left out of its folder, but runs if it is named. */
 function usualFilesIn(path) {
-  return filesIn(path).filter((file) => file === path || !ONLY_IN_FULL_RUN.includes(file));
+  return filesIn(path).filter((file) => file === path || suiteOf(file) !== 'full');
+}
+
+function filesOfSuite(suite, paths) {
+  return paths.flatMap(filesIn).filter((file) => suiteOf(file) === suite);
 }
 
 function filesIn(path) {

@@ -1,6 +1,6 @@
 // The recorded seconds of each test file (test/times.json). They order the lanes, and select the files of the quick run.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT_FOLDER } from './launch.mjs';
 
@@ -12,11 +12,15 @@ export function readTimes() {
   return JSON.parse(readFileSync(FILE, 'utf8'));
 }
 
+/** The records of other files stay, as long as these exist. */
 export function writeTimes(results) {
+  const times = { ...readTimes(), ...Object.fromEntries(results.map((result) => [result.file, result])) };
   const round = (seconds) => Number(seconds.toFixed(1));
-  const lines = results
+  const lines = Object.entries(times)
+    .filter(([file]) => existsSync(join(PROJECT_FOLDER, file)))
     .map(
-      ({ file, setUpS, testsS }) => `  "${file}": { "setUpS": ${round(setUpS)}, "testsS": ${round(testsS)} }`,
+      ([file, { setUpS, testsS }]) =>
+        `  "${file}": { "setUpS": ${round(setUpS)}, "testsS": ${round(testsS)} }`,
     )
     .sort();
   writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);

@@ -20,7 +20,7 @@ const UNTYPED_SQL = [
 
 /** These tests say what the tables and columns are called. */
 const SCHEMA_TESTS = [
-  'test/store/schema.test.ts',
+  'test/store/schema.system.test.ts',
   'test/store/session.test.ts',
   'test/store/statement.test.ts',
 ];
@@ -44,6 +44,13 @@ describe('architecture: source files', () => {
   it('tests get the servers of the run from `servers.ts`, whose import starts them', () => {
     expect(filesThatSay(/process\.env\.(DATABASE|REDIS)_URL/, ['test/**/*.ts'])).to.deep.equal([
       'test/support/run/stack.ts',
+    ]);
+  });
+
+  it('`npm test` has one month in the browser; every other browser test is a system test', () => {
+    const inBrowser = filesThatSay(/support\/browser\/(shared-browser|console-world)/, ['test/**/*.test.ts']);
+    expect(inBrowser.filter((file) => !/\.(system|full)\.test\.ts$/.test(file))).to.deep.equal([
+      'test/console/routine-month.test.ts',
     ]);
   });
 

@@ -1,5 +1,5 @@
 /**
- * The blocks of the manual that `documents.test.ts` does not run against the demo as they stand. Each is named by its
+ * The blocks of the manual that `documents.system.test.ts` does not run against the demo as they stand. Each is named by its
  * page and a part of its text. `names.test.ts` checks the commands, flags and variables of all of them.
  */
 
@@ -10,8 +10,8 @@ interface OtherBlock {
 
 const KUBERNETES = 'docs/operations/kubernetes.md';
 const BACKUP = 'docs/operations/backup.md';
-const DOCUMENTS_TEST = 'test/examples/documents.test.ts';
-const OWN_SERVERS_TEST = 'test/examples/own-servers.test.ts';
+const DOCUMENTS_TEST = 'test/examples/documents.system.test.ts';
+const OWN_SERVERS_TEST = 'test/examples/own-servers.system.test.ts';
 const CHART_TEST = 'test/deploy/chart.deploy.ts';
 
 /** A test takes each of these from its page, and fills in its own addresses. */
@@ -20,11 +20,19 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
   { page: 'docs/operations/imports.md', part: 'make-order.mjs', test: 'test/imports/first-month.test.ts' },
-  { page: 'docs/operations/from-java.md', part: 'rooftally import', test: 'test/examples/from-java.test.ts' },
-  { page: 'docs/operations/install.md', part: 'npm install', test: 'test/start/package-install.test.ts' },
+  {
+    page: 'docs/operations/from-java.md',
+    part: 'rooftally import',
+    test: 'test/examples/from-java.system.test.ts',
+  },
+  {
+    page: 'docs/operations/install.md',
+    part: 'npm install',
+    test: 'test/start/package-install.full.test.ts',
+  },
   { page: 'docs/operations/running.md', part: 'serve --role', test: OWN_SERVERS_TEST },
-  { page: BACKUP, part: 'rooftally backup', test: 'test/backups/bad-day.test.ts' },
-  { page: BACKUP, part: 'rooftally restore', test: 'test/backups/bad-day.test.ts' },
+  { page: BACKUP, part: 'rooftally backup', test: 'test/backups/bad-day.system.test.ts' },
+  { page: BACKUP, part: 'rooftally restore', test: 'test/backups/bad-day.system.test.ts' },
   { page: BACKUP, part: 'mysqldump', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'DROP DATABASE', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'renumber', test: OWN_SERVERS_TEST },
@@ -46,7 +54,7 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
 ];
 
 const SCRIPTS =
-  'They use data/, .stack/demo and port 8080 of the clone. start-command.test.ts and story.test.ts do the same elsewhere';
+  'They use data/, .stack/demo and port 8080 of the clone. start-command.system.test.ts and story.system.test.ts do the same elsewhere';
 
 export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
   { page: 'README.md', part: 'npm start', reason: SCRIPTS },

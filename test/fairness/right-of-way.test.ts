@@ -1,4 +1,4 @@
-/** When a full batch gives way, and for how long. `small-pushes.test.ts` measures the effect in the full run. */
+/** When a full batch gives way, and for how long. `small-pushes.system.test.ts` measures the effect in the full run. */
 import { expect } from 'chai';
 import { beginSmallBatch, givingWay } from '../../src/engine/right-of-way.ts';
 import { delaysOf, withStoppedClock } from '../support/engine/clock.ts';

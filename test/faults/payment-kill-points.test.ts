@@ -4,7 +4,7 @@
  *
  * `untilKilledAt` starts a worker that kills itself at a point: a transaction's name, its stage and the moment (see
  * `test/support/faults/kill-point.ts`). No other worker runs meanwhile. Each point has its own partner and order.
- * `selectKillPoints` returns all points in the full run, and in `npm test` only those that its second argument accepts.
+ * `selectKillPoints` returns all points in the full run, and in the short run only those that its second argument accepts.
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';

@@ -1,5 +1,5 @@
 /**
- * Records a release for `releases.test.ts`: `node test/releases/record.ts <commit>`. It runs the demo of that commit,
+ * Records a release for `releases.system.test.ts`: `node test/releases/record.ts <commit>`. It runs the demo of that commit,
  * lists what the release offers, starts more work, and dumps the database in a state in which a task is running. The
  * dump is what a power cut would leave.
  */

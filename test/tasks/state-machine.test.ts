@@ -3,7 +3,7 @@
  * the rules.
  *
  * The events are in `task-steps.ts`. Each is applied to both sides, and then compares them. `short` is the size for
- * `npm test`, and `full` that for the full run.
+ * The short run, and `full` that for the full run.
  */
 import fc from 'fast-check';
 import type { TestStore } from '../support/database/database.ts';

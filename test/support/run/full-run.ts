@@ -1,13 +1,13 @@
 /**
- * Decides how much a test does. `npm test` must be fast; `npm run test:full` sets ROOFTALLY_TEST_FULL and may take
- * long. Only the full run has the tests that compare durations, which fail on a busy machine, and those that need a
- * failover or much data.
+ * Decides how much a test does. The short run (`npm test`, `npm run test:system`) must be fast; `npm run test:full` sets
+ * ROOFTALLY_TEST_FULL and may take long. Only the full run has the tests that compare durations, which fail on a busy
+ * machine, and those that need a failover or much data.
  */
 
 export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
 
 /**
- * Returns the points at which a process is killed: a few in `npm test`, since each costs the start of a process, and
+ * Returns the points at which a process is killed: a few in the short run, since each costs the start of a process, and
  * all in the full run.
  */
 export function selectKillPoints<Point>(
@@ -17,14 +17,14 @@ export function selectKillPoints<Point>(
   return FULL_RUN ? all : all.filter(isInShortRun);
 }
 
-/** Returns the number of repetitions: few in `npm test`, all in the full run. */
+/** Returns the number of repetitions: few in the short run, all in the full run. */
 export function sizeOf(size: { readonly short: number; readonly full: number }): number {
   return FULL_RUN ? size.full : size.short;
 }
 
 /**
- * Returns the languages of a browser test: only `locale` in `npm test`, both in the full run. The files of
- * `test/console` name different locales, so `npm test` uses both languages.
+ * Returns the languages of a browser test: only `locale` in the short run, both in the full run. The files of
+ * `test/console` name different locales, so the short run uses both languages.
  */
 export function languagesOf<Language extends { readonly locale: string }>(
   all: readonly Language[],

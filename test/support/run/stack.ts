@@ -59,7 +59,7 @@ export function testDatabase(): DatabaseFlavour | undefined {
 const lane = process.env.ROOFTALLY_TEST_LANE || '1';
 
 /**
- * `npm test` does not wait until commits are on the disk. If MySQL is killed, nothing is lost by that; only a power failure
+ * The short run does not wait until commits are on the disk. If MySQL is killed, nothing is lost by that; only a power failure
  * would lose data. The full run measures, so it keeps the durability of production.
  */
 export const QUICK_MYSQL: MysqlOptions = FULL_RUN

@@ -1,4 +1,4 @@
-/** The partners' API as a separate process, whose memory `large-push.test.ts` limits and measures. */
+/** The partners' API as a separate process, whose memory `large-push.full.test.ts` limits and measures. */
 import { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../../config/mikro-orm.config.ts';
 import { Store } from '../../../src/store/transaction.ts';

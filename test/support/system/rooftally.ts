@@ -21,7 +21,7 @@ import { getStack } from '../run/servers.ts';
 export const ADMIN_TOKEN = 'test-admin-token-0001';
 /** The shortest pause between two polls. */
 export const PAUSE_MS = 25;
-/** In `npm test`, long waits poll less often, which leaves the processor to the work. The full run measures times. */
+/** In the short run, long waits poll less often, which leaves the processor to the work. The full run measures times. */
 const PAUSE_MAX_MS = sizeOf({ short: 100, full: PAUSE_MS });
 /** The longest pause while waiting for a final state. Polling a large push often costs as much as processing it. */
 export const FINAL_STATE_PAUSE_MS = 250;

@@ -16,7 +16,7 @@ const DOCKERFILE = readFileSync(new URL('../../../Dockerfile', import.meta.url),
 /** The options that Node has in the image. */
 const IMAGE_OPTIONS: string[] = JSON.parse(/^ENTRYPOINT (.*)$/m.exec(DOCKERFILE)![1]!).slice(1, -1);
 /**
- * Most processes of `npm test` live for seconds, too short to gain from optimised code and early garbage collection. The
+ * Most processes of the short run live for seconds, too short to gain from optimised code and early garbage collection. The
  * full run measures time and memory, so it has only the options of the image.
  */
 const SHORT_LIFE_OPTIONS = FULL_RUN

@@ -70,7 +70,7 @@ describe('console: a viewer', () => {
       const { page, context, moveTo } = await world.visit({ locale, roles: [] });
       const withAllRoles = await world.visit({ locale });
       const requests = collectWriteRequests(page);
-      // `npm test` visits only the pages with actions; the full run visits all.
+      // The short run visits only the pages with actions; the full run visits all.
       for (const route of FULL_RUN ? routes : ROUTES_WITH_ACTIONS) {
         const path = pathOf(route, work);
         await moveTo(path);

@@ -1,7 +1,7 @@
 /**
  * A real scheduler is killed after each of its commits, and before those with more than one statement. Another one is
  * elected and continues: nothing is done twice or partially, and the places add up at the moment of each crash. The
- * test records all commits, so that no new one can be missed. Each crash needs the start of a process: `npm test`
+ * test records all commits, so that no new one can be missed. Each crash needs the start of a process: the short run
  * only has those around the completion of a push, and checks that the list is complete; the full run has all.
  *
  * The system runs without a scheduler. Each test creates work for one of the scheduler's jobs, and starts a scheduler

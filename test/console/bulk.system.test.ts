@@ -105,7 +105,7 @@ describe('console: bulk actions', () => {
     return [...first.items, ...second.items];
   };
 
-  // `npm test` uses only Chinese, and the full run both languages.
+  // The short run uses only Chinese, and the full run both languages.
   for (const words of languagesOf(LANGUAGES, 'zh-CN')) {
     describe(`in ${words.locale}`, () => {
       let visit: Visit;

@@ -159,7 +159,7 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
     // Leases are in Redis, and the test data contains no bulk actions, imports or payment lists.
     if (get === undefined || under === '/leases') return [];
     if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
-    // `test/growth/transfers.test.ts` counts the rows of bank files.
+    // `test/growth/transfers.system.test.ts` counts the rows of bank files.
     if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];
     const value = IN_PATHS[under] ?? '1';
     return [[under.replace(/\{\w+\}/, encodeURIComponent(value)), get.parameters ?? []]];

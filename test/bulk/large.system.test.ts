@@ -138,7 +138,7 @@ describe('a bulk verification of many bills', function () {
       );
       return Number(payable) === ITEMS ? true : null;
     });
-    // `npm test` measures nothing and ends here. The bills were made without monthly sums and statements.
+    // The short run measures nothing and ends here. The bills were made without monthly sums and statements.
     if (waitsBefore === null || waitsDuring === null)
       return assertNoFindings(system.store, ['SUMMARY_TOTALS', 'STATEMENT_NOT_BILLS']);
 

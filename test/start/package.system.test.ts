@@ -1,4 +1,4 @@
-/** The files of the npm package, and its launcher. `package-install.test.ts` really installs it, in the full run. */
+/** The files of the npm package, and its launcher. `package-install.full.test.ts` really installs it, in the full run. */
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';

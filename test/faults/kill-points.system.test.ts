@@ -1,6 +1,6 @@
 /**
  * A real process is killed between two commits, at each point that a push reaches, before anything that follows the
- * commit. Other processes find the work that it left: nothing is lost, and every effect happens once. `npm test` does
+ * commit. Other processes find the work that it left: nothing is lost, and every effect happens once. The short run does
  * this at the end of each stage's work, and checks that the list of points is complete.
  *
  * `untilKilledAt` starts a process that kills itself at the named point. The tests of a worker depend on their order:
@@ -118,7 +118,7 @@ describe('kill -9 between two commits', function () {
         await rm(pointsFile, { force: true });
       });
 
-      // The full run uses all points, and `npm test` only those that match.
+      // The full run uses all points, and the short run only those that match.
       for (const point of selectKillPoints<string>(points, (one) => /^run tasks .* committed$/.test(one))) {
         it(`ENG-2 ENG-11 at "${point}": the places add up at this moment`, async () => {
           const pushed = await accept(system);

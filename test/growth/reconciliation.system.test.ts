@@ -29,7 +29,7 @@ describe('growth: rows read for the reconciliation', function () {
   });
   after(() => office.world.close());
 
-  /** Copies the last row of a table. `transfers.test.ts` makes a large order through the API, which takes far longer. */
+  /** Copies the last row of a table. `transfers.system.test.ts` makes a large order through the API, which takes far longer. */
   async function copyLast(table: Table<unknown>, changes: readonly object[]): Promise<void> {
     const { store } = office.world;
     const names = Object.keys(table.meta.properties) as never[];

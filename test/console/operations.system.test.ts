@@ -84,7 +84,7 @@ describe('console: operations', function () {
   });
   after(() => world?.stop());
 
-  // `npm test` uses only English here; the full run uses both languages.
+  // The short run uses only English here; the full run uses both languages.
   for (const words of languagesOf(LANGUAGES, 'en-GB')) {
     describe(`in ${words.locale}`, () => {
       let visit: Visit;

@@ -56,7 +56,7 @@ const PENDING_PLACES = [
 const DEADLINE_MS = sizeOf({ short: 600_000, full: 3_600_000 });
 
 interface Measurements {
-  /** Null in `npm test`, which does not measure. */
+  /** Null in the short run, which does not measure. */
   readonly withoutFlood: Waits | null;
   readonly inFlood: Waits;
   /** Stations of the flood that were written from the moment when the others pushed until the last of theirs was. */

@@ -169,7 +169,7 @@ describe('a push of 100,000 rows', () => {
   });
 
   // A repeat is read, checked and hashed like the first, and all its receipts are sent; only the inserts are skipped.
-  // `npm test` measures only JSON at this size, and compares the formats with small pushes.
+  // The short run measures only JSON at this size, and compares the formats with small pushes.
   for (const form of FULL_RUN ? [NDJSON_ZIPPED, CSV_ZIPPED] : []) {
     it(`ING-2 ING-7 as ${form.name} the push needs no more memory, and is recognised as the same push`, async function () {
       this.timeout(240_000);

@@ -102,7 +102,7 @@ describe('console', () => {
   });
   after(() => world?.stop());
 
-  // `npm test` uses only English here. The full run uses both languages.
+  // The short run uses only English here. The full run uses both languages.
   for (const words of languagesOf(LANGUAGES, 'en-GB')) {
     describe(`in ${words.locale}, ${words.byHostName ? 'by a host name over plain HTTP' : 'on this machine'}`, () => {
       let visit: Visit;

@@ -13,6 +13,7 @@ import { addFigures } from '../../src/domain/statements/figures.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
 import { openApiDocument } from '../../src/partner-api/openapi.ts';
+import { BankAccount } from '../../src/store/entities/bank-account.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { StatementEntry } from '../../src/store/entities/monthly-statement.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
@@ -103,16 +104,15 @@ for (const commit of RELEASES)
     const hasTable = (name: string) =>
       readDump(commit).some((text) => text.startsWith(`CREATE TABLE \`${name}\``));
 
-    if (hasTable('bank_account'))
+    if (hasTable(tableName(BankAccount).text))
       it('RUN-15 the account numbers that the release has encrypted can be read', async () => {
-        const accounts = await database.rowsOf<{ id: string; last_four: string }>(
-          'SELECT id, last_four FROM bank_account',
-        );
+        const account = alias(BankAccount, 'a');
+        const accounts = await store.many(sql`SELECT ${pick(account, 'id', 'lastFour')} FROM ${account}`);
         expect(accounts).to.have.length.above(1);
-        for (const { id, last_four } of accounts) {
+        for (const { id, lastFour } of accounts) {
           const path = `/bank-accounts/${id}/reveal` as const;
           const { accountNo } = await askControlOrThrow(running.address, 'POST', path, { reason: 'upgrade' });
-          expect(accountNo).to.match(new RegExp(`^\\d{8,}${last_four}$`));
+          expect(accountNo).to.match(new RegExp(`^\\d{8,}${lastFour}$`));
         }
       });
 
