@@ -40,11 +40,12 @@ export function periodsOf(books: StationBooks): PeriodBooks[] {
   const { history } = books;
   if (history === null) return [asOnePeriod(books)];
   const periods = splitByMonth(books, history);
-  // For each period: the last month whose rent its orders can have paid.
+  // For each period: the last month that the orders which count in it can have paid.
   const reached = periods.map(() => '');
   for (const order of listOrders(books, history)) {
     const payee = moveToPayee(periods, history, order);
-    reached[payee] = laterMonth(reached[payee]!, lastBillMonthOf(books.cycle, order.month));
+    for (const at of [payee, indexOfMonth(history.periods, order.month)])
+      reached[at] = laterMonth(reached[at]!, lastBillMonthOf(books.cycle, order.month));
   }
   for (const [at, month] of reached.entries()) coverLaterMonths(periods, at, month);
   return periods;
@@ -127,15 +128,13 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
   const [from, to] = [indexOfMonth(history.periods, month), indexOfPayee(history.periods, order)];
   if (from === to) return to;
   const own = periods[from]!;
-  // After a refund, an offset or a write-off, the month counts less as paid than its orders have paid.
-  const paidForMonth = sumWhere(own.payments, (one) => one === month);
-  const stillPaidOf = (orders: readonly OrderedBill[]) =>
-    maxOfZeroAnd(lesserOf(sumOf(orders.map((one) => one.paid)), paidForMonth));
-  const paid = stillPaidOf([order]);
-  // An order of 100 that has paid 35 asked for no more than the rent, even after a later order has paid the other 65.
-  const at = history.orders.indexOf(order);
-  const later = at < 0 ? [] : history.orders.slice(at + 1).filter((one) => one.month === month);
-  const before = withoutPaid(own, month, stillPaidOf([order, ...later]).minus(paid));
+  const paid = stillPaidOf(own, month, [order]);
+  let before = own;
+  for (const [paidMonth, later] of Map.groupBy(listLaterOrders(history, order), (one) => one.month)) {
+    const paidBefore = paidMonth === month ? paid : NOTHING;
+    const orders = paidMonth === month ? [order, ...later] : later;
+    before = withoutPaid(before, paidMonth, stillPaidOf(own, paidMonth, orders).minus(paidBefore));
+  }
   const earned = maxOfZeroAnd(unpaidUpTo(before, month, order).plus(paid));
   const beyond = maxOfZeroAnd(amount(order.amount).minus(earned));
   const moved = lesserOf(beyond, paid);
@@ -148,6 +147,27 @@ function moveToPayee(periods: PeriodBooks[], history: StationHistory, order: Ord
     order.isLocked ? beyond : moved,
   );
   return to;
+}
+
+/**
+ * The orders that were made after this one, for its month or an earlier one. They must not change how it is divided: an
+ * order of 100 that has paid 35 asked for no more than the rent, even after a later order has paid the other 65.
+ */
+function listLaterOrders({ periods, orders }: StationHistory, order: OrderedBill): OrderedBill[] {
+  const [position, payee] = [orders.indexOf(order), indexOfPayee(periods, order)];
+  const paysFormerOwner = payee < indexOfMonth(periods, order.month);
+  return orders.filter((other, at) =>
+    other.month === order.month
+      ? position >= 0 && at > position
+      : // An order for a later owner was made after the sale was recorded.
+        other.month < order.month && paysFormerOwner && indexOfPayee(periods, other) > payee,
+  );
+}
+
+/** What these orders have paid for the month, but no more than is left after refunds, offsets and write-offs. */
+function stillPaidOf(books: PeriodBooks, month: string, orders: readonly OrderedBill[]): Amount {
+  const paidForMonth = sumWhere(books.payments, (one) => one === month);
+  return maxOfZeroAnd(lesserOf(sumOf(orders.map(({ paid }) => paid)), paidForMonth));
 }
 
 /**

@@ -280,6 +280,28 @@ describe('the books by period: a change that is recorded after a payment', () =>
     ],
   );
 
+  itPlays(
+    'AMT-10 a payment to the buyer for a month that the seller was paid does not free further rent',
+    { today: 10 },
+    [
+      (s) =>
+        s
+          .receive(QUARTER)
+          .pay(9)
+          .sell(8)
+          .receive({ 8: [100, 100], 10: [100, 100] }),
+      { results: { 8: 100, 10: 'HELD' } },
+    ],
+    [(s) => s.pay(8), { results: { 10: 'HELD' }, withheld: [0, 0] }],
+  );
+
+  itPlays(
+    'AMT-10 months that were paid in advance are not paid again after several late sales',
+    { cycle: 'QUARTER_AHEAD' },
+    [(s) => s.setOurRents({ 5: 100, 6: 100, 8: 100, 9: 100 }).receive({ 4: [100, 300], 7: [100, 130] })],
+    [(s) => s.pay(4).sell(5).pay(7).sell(6).sell(8), { withheld: [0, 0, 0, 170] }],
+  );
+
   for (const [proposal, saleMonth, isSplit] of [
     [300, 8, true],
     [100, 8, true],
