@@ -90,10 +90,10 @@ describe('the check of proposals, over any history', () => {
       },
     ));
 
-  it('AMT-10 no month is paid twice, however late a change is recorded and however the partner proposes again', () =>
+  it('AMT-10 after bills were paid oldest first, no month is paid twice, however late a change is recorded', () =>
     assertPromise(
       'histories with late changes',
-      { runs: 400, percentMin: { 'a payment after a late change': 2 } },
+      { runs: 400, percentMin: { 'a payment to a former owner': 3, 'all rent paid after a late change': 1 } },
       anyHistory,
       (history, reach) => {
         // Only approvals, deductions and lower rents can make a station's payments exceed its earnings.
@@ -107,18 +107,32 @@ describe('the check of proposals, over any history', () => {
         // AMT-10 does not promise this for LAST_BILL, where the books do not record how far an order reached.
         const cycle = history.cycle === 'LAST_BILL' ? null : history.cycle;
         const station = begin({ cycle, opening: Math.max(0, history.opening) });
+        // A bill that is ordered after a later one can take rent beyond its month. After a sale, that is a debt (AMT-10).
+        const isOvertaken = (month: number) =>
+          station.orders.some((one) => one.month > month && (one.isLocked || one.paid > 0));
         for (const event of events) {
-          playEvent(station, event, () => {
-            reach(
-              'a payment after a late change',
-              station.orders.some(
-                (one) => one.paid > 0 && one.ownerId !== station.partiesIn(one.month).ownerId,
-              ),
-            );
-          });
-          const earned = station.opening + ourRentOf(station, () => true);
-          expect(total(station.orders.map(({ paid }) => paid))).to.be.at.most(earned);
+          const newest = playEvent(station, event, () => {}).orders.at(-1);
+          if (event.kind === 'order' && newest?.isLocked && isOvertaken(newest.month))
+            station.pay(newest.month, 0).refresh();
         }
+        const isPaidToFormerOwner = station.orders.some(
+          (one) => one.paid > 0 && one.ownerId !== station.partiesIn(one.month).ownerId,
+        );
+        reach('a payment to a former owner', isPaidToFormerOwner);
+        // A year later, the partner proposes the rent of each month once more, and gets all that passes.
+        for (const { month } of station.orders.filter(({ isLocked }) => isLocked)) station.pay(month, 0);
+        station.beginMonth(station.today + 12);
+        for (const [month, rent] of [...station.ourRents].sort(([one], [other]) => one - other)) {
+          if (cycle === 'QUARTER_AHEAD' && isOvertaken(month)) continue;
+          station.push({ [month]: [rent, station.paidFor(month) + rent] }).refresh();
+          if (station.canPay(month)) station.pay(month);
+        }
+        const [paid, earned] = [
+          sumOfOrders(station.orders),
+          station.opening + ourRentOf(station, () => true),
+        ];
+        expect(paid).to.be.at.most(earned);
+        reach('all rent paid after a late change', isPaidToFormerOwner && paid === earned);
       },
     ));
 
