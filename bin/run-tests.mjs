@@ -18,7 +18,7 @@ import { join, relative, resolve } from 'node:path';
 import { launch, PROJECT_FOLDER } from './launch.mjs';
 import { printSum, runInLanes } from './test-lanes.mjs';
 import { reportOf } from './test-report.mjs';
-import { suiteOf } from './test-suites.mjs';
+import { suitesOf } from './test-suites.mjs';
 import { cheapFiles, readTimes, slowestFirst, writeTimes } from './test-times.mjs';
 
 const TYPES = { heading: 'Types', script: 'types' };
@@ -48,6 +48,7 @@ const FULL_IN_LANES = [
   'test/monitoring/*.test.ts',
   'test/start/package-install.full.test.ts',
   'test/bulk/whole-month.test.ts',
+  'test/{ledger,bank,payments/results}/domain/*.property.test.ts',
   'test/bank/statements.property.test.ts',
   'test/payments/results/bank.property.test.ts',
   'test/payments/results/bank-files.property.test.ts',
@@ -96,10 +97,14 @@ async function main(args) {
   if (mode === '--full') return runFull(rest);
   if (mode === '--quick') return runQuick(rest);
   if (mode === '--system') return runSystem(rest);
-  if (mode === undefined || mode === RECORD_TIMES)
-    return (await runChecks(CHECKS)) || runTests(filesOfSuite('main', ['test']), [], mode && writeTimes);
+  if (mode === undefined || mode === RECORD_TIMES) return runMain(mode && writeTimes);
   const { paths, mochaArgs } = splitArguments(args, ['test']);
   return runTests(paths.flatMap(usualFilesIn), mochaArgs);
+}
+
+async function runMain(onPassed) {
+  process.env.ROOFTALLY_TEST_SMALLEST = '1';
+  return (await runChecks(CHECKS)) || runTests(filesOfSuite('main', ['test']), [], onPassed);
 }
 
 async function runSystem(args) {
@@ -113,6 +118,7 @@ async function runSystem(args) {
 }
 
 async function runQuick(args) {
+  process.env.ROOFTALLY_TEST_SMALLEST = '1';
   const { paths, mochaArgs } = splitArguments(args, ['test']);
   const files = cheapFiles(filesOfSuite('main', paths), readTimes());
   return (await runChecks([[TYPES]])) || runTests(files, mochaArgs);
@@ -195,11 +201,11 @@ function splitArguments(args, defaultPaths) {
 
 /** A file of the full run is left out of its folder, but runs if it is named. */
 function usualFilesIn(path) {
-  return filesIn(path).filter((file) => file === path || suiteOf(file) !== 'full');
+  return filesIn(path).filter((file) => file === path || suitesOf(file).length > 0);
 }
 
 function filesOfSuite(suite, paths) {
-  return paths.flatMap(filesIn).filter((file) => suiteOf(file) === suite);
+  return paths.flatMap(filesIn).filter((file) => suitesOf(file).includes(suite));
 }
 
 function filesIn(path) {

@@ -10,18 +10,19 @@ import { runRules } from '../../../src/actions/inspection/run-rules.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { noteFigure } from '../../support/run/figures.ts';
-import { FULL_RUN, sizeOf } from '../../support/run/full-run.ts';
+import { SMALLEST_RUN, sizeOf } from '../../support/run/full-run.ts';
 import { assertProperty } from '../../support/run/properties.ts';
 import { openPayments, type Payments } from '../../support/worlds/payments.ts';
 import { FATES, type Fate, fenOf, nameOf, sum } from './bank-model.ts';
 import { type Browsers, idsOf, Office } from './bank-office.ts';
 import { Dice } from './dice.ts';
 
+const CASES = sizeOf({ short: 3, full: 100 });
 const STEPS = 40;
 /** The inspection reads the whole database, and shows a limited number of findings. */
 const CASES_PER_DATABASE = 15;
 
-/** Each of these must happen in the full run. The usual run has only one case. */
+/** Cases are added until each of these has happened. */
 const KINDS = [
   ...Object.keys(FATES),
   ...['PAID', 'FAILED', 'RETURNED'].flatMap((outcome) => [`${outcome} by API`, `${outcome} by file`]),
@@ -245,9 +246,17 @@ describe('payments: the bank and the books', () => {
     const limitMs = { short: 240_000, full: 1_500_000 };
     this.timeout(4 * sizeOf(limitMs));
     const counts = new Map(KINDS.map((kind) => [kind, 0]));
+    const missing = () => KINDS.filter((kind) => counts.get(kind) === 0);
     let played = 0;
-    const size = { runs: { short: 1, full: 100 }, runsMin: { short: 1, full: 60 }, limitMs, unbiased: true };
+    // The short run skips its remaining cases once every kind has happened, so the time limit must not end it before.
+    const size = {
+      runs: { smallest: 1, short: 40, full: CASES },
+      runsMin: { smallest: 1, short: 40, full: 60 },
+      limitMs,
+      unbiased: true,
+    };
     await assertProperty('the bank and the books', size, cases, async ({ steps, numbers }) => {
+      if (played >= CASES && missing().length === 0) return;
       if (played++ % CASES_PER_DATABASE === 0) await openDatabase();
       const office = await Office.open(world!, browsers);
       const dice = new Dice(numbers);
@@ -262,7 +271,6 @@ describe('payments: the bank and the books', () => {
       }
     });
     noteFigure(`events in ${played} cases of the bank`, [...counts].map((one) => one.join(' ')).join(', '));
-    const missing = KINDS.filter((kind) => counts.get(kind) === 0);
-    if (FULL_RUN) expect(missing, 'kinds of events that never happened').to.deep.equal([]);
+    if (!SMALLEST_RUN) expect(missing(), 'kinds of events that never happened').to.deep.equal([]);
   });
 });

@@ -5,6 +5,15 @@
  */
 
 export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
+/** `npm test` sets it. `npm run test:system` then runs the properties on the database again, at their short size. */
+export const SMALLEST_RUN = process.env.ROOFTALLY_TEST_SMALLEST === '1';
+
+export interface Size {
+  /** Only for a property on the database; the default is `short`. */
+  readonly smallest?: number;
+  readonly short: number;
+  readonly full: number;
+}
 
 /**
  * Returns the points at which a process is killed: a few in the short run, since each costs the start of a process, and
@@ -18,8 +27,9 @@ export function selectKillPoints<Point>(
 }
 
 /** Returns the number of repetitions: few in the short run, all in the full run. */
-export function sizeOf(size: { readonly short: number; readonly full: number }): number {
-  return FULL_RUN ? size.full : size.short;
+export function sizeOf({ short, smallest = short, full }: Size): number {
+  if (FULL_RUN) return full;
+  return SMALLEST_RUN ? smallest : short;
 }
 
 /**

@@ -5,18 +5,18 @@
  */
 import fc, { type Parameters, type RunDetails } from 'fast-check';
 import { noteFigure } from './figures.ts';
-import { sizeOf } from './full-run.ts';
+import { type Size, sizeOf } from './full-run.ts';
 
 export interface PropertySize {
-  readonly runs: { readonly short: number; readonly full: number };
+  readonly runs: Size;
   /** These cases are tested however long they take. The test's timeout must allow them on a busy machine. */
-  readonly runsMin: { readonly short: number; readonly full: number };
+  readonly runsMin: Size;
   /**
    * After this time no case begins, once `runsMin` cases were tested. So a busy machine tests fewer cases, and the run
    * stays short. fast-check's own limit would abandon the current case, which would then continue in a database that
    * the test has dropped.
    */
-  readonly limitMs: { readonly short: number; readonly full: number };
+  readonly limitMs: Size;
   /** Begin with long cases, because the short ones are too simple to find anything. */
   readonly unbiased?: boolean;
 }
