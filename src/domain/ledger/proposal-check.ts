@@ -34,6 +34,9 @@ import {
 import { lastBillMonthOf } from './payment-terms.ts';
 import { remainderOf, worthOf } from './worth.ts';
 
+/** One round is usually enough. If more would lapse after the last, the next refresh continues. */
+const LAPSE_ROUNDS_MAX = 20;
+
 export const PROPOSAL_RESULTS = ['PASSED', 'HELD', 'NOT_DUE', 'APPROVED'] as const;
 export type ProposalResult = (typeof PROPOSAL_RESULTS)[number];
 
@@ -77,11 +80,7 @@ export function checkProposals(books: StationBooks): StationVerdict {
   // When an approval ends, other bills can pass. Their claims can end further approvals, so the check is repeated.
   for (;;) {
     const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
-    const lapsed = findLapsedAtStation(books, isApproved);
-    const reduced = [...lapsed].reduce(
-      (one, [month, gone]) => withKept(one, month, amount(gone).negated()),
-      books,
-    );
+    const { lapsed, reduced } = reduceKept(books, isApproved);
     const judgements = judgeBills(reduced, isApproved);
     const grown = books.bills.filter(
       (bill) => isApproved(bill) && hasEnded(bill.approval!, judgements.get(bill.month)),
@@ -89,6 +88,24 @@ export function checkProposals(books: StationBooks): StationVerdict {
     if (grown.length === 0) return { judgements, endedApprovals, lapsed, books: reduced };
     for (const { month } of grown) endedApprovals.add(month);
   }
+}
+
+/** A lower kept excess can change how an order is divided between periods, and then more of it can lapse. */
+function reduceKept(
+  books: StationBooks,
+  isApproved: (bill: CheckedBill) => boolean,
+): { lapsed: Map<string, string>; reduced: StationBooks } {
+  const lapsed = new Map<string, string>();
+  let reduced = books;
+  for (let round = 0; round < LAPSE_ROUNDS_MAX; round++) {
+    const found = findLapsedAtStation(reduced, isApproved);
+    if (found.size === 0) break;
+    for (const [month, gone] of found) {
+      lapsed.set(month, moneyText(sumOf([lapsed.get(month), gone])));
+      reduced = withKept(reduced, month, amount(gone).negated());
+    }
+  }
+  return { lapsed, reduced };
 }
 
 /**

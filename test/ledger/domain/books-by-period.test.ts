@@ -302,6 +302,18 @@ describe('the books by period: a change that is recorded after a payment', () =>
     [(s) => s.pay(4).sell(5).pay(7).sell(6).sell(8), { withheld: [0, 0, 0, 170] }],
   );
 
+  it('AMT-5 INV-1 one refresh takes back all of a kept excess that lapses, even if that divides an order anew', () => {
+    const station = new MemoryStation({ cycle: 'QUARTER_AHEAD', today: 10 })
+      .setOurRents({ 9: 100, 10: 100 })
+      .receive({ 4: [100, 100], 5: [100, 100], 6: [100, 100], 7: [100, 50, 50], 8: [0, 300] })
+      .approve(8, { keepsExcess: true })
+      .pay(8)
+      .push({ 9: [100, 100], 10: [100, 100] });
+    station.pay(9, 35).sell(7).setOurRents({ 8: 100 });
+    expect(station.refresh().verdict.lapsed.size, 'first refresh').to.equal(1);
+    expect(station.refresh().verdict.lapsed.size, 'second refresh').to.equal(0);
+  });
+
   for (const [proposal, saleMonth, isSplit] of [
     [300, 8, true],
     [100, 8, true],
