@@ -1,6 +1,7 @@
 /**
  * The check of proposals follows its inputs; approvals; orders and lists (AMT-4 to AMT-6). A bill is [rent, proposal,
- * deduction], and a state is its payable amount or its status. Today is in September.
+ * deduction], and a state is its payable amount or its status. Today is in September. The rules themselves have
+ * their cases in `domain/proposal-check.test.ts`.
  */
 import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
@@ -155,14 +156,6 @@ describe('the check of proposals', () => {
       HELD,
       130,
     ]);
-  });
-
-  it('AMT-4 a deduction after the cut-off is covered only by rent that our own bill has too', async () => {
-    await home.changeTerms({ paymentCycle: 'LAST_MONTH' });
-    await home.receive({ 8: [100, 100], 9: [200, 0, 150] });
-    expect(await home.states()).to.deep.equal([100, 'SETTLED']);
-    await home.setOurRents({ 9: 100 });
-    expect((await home.bill(8)).proposalCheck).to.include({ result: 'HELD', excess: '50.00' });
   });
 
   it('AMT-4 a write-off lowers what counts as paid', async () => {
@@ -327,11 +320,6 @@ describe('the check of proposals', () => {
       expect([await home.states(), await findOpening()]).to.deep.equal([['UNQUALIFIED', HELD], '0.00']);
     });
 
-    it('when our own bills cover the proposal after all', async () => {
-      await home.setOurRents({ 6: 500 });
-      expect([await home.states(), await findOpening()]).to.deep.equal([[600, HELD], '0.00']);
-    });
-
     it('when the paid excess is written off, but not before', async () => {
       await home.report(await home.order(7), paid('600.00'));
       await home.receive({ 7: [100, 100] });
@@ -346,23 +334,6 @@ describe('the check of proposals', () => {
       await postAs('Wang', `/overpayment-settlements/${id}/approve`);
       expect([await home.states(), await findOpening()]).to.deep.equal([['PAID', HELD], '0.00']);
     });
-  });
-
-  it('AMT-5 an approval to pay early does not cover an excess that arises later', async () => {
-    await home.changeTerms({ paymentCycle: 'LAST_QUARTER' });
-    await home.receive({ 7: [100, 100] });
-    await home.approve(7);
-    await home.changeTerms({ paymentCycle: null });
-    await home.receive({ 8: [100, 0, 200] });
-    expect(await home.states()).to.deep.equal([HELD, 'SETTLED']);
-  });
-
-  it('AMT-5 later bills that are only ordered early are no excess of an earlier one', async () => {
-    await home.receive({ 6: [100, 100], 7: [100, 100], 8: [100, 100] });
-    await home.order(6, 7, 8);
-    await home.changeTerms({ paymentCycle: 'LAST_QUARTER' });
-    await home.settle();
-    expect((await home.bill(6)).proposalCheck).to.include({ result: 'HELD', excess: '0.00' });
   });
 
   it('AMT-5 the household never keeps rent that is only not due yet', async () => {

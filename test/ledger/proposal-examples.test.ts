@@ -1,6 +1,7 @@
 /**
  * Worked examples of the check of proposals, on the complete system. Unless an example says otherwise, today is in
- * September, there is no cycle, and all bills are verified.
+ * September, there is no cycle, and all bills are verified. `domain/proposal-check.test.ts` has the cases that need
+ * no database.
  */
 import { expect } from 'chai';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
@@ -43,7 +44,6 @@ interface Example {
 }
 
 const HELD = 'PRE_RENT_FAILED';
-const QUARTER: Bills = { July: '100/0', August: '100/0', September: '100/300' };
 
 const EXAMPLES: readonly Example[] = [
   {
@@ -75,18 +75,6 @@ const EXAMPLES: readonly Example[] = [
     ],
   },
   {
-    title: 'AMT-4 an earlier bill claims its rent first, unless it is rejected',
-    bills: { July: '100/100', August: '100/200' },
-    first: { July: 'PAYABLE 100.00', August: HELD },
-    later: [[(station) => station.reject('July'), { July: 'UNQUALIFIED', August: 'PAYABLE 200.00' }]],
-  },
-  {
-    title: 'AMT-4 a later deduction does not hold an earlier month',
-    bills: { July: '100/100', August: '100/90' },
-    deductions: { August: '10' },
-    first: { July: 'PAYABLE 100.00', August: 'PAYABLE 90.00' },
-  },
-  {
     title: 'AMT-4 AMT-6 an earlier bill is held if a later one that has its rent is in an order or paid',
     bills: { July: '100', August: '100/200' },
     first: { August: 'PAYABLE 200.00' },
@@ -113,32 +101,13 @@ const EXAMPLES: readonly Example[] = [
     ],
   },
   {
-    title: 'AMT-3 AMT-4 the deduction of a month that is not due does not hold a month that is due',
-    bills: { August: '100/100', September: '100/90' },
-    deductions: { September: '10' },
-    cycle: 'LAST_MONTH',
-    first: { August: 'PAYABLE 100.00', September: 'NOT_DUE' },
-  },
-  {
     title: 'AMT-4 a proposal without a bill of ours is held',
     bills: { August: 'none/100' },
     first: { August: HELD },
   },
   {
-    title: 'AMT-3 THIS_QUARTER pays the quarter in its last month',
-    bills: QUARTER,
-    cycle: 'THIS_QUARTER',
-    first: { July: 'SETTLED', August: 'SETTLED', September: 'PAYABLE 300.00' },
-    later: [
-      [
-        (station) => station.pay('September', '300.00'),
-        { July: 'SETTLED', August: 'SETTLED', September: 'PAID' },
-      ],
-    ],
-  },
-  {
     title: 'AMT-3 LAST_QUARTER pays the quarter in the month after it',
-    bills: QUARTER,
+    bills: { July: '100/0', August: '100/0', September: '100/300' },
     cycle: 'LAST_QUARTER',
     first: { July: 'SETTLED', August: 'SETTLED', September: 'NOT_DUE' },
     later: [
@@ -240,16 +209,12 @@ class Station {
     await untilAtRest();
     // Only the rent is compared, so a verdict needs a reason only if we have no bill.
     for (const { month, rent } of proposed)
-      await this.#giveVerdict(month, 'VERIFIED', rent === 'none' ? 'Our bill is late' : null);
+      await this.#verify(month, rent === 'none' ? 'Our bill is late' : null);
   }
 
-  reject(month: Month): Promise<void> {
-    return this.#giveVerdict(month, 'UNQUALIFIED', 'The meter was read incorrectly');
-  }
-
-  async #giveVerdict(month: Month, partnerQueryStatus: string, reason: string | null): Promise<void> {
+  async #verify(month: Month, reason: string | null): Promise<void> {
     const { id: partnerBillId, acceptNo } = await this.#getBill(month);
-    await ask('POST', '/verifications', { partnerBillId, acceptNo, partnerQueryStatus, reason });
+    await ask('POST', '/verifications', { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason });
   }
 
   async pay(month: Month, amount: string): Promise<void> {

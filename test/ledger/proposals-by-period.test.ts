@@ -1,6 +1,7 @@
 /**
  * Proposals and offsets after a change of owner or project company (AMT-10). A bill is [rent, proposal], and a state is
- * its payable amount or its status. Today is in September.
+ * its payable amount or its status. Today is in September. The rules themselves have their cases in
+ * `domain/books-by-period.test.ts`.
  */
 import { expect } from 'chai';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -65,22 +66,6 @@ describe('proposals by period', () => {
       expect(await home.states()).to.deep.equal([100, 'SETTLED', 200]);
     });
 
-  it('AMT-10 the seller is not paid the months of the buyer in advance', async () => {
-    home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'QUARTER_AHEAD' });
-    await home.receive({ 7: [100, 300], 8: [100, 0], 9: [100, 0] });
-    await change('OWNER', 9);
-    expect((await home.bill(7)).proposalCheck).to.include({ crossesPeriods: true, excess: '100.00' });
-  });
-
-  it('AMT-10 months that a proposal has paid before the sale was recorded are not paid again', async () => {
-    await home.receive({ 6: [100, 0], 7: [100, 0], 8: [100, 300] });
-    await home.report(await home.order(8), paid('300.00'));
-    await change('OWNER', 7);
-    expect(await withheld()).to.deep.equal(['0.00', '0.00']);
-    await home.receive({ 6: [100, 100], 9: [100, 100] });
-    expect(await home.states()).to.deep.equal([HELD, 'SETTLED', 'PAID', 100]);
-  });
-
   for (const what of ['OWNER', 'COMPANY'] as const)
     it(`AMT-10 a paid quarter that is proposed apart after a late change of ${what.toLowerCase()} is not paid again`, async () => {
       await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
@@ -92,7 +77,6 @@ describe('proposals by period', () => {
 
   for (const [proposal, saleMonth, isSplit] of [
     [300, 8, true],
-    [100, 8, true],
     [300, 9, false],
   ] as const)
     it(`AMT-10 the accounts say whether they split ${proposal} paid for August after a sale from month ${saleMonth}`, async () => {
@@ -112,36 +96,26 @@ describe('proposals by period', () => {
     expect(await home.states()).to.deep.equal(['SETTLED', 50, 100]);
   });
 
-  it('AMT-10 a month that the seller was paid stays paid, and holds no other bill', async () => {
-    await home.receive({ 7: [100, 100], 8: [100, 100], 9: [100, 100] });
-    await home.report(await home.order(8), paid('100.00'));
-    await change('OWNER', 8);
-    expect(await home.states()).to.deep.equal([100, 'PAID', 100]);
-    await home.report(await home.order(7), paid('100.00'));
-    await home.receive({ 8: [40, 40] });
-    expect(await home.states()).to.deep.equal(['PAID', 'PAID', 100]);
-  });
-
-  it('AMT-10 a sale ends an approval that covered the months of the seller for which our bills are missing', async () => {
+  it('AMT-5 AMT-10 an approval ends when its kept excess turns out to be the rent of the seller', async () => {
     await home.setOurRents({ 9: 100 });
-    await home.push({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
-    await home.judge([7, 8, 9]);
-    await home.approve(9);
+    await home.push({ 9: [100, 300] });
+    await home.judge([9]);
     await change('OWNER', 9);
+    await home.approve(9, { keepsExcess: true });
+    expect(await home.states()).to.deep.equal([300]);
+    await home.setOurRents({ 7: 100, 8: 100 });
     expect((await home.bill(9)).proposalCheck).to.include({ result: 'HELD', crossesPeriods: true });
   });
 
-  for (const keepsExcess of [false, true])
-    it(`AMT-10 an approval ends when its ${keepsExcess ? 'kept ' : ''}excess turns out to be the rent of the seller`, async () => {
-      await home.setOurRents({ 9: 100 });
-      await home.push({ 9: [100, 300] });
-      await home.judge([9]);
-      await change('OWNER', 9);
-      await home.approve(9, { keepsExcess });
-      expect(await home.states()).to.deep.equal([300]);
-      await home.setOurRents({ 7: 100, 8: 100 });
-      expect((await home.bill(9)).proposalCheck).to.include({ result: 'HELD', crossesPeriods: true });
-    });
+  it('AMT-5 AMT-10 the kept excess of the buyer does not pass to the seller when its approval ends', async () => {
+    await home.receive({ 7: [100, 100], 8: [100, 600] });
+    await change('OWNER', 8);
+    await home.approve(8, { keepsExcess: true });
+    await home.report(await home.order(8), paid('600.00'));
+    await home.receive({ 7: [100, 600], 8: [100, 601] });
+    expect(await home.states()).to.deep.equal([HELD, HELD]);
+    expect(await withheld()).to.deep.equal(['-500.00', '100.00']);
+  });
 
   it('AMT-10 months that were paid in advance, or are in an order, are not paid again', async () => {
     home = await makeHousehold(world, { paymentBasis: 'PROPOSAL', paymentCycle: 'QUARTER_AHEAD' });
