@@ -1,17 +1,19 @@
 /**
- * Plays 18 months of a partner with proposals in random order (`proposals-play.ts`), and compares the product with a
- * plain model (`proposals-model.ts`). One case has stations of every cycle. A failure tells the story of its station.
+ * Plays months of a partner with proposals in random order (`proposals-play.ts`), and compares the product with a plain
+ * model (`proposals-model.ts`). One case has stations of every cycle. A failure tells the story of its station.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { Random } from '../../examples/generator/random.ts';
-import { sizeOf } from '../support/run/full-run.ts';
+import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 import { assertProperty } from '../support/run/properties.ts';
 import { openPayments } from '../support/worlds/payments.ts';
 import { CYCLES, type Cycle } from './proposals-model.ts';
 import { Play } from './proposals-play.ts';
 
-const MONTHS = 18;
+/** After the least number of months, a case ends as soon as it has seen all that is `REQUIRED`. */
+const MONTHS_MIN = sizeOf({ short: 4, full: 18 });
+const MONTHS_MAX = 18;
 const JANUARY_2024 = 2024 * 12;
 const STATIONS_OF_EACH_CYCLE = 3;
 const SIZE = {
@@ -59,8 +61,11 @@ async function playMonths({ seed, cycle }: { seed: number; cycle: Cycle }): Prom
   const world = await openPayments({ combineStages: random.chance(0.5) });
   try {
     const play = new Play(world, random);
-    await play.open(cycle, STATIONS_OF_EACH_CYCLE, JANUARY_2024 + random.between(0, 5));
-    for (let month = 0; month < MONTHS; month++) {
+    // A short case begins in October or November, so that the cut-off of every cycle moves during it.
+    const firstMonth = JANUARY_2024 + (FULL_RUN ? random.between(0, 5) : random.between(-3, -2));
+    await play.open(cycle, STATIONS_OF_EACH_CYCLE, firstMonth);
+    const hasSeenAll = () => REQUIRED.every((name) => play.seen.has(name));
+    for (let month = 0; month < (hasSeenAll() ? MONTHS_MIN : MONTHS_MAX); month++) {
       await play.beginMonth();
       const events = EVENTS.filter(([, chance]) => random.chance(chance))
         .map(([name]) => ({ name, position: random.next() }))
