@@ -1,6 +1,6 @@
 /**
  * `partsOf` divides a month's rent for the page "Today". It takes the sums of the bills by payment status, the payable
- * bills that are in a payment order ("held") or whose payment failed, and the bills that are not stored yet
+ * bills that are in a payment order or whose payment failed, and the bills that are not stored yet
  * (PROCESSING).
  */
 import { expect } from 'chai';
@@ -38,8 +38,8 @@ describe('domain: the parts of a month', () => {
       paid: '0.00',
       payable: '70.00',
     } as const;
-    const held = { inPayment: { bills: 1, amount: '10.00' }, paymentFailed: { bills: 2, amount: '20.00' } };
-    expect(linesOf(partsOf([group], held, { ...none, bills: 5 }))).to.deep.equal([
+    const inOrders = { inPayment: { bills: 1, amount: '10.00' }, paymentFailed: { bills: 2, amount: '20.00' } };
+    expect(linesOf(partsOf([group], inOrders, { ...none, bills: 5 }))).to.deep.equal([
       'IN_PAYMENT 1 10.00',
       'PAYMENT_FAILED 2 20.00',
       'PAYABLE 4 40.00',
@@ -51,10 +51,10 @@ describe('domain: the parts of a month', () => {
     const statuses = ['PAYABLE', 'PARTIALLY_PAID'];
     // The filters of PAID, IN_PAYMENT, PAYMENT_FAILED and PAYABLE. Null means that the condition does not matter.
     expect(BILL_PARTS.slice(0, 4).map(billsOfPart)).to.deep.equal([
-      { statuses: ['PAID'], held: null, failed: null },
-      { statuses, held: true, failed: null },
-      { statuses, held: false, failed: true },
-      { statuses, held: false, failed: false },
+      { statuses: ['PAID'], inOrder: null, failed: null },
+      { statuses, inOrder: true, failed: null },
+      { statuses, inOrder: false, failed: true },
+      { statuses, inOrder: false, failed: false },
     ]);
   });
 
