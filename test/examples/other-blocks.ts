@@ -19,7 +19,11 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   { page: 'docs/partners/callbacks.md', part: 'standardwebhooks', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
-  { page: 'docs/operations/imports.md', part: 'make-order.mjs', test: 'test/imports/first-month.test.ts' },
+  {
+    page: 'docs/operations/imports.md',
+    part: 'make-order.mjs',
+    test: 'test/imports/first-month.system.test.ts',
+  },
   {
     page: 'docs/operations/from-java.md',
     part: 'rooftally import',

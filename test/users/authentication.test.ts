@@ -1,6 +1,6 @@
 /**
  * Access to the operators' API with the admin token: as a bearer token, through the sign-in page, and with a session
- * cookie. There are no users here; see `users.test.ts`.
+ * cookie. There are no users here; see `users.system.test.ts`.
  *
  * `plane.askBare` sends no credentials of its own. Pausing a stage (`pauseAs`) stands for any change, and an empty
  * audit shows that nothing was changed. A successful sign-in answers 303.

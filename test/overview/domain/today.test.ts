@@ -38,7 +38,10 @@ describe('domain: the parts of a month', () => {
       paid: '0.00',
       payable: '70.00',
     } as const;
-    const inOrders = { inPayment: { bills: 1, amount: '10.00' }, paymentFailed: { bills: 2, amount: '20.00' } };
+    const inOrders = {
+      inPayment: { bills: 1, amount: '10.00' },
+      paymentFailed: { bills: 2, amount: '20.00' },
+    };
     expect(linesOf(partsOf([group], inOrders, { ...none, bills: 5 }))).to.deep.equal([
       'IN_PAYMENT 1 10.00',
       'PAYMENT_FAILED 2 20.00',
