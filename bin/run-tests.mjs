@@ -37,8 +37,10 @@ const CHECKS = [
     { heading: 'Who imports whom', script: 'lint:imports' },
   ],
 ];
-/** Three lanes keep two cores busy. A fourth only makes each test slower, and waiting tests then poll for longer. */
+/** System tests often wait, so three lanes keep two cores busy. A fourth only makes each test slower. */
 const LANES = 3;
+/** The main tests rarely wait. A third lane would cost a tenth more processor time. */
+const MAIN_LANES = 2;
 /** The slowest come first, so that the lanes end together. */
 const FULL_IN_LANES = [
   'test/growth/payees.system.test.ts',
@@ -57,9 +59,9 @@ const FULL_IN_LANES = [
   'test/imports/undo.property.test.ts',
   'test/faults/*.test.ts',
   'test/console/*.test.ts',
-  'test/chain/any-order.test.ts',
-  'test/chain/combined-stages.test.ts',
-  'test/tasks/state-machine.test.ts',
+  'test/chain/any-order.property.test.ts',
+  'test/chain/combined-stages.property.test.ts',
+  'test/tasks/state-machine.property.test.ts',
   'test/start/redis-forms.system.test.ts',
   'test/examples/story.system.test.ts',
   'test/examples/own-servers.system.test.ts',
@@ -104,7 +106,8 @@ async function main(args) {
 
 async function runMain(onPassed) {
   process.env.ROOFTALLY_TEST_SMALLEST = '1';
-  return (await runChecks(CHECKS)) || runTests(filesOfSuite('main', ['test']), [], onPassed);
+  const files = filesOfSuite('main', ['test']);
+  return (await runChecks(CHECKS)) || runTests(files, [], { lanes: MAIN_LANES, onPassed });
 }
 
 async function runSystem(args) {
@@ -114,14 +117,14 @@ async function runSystem(args) {
   );
   const onPassed = args.includes(RECORD_TIMES) ? writeTimes : undefined;
   // The first browser test would build the console too, but within its own time limit.
-  return (await runChecks([[CONSOLE]])) || runTests(filesOfSuite('system', paths), mochaArgs, onPassed);
+  return (await runChecks([[CONSOLE]])) || runTests(filesOfSuite('system', paths), mochaArgs, { onPassed });
 }
 
 async function runQuick(args) {
   process.env.ROOFTALLY_TEST_SMALLEST = '1';
   const { paths, mochaArgs } = splitArguments(args, ['test']);
   const files = cheapFiles(filesOfSuite('main', paths), readTimes());
-  return (await runChecks([[TYPES]])) || runTests(files, mochaArgs);
+  return (await runChecks([[TYPES]])) || runTests(files, mochaArgs, { lanes: MAIN_LANES });
 }
 
 async function runFull(args) {
@@ -172,7 +175,7 @@ function runCheck({ heading, script }) {
  * given, one after the other.
  * @param onPassed gets the results of a run in lanes in which no test failed
  */
-async function runTests(named, mochaArgs, onPassed) {
+async function runTests(named, mochaArgs, { lanes = LANES, onPassed } = {}) {
   const files = [...new Set(named)];
   if (files.length === 0) {
     console.error('No test file was found.');
@@ -181,7 +184,7 @@ async function runTests(named, mochaArgs, onPassed) {
   console.log(`\n── Tests (${files.length} ${files.length === 1 ? 'file' : 'files'})`);
   if (files.length === 1 || mochaArgs.length > 0 || areServersGiven())
     return launch('mocha', [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
-  const { results } = await runInLanes(slowestFirst(files, readTimes()), { lanes: LANES });
+  const { results } = await runInLanes(slowestFirst(files, readTimes()), { lanes });
   const { code } = printSum(results);
   if (code === 0) onPassed?.(results);
   return code;

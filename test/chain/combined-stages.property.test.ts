@@ -636,8 +636,8 @@ describe('the chain: stages in one transaction have the same result as separate 
     await assertProperty(
       'stages in one transaction, against each by itself',
       {
-        runs: { short: 25, full: 500 },
-        runsMin: { short: 10, full: 150 },
+        runs: { smallest: 3, short: 25, full: 500 },
+        runsMin: { smallest: 3, short: 10, full: 150 },
         limitMs: { short: 20_000, full: 300_000 },
         unbiased: true,
       },
@@ -651,7 +651,7 @@ describe('the chain: stages in one transaction have the same result as separate 
         for (const world of [combinedWorld, separateWorld]) {
           for (const event of events) {
             // Pushes must not overlap: whether the earlier row ends as SUPERSEDED or as CURRENT would depend on timing.
-            // any-order.test.ts tests overlapping pushes, with combined and with separate stages.
+            // any-order.property.test.ts tests overlapping pushes, with combined and with separate stages.
             if (event.kind === 'push') await world.settle();
             await world.apply(event);
           }
@@ -705,8 +705,8 @@ describe('the chain: stages in one transaction have the same result as separate 
     await assertProperty(
       'payment results that refresh at once, against tasks',
       {
-        runs: { short: 5, full: 200 },
-        runsMin: { short: 3, full: 40 },
+        runs: { smallest: 1, short: 5, full: 200 },
+        runsMin: { smallest: 1, short: 3, full: 40 },
         limitMs: { short: 6_000, full: 200_000 },
         unbiased: true,
       },
