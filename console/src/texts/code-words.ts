@@ -10,7 +10,7 @@ import {
 } from '../../../src/domain/ledger/bill-words.ts';
 import type { PaymentBasis } from '../../../src/domain/ledger/payment-terms.ts';
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
-import { COLUMN_CONTENT_WORDS } from '../../../src/domain/payments/lists/bank-template.ts';
+import { COLUMN_CONTENT_WORDS } from '../../../src/domain/payments/lists/column-words.ts';
 import {
   AUDIT_STATUS_WORDS,
   EARLIER_PAYMENT_STATUS_WORDS,

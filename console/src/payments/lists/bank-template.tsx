@@ -7,9 +7,9 @@ import {
   BANK_FILE_ENCODINGS,
   BANK_FILE_FORMATS,
   BATCH_TRANSFERS_MAX,
-  COLUMN_CONTENTS,
   type TemplateColumn,
 } from '../../../../src/domain/payments/lists/bank-template.ts';
+import { COLUMN_CONTENTS } from '../../../../src/domain/payments/lists/column-words.ts';
 import {
   type BankLayout,
   proposeBankTemplate,

@@ -12,9 +12,9 @@ import {
   BANK_FILE_ENCODINGS,
   BANK_FILE_FORMATS,
   BATCH_TRANSFERS_MAX,
-  COLUMN_CONTENTS,
   TEMPLATE_LIMITS,
 } from '../../../domain/payments/lists/bank-template.ts';
+import { COLUMN_CONTENTS } from '../../../domain/payments/lists/column-words.ts';
 import { SHEET_NAME_LENGTH_MAX } from '../../../files/write/names.ts';
 import { findLayout, templateIdOf } from '../../../store/payments/lists/bank-templates.ts';
 import { namedSchema } from '../../fields.ts';

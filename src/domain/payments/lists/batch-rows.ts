@@ -1,6 +1,7 @@
 /** Fills a bank's template with the transfers of a batch (TRF-4). A change here changes files that were downloaded (TRF-3). */
 import { type Branch, bankOf } from '../../payees/banks.ts';
-import type { ColumnContent, TemplateColumn, TemplateLayout } from './bank-template.ts';
+import type { TemplateColumn, TemplateLayout } from './bank-template.ts';
+import type { ColumnContent } from './column-words.ts';
 
 export interface OpenAccount extends Branch {
   readonly holder: string;
