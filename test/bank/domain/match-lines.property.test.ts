@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { REPORTED_ISSUES, total } from '../../../src/domain/bank/candidate.ts';
 import { type Matchables, matchLines } from '../../../src/domain/bank/match-lines.ts';
 import { addDays } from '../../../src/domain/month.ts';
-import { assertPromise } from '../../payments/results/domain/promises.ts';
+import { assertPromise } from '../../support/run/promises.ts';
 import {
   Account,
   creditOf,

@@ -9,7 +9,7 @@ import { type MemoryStation, monthOf, numberOf, rounded, total } from './memory-
 import {
   anyBooks,
   anyCycle,
-  assertPromise,
+  assertStory,
   cutOffIn,
   deductionsOf,
   FIRST_MONTH,
@@ -46,7 +46,7 @@ function verdictOf(books: StationBooks) {
 
 describe('the check of proposals, for any books', () => {
   it('AMT-4 if a bill passes, all that is paid, ordered, approved or passed is earned, by its month and by today', () =>
-    assertPromise(
+    assertStory(
       'passed bills are earned',
       {
         runs: 1_000,
@@ -86,7 +86,7 @@ describe('the check of proposals, for any books', () => {
     ));
 
   it('AMT-5 the excess that a clerk sees for the oldest open bill is all that the books lack once every month is due', () =>
-    assertPromise(
+    assertStory(
       'the excess is complete',
       { runs: 1_000, percentMin: { 'an excess': 10, 'only early': 2, both: 1 } },
       anyBooks(NEVER_SOLD),
@@ -110,7 +110,7 @@ describe('the check of proposals, for any books', () => {
     ));
 
   it('AMT-5 INV-1 a second refresh changes nothing, so the inspection agrees with the first', () =>
-    assertPromise(
+    assertStory(
       'a refresh is final',
       {
         runs: 1_000,
@@ -134,7 +134,7 @@ describe('the check of proposals, for any books', () => {
 
   it('AMT-4 AMT-10 the order of payments and of the orders of different months does not matter', () =>
     // The store sorts bills and rents by month, and orders by their age. Payments come in any order.
-    assertPromise(
+    assertStory(
       'the order of rows',
       { runs: 500, percentMin: { 'several payments': 20, 'several orders at a sold station': 10 } },
       fc.tuple(anyBooks({ paidMonthsMax: 3 }), fc.shuffledSubarray([4, 5, 6, 7, 8, 9, 10], { minLength: 7 })),
@@ -152,7 +152,7 @@ describe('the check of proposals, for any books', () => {
     ));
 
   it('AMT-7 AMT-10 a change of owner or company neither makes nor loses rent, deductions or money', () =>
-    assertPromise(
+    assertStory(
       'periods add up',
       { runs: 1_000, percentMin: { 'money in another period': 10, 'three periods': 10 } },
       anyBooks({ changesMin: 1, paidMonthsMax: 4 }),
@@ -173,7 +173,7 @@ describe('the check of proposals, for any books', () => {
     ));
 
   it('AMT-5 AMT-10 an excess that is kept for the newest bill goes to the account of its period alone', () =>
-    assertPromise(
+    assertStory(
       'kept excesses by period',
       { runs: 500, percentMin: { 'a kept excess': 20, 'after a payment to another owner': 4 } },
       anyBooks({ changesMin: 1, paidMonthsMax: 4 }),
@@ -196,7 +196,7 @@ describe('the check of proposals, for any books', () => {
     ));
 
   it('ACC-19 carried sums give the verdict of all months, also when they were carried in steps or under other terms', () =>
-    assertPromise(
+    assertStory(
       'carried sums',
       {
         runs: 1_000,

@@ -6,7 +6,7 @@ import {
   anyCycle,
   anyHistory,
   anySubject,
-  assertPromise,
+  assertStory,
   cutOffIn,
   deductionsOf,
   FIRST_MONTH,
@@ -31,7 +31,7 @@ function periodOf(station: MemoryStation, month: number): (other: number) => boo
 
 describe('the check of proposals, over any history', () => {
   it('AMT-4 AMT-5 AMT-6 AMT-10 no owner is paid more than the earnings of the owner’s months and the excesses that a clerk has approved', () =>
-    assertPromise(
+    assertStory(
       'histories with approvals and sales',
       {
         runs: 400,
@@ -91,7 +91,7 @@ describe('the check of proposals, over any history', () => {
     ));
 
   it('AMT-10 after bills were paid oldest first, no month is paid twice, however late a change is recorded', () =>
-    assertPromise(
+    assertStory(
       'histories with late changes',
       { runs: 400, percentMin: { 'a payment to a former owner': 3, 'all rent paid after a late change': 1 } },
       anyHistory,
@@ -138,7 +138,7 @@ describe('the check of proposals, over any history', () => {
     ));
 
   it('AMT-3 AMT-4 AMT-10 a partner that proposes the rent by month or by quarter is never held, and every owner gets all of it', () =>
-    assertPromise(
+    assertStory(
       'an honest partner',
       { runs: 300, percentMin: { 'a bill that is not due': 20, 'a sale': 20, 'a quarter': 8 } },
       fc.record({

@@ -1,40 +1,24 @@
 /** Random stations and events for the properties of the check of proposals. Amounts are yuan. */
-import { expect } from 'chai';
 import fc from 'fast-check';
 import { cutOffOf, lastBillMonthOf, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
-import { assertProperty } from '../../support/run/properties.ts';
+import { assertPromise } from '../../support/run/promises.ts';
 import { MemoryStation, monthOf, numberOf, rounded, total } from './memory-station.ts';
 
 /** Notes that a case has come to a situation that the property is about. */
 export type Reach<Situation> = (situation: Situation, isReached?: boolean) => void;
 
-/**
- * Tests a property, and that its cases prove something.
- * @param percentMin the least share of the cases that must reach each situation. Keep it below half of the usual share,
- * so that no seed fails by chance.
- */
-export async function assertPromise<Case, Situation extends string>(
+/** `assertPromise` for a story, which notes its situations while it is played. */
+export function assertStory<Case, Situation extends string>(
   what: string,
   { runs, percentMin }: { readonly runs: number; readonly percentMin: Record<Situation, number> },
   cases: fc.Arbitrary<Case>,
   holdsFor: (one: Case, reach: Reach<Situation>) => void,
 ): Promise<void> {
-  const size = {
-    runs: { short: runs, full: 20 * runs },
-    runsMin: { short: runs, full: runs },
-    limitMs: { short: 0, full: 30_000 },
-    unbiased: true,
-  };
-  const reachedByCase: Set<Situation>[] = [];
-  await assertProperty(what, size, cases, async (one) => {
-    const reached = new Set<Situation>();
-    reachedByCase.push(reached);
-    holdsFor(one, (situation, isReached = true) => isReached && reached.add(situation));
+  return assertPromise(what, { runs, cases, percentsMin: percentMin }, (one) => {
+    const reached: Situation[] = [];
+    holdsFor(one, (situation, isReached = true) => isReached && reached.push(situation));
+    return reached;
   });
-  for (const situation of Object.keys(percentMin) as Situation[]) {
-    const percent = (100 * reachedByCase.filter((one) => one.has(situation)).length) / reachedByCase.length;
-    expect(percent, `per cent of the cases with: ${situation}`).to.be.at.least(percentMin[situation]);
-  }
 }
 
 export const FIRST_MONTH = 4;

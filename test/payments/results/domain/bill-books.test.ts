@@ -6,8 +6,8 @@ import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
 import { isRestEvent } from '../../../../src/domain/payments/results/payment-result.ts';
 import type { Report } from '../../../../src/domain/payments/results/report.ts';
 import { standingPayments } from '../../../../src/domain/payments/results/result-history.ts';
+import { assertPromise } from '../../../support/run/promises.ts';
 import { Bill, timeOf, waitingReport } from './bill.ts';
-import { assertPromise } from './promises.ts';
 
 /** `PAID 70` has an amount, and `REVERSED 0` names the first of the earlier reports. */
 function reportOf(text: string) {

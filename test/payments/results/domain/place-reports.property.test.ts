@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { centsOf } from '../../../../src/domain/decimal-text.ts';
 import { newReport, type PlacedReport, type Report } from '../../../../src/domain/payments/results/report.ts';
+import { assertPromise } from '../../../support/run/promises.ts';
 import { Bill, timeOf } from './bill.ts';
-import { assertPromise } from './promises.ts';
 
 const BILL_CENTS = 11_000n;
 const anyClosing = fc.constantFrom(

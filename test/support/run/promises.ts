@@ -1,10 +1,12 @@
 /** Tests a promise of pure code with many cases, and checks that enough of them were of the kinds that matter. */
 import { expect } from 'chai';
 import type fc from 'fast-check';
-import { noteFigure } from '../../../support/run/figures.ts';
-import { assertProperty } from '../../../support/run/properties.ts';
+import { noteFigure } from './figures.ts';
+import { assertProperty } from './properties.ts';
 
 const FULL_RUN_FACTOR = 20;
+/** Within mocha's timeout. */
+const FULL_RUN_LIMIT_MS = 40_000;
 
 export interface Trial<Case> {
   /** All of them are tested, however busy the machine is. */
@@ -22,8 +24,12 @@ export async function assertPromise<Case>(
 ): Promise<void> {
   const counts = new Map<string | false | null, number>();
   let tried = 0;
-  const all = { short: runs, full: runs * FULL_RUN_FACTOR };
-  const size = { runs: all, runsMin: all, limitMs: { short: 0, full: 0 }, unbiased: true };
+  const size = {
+    runs: { short: runs, full: runs * FULL_RUN_FACTOR },
+    runsMin: { short: runs, full: runs },
+    limitMs: { short: 0, full: FULL_RUN_LIMIT_MS },
+    unbiased: true,
+  };
   await assertProperty(what, size, cases, async (one) => {
     tried++;
     for (const kind of new Set(check(one))) counts.set(kind, (counts.get(kind) ?? 0) + 1);
