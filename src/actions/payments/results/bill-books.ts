@@ -122,7 +122,11 @@ export class BillBooks {
     const { history, reports } = this.#of;
     const back = history.payments.find(({ eventId }) => eventId === report.bookedEventId)?.takenBack;
     // If 110 were paid and returned, and another 110 were paid, the second payment would be reversed in place of the first.
-    if (back && reports.some((one) => one.status === 'BOOKED' && one.bookedEventId === back.eventId))
+    const isItsBooking = (one: PlacedReport) => back != null && one.bookedEventId === back.eventId;
+    // A return is booked against the last of two equal payments, but its serial number may name the first.
+    const namesIt = ({ outcome, serialNo }: PlacedReport) =>
+      outcome === 'RETURNED' && serialNo !== null && serialNo === report.serialNo;
+    if (reports.some((one) => one.status === 'BOOKED' && (isItsBooking(one) || namesIt(one))))
       throw NOTHING_TO_TAKE_BACK;
     const ids = {
       eventId: correctionId(),

@@ -96,6 +96,22 @@ describe('payments: the bookings of a report', () => {
       expect(refusalWhile('DISMISSED')).to.equal(null);
     });
 
+  it('RES-10 of two equal payments, the one whose serial number the booked return has is not taken back', () => {
+    const bill = billAfter(['PAID 110', 'PAID 110', 'RETURNED 110']);
+    const payment = { ...reportOf('PAID 110'), bookedEventId: 'earlier-0', serialNo: 'SN001' };
+    const refusalAfterReturnOf = (serialNo: string) => {
+      bill.reports[0] = {
+        ...reportOf('RETURNED 110'),
+        status: 'BOOKED',
+        bookedEventId: 'earlier-2',
+        serialNo,
+      };
+      return refusalOf(() => bill.openBooks().undoPayment(payment, 'A mistake'));
+    };
+    expect(refusalAfterReturnOf('SN001')).to.equal(NOTHING_TO_TAKE_BACK);
+    expect(refusalAfterReturnOf('SN002')).to.equal(null);
+  });
+
   it('RES-10 of two equal payments, the one of the report is taken back', () => {
     const books = billAfter(['PAID 110', 'PAID 110']).openBooks();
     const bookings = books.undoPayment({ ...reportOf('PAID 110'), bookedEventId: 'earlier-0' }, 'A mistake');
