@@ -315,6 +315,19 @@ describe('the check of proposals', () => {
       expect([await home.states(), await findOpening()]).to.deep.equal([[HELD, HELD], '0.00']);
     });
 
+    it('but not when it was paid and its approval ends; it then adds to the next one, and can still leave', async () => {
+      await home.report(await home.order(7), paid('600.00'));
+      await home.receive({ 7: [100, 610] });
+      expect([await home.states(), await findOpening()]).to.deep.equal([[HELD, HELD], '500.00']);
+      expect(await home.bill(7)).to.include({ proposalApproval: null });
+      await home.setOurRents({ 7: 100, 8: 100, 9: 100 });
+      expect(await listOperations(world, 'PROPOSAL_APPROVAL_END', (await home.bill(7)).id)).to.have.length(1);
+      await home.approve(7, { keepsExcess: true });
+      expect([await home.states(), await findOpening()]).to.deep.equal([[10, HELD], '510.00']);
+      await home.setOurRents({ 7: 610 });
+      expect(await findOpening()).to.equal('0.00');
+    });
+
     it('when the bill is rejected', async () => {
       await home.judge([7], 'UNQUALIFIED');
       expect([await home.states(), await findOpening()]).to.deep.equal([['UNQUALIFIED', HELD], '0.00']);

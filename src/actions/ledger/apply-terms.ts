@@ -5,9 +5,11 @@
  *
  * Protected by: the guards of the platform stations, which the caller holds.
  */
+
 import { randomUUID } from 'node:crypto';
 import { newTaskMainId } from '../../domain/ledger/difference-request.ts';
 import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
+import { endedApprovalOf } from '../../domain/ledger/proposal-check.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { listDifferencesWithBills } from '../../store/ledger/account-scopes.ts';
@@ -22,7 +24,7 @@ import { writeProposalApproval, writeProposalChecks } from '../../store/ledger/p
 import type { Transaction } from '../../store/transaction.ts';
 import { acceptDifferenceRequest } from './accept-difference-request.ts';
 import { checkStations, isOutdated, type JudgedBill } from './check-stations.ts';
-import { takeBackLapsed } from './kept-excess.ts';
+import { stillKeptOf, takeBackLapsed } from './kept-excess.ts';
 import type { AccountToRefresh } from './read-accounts.ts';
 
 /** @returns the same accounts, with all differences whose bill has changed */
@@ -102,8 +104,9 @@ async function carryForward(
   await carryStationBooks(tx, terms.partnerOrgId, stations);
 }
 
-async function endApproval(tx: Transaction, { partnerBillId, judgement }: JudgedBill): Promise<void> {
-  await writeProposalApproval(tx, partnerBillId, null);
+async function endApproval(tx: Transaction, bill: JudgedBill): Promise<void> {
+  const { partnerBillId, judgement } = bill;
+  await writeProposalApproval(tx, partnerBillId, endedApprovalOf(bill.approval!, stillKeptOf(bill)));
   await recordOperation(tx, {
     actor: 'system',
     action: 'PROPOSAL_APPROVAL_END',

@@ -3,7 +3,7 @@ import { withKept } from '../../domain/ledger/books-by-period.ts';
 import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import { dueMonthOf } from '../../domain/ledger/payment-terms.ts';
 import { judgeBills, needsApproval, type ProposalResult } from '../../domain/ledger/proposal-check.ts';
-import { amount } from '../../domain/money.ts';
+import { amount, moneyText, sumOf } from '../../domain/money.ts';
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
@@ -17,7 +17,7 @@ import { keepOrderApprovals } from '../../store/payments/orders/order-approvals.
 import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { checkStations, type JudgedBill } from './check-stations.ts';
-import { takeBackLapsed } from './kept-excess.ts';
+import { stillKeptOf, takeBackLapsed } from './kept-excess.ts';
 import { recheck, recheckStations } from './recheck-stations.ts';
 import { noSuchBill } from './refusals.ts';
 
@@ -144,13 +144,13 @@ async function approve(
   const books = keepsExcess ? withKept(bill.books, bill.month, amount(excess)) : bill.books;
   await takeBackLapsed(tx, partnerOrgId, bill);
   if (keepsExcess) await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, excess);
+  // An ended approval of this bill may have left a kept excess.
+  const kept = moneyText(sumOf([stillKeptOf(bill), keepsExcess ? excess : null]));
   const approved = ofStation.filter((one) => one === bill || one.judgement?.result === 'APPROVED');
   const judgements = judgeBills(books, ({ month }) => approved.some((one) => one.month === month));
   for (const one of approved) {
     const given: Omit<ProposalApproval, keyof ApprovedFigures> =
-      one === bill
-        ? { excess, keepsExcess, kept: keepsExcess ? excess : '0.00', by: actor, at, reason }
-        : one.approval!;
+      one === bill ? { excess, keepsExcess, kept, by: actor, at, reason } : one.approval!;
     await writeProposalApproval(tx, one.partnerBillId, { ...given, ...judgements.get(one.month)!.figures });
   }
   if (bill.isInOrder) await keepOrderApprovals(tx, [bill.partnerBillId]);

@@ -5,14 +5,15 @@ import { addToOpeningBalance, writeProposalApproval } from '../../store/ledger/p
 import type { Transaction } from '../../store/transaction.ts';
 import type { JudgedBill } from './check-stations.ts';
 
+export function stillKeptOf({ kept, lapsed }: JudgedBill): string {
+  return moneyText(amount(kept).minus(amount(lapsed)));
+}
+
 export async function takeBackLapsed(tx: Transaction, partnerOrgId: string, bill: JudgedBill): Promise<void> {
   const { lapsed, approval, partnerBillId, books } = bill;
   if (lapsed === null || approval === null) return;
   await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, moneyText(amount(lapsed).negated()));
-  await writeProposalApproval(tx, partnerBillId, {
-    ...approval,
-    kept: moneyText(amount(approval.kept).minus(lapsed)),
-  });
+  await writeProposalApproval(tx, partnerBillId, { ...approval, kept: stillKeptOf(bill) });
   await recordOperation(tx, {
     actor: 'system',
     action: 'KEPT_EXCESS_END',

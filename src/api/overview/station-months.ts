@@ -20,7 +20,7 @@ import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findLatestBillMonth } from '../../store/ledger/default-month.ts';
-import { withoutFigures } from '../../store/ledger/verdict-marks.ts';
+import { shownApprovalOf } from '../../store/ledger/verdict-marks.ts';
 import { findStation, readStationMonths, type ShownStation } from '../../store/overview/station-months.ts';
 import { cycleOf } from '../../store/stations/named.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
@@ -179,7 +179,7 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
             pushId: bill.pushId,
             acceptNo: bill.acceptNo,
           },
-    proposalApproval: bill?.proposalApproval ? withoutFigures(bill.proposalApproval) : null,
+    proposalApproval: shownApprovalOf(bill?.proposalApproval),
     platformBill: platformBill === null ? null : amountsOf(platformBill),
     difference:
       difference === null

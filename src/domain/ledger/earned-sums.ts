@@ -26,6 +26,8 @@ export interface ProposalApproval extends ApprovedFigures {
   readonly keepsExcess: boolean;
   /** How much of the excess is still in the opening balance. */
   readonly kept: string;
+  /** It approves nothing any more, and is stored only for `kept`. */
+  readonly isEnded?: true;
   readonly by: string;
   /** ISO 8601. */
   readonly at: string;

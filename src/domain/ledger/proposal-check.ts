@@ -25,6 +25,7 @@ import {
   isUpTo,
   netRentOf,
   type PeriodBooks,
+  type ProposalApproval,
   type StationBooks,
   sumByMonth,
   sumByToday,
@@ -79,7 +80,8 @@ export function checkProposals(books: StationBooks): StationVerdict {
   const endedApprovals = new Set<string>();
   // When an approval ends, other bills can pass. Their claims can end further approvals, so the check is repeated.
   for (;;) {
-    const isApproved = (bill: CheckedBill) => bill.approval !== null && !endedApprovals.has(bill.month);
+    const isApproved = ({ approval, month }: CheckedBill) =>
+      approval !== null && !approval.isEnded && !endedApprovals.has(month);
     const { lapsed, reduced } = reduceKept(books, isApproved);
     const judgements = judgeBills(reduced, isApproved);
     const grown = books.bills.filter(
@@ -137,22 +139,19 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
   const cycle = books.cycle === 'LAST_BILL' ? null : books.cycle;
   let opening = amount(books.opening).minus(sumOf(keeping.map(({ kept }) => kept)));
   for (const bill of keeping) {
-    // Only the approval records to which bill the amount belongs. If a buyer's 500 stayed after it has ended, they would
-    // count as the seller's opening balance.
-    if (!isApproved(bill)) {
-      lapsed.set(bill.month, bill.kept);
-      continue;
-    }
     const claiming = books.bills.filter(
       (one) => isOpen(one) && (one.month < bill.month || one.isInOrder || isApproved(one)),
     );
     const without = { ...books, cycle, opening: moneyText(opening) };
     let unneeded = amount(bill.kept);
-    for (const { month } of [...books.bills, ...books.payments].filter((one) => one.month >= bill.month)) {
+    // After its approval has ended, an excess stays only for what its own bill has paid, or has in an order.
+    const needing = isApproved(bill) ? [...books.bills, ...books.payments] : [bill];
+    for (const { month } of needing.filter((one) => one.month >= bill.month)) {
       const claimed = sumOfRests(claiming.filter((one) => one.month <= month));
       const { available } = sumByMonth(without, month, claimed);
       unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.kept).plus(available)));
     }
+    if (!isApproved(bill) && !bill.isInOrder && amount(bill.paid).isZero()) unneeded = amount(bill.kept);
     if (!unneeded.isZero()) lapsed.set(bill.month, moneyText(unneeded));
     opening = opening.plus(bill.kept).minus(unneeded);
   }
@@ -264,6 +263,16 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
     if (bill.isInOrder || result === 'PASSED' || result === 'APPROVED') claimed = claimed.plus(rest);
   }
   return judgements;
+}
+
+/**
+ * What stays stored when an approval ends. If 100/120 was paid with 20 kept and then becomes 100/130, the 20 stay the
+ * household's. The record says to which bill they belong, so that they can still lapse, and pass to no other owner.
+ * @param kept what is left of its kept excess
+ */
+export function endedApprovalOf(approval: ProposalApproval, kept: string): ProposalApproval | null {
+  // Release 0.3.0 does not know `isEnded`, but ends an approval whose figure has grown, as a negative one always has.
+  return amount(kept).isZero() ? null : { ...approval, kept, isEnded: true, overByMonth: '-0.01' };
 }
 
 /**

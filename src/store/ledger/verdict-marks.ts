@@ -35,7 +35,7 @@ export interface VerdictMarks {
     readonly reason: string | null;
   } | null;
   readonly preRentApproval: { readonly by: string; readonly at: string; readonly reason: string } | null;
-  readonly proposalApproval: Omit<ProposalApproval, keyof ApprovedFigures | 'kept'> | null;
+  readonly proposalApproval: Omit<ProposalApproval, keyof ApprovedFigures | 'kept' | 'isEnded'> | null;
 }
 
 export function withVerdictMarks<Row extends MarkColumns & { readonly paymentStatus: string }>(
@@ -54,8 +54,14 @@ export function withVerdictMarks<Row extends MarkColumns & { readonly paymentSta
     preRentApproval: isApproved
       ? { by: preRentApprovedBy, at: isoInstant(preRentApprovedTime!), reason: preRentApprovedReason! }
       : null,
-    proposalApproval: proposalApproval ? withoutFigures(proposalApproval) : null,
+    proposalApproval: shownApprovalOf(proposalApproval),
   };
+}
+
+export function shownApprovalOf(
+  stored: ProposalApproval | null | undefined,
+): VerdictMarks['proposalApproval'] {
+  return stored && !stored.isEnded ? withoutFigures(stored) : null;
 }
 
 export function withoutFigures({ by, at, reason, excess, keepsExcess }: ProposalApproval) {

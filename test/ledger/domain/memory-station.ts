@@ -12,6 +12,7 @@ import {
 import type { PaymentBasis, PaymentCycle } from '../../../src/domain/ledger/payment-terms.ts';
 import {
   checkProposals,
+  endedApprovalOf,
   type Judgement,
   judgeBills,
   needsApproval,
@@ -165,7 +166,15 @@ export class MemoryStation {
     const judgements = judgeBills(withKept(this.books(), monthOf(month), amount(kept)), (one) =>
       approved.some((bill) => monthOf(bill.month) === one.month),
     );
-    const given = { excess, keepsExcess, kept, by: 'Lin', at: '2025-09-20T08:00:00.000Z', reason: 'Agreed' };
+    const allKept = text(Number(kept) + Number(this.bills.get(month)!.approval?.kept ?? 0));
+    const given = {
+      excess,
+      keepsExcess,
+      kept: allKept,
+      by: 'Lin',
+      at: '2025-09-20T08:00:00.000Z',
+      reason: 'Agreed',
+    };
     for (const bill of approved) {
       const { figures } = judgements.get(monthOf(bill.month))!;
       bill.approval = { ...(bill.month === month ? given : bill.approval!), ...figures };
@@ -182,7 +191,10 @@ export class MemoryStation {
       bill.approval = { ...bill.approval!, kept: text(Number(bill.approval!.kept) - Number(lapsed)) };
       this.opening = rounded(this.opening - Number(lapsed));
     }
-    for (const month of this.verdict.endedApprovals) this.bills.get(numberOf(month))!.approval = null;
+    for (const month of this.verdict.endedApprovals) {
+      const bill = this.bills.get(numberOf(month))!;
+      bill.approval = endedApprovalOf(bill.approval!, bill.approval!.kept);
+    }
     return this;
   }
 

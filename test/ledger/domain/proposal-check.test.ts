@@ -345,14 +345,28 @@ describe('the check of proposals: approvals', () => {
     ]);
 
     itPlays(
-      'when the approval ends after a payment, so that a refund leaves no credit',
+      'when it is refunded after its approval has ended, so that no credit is left',
       {},
       keep500,
       [
         (s) => s.pay(7).push({ 7: [100, 601] }),
-        { shows: { 7: { result: 'HELD', excess: '501.00' } }, opening: 0 },
+        { shows: { 7: { result: 'HELD', excess: '1.00' } }, opening: 500 },
       ],
-      [(s) => s.push({ 7: [100, 100] }).payOutside(7, -500), { results: { 8: 'HELD' } }],
+      [(s) => s.push({ 7: [100, 100] }).payOutside(7, -500), { results: { 8: 'HELD' }, opening: 0 }],
+    );
+
+    itPlays(
+      'but not when it was paid, and a mistaken push ends the approval and is put right',
+      {},
+      [
+        (s) =>
+          s
+            .receive({ 7: [100, 120] })
+            .approve(7, { keepsExcess: true })
+            .pay(7),
+      ],
+      [(s) => s.push({ 7: [100, 1200] }), { results: { 7: 'HELD' }, opening: 20 }],
+      [(s) => s.push({ 7: [100, 120] }).receive({ 8: [100, 100] }), { results: { 8: 100 }, opening: 20 }],
     );
 
     itPlays('when the bill is rejected', {}, keep500, [

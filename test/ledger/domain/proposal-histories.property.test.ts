@@ -1,7 +1,7 @@
 /** What the check of proposals promises over the life of a station. Amounts are yuan. */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { MemoryStation, rounded, total } from './memory-station.ts';
+import { type Bill, MemoryStation, rounded, total } from './memory-station.ts';
 import {
   anyCycle,
   anyHistory,
@@ -19,6 +19,8 @@ import {
 
 const begin = ({ cycle, opening }: Pick<MemoryStation, 'cycle' | 'opening'>) =>
   new MemoryStation({ cycle, opening, today: FIRST_MONTH - 1 }).refresh();
+
+const isApproved = ({ approval }: Bill) => approval !== null && !approval.isEnded;
 
 /** What these orders have paid, or will pay if nothing stops them. */
 const sumOfOrders = (orders: MemoryStation['orders']) =>
@@ -79,9 +81,11 @@ describe('the check of proposals, over any history', () => {
           reach('after a sale', station.changes.length > 0);
         };
         for (const event of history.events) {
-          const unapproved = [...station.bills.values()].filter(({ approval }) => approval === null);
+          const unapproved = [...station.bills.values()].filter((bill) => !isApproved(bill));
           playEvent(station, event, onRelease);
-          approvedExcess += total(unapproved.map(({ approval }) => Number(approval?.excess ?? 0)));
+          approvedExcess += total(
+            unapproved.filter(isApproved).map(({ approval }) => Number(approval!.excess)),
+          );
           reach(
             'a crossing proposal',
             [...station.verdict.judgements.values()].some((one) => one.crossesPeriods),

@@ -5,6 +5,7 @@ import { PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { withoutFigures } from '../../ledger/verdict-marks.ts';
 import { AS, alias, columnNames, pick, sql, tableName } from '../../statement.ts';
+import { memberText } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
 
 const approved = alias(ApprovedOrderBill, 'approved');
@@ -30,6 +31,7 @@ export async function keepOrderApprovals(db: Db, partnerBillIds: readonly string
            AND ${orderBill.paymentOrderId} = ${lock.paymentOrderId}
            AND ${orderBill.paymentOrderVersionId} >= ${lock.paymentOrderVersionId}
          WHERE ${bill.id} IN (${partnerBillIds}) AND ${bill.proposalApproval} IS NOT NULL
+           AND ${memberText(bill.proposalApproval, 'isEnded')} IS NULL
         ON DUPLICATE KEY UPDATE ${columnNames(ApprovedOrderBill, 'approval')} = ${bill.proposalApproval}`,
   );
 }
