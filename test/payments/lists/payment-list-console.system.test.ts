@@ -38,7 +38,7 @@ describe('console: the payment list', function () {
     await ask('POST', '/verifications', { verifications });
     payable = await until('verified bills to be payable', STEP_TIMEOUT_MS, async () => {
       const snapshots = await ask('GET', `/snapshots?${OF_MONTH}&paymentStatus=PAYABLE`);
-      return snapshots.items.length >= 7 ? snapshots.items.map((one) => one.partnerBillId!) : null;
+      return snapshots.items.length >= 10 ? snapshots.items.map((one) => one.partnerBillId!) : null;
     });
     clerk = await world.visit({ locale: 'zh-CN' });
     colleague = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
@@ -136,5 +136,22 @@ describe('console: the payment list', function () {
     await page.getByRole('button', { name: '提交付款' }).press('Enter');
     await page.getByText(/所选账单已变化/).waitFor();
     expect(await ask('GET', `/payment-sessions/${sessionId}`)).to.include({ status: 'SELECTING' });
+  });
+
+  it('HLD-1 while payments are on hold, the page has no link to the list that the server would refuse', async () => {
+    const { page } = clerk;
+    const orderId = await approveOrder();
+    await makeList(orderId);
+    const links = page.locator('a[href*="/payment-list"]');
+    await links.first().waitFor();
+    await ask('POST', '/payment-hold', { reason: '磁盘回滚到了快照' });
+    try {
+      await clerk.open(`/payment-orders/${orderId}`);
+      await page.getByText(/全部付款已暂停/).waitFor();
+      await page.getByText('下载 CSV').waitFor();
+      expect(await links.count()).to.equal(0);
+    } finally {
+      await ask('POST', '/payment-hold/end', { reason: '已核对' });
+    }
   });
 });

@@ -9,6 +9,7 @@ import {
   type PaymentList,
   type PaymentOrderDetail,
   showBatchesOptions,
+  showPaymentHoldOptions,
   withdrawPaymentList,
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
@@ -49,9 +50,15 @@ export function PaymentListCards({ order, versionId }: Props) {
   );
 }
 
+/** The server refuses downloads during a hold, and a link would show its answer as JSON. The banner says why. */
+function useIsOnHold(): boolean {
+  return useQuery(showPaymentHoldOptions()).data?.hold != null;
+}
+
 function ListCard({ order, versionId, batches }: Props & { readonly batches: readonly PaymentBatch[] }) {
   const { paymentList: words } = useTexts();
   const { paymentList: list } = order;
+  const isOnHold = useIsOnHold();
   const hasOpenBills = order.orderStatus === 'OPEN' && order.locks.held > 0;
   if (list === null && !(hasOpenBills && order.auditStatus === 'APPROVED')) return null;
   return (
@@ -76,10 +83,13 @@ function ListCard({ order, versionId, batches }: Props & { readonly batches: rea
                 type={batches.length === 0 ? 'primary' : 'default'}
                 icon={<DownloadOutlined aria-hidden />}
                 href={addressOf(order, 'format=xlsx')}
+                disabled={isOnHold}
               >
                 {words.download}
               </Button>
-              <Button href={addressOf(order, 'format=csv')}>{words.csv}</Button>
+              <Button href={addressOf(order, 'format=csv')} disabled={isOnHold}>
+                {words.csv}
+              </Button>
             </>
           ) : null}
           {batches.some(({ withdrawnBy }) => withdrawnBy !== null) ? (
@@ -188,6 +198,7 @@ function Summary({ order, list, hasOpenBills, hasBatches }: SummaryProps) {
 function Companies({ order, list }: Pick<SummaryProps, 'order' | 'list'>) {
   const { paymentList: words } = useTexts();
   const formats = useFormats();
+  const isOnHold = useIsOnHold();
   return (
     <Table
       size="small"
@@ -200,14 +211,17 @@ function Companies({ order, list }: Pick<SummaryProps, 'order' | 'list'>) {
         { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
         {
           title: words.title,
-          render: (_, { projectCompanyId, projectCompanyName }) => (
-            <a
-              href={addressOf(order, `projectCompanyId=${projectCompanyId}`)}
-              aria-label={words.downloadOf(projectCompanyName)}
-            >
-              {words.downloadPart}
-            </a>
-          ),
+          render: (_, { projectCompanyId, projectCompanyName }) =>
+            isOnHold ? (
+              '–'
+            ) : (
+              <a
+                href={addressOf(order, `projectCompanyId=${projectCompanyId}`)}
+                aria-label={words.downloadOf(projectCompanyName)}
+              >
+                {words.downloadPart}
+              </a>
+            ),
         },
       ]}
     />
