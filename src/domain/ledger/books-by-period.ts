@@ -203,9 +203,7 @@ function unpaidUpTo(books: PeriodBooks, month: string, order?: OrderedBill): Amo
   const stillAsked = amount(order?.amount).minus(amount(order?.paid));
   let unpaid = amount(sumByMonth(books, month, NOTHING).available);
   for (const bill of books.bills.filter(({ kept }) => !amount(kept).isZero())) {
-    // A raise after the approval is no part of the kept excess: of 100/130 that is paid and becomes 100/200, none is open.
-    const approvedRest = maxOfZeroAnd(amount(bill.approval?.worth).minus(bill.paid));
-    const [kept, rest] = [amount(bill.kept), lesserOf(remainderOf(bill), approvedRest)];
+    const [kept, rest] = [amount(bill.kept), remainderOf(bill)];
     const isAsked = bill.month === month && rest.lessThanOrEqualTo(stillAsked);
     if (bill.month > month) unpaid = unpaid.minus(kept);
     else if (isOpen(bill) && !isAsked) unpaid = unpaid.minus(lesserOf(kept, rest));

@@ -151,11 +151,20 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
       const { available } = sumByMonth(without, month, claimed);
       unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.kept).plus(available)));
     }
-    if (!isApproved(bill) && !bill.isInOrder && amount(bill.paid).isZero()) unneeded = amount(bill.kept);
+    if (!isApproved(bill) && !mayOutlastApproval(books, bill)) unneeded = amount(bill.kept);
     if (!unneeded.isZero()) lapsed.set(bill.month, moneyText(unneeded));
     opening = opening.plus(bill.kept).minus(unneeded);
   }
   return lapsed;
+}
+
+/**
+ * A kept excess outlasts its approval only if money has left for the bill, or may leave. It never does at a station
+ * with several periods: there, a buyer's 200 could change how the seller's payment is divided, and free a paid month.
+ */
+function mayOutlastApproval({ fromMonth, toMonth, payments }: PeriodBooks, bill: CheckedBill): boolean {
+  if (fromMonth !== null || toMonth !== null) return false;
+  return bill.isInOrder || sumWhere(payments, (month) => month === bill.month).greaterThan(0);
 }
 
 /**
@@ -267,7 +276,7 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
 
 /**
  * What stays stored when an approval ends. If 100/120 was paid with 20 kept and then becomes 100/130, the 20 stay the
- * household's. The record says to which bill they belong, so that they can still lapse, and pass to no other owner.
+ * household's. The record says to which bill they belong, so that they can still lapse.
  * @param kept what is left of its kept excess
  */
 export function endedApprovalOf(approval: ProposalApproval, kept: string): ProposalApproval | null {

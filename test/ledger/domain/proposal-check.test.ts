@@ -2,7 +2,9 @@
  * Cases of the check of proposals, in yuan. A bill is [rent, proposal, deduction], under the number of its month. A
  * result is the rest that has passed, or else its code. Today is in September, unless a case says otherwise.
  */
-import type { MemoryStation } from './memory-station.ts';
+import { expect } from 'chai';
+import { checkProposals } from '../../../src/domain/ledger/proposal-check.ts';
+import { MemoryStation, monthOf } from './memory-station.ts';
 import { itPlays } from './station-cases.ts';
 
 const QUARTER = { 7: [100, 0], 8: [100, 0], 9: [100, 300] } as const;
@@ -368,6 +370,16 @@ describe('the check of proposals: approvals', () => {
       [(s) => s.push({ 7: [100, 1200] }), { results: { 7: 'HELD' }, opening: 20 }],
       [(s) => s.push({ 7: [100, 120] }).receive({ 8: [100, 100] }), { results: { 8: 100 }, opening: 20 }],
     );
+
+    it('but not while the bank’s report of its payment waits for a clerk', () => {
+      const books = new MemoryStation()
+        .receive({ 7: [100, 120] })
+        .approve(7, { keepsExcess: true })
+        .books();
+      const waiting = [{ month: monthOf(7), amount: '120.00' }];
+      const { endedApprovals, lapsed } = checkProposals({ ...books, payments: waiting });
+      expect([[...endedApprovals], [...lapsed]]).to.deep.equal([[monthOf(7)], []]);
+    });
 
     itPlays('when the bill is rejected', {}, keep500, [
       (s) => s.reject(7),
