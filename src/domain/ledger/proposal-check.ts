@@ -144,14 +144,11 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
     );
     const without = { ...books, cycle, opening: moneyText(opening) };
     let unneeded = amount(bill.kept);
-    // After its approval has ended, an excess stays only for what its own bill has paid, or has in an order.
-    const needing = isApproved(bill) ? [...books.bills, ...books.payments] : [bill];
-    for (const { month } of needing.filter((one) => one.month >= bill.month)) {
+    for (const month of listMonthsThatMayNeed(books, bill, isApproved(bill))) {
       const claimed = sumOfRests(claiming.filter((one) => one.month <= month));
       const { available } = sumByMonth(without, month, claimed);
       unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.kept).plus(available)));
     }
-    if (!isApproved(bill) && !mayOutlastApproval(books, bill)) unneeded = amount(bill.kept);
     if (!unneeded.isZero()) lapsed.set(bill.month, moneyText(unneeded));
     opening = opening.plus(bill.kept).minus(unneeded);
   }
@@ -159,12 +156,18 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
 }
 
 /**
- * A kept excess outlasts its approval only if money has left for the bill, or may leave. It never does at a station
- * with several periods: there, a buyer's 200 could change how the seller's payment is divided, and free a paid month.
+ * The months for which a bill's kept excess may stay. While the bill is approved, these are its own and all later ones.
+ * After that, only its own month counts, and only if money has left for it or may leave. At a station with several
+ * periods none counts: there, a buyer's 200 could change how the seller's payment is divided, and free a paid month.
  */
-function mayOutlastApproval({ fromMonth, toMonth, payments }: PeriodBooks, bill: CheckedBill): boolean {
-  if (fromMonth !== null || toMonth !== null) return false;
-  return bill.isInOrder || sumWhere(payments, (month) => month === bill.month).greaterThan(0);
+function listMonthsThatMayNeed(books: PeriodBooks, bill: CheckedBill, isApproved: boolean): string[] {
+  if (isApproved)
+    return [...books.bills, ...books.payments]
+      .map(({ month }) => month)
+      .filter((month) => month >= bill.month);
+  if (books.fromMonth !== null || books.toMonth !== null) return [];
+  const paid = sumWhere(books.payments, (month) => month === bill.month);
+  return bill.isInOrder || paid.greaterThan(0) ? [bill.month] : [];
 }
 
 /**
