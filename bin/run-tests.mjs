@@ -116,7 +116,7 @@ async function runSystem(args) {
     ['test'],
   );
   const onPassed = args.includes(RECORD_TIMES) ? writeTimes : undefined;
-  // The first browser test would build the console too, but within its own time limit.
+  // Otherwise the first browser test would build the console, and spend its time limit on that.
   return (await runChecks([[CONSOLE]])) || runTests(filesOfSuite('system', paths), mochaArgs, { onPassed });
 }
 

@@ -164,7 +164,7 @@ function listLaterOrders({ periods, orders }: StationHistory, order: OrderedBill
   );
 }
 
-/** What these orders have paid for the month, but no more than is left after refunds, offsets and write-offs. */
+/** The payments of these orders for the month, limited to the amount that is left after refunds, offsets and write-offs. */
 function stillPaidOf(books: PeriodBooks, month: string, orders: readonly OrderedBill[]): Amount {
   const paidForMonth = sumWhere(books.payments, (one) => one === month);
   return maxOfZeroAnd(lesserOf(sumOf(orders.map(({ paid }) => paid)), paidForMonth));

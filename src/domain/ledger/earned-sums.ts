@@ -165,7 +165,7 @@ function coveredDeductionOf({ ourRents }: PeriodBooks, { month, deduction, rent 
   return lesserOf(amount(deduction), lesserOf(amount(ours), amount(rent)));
 }
 
-/** What these months after the cut-off will add to the sum by today: 70 for our rent of 100 with a deduction of 30. */
+/** The amount that these months will add to the sum by today once they are due: 70 for a rent of 100 less 30 deducted. */
 export function netRentOf(books: PeriodBooks, includes: (month: string) => boolean): Amount {
   const rents = books.ourRents.filter(({ month }) => includes(month));
   return books.bills

@@ -278,9 +278,9 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
 }
 
 /**
- * What stays stored when an approval ends. If 100/120 was paid with 20 kept and then becomes 100/130, the 20 stay the
- * household's. The record says to which bill they belong, so that they can still lapse.
- * @param kept what is left of its kept excess
+ * The record that replaces an ended approval. If 100/120 was paid with 20 kept and then becomes 100/130, the household
+ * keeps the 20. The record says to which bill they belong, so that they can still lapse.
+ * @param kept the remaining part of its kept excess
  */
 export function endedApprovalOf(approval: ProposalApproval, kept: string): ProposalApproval | null {
   // Release 0.3.0 does not know `isEnded`, but ends an approval whose figure has grown, as a negative one always has.

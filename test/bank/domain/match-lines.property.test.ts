@@ -1,4 +1,4 @@
-/** What the matching promises for any statement, for that of an honest bank, and for one with a single fault. */
+/** The promises of the matching for any statement, for that of an honest bank, and for one with a single fault. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { REPORTED_ISSUES, total } from '../../../src/domain/bank/candidate.ts';

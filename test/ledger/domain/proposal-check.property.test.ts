@@ -1,4 +1,4 @@
-/** What the check of proposals promises for any books. Amounts are yuan. */
+/** The promises of the check of proposals for any books. Amounts are yuan. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { periodsOf } from '../../../src/domain/ledger/books-by-period.ts';

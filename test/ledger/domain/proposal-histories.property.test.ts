@@ -1,4 +1,4 @@
-/** What the check of proposals promises over the life of a station. Amounts are yuan. */
+/** The promises of the check of proposals over the life of a station. Amounts are yuan. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { type Bill, MemoryStation, rounded, total } from './memory-station.ts';
@@ -22,7 +22,7 @@ const begin = ({ cycle, opening }: Pick<MemoryStation, 'cycle' | 'opening'>) =>
 
 const isApproved = ({ approval }: Bill) => approval !== null && !approval.isEnded;
 
-/** What these orders have paid, or will pay if nothing stops them. */
+/** The sum that these orders have paid, or will pay if nothing stops them. */
 const sumOfOrders = (orders: MemoryStation['orders']) =>
   total(orders.map(({ isLocked, amount, paid }) => (isLocked ? amount : paid)));
 

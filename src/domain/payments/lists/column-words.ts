@@ -1,4 +1,4 @@
-/** What a column of a bank's payment file can contain (TRF-4). */
+/** The possible contents of a column in a bank's payment file, and their words (TRF-4). */
 import type { Words } from '../../words.ts';
 
 export const COLUMN_CONTENTS = [
