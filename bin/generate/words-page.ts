@@ -33,7 +33,7 @@ export async function renderWordsPage(): Promise<string> {
 /** Returns each exported word table with its name. */
 async function loadWordTables(): Promise<Map<Words, string>> {
   const tables = new Map<Words, string>();
-  for (const file of globSync('*/**/*-words.ts', { cwd: DOMAIN_FOLDER }).sort()) {
+  for (const file of globSync(['*/**/*-words.ts', 'obstacles/*.ts'], { cwd: DOMAIN_FOLDER }).sort()) {
     const exported: Record<string, Words> = await import(new URL(file, DOMAIN_FOLDER).href);
     for (const [name, value] of Object.entries(exported))
       if (!isText(value) && Object.values(value).some(isText)) tables.set(value, name);

@@ -8,7 +8,8 @@ import { randomUUID } from 'node:crypto';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
 import type { PushReply } from '../../src/cli/client/push-report.ts';
 import { areAllComplete, watchPushes } from '../../src/cli/client/watch-pushes.ts';
-import { ACCOUNT_GAP_WORDS, type AccountGap } from '../../src/domain/payments/account-gaps.ts';
+import { OBSTACLE_WORDS } from '../../src/domain/obstacles/obstacles.ts';
+import type { AccountGap } from '../../src/domain/payments/account-gaps.ts';
 import type { Text } from '../../src/domain/text.ts';
 import type { DemoContext } from './demo-context.ts';
 import { enterExampleAccounts } from './example-payees.ts';
@@ -164,7 +165,7 @@ function describeBill({
   accountGap,
 }: Bill): Text {
   if (accountGap !== null) {
-    const { en, zh } = ACCOUNT_GAP_WORDS[accountGap];
+    const { en, zh } = OBSTACLE_WORDS[accountGap];
     return {
       en: `  ${partnerStationNo}: ${currentPayable} CNY payable, but it cannot be selected yet. ${en}.`,
       zh: `  ${partnerStationNo}：可付 ${currentPayable} 元，但${zh}，暂时不能选择。`,

@@ -1,8 +1,11 @@
 /** Shows a partner what became of its bills: verdict, paid amount and returned payments (EVT-9). */
+
 import type { Request } from 'express';
 import { z } from 'zod';
 import { VERIFICATIONS } from '../domain/ledger/verification.ts';
 import { isMonth } from '../domain/month.ts';
+import { BILL_STATES } from '../domain/obstacles/bill-state.ts';
+import { PARTNER_OBSTACLES } from '../domain/obstacles/obstacles.ts';
 import { RefusedError } from '../errors/errors.ts';
 import { paging, query } from '../http/openapi-parts.ts';
 import { asOneOf, malformed, readFlag, readId, readLimit, readText } from '../http/query.ts';
@@ -43,6 +46,10 @@ export const billResultsSchema = z.strictObject({
           reason: partnerReason,
         }),
       ),
+      state: z.enum(BILL_STATES),
+      obstacles: z.array(z.enum(PARTNER_OBSTACLES)).meta({
+        description: 'The reasons that you can mend. A bill that is BLOCKED without any waits for us.',
+      }),
     }),
   ),
   nextCursor: cursor,

@@ -3,10 +3,12 @@
  *
  * `filters-set-up.ts` describes the rows and how to read a case.
  */
+
 import { expect } from 'chai';
 import { bulkActionTaskCode, ItemState } from '../../src/domain/bulk/bulk-action.ts';
 import { mappingImportTaskCode } from '../../src/domain/imports/import-state.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
+import { readObstacles } from '../../src/domain/obstacles/obstacles.ts';
 import { searchTerms } from '../../src/domain/overview/search-terms.ts';
 import { wholeReleaseKey } from '../../src/domain/payments/locks/lock-release.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
@@ -176,10 +178,10 @@ describe('control: filters', () => {
           { selectable: false, chosen: true },
           FIRST_PAGE,
         );
-        expectOne(candidates.rows, { ...held, deduction: '2.00' });
+        expectOne(candidates.rows, held);
         expect(
-          candidates.rows.flatMap((one) => [one.inAnotherOrder, one.paidToOther, one.isChosen]).map(Number),
-        ).to.deep.equal([1, 0, 1]);
+          candidates.rows.map((one) => [readObstacles(one.obstacles)[0], Number(one.isChosen)]),
+        ).to.deep.equal([['LOCKED_BY_ORDER', 1]]);
         expectOne((await searchStations(db, searchTerms('3'), 1)).stations, {
           lastMonth: '2026-10',
           matchedBy: 'PLATFORM_STATION_ID',
@@ -499,12 +501,15 @@ describe('control: filters', () => {
             (columns, at): Row<'snapshot'> => ({
               id: at + 1,
               platform_station_id: at + 1,
+              partner_bill_id: at + 1,
+              payment_status: 'PAYABLE',
+              partner_query_status: 'VERIFIED',
               current_payable: at + 1,
               partner_rent: 10,
               ...columns,
             }),
           ),
-          lock: { platform_station_id: 4 },
+          lock: { platform_station_id: 4, partner_bill_id: 4 },
           chosen: [
             // `named`: the bill was selected by its id, not by a filter.
             { named: 1 },
@@ -517,16 +522,11 @@ describe('control: filters', () => {
         async (db) => {
           const groups = await sumCandidates(db, SESSION, MONTHS);
           expect(
-            groups.map((one) =>
-              [one.deduction, one.inAnotherOrder, one.paidToOther, one.bills, one.payable, one.rent].map(
-                Number,
-              ),
-            ),
+            groups.map((one) => [one.obstacles, ...[one.bills, one.payable, one.rent].map(Number)]),
           ).to.have.deep.members([
-            // The first three values are flags. The groups are stations 1 and 2, station 3, and station 4.
-            [0, 0, 0, 2, 3, 20],
-            [1, 0, 0, 1, 3, 10],
-            [0, 1, 0, 1, 4, 10],
+            ['', 2, 3, 20],
+            ['PRE_RENT_NOT_CHECKED', 1, 3, 10],
+            ['LOCKED_BY_ORDER', 1, 4, 10],
           ]);
           // Of the four bills that were not dropped, only the two of 2026-10 have a snapshot: 1.00 + 2.00.
           expect(await sumChosen(db, '1', '1')).to.deep.equal([

@@ -556,6 +556,8 @@ describe('control: a month with bills in every state', () => {
         verification: { status: 'UNQUALIFIED', reason: 'too high' },
         payable: { status: 'PAYABLE', paidAmount: '3.00', currentPayable: '8.00' },
         notes: [{ id: '8', text: 'note', author: 'Lin', createTime: day(5) }],
+        state: 'BEING_PAID',
+        obstacles: ['LOCKED_BY_ORDER'],
         outcome: {
           code: 'IN_PAYMENT',
           actor: 'NOBODY',

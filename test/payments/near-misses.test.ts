@@ -267,7 +267,7 @@ describe('payment: rows that miss one condition', () => {
       await expectFound(async (tx) => (await listLocksOf(tx, [stationMonth()]))[0]!.locked, cases);
       await expectFound(async (tx) => (await reservable(tx))[0]!.lockId, cases);
       await expectFound(
-        async (tx) => (await listNamedBills(tx, rows.partnerOrgId, [rows.billId]))[0]!.lockOrderId,
+        async (tx) => (await listNamedBills(tx, selecting(), [rows.billId]))[0]!.lockOrderId,
         cases,
       );
       await expectFound((tx) => listLockedMonths(tx, [rowRange()]), {
@@ -337,10 +337,12 @@ describe('payment: rows that miss one condition', () => {
       ));
 
     it('DEC-11 PAY-1 a bill is selected by its id only with its own partner, mapping and snapshot', async () => {
-      await expectFound((tx) => listNamedBills(tx, rows.partnerOrgId, [rows.billId]), {
+      await expectFound((tx) => listNamedBills(tx, selecting(), [rows.billId]), {
         misses: [...otherMappings, ...otherSnapshots, snapshot({ partner_bill_id: OTHER }), deleted],
       });
-      expect(await listNamedBills(world.store, OTHER, [rows.billId])).to.deep.equal([]);
+      expect(
+        await listNamedBills(world.store, { ...selecting(), partnerOrgId: OTHER }, [rows.billId]),
+      ).to.deep.equal([]);
     });
 
     it('PAY-1 PAY-9 a revision begins only with the live locks of the published version', () =>
@@ -598,24 +600,27 @@ describe('payment: rows that miss one condition', () => {
       // With `given`, the 0.40 were paid to another partner. The approval covers these 0.40 and a bill of 1.00; it is
       // valid while it has a `live_bill_id`. Each of the `hits` blocks the month.
       const approved = approval({ live_bill_id: rows.billId, paid_to_others: '0.40' });
-      return expectFound(async (tx) => Number((await reservable(tx))[0]!.paidToOther), {
-        given: orderBill({ partner_org_id: OTHER }),
-        hits: [
-          payment({ amount: '0.01' }),
-          all(approved, payment({ amount: '0.41' })),
-          all(approved, bill({ rent: '1.01' })),
-          all(approved, approval({ live_bill_id: null })),
-        ],
-        misses: [
-          approved,
-          // 3.00 - 1.00 - 1.00 is still the approved amount.
-          all(approved, bill({ rent: '3.00', deduction_amount: '1.00', freeze_amount: '1.00' })),
-          orderBill(ofPartner()),
-          orderBill({ platform_station_id: OTHER }),
-          orderBill({ bill_year_month: OTHER_MONTH }),
-          payment({ order_bill_id: OTHER }),
-        ],
-      });
+      return expectFound(
+        async (tx) => (await reservable(tx))[0]!.obstacles.includes('MONTH_PAID_TO_OTHER_PARTNER'),
+        {
+          given: orderBill({ partner_org_id: OTHER }),
+          hits: [
+            payment({ amount: '0.01' }),
+            all(approved, payment({ amount: '0.41' })),
+            all(approved, bill({ rent: '1.01' })),
+            all(approved, approval({ live_bill_id: null })),
+          ],
+          misses: [
+            approved,
+            // 3.00 - 1.00 - 1.00 is still the approved amount.
+            all(approved, bill({ rent: '3.00', deduction_amount: '1.00', freeze_amount: '1.00' })),
+            orderBill(ofPartner()),
+            orderBill({ platform_station_id: OTHER }),
+            orderBill({ bill_year_month: OTHER_MONTH }),
+            payment({ order_bill_id: OTHER }),
+          ],
+        },
+      );
     });
 
     it('PAY-8 an approval is given for the station of the bill’s own mapping, and not for a deleted bill', () =>

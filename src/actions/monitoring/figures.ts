@@ -177,7 +177,7 @@ export async function readMonth(db: Db): Promise<Pick<FigureParts, 'month'>> {
   // Stations without a stored bill, by partner: `processing` if an accepted bill waits to be written, else `missing`.
   const { missing, processing } = await readExpected(db, month);
   const parts = partsOf(
-    await listBillGroups(db, month),
+    await listBillGroups(db, month, 'STATUS'),
     await readLockedOrFailed(db, month),
     sumOfBills([...processing.values()]),
   );

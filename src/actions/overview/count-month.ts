@@ -1,24 +1,25 @@
-/** Counts the figures of one month from its stations, bills and pushes. The time grows with the number of stations. */
-
-import type { MonthFigures, PartnerFigures } from '../../domain/overview/month-counts.ts';
+import { OBSTACLE_CODES, readObstacles } from '../../domain/obstacles/obstacles.ts';
+import type { BillsOfReason, MonthFigures, PartnerFigures } from '../../domain/overview/month-counts.ts';
 import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
+import { accountGapIn } from '../../domain/payments/account-gaps.ts';
 import type { Db } from '../../store/db.ts';
 import {
   listBillGroups,
+  type ObstacleGroup,
   readBillsToCheck,
   readExpected,
+  readFailedPayments,
   readLockedOrFailed,
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
-import { sumBillsLackingAccount } from '../../store/payments/selection/account-gaps.ts';
 import { countPushes } from '../../store/pushes/push-lists.ts';
 
 /** Null turns a filter off. */
 const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
 
 export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
-  // The stored bills, by partner and payment status.
-  const groups = await listBillGroups(db, month);
+  // The stored bills, by partner, payment status and obstacles.
+  const groups = await listBillGroups(db, month, 'OBSTACLES');
   // The maps are by partner id: `missing` was not received, `processing` is accepted but not stored yet, `underWay` has
   // not passed all stages yet, and `failed` was refused or has failed.
   const { missing, processing } = await readExpected(db, month);
@@ -38,6 +39,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     ...groups.map(({ partnerOrgId }) => partnerOrgId),
     ...[missing, processing, underWay, failed, pushes].flatMap((map) => [...map.keys()]),
   ]);
+  const lacking = groups.filter((group) => accountGapIn(readObstacles(group.obstacles)) !== null);
   return {
     received: sumOfBills([...groups.map(rentOf), ...processing.values()]),
     missing: sumOfBills([...missing.values()]),
@@ -45,7 +47,9 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     failed: sumOfBills([...failed.values()]),
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
-    ...(await sumBillsLackingAccount(db, month)),
+    lackingAccount: sumOfBills(lacking.map(({ bills, payable }) => ({ bills, amount: payable }))),
+    reasons: sumByReason(groups),
+    failedToPay: await readFailedPayments(db, month, 'TO_PAY'),
     withoutProposal: sumOfBills(groups.filter((group) => group.paymentStatus === 'NO_PROPOSAL').map(rentOf))
       .bills,
     ...(await readBillsToCheck(db, month)),
@@ -54,3 +58,15 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
 }
 
 const rentOf = ({ bills, rent }: BillGroup): Bills => ({ bills, amount: rent });
+
+function sumByReason(groups: readonly ObstacleGroup[]): BillsOfReason[] {
+  const byFirst = Map.groupBy(groups, (group) => readObstacles(group.obstacles)[0] ?? null);
+  return [null, ...OBSTACLE_CODES].flatMap((obstacle) => {
+    const some = byFirst.get(obstacle) ?? [];
+    const amounts = some.map(({ bills, paid, rest }) => ({
+      bills,
+      amount: obstacle === 'PAID' ? paid : rest,
+    }));
+    return some.length === 0 ? [] : { obstacle, ...sumOfBills(amounts) };
+  });
+}

@@ -1,13 +1,18 @@
 /** Reads the figures of months for a request: counted now if that is cheap, otherwise as they were stored (CON-14). */
+
+import { firstObstaclesOf, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import {
+  blockedByLookUps,
   type CompanyPayments,
   type CountedMonth,
   monthsToCount,
   STATION_MONTHS_IN_REQUEST_MAX,
   STATIONS_IN_REQUEST_MAX,
 } from '../../domain/overview/month-counts.ts';
+import { ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import type { PartnerBillFilter } from '../../store/ledger/bills.ts';
 import { sumCompanyPayments } from '../../store/overview/company-months.ts';
 import {
   countStationsUpTo,
@@ -75,8 +80,22 @@ export async function withPayments<Row extends Summary>(db: Db, summaries: reado
   return rows;
 }
 
-/** The bills without an account in the stored figures of a month. Null unless Today shows these, and they name them. */
-export async function findCountedLackingIds(db: Db, month: string): Promise<readonly string[] | null> {
+/**
+ * The payable bills that were blocked when the month was counted. Null unless Today shows stored figures, and the filter
+ * asks only for rare ones of these: a list would otherwise make the look-ups for the whole month.
+ */
+export async function findCountedBlockedIds(
+  db: Db,
+  month: string,
+  filter: Pick<PartnerBillFilter, 'state' | 'obstacle' | 'lacksAccount'>,
+): Promise<readonly string[] | null> {
+  const wanted: readonly (ObstacleCode | null)[] = filter.lacksAccount
+    ? ACCOUNT_GAPS
+    : firstObstaclesOf(filter);
+  if (wanted.includes(null)) return null;
   if ((await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX) return null;
-  return (await listCountedMonths(db)).find((one) => one.month === month)?.figures.lackingAccountIds ?? null;
+  const figures = (await listCountedMonths(db)).find((one) => one.month === month)?.figures;
+  if (figures === undefined) return null;
+  const { common } = blockedByLookUps(figures);
+  return wanted.some((code) => common.includes(code!)) ? null : (figures.rareBlockedIds ?? null);
 }

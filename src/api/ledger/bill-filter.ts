@@ -2,10 +2,13 @@
  * The filters and the cursor that all lists of bills share. A filter that is null was not given. The cursor names the
  * last bill of a page as `<month>.<partner id>.<row id>`, for example `2026-10.7.4711`.
  */
+
 import { isId } from '../../domain/ids.ts';
 import { PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
 import { COMPARISON_FILTERS, LOST_VERIFICATIONS, VERIFICATIONS } from '../../domain/ledger/verification.ts';
 import { isMonth } from '../../domain/month.ts';
+import { BILL_STATES } from '../../domain/obstacles/bill-state.ts';
+import { OBSTACLE_CODES } from '../../domain/obstacles/obstacles.ts';
 import { BILL_PARTS } from '../../domain/overview/today.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import type { BillCursor, BillPageRequest } from '../../store/ledger/bill-page.ts';
@@ -41,6 +44,8 @@ export const partnerBillFilters = {
     'Only bills that compare with our own in this way. DIFFERING: MISMATCHED or PARTNER_ONLY.',
   ),
   lacksAccount: filter.flag('True: only bills that have an `accountGap`.'),
+  state: filter.oneOf(BILL_STATES, 'Only bills in this state. For NO_BILL, see GET /missing-stations.'),
+  obstacle: filter.oneOf(OBSTACLE_CODES, 'Only bills whose first obstacle is this one.'),
 };
 
 type GivenMonths = Readonly<Record<'billYearMonth' | 'monthFrom' | 'monthTo', string | null>>;

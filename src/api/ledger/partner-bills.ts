@@ -2,11 +2,12 @@
 
 import { z } from 'zod';
 import { verifyBills } from '../../actions/ledger/verify-bills.ts';
-import { findCountedLackingIds } from '../../actions/overview/read-months.ts';
+import { findCountedBlockedIds } from '../../actions/overview/read-months.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../../domain/ledger/bill-words.ts';
 import { PAYMENT_BASIS_WORDS } from '../../domain/ledger/term-words.ts';
 import { LOST_VERIFICATIONS, VERDICTS } from '../../domain/ledger/verification.ts';
-import { ACCOUNT_GAP_WORDS, ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
+import { OBSTACLE_WORDS, readObstacles, stateFieldsOf } from '../../domain/obstacles/obstacles.ts';
+import { ACCOUNT_GAPS, accountGapIn } from '../../domain/payments/account-gaps.ts';
 import { isoInstant, isoTimes } from '../../store/instant.ts';
 import { sumUndecidedBills, type UndecidedKind } from '../../store/ledger/bill-comparisons.ts';
 import { listPartnerBills } from '../../store/ledger/bills.ts';
@@ -45,6 +46,7 @@ import {
   verdictMarks,
   verification,
 } from './fields.ts';
+import { STATE_COLUMNS, STATE_WORDS, stateFields } from './state-fields.ts';
 
 const VERDICTS_MAX = 500;
 
@@ -54,7 +56,7 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
   filters: {
     ...partnerBillFilters,
     wait: filter.flag(
-      'False: with `lacksAccount` and one month, a large company is searched only among the bills that Today has counted. Default: true.',
+      'False: in one month of a large company, blocked payable bills are searched only among those that Today has counted. Default: true.',
     ),
   },
   item: namedSchema(
@@ -94,6 +96,7 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
           'With the term `paysToPayees`: why a payable bill that is in no order cannot be selected.',
       }),
       ...times,
+      ...stateFields,
     }),
   ),
   pageName: 'PartnerBills',
@@ -116,26 +119,32 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       column('proposalCheck.dueMonth', 'Due in', '到期付款月份'),
       ...PROPOSAL_APPROVAL_COLUMNS,
       column('accountGap', 'About the accounts', '账户提示'),
+      ...STATE_COLUMNS,
     ],
     words: {
       'comparison.status': DIFFERENCE_STATUS_WORDS,
       paymentBasis: PAYMENT_BASIS_WORDS,
-      accountGap: ACCOUNT_GAP_WORDS,
+      accountGap: OBSTACLE_WORDS,
+      ...STATE_WORDS,
     },
   },
   async read({ store }, given, page) {
-    const { wait, lacksAccount, billYearMonth } = given;
-    const ids =
-      wait === false && lacksAccount && billYearMonth !== null
-        ? await findCountedLackingIds(store, billYearMonth)
-        : null;
-    const { rows, next } = await listPartnerBills(store, { ...billFilter(given), ids }, billPage(page));
+    const { wait, billYearMonth: month } = given;
+    const payableIds =
+      wait === false && month !== null ? await findCountedBlockedIds(store, month, given) : null;
+    const { rows, next } = await listPartnerBills(
+      store,
+      { ...billFilter(given), payableIds },
+      billPage(page),
+    );
     const items = rows.map((row) => ({
       ...withVerdictMarks(withHolder(withNotes(row))),
       lastPushTime: isoInstant(row.lastPushTime),
       paymentFailed: Number(row.paymentFailed) === 1,
-      paymentStopped: Number(row.paymentStopped) === 1,
+      paymentStopped: readObstacles(row.obstacles).includes('PAYMENT_STOPPED'),
+      accountGap: accountGapIn(readObstacles(row.obstacles)),
       ...isoTimes(row),
+      ...stateFieldsOf(row.obstacles),
     }));
     return { items: await withBillDetails(store, items), nextCursor: billCursor(next) };
   },

@@ -1,4 +1,5 @@
 /** The schema of all that is known about one month of a station. */
+
 import { z } from 'zod';
 import { OUTCOME_CODES } from '../../domain/overview/month-outcome-codes.ts';
 import { PLACE_NAMES } from '../../domain/pushes/place.ts';
@@ -15,6 +16,7 @@ import {
   verification,
 } from '../ledger/fields.ts';
 import { proposalCheck } from '../ledger/proposal-checks.ts';
+import { billState, stateFields } from '../ledger/state-fields.ts';
 import { earlierPayment } from '../payments/results/earlier-payments.ts';
 import { actor } from '../pushes/pushes.ts';
 
@@ -153,5 +155,7 @@ export const stationMonth = namedSchema(
       )
       .meta({ description: 'Newest first.' }),
     notes: z.array(note).meta({ description: 'Newest first.' }),
+    ...stateFields,
+    state: billState.nullable().meta({ description: 'Null: there is no bill, and none is expected.' }),
   }),
 );

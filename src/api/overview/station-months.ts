@@ -9,7 +9,13 @@ import { z } from 'zod';
 import { readProposalChecks } from '../../actions/ledger/approve-proposals.ts';
 import { basisOfMonth, lastBillMonthOf, type PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
-import { type MonthFacts, outcomeOf, transferredOf } from '../../domain/overview/month-outcome.ts';
+import { readObstacles } from '../../domain/obstacles/obstacles.ts';
+import {
+  type MonthFacts,
+  outcomeOf,
+  stateOfMonth,
+  transferredOf,
+} from '../../domain/overview/month-outcome.ts';
 import { placeName } from '../../domain/pushes/place.ts';
 import { refusalForClerks } from '../../domain/pushes/pushed-field-words.ts';
 import { isActive } from '../../domain/stations/mapping-period.ts';
@@ -199,6 +205,7 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
       author: note.author,
       createTime: isoInstant(note.createTime),
     })),
+    ...stateOfMonth(facts),
   };
 }
 
@@ -233,7 +240,15 @@ function factsOf(
     mapped: station.platformStationId !== null,
     failedPayment: ofMonth.failedPayments.find((failure) => failure.isLast) ?? null,
     partnerPaused: station.partnerPaused === 1,
-    bill: bill === null ? null : { ...bill, deduction: bill.deductionAmount, freeze: bill.freezeAmount },
+    bill:
+      bill === null
+        ? null
+        : {
+            ...bill,
+            deduction: bill.deductionAmount,
+            freeze: bill.freezeAmount,
+            obstacles: readObstacles(bill.obstacles),
+          },
   };
 }
 

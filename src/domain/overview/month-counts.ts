@@ -2,7 +2,9 @@
  * The figures of a month, and when they are counted (CON-14). Counting reads every station of the month, so a request
  * counts only a small month. A job counts the others and stores the result.
  */
+
 import { monthsUpTo } from '../month.ts';
+import { isLookedUp, OBSTACLES, type ObstacleCode } from '../obstacles/obstacles.ts';
 import type { Bills, ReceivedPart } from './today.ts';
 
 /** A request counts the month that it shows if there are at most this many stations. */
@@ -19,6 +21,11 @@ export interface PartnerFigures {
   readonly pushesWithExceptions: number;
 }
 
+/** `amount` is what is left to pay, or what was paid for a bill that is done. Without an obstacle, a bill is to pay. */
+export interface BillsOfReason extends Bills {
+  readonly obstacle: ObstacleCode | null;
+}
+
 export interface MonthFigures {
   readonly received: Bills;
   readonly missing: Bills;
@@ -28,12 +35,16 @@ export interface MonthFigures {
   readonly pushesWithExceptions: number;
   /** The bills with the status `PRE_RENT_FAILED`, with their rent. Stored counts have this name. */
   readonly held: Bills;
-  /** Payable bills without an approved payee or paying account. Missing in figures that an earlier release stored. */
-  readonly lackingAccount?: Bills;
-  /** Their ids, unless they are many. */
-  readonly lackingAccountIds?: readonly string[] | null;
-  /** The number of verified bills that lack their proposal. Counts of earlier releases do not have it. */
-  readonly withoutProposal?: number;
+  /** Payable bills without an approved payee or paying account. */
+  readonly lackingAccount: Bills;
+  /** The number of verified bills that lack their proposal. */
+  readonly withoutProposal: number;
+  /** Each stored bill once, under its first obstacle. Figures of release 0.3.0 lack this, and are counted again. */
+  readonly reasons: readonly BillsOfReason[];
+  /** The bills without an obstacle whose last payment failed. */
+  readonly failedToPay: Bills;
+  /** The bills of `blockedByLookUps(figures).rare`. Only stored figures have them. */
+  readonly rareBlockedIds?: readonly string[];
   /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
   readonly mismatched: Bills;
   /** Unpaid bills that were pushed again after they had been verified. */
@@ -93,8 +104,18 @@ export function wasQuietSince(count: CountAge, quietMs: number): boolean {
 }
 
 /** These figures also depend on orders and bank accounts, whose changes name no month. */
-export function hasOpenPayments({ parts }: MonthFigures): boolean {
-  return parts.some(
-    ({ code, bills }) => bills > 0 && ['PAYABLE', 'IN_PAYMENT', 'PAYMENT_FAILED'].includes(code),
-  );
+export function hasOpenPayments({ reasons }: MonthFigures): boolean {
+  return reasons.some(({ obstacle }) => obstacle === null || OBSTACLES[obstacle].when !== 'status');
+}
+
+/** With more, a page of their list fills soon. */
+const RARE_BILLS_MAX = 2_000;
+
+/** The obstacles of the month that only a look-up for each bill can find. */
+export function blockedByLookUps({ reasons }: MonthFigures): Record<'rare' | 'common', ObstacleCode[]> {
+  const codesOf = (isRare: boolean) =>
+    reasons.flatMap(({ obstacle, bills }) =>
+      obstacle !== null && isLookedUp(obstacle) && bills <= RARE_BILLS_MAX === isRare ? obstacle : [],
+    );
+  return { rare: codesOf(true), common: codesOf(false) };
 }

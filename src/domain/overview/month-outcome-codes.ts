@@ -37,6 +37,8 @@ export const OUTCOME_CODES = [
   'PAYMENT_STOPPED',
   /** The proposal asks for rent of another owner or project company, and cannot be approved. */
   'PROPOSAL_CROSSES_PERIODS',
+  /** The bill is payable, but has an obstacle without a code of its own here. `reason` names it. */
+  'BLOCKED',
 ] as const;
 export type OutcomeCode = (typeof OUTCOME_CODES)[number];
 

@@ -2,9 +2,12 @@
  * Answers "where is the rent of this month?" for one station and month: one code, who must act next, and the values for
  * the sentence that people read. Payments come first: a paid bill counts as paid, whatever was pushed afterwards.
  */
+
 import type { DifferenceStatus } from '../ledger/difference.ts';
 import { remainderOf, type ValuedBill } from '../ledger/worth.ts';
 import { type Amount, amount, moneyText, sumOf } from '../money.ts';
+import type { BillState } from '../obstacles/bill-state.ts';
+import { isLookedUp, OBSTACLES, type ObstacleCode, stateOf } from '../obstacles/obstacles.ts';
 import { PLACE_MEANINGS, type PlaceName, WAITS_FOR_STAGE } from '../pushes/place.ts';
 import type { ReceiptKind } from '../pushes/receipt.ts';
 import { remedyOf } from '../pushes/row-remedy.ts';
@@ -31,9 +34,7 @@ export interface MonthBill extends Omit<ValuedBill, 'paid'> {
   readonly paidAmount: string;
   readonly currentPayable: string;
   readonly unqualifiedReason: string | null;
-  readonly accountGap?: string | null;
-  /** An SQL boolean: 1 if the station has a payment stop (AUD-5). */
-  readonly stopped?: number | string;
+  readonly obstacles: readonly ObstacleCode[];
 }
 
 /** All stored data about one station and month. A part that does not exist is null. */
@@ -136,6 +137,14 @@ export function outcomeOf(facts: MonthFacts): MonthOutcome {
   );
 }
 
+/** A month without a bill has no state if none is expected. An earlier payment may have paid it all the same. */
+export function stateOfMonth(facts: MonthFacts): { state: BillState | null; obstacles: ObstacleCode[] } {
+  const { bill, expected, pushes } = facts;
+  if (bill !== null) return { state: stateOf(bill.obstacles[0]), obstacles: [...bill.obstacles] };
+  if (outcomeIfPaid(facts) !== null) return { state: 'DONE', obstacles: ['PAID'] };
+  return { state: expected || pushes.length > 0 ? 'NO_BILL' : null, obstacles: [] };
+}
+
 function unpaidOf(bill: MonthBill): Amount {
   return remainderOf({ ...bill, paid: bill.paidAmount });
 }
@@ -181,6 +190,8 @@ function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): Mon
   // After a failed payment, the bill's lock is released within seconds, so it is ignored already.
   if (lock === null || (failedPayment !== null && lock.orderBillId === failedPayment.orderBillId))
     return null;
+  // Another partner's order pays nothing of this bill.
+  if (bill?.obstacles.includes('MONTH_IN_OTHER_ORDER')) return null;
   const holder = {
     paymentOrderId: lock.paymentOrderId,
     orderNo: lock.orderNo ?? undefined,
@@ -286,9 +297,13 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
 
 function outcomeOfPayableBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
   const { failedPayment } = facts;
-  if (Number(bill.stopped) === 1) return outcome('PAYMENT_STOPPED', 'CLERK', { amount: bill.currentPayable });
-  if (bill.accountGap)
-    return outcome('ACCOUNT_NEEDED', 'CLERK', { amount: bill.currentPayable, reason: bill.accountGap });
+  // The lock of a failed payment is being released, and `outcomeIfLocked` has answered for any other.
+  const obstacle = bill.obstacles.find(isLookedUp);
+  if (obstacle !== undefined) {
+    const released = OBSTACLES[obstacle].when === 'accounts' ? 'ACCOUNT_NEEDED' : 'BLOCKED';
+    const code = obstacle === 'PAYMENT_STOPPED' ? obstacle : released;
+    return outcome(code, OBSTACLES[obstacle].actor, { amount: bill.currentPayable, reason: obstacle });
+  }
   if (failedPayment !== null) {
     const { failedTime: at, orderNo, paymentOrderId, reason } = failedPayment;
     const order = { orderNo: orderNo ?? undefined, paymentOrderId };

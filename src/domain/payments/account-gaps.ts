@@ -1,4 +1,5 @@
 /** Why the bank accounts of a bill keep it from being selected (PYT-2), or from being on a payment list (PYT-4). */
+import { OBSTACLE_WORDS, type ObstacleCode } from '../obstacles/obstacles.ts';
 import type { Words } from '../words.ts';
 
 /** The month's owner has no payee that may be paid, or the month's project company no paying account. */
@@ -28,17 +29,14 @@ export type AccountChange = (typeof ACCOUNT_CHANGES)[number];
 export const ACCOUNT_NOTICES = [...ACCOUNT_CHANGES, 'CHANGED_IN_REVISION'] as const;
 export type AccountNotice = (typeof ACCOUNT_NOTICES)[number];
 
-export const ACCOUNT_GAP_WORDS: Words<AccountGap> = {
-  NO_PAYEE: { en: 'No payee', zh: '没有收款账户' },
-  PAYEE_WAITING: { en: 'The payee waits for approval', zh: '收款账户待批准' },
-  PAYEE_HELD: { en: 'The payee is held', zh: '收款账户已暂停' },
-  NO_PAYING_ACCOUNT: { en: 'The project company has no paying account', zh: '项目公司没有付款账户' },
-  PAYING_ACCOUNT_WAITING: { en: 'The paying account waits for approval', zh: '付款账户待批准' },
-  PAYING_ACCOUNT_HELD: { en: 'The paying account is held', zh: '付款账户已暂停' },
-};
+/** The released field `accountGap`: only a bill that is mapped and in no order has it. */
+export function accountGapIn(obstacles: readonly ObstacleCode[]): AccountGap | null {
+  if (obstacles.includes('LOCKED_BY_ORDER') || obstacles.includes('MONTH_NOT_MAPPED')) return null;
+  return ACCOUNT_GAPS.find((gap) => obstacles.includes(gap)) ?? null;
+}
 
 export const ACCOUNT_NOTICE_WORDS: Words<AccountNotice> = {
-  ...ACCOUNT_GAP_WORDS,
+  ...(Object.fromEntries(ACCOUNT_GAPS.map((gap) => [gap, OBSTACLE_WORDS[gap]])) as Words<AccountGap>),
   OWNER_CHANGED: { en: 'The owner has changed since the submit', zh: '提交后户主已变更' },
   COMPANY_CHANGED: { en: 'The project company has changed since the submit', zh: '提交后项目公司已变更' },
   PAYEE_REPLACED: { en: 'The payee was replaced after the submit', zh: '提交后收款账户已更换' },

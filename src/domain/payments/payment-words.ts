@@ -1,8 +1,8 @@
 /** Words for payment sessions and orders. */
 
+import { OBSTACLE_WORDS } from '../obstacles/obstacles.ts';
 import type { PaymentFlow } from '../partners/partner.ts';
 import type { Words } from '../words.ts';
-import { ACCOUNT_GAP_WORDS } from './account-gaps.ts';
 import type {
   AuditStatus,
   OrderState,
@@ -75,27 +75,7 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   NO_SNAPSHOT: { en: 'Payment is not open for this month yet', zh: '该账期尚未开放付款' },
   BILL_GONE: { en: 'The bill no longer exists', zh: '账单已不存在' },
   WORK_UNDER_WAY: { en: 'The bill is being updated', zh: '账单正在更新' },
-  NOT_APPLICABLE: { en: 'The partner pays this itself', zh: '合作方自行付款' },
-  NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
-  UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
-  PRE_RENT_NOT_CHECKED: { en: 'Waits for the check of its payable amount', zh: '等待计算可付金额' },
-  PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
-  NOT_DUE: { en: 'Not due', zh: '未到付款期' },
-  NO_PROPOSAL: { en: 'The partner has proposed no amount', zh: '合作方未填写拟付租金' },
-  PAID: { en: 'Paid', zh: '已付' },
-  SETTLED: { en: 'Nothing to pay', zh: '无应付金额' },
-  MONTH_PAID_TO_OTHER_PARTNER: {
-    en: 'This month was paid to another partner',
-    zh: '该账期已付给另一合作方',
-  },
-  MONTH_NOT_MAPPED: {
-    en: 'The station is not with this partner in this month',
-    zh: '该账期电站不属于此合作方',
-  },
-  UNMATCHED_RESULT: { en: 'An unmatched payment result is open', zh: '有不符的付款结果待处理' },
-  LOCKED_BY_ORDER: { en: 'In another payment order', zh: '已在其他付款单中' },
-  ...ACCOUNT_GAP_WORDS,
-  PAYMENT_STOPPED: { en: 'The station’s payments are stopped', zh: '该电站已止付' },
+  ...OBSTACLE_WORDS,
 };
 
 export const EARLIER_PAYMENT_STATUS_WORDS: Words<EarlierPaymentStatus> = {

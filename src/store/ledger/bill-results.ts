@@ -2,7 +2,9 @@
  * Reads what became of a partner's bills, for the partner itself (EVT-9). These statements must select nothing of our
  * own bills, no note and no internal reason.
  */
+
 import type { Verification } from '../../domain/ledger/verification.ts';
+import { PARTNER_OBSTACLES, readObstacles, stateOf } from '../../domain/obstacles/obstacles.ts';
 import { REST_EVENT } from '../../domain/payments/results/payment-result.ts';
 import type { Db } from '../db.ts';
 import { RejectionReason, ReturnReason } from '../entities/event.ts';
@@ -14,6 +16,7 @@ import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
+import { obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isValidFor, paidForMonth } from '../payments/results/paid-amounts.ts';
 import { AS, alias, outerAlias, pick, picked, type Statement, sql } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
@@ -77,6 +80,8 @@ export async function listBillResults(db: Db, filter: BillResultFilter, page: Id
       time: isoInstant(failedTime),
       reason: partnerReason,
     })),
+    state: stateOf(readObstacles(bill.obstacles)[0]),
+    obstacles: PARTNER_OBSTACLES.filter((code) => readObstacles(bill.obstacles).includes(code)),
   }));
   return { items, nextCursor };
 }
@@ -114,7 +119,8 @@ const LAST_OFFSET_TIME = sql`(SELECT MAX(${offset.decidedTime}) FROM ${offset} F
 function billsOf(ids: readonly string[]) {
   return sql`SELECT ${pick(b, 'id', 'billYearMonth', 'pushId', 'rent', 'partnerQueryStatus', 'lastUnqualifiedTime')},
       ${pick(a, 'partnerStationNo')}, ${pick(rejection, 'partnerReason')}, ${pick(earlier, 'paidTime')},
-      ${paidForMonth(BILL)} ${AS.text('paid')}, ${LAST_OFFSET_TIME} ${AS.textOrNull('offsetTime')}
+      ${paidForMonth(BILL)} ${AS.text('paid')}, ${LAST_OFFSET_TIME} ${AS.textOrNull('offsetTime')},
+      ${obstaclesOfBill(b, 'UP_TO_ORDER')} ${AS.text('obstacles')}
     FROM ${b} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${a} FORCE INDEX (PRIMARY) ON ${a.id} = ${b.customerAccountId}
     LEFT JOIN ${m} FORCE INDEX (uk_mapping_partner_station)
       ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}

@@ -8,9 +8,12 @@
  * `smallStationId` is the platform station.
  */
 
+import { PAYABLE_STATUSES } from '../../domain/ledger/payment-status.ts';
 import { BILL_DETAILS, type PreviousValues } from '../../domain/ledger/push-changes.ts';
 import { type ComparisonFilter, statusesOf } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
+import type { BillState } from '../../domain/obstacles/bill-state.ts';
+import { firstObstaclesOf, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import { type BillPart, billsOfPart } from '../../domain/overview/today.ts';
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
@@ -27,8 +30,7 @@ import {
   mappedStationId,
   notesOf,
 } from '../lists/names.ts';
-import { accountGapOfBill, asAccountGap, lacksAccount } from '../payments/selection/account-gaps.ts';
-import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
+import { hasFirstObstacle, lacksAccount, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import {
   AS,
   alias,
@@ -158,9 +160,8 @@ export const PARTNER_BILLS = {
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)}, ${verdictMarkColumns(partnerBill)},
            ${DETAILS}, ${companyColumnsIn(partnerBill.billYearMonth)},
            ${mappedStationColumn}, ${stationNamesIn(partnerBill.billYearMonth)}, ${noteOfPartnerBill.columns}, ${holderColumns},
-           ${asAccountGap(accountGapOfBill(partnerBill))},
-           (${partnerBill.currentPayable} > 0 AND ${hasFailedPayment(partnerBill.id)}) ${AS.numeric('paymentFailed')},
-           (${partnerBill.currentPayable} > 0 AND ${hasPaymentStop(mappedStationId)}) ${AS.numeric('paymentStopped')}
+           ${obstaclesOfBill(partnerBill, 'ALL')} ${AS.text('obstacles')},
+           (${partnerBill.currentPayable} > 0 AND ${hasFailedPayment(partnerBill.id)}) ${AS.numeric('paymentFailed')}
       FROM ${partnerBill}
       STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (PRIMARY) ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
@@ -183,8 +184,11 @@ export interface PartnerBillFilter extends BillFilter {
   readonly comparison?: ComparisonFilter | null;
   /** True: only payable bills that lack a bank account (PYT-2). */
   readonly lacksAccount?: boolean | null;
-  /** Only these bills are tested. */
-  readonly ids?: readonly string[] | null;
+  readonly state?: BillState | null;
+  /** Only bills with this first obstacle. */
+  readonly obstacle?: ObstacleCode | null;
+  /** Of the payable bills, only these are tested. */
+  readonly payableIds?: readonly string[] | null;
 }
 
 export async function listPartnerBills(db: Db, filter: PartnerBillFilter, page: BillPageRequest) {
@@ -230,7 +234,9 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     projectCompanyId = null,
   } = filter;
   return [
-    filter.ids ? sql`${partnerBill.id} IN (${filter.ids})` : null,
+    filter.payableIds
+      ? sql`(${partnerBill.paymentStatus} NOT IN (${PAYABLE_STATUSES}) OR ${partnerBill.id} IN (${filter.payableIds}))`
+      : null,
     ...(part === null ? [] : filtersOfPart(part)),
     verification === null ? null : sql`${partnerBill.partnerQueryStatus} = ${verification}`,
     paymentStatus === null ? null : sql`${partnerBill.paymentStatus} = ${paymentStatus}`,
@@ -242,6 +248,7 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
     filter.lacksAccount === true ? lacksAccount(partnerBill) : null,
+    filter.state || filter.obstacle ? hasFirstObstacle(partnerBill, firstObstaclesOf(filter)) : null,
   ];
 }
 

@@ -5,19 +5,42 @@
  * The hint `SUBQUERY(INTOEXISTS)` makes MySQL check bill by bill through an index, instead of reading the whole
  * subquery first. So a list stops as soon as its page is full.
  */
+
 import { BillLock } from '../entities/payment.ts';
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
+import type { BillColumns } from '../payments/results/paid-amounts.ts';
 import { alias, type Statement, sql } from '../statement.ts';
 
 const l = alias(BillLock, 'live_lock');
 const x = alias(PaymentFailure, 'failure');
 const f = alias(PaymentFact, 'later_payment');
 
+/** The order that is revised, and the number of its published version. Its locks do not prevent a selection. */
+export interface OwnLocks {
+  readonly paymentOrderId: string;
+  readonly dataVersion: string;
+}
+
 /** The bill has a lock that is not released. @param billId a column of the surrounding statement */
 export function isInOrder(billId: Statement): Statement {
   return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${l} FORCE INDEX (idx_bill_lock_bill)
     WHERE ${l.partnerBillId} = ${billId} AND ${isLive(l)})`;
+}
+
+/** A month of a station is in at most one order: with this bill, or with that of another partner (DEC-12). */
+export function isMonthInOrder(
+  { station, month, bill }: Omit<BillColumns, 'partner'>,
+  withBill: 'THIS' | 'OTHER',
+  except: OwnLocks | null = null,
+): Statement {
+  const isOwn =
+    except === null
+      ? sql`FALSE`
+      : sql`(${l.paymentOrderId} = ${except.paymentOrderId} AND ${l.dataVersion} = ${except.dataVersion})`;
+  return sql`(SELECT COUNT(*) > 0 FROM ${l} FORCE INDEX (idx_bill_lock_station)
+    WHERE ${l.platformStationId} = ${station} AND ${l.billYearMonth} = ${month} AND ${isLive(l)}
+      AND (${l.partnerBillId} <=> ${bill}) = ${withBill === 'THIS' ? 1 : 0} AND NOT ${isOwn})`;
 }
 
 /**

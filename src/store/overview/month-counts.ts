@@ -22,6 +22,8 @@ const guard = alias(StationGuard);
 const mapping = alias(StationMappingTable);
 const push = alias(Push);
 
+const HAS_PRESENT_FORM = sql`JSON_CONTAINS_PATH(${counts.figures}, 'one', '$.reasons')`;
+
 /** Oldest first. Each month takes one look-up in the index; DISTINCT may read all its entries. */
 export async function listBillMonths(db: Db): Promise<string[]> {
   const months: string[] = [];
@@ -45,7 +47,7 @@ export async function countStationsUpTo(db: Db, limit: number): Promise<number> 
 
 export async function listCountedMonths(db: Db): Promise<CountedMonth[]> {
   const rows = await db.many<{ billYearMonth: string; countTime: string; figures: MonthFigures }>(
-    sql`SELECT ${pick(counts, 'billYearMonth', 'countTime', 'figures')} FROM ${counts}`,
+    sql`SELECT ${pick(counts, 'billYearMonth', 'countTime', 'figures')} FROM ${counts} WHERE ${HAS_PRESENT_FORM}`,
   );
   return rows.map(({ billYearMonth, countTime, figures }) => ({
     month: billYearMonth,
@@ -65,7 +67,8 @@ export async function findCountedCompanies(db: Db, month: string) {
 export async function readCountAges(db: Db): Promise<ReadonlyMap<string, CountAge>> {
   const rows = await db.many(
     sql`SELECT ${pick(counts, 'billYearMonth', 'durationMs')},
-               TIMESTAMPDIFF(MICROSECOND, ${counts.countTime}, NOW(3)) DIV 1000 ${AS.text('ageMs')} FROM ${counts}`,
+               TIMESTAMPDIFF(MICROSECOND, ${counts.countTime}, NOW(3)) DIV 1000 ${AS.text('ageMs')}
+          FROM ${counts} WHERE ${HAS_PRESENT_FORM}`,
   );
   return new Map(rows.map((row) => [row.billYearMonth, { ...row, ageMs: Number(row.ageMs) }]));
 }

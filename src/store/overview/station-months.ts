@@ -25,13 +25,12 @@ import {
   joinByStationNo,
   stationNames,
 } from '../lists/names.ts';
+import { obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
-import { accountGapOfBill, asAccountGap } from '../payments/selection/account-gaps.ts';
-import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
 import { listRefundsAndOffsets } from './transfers.ts';
@@ -89,8 +88,7 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
     sql`SELECT ${pick(partnerBill, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId')},
                ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus', 'paymentBasis', 'proposalCheck')},
                ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')},
-               ${pick(partnerBill, 'proposalApproval')}, ${asAccountGap(accountGapOfBill(partnerBill))},
-               ${hasPaymentStop(sql`${platformStationId}`)} ${AS.numeric('stopped')}
+               ${pick(partnerBill, 'proposalApproval')}, ${obstaclesOfBill(partnerBill, 'ALL')} ${AS.text('obstacles')}
           FROM ${partnerAccount} JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
          WHERE ${partnerAccount.partnerOrgId} = ${partnerOrgId}
            AND ${partnerAccount.partnerStationNo} = ${partnerStationNo}

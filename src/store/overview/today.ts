@@ -3,6 +3,7 @@
  * amount. `domain/today.ts` combines them.
  */
 
+import type { ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import type { MonthFigures } from '../../domain/overview/month-counts.ts';
 import type { BillGroup, Bills, LockedOrFailed } from '../../domain/overview/today.ts';
 import { Place, placesOf } from '../../domain/pushes/place.ts';
@@ -16,11 +17,12 @@ import { PaymentFailure } from '../entities/payment-result.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { SelectionSessionTable } from '../entities/selection.ts';
 import { hasFailedPayment, isInOrder } from '../ledger/in-order-or-failed.ts';
-import { billedAmountOf } from '../ledger/worth.ts';
+import { billedAmountOf, payableValueOf } from '../ledger/worth.ts';
+import { hasFirstObstacle, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
-import { AS, alias, narrowed, pick, picked, sql } from '../statement.ts';
+import { AS, alias, pick, picked, sql } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
@@ -107,36 +109,57 @@ export async function readExpected(
   };
 }
 
-/** The month's stored bills, added up by partner and payment status. */
+/** Bills with the same partner, payment status and obstacles. `rest` is their worth less what is paid. */
+export type ObstacleGroup = BillGroup & Readonly<Record<'partnerOrgId' | 'obstacles' | 'rest', string>>;
+
+/** @param by the metrics need no obstacles, and save their look-ups */
 export async function listBillGroups(
   db: Db,
   month: string,
-): Promise<(BillGroup & { readonly partnerOrgId: string })[]> {
+  by: 'STATUS' | 'OBSTACLES',
+): Promise<ObstacleGroup[]> {
   const rows = await db.many(
-    narrowed<Omit<BillGroup, 'bills'> & { bills: string; partnerOrgId: string }>(
-      sql`SELECT ${pick(monthBill, 'partnerOrgId', 'paymentStatus')}, COUNT(*) ${AS.text('bills')},
-                 SUM(${BILLED}) ${AS.text('rent')},
-                 SUM(GREATEST(0, ${monthBill.paidAmount} - ${BILLED})) ${AS.text('paidBeyondRent')},
-                 SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
-            FROM ${monthBill} FORCE INDEX (idx_partner_bill_list) WHERE ${monthBill.billYearMonth} = ${month}
-           GROUP BY ${monthBill.partnerOrgId}, ${monthBill.paymentStatus}`,
-    ),
+    sql`SELECT ${pick(monthBill, 'partnerOrgId', 'paymentStatus')},
+               ${by === 'STATUS' ? '' : obstaclesOfBill(monthBill, 'UP_TO_ORDER')} ${AS.text('obstacles')},
+               COUNT(*) ${AS.text('bills')}, SUM(${BILLED}) ${AS.text('rent')},
+               SUM(GREATEST(0, ${monthBill.paidAmount} - ${BILLED})) ${AS.text('paidBeyondRent')},
+               SUM(GREATEST(0, ${payableValueOf(monthBill)} - ${monthBill.paidAmount})) ${AS.text('rest')},
+               SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
+          FROM ${monthBill} FORCE INDEX (idx_partner_bill_list) WHERE ${monthBill.billYearMonth} = ${month}
+         GROUP BY 1, 2, 3`,
   );
   return rows.map((one) => ({ ...one, bills: Number(one.bills) }));
 }
 
-/** Payable bills that a payment order has locked, and the other payable bills whose last payment failed. */
-export async function readLockedOrFailed(db: Db, month: string): Promise<LockedOrFailed> {
-  return { inPayment: await readInPayment(db, month), paymentFailed: await readFailedPayments(db, month) };
+/** The month's bills whose first obstacle is one of these. */
+export async function listBillIds(
+  db: Db,
+  month: string,
+  obstacles: readonly ObstacleCode[],
+): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(monthBill, 'id')} FROM ${monthBill} FORCE INDEX (idx_partner_bill_list)
+         WHERE ${monthBill.billYearMonth} = ${month} AND ${hasFirstObstacle(monthBill, obstacles)}`,
+  );
+  return rows.map(({ id }) => id);
 }
 
-async function readFailedPayments(db: Db, month: string): Promise<Bills> {
+/** Payable bills that a payment order has locked, and the other payable bills whose last payment failed. */
+export async function readLockedOrFailed(db: Db, month: string): Promise<LockedOrFailed> {
+  return {
+    inPayment: await readInPayment(db, month),
+    paymentFailed: await readFailedPayments(db, month, 'ALL'),
+  };
+}
+
+export async function readFailedPayments(db: Db, month: string, which: 'ALL' | 'TO_PAY'): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
             FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure} FORCE INDEX (idx_payment_failure_month)
                     WHERE ${failure.billYearMonth} = ${month}) failed_bills
             STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${failedBills.partnerBillId}
-           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isInOrder(monthBill.id)}`,
+           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)}
+             AND ${which === 'ALL' ? sql`NOT ${isInOrder(monthBill.id)}` : hasFirstObstacle(monthBill, [null])}`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
 }

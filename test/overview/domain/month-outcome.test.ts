@@ -39,6 +39,7 @@ const bill = (parts: Partial<MonthBill>): MonthBill => ({
   paidAmount: '0.00',
   currentPayable: '120.00',
   unqualifiedReason: null,
+  obstacles: [],
   ...parts,
 });
 const difference: NonNullable<MonthFacts['difference']> = {
@@ -120,12 +121,16 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     ['PARTIALLY_PAID', 'CLERK', { amount: '80.00', remaining: '40.00', at: PAID_AT }],
   ],
   'a bill whose payee was held after its payment failed': [
-    { bill: bill({ accountGap: 'PAYEE_HELD' }), failedPayment },
+    { bill: bill({ obstacles: ['PAYEE_HELD'] }), failedPayment },
     ['ACCOUNT_NEEDED', 'CLERK', { amount: '120.00', reason: 'PAYEE_HELD' }],
   ],
   'a payable bill of a station with a payment stop': [
-    { bill: bill({ stopped: 1 }), failedPayment },
-    ['PAYMENT_STOPPED', 'CLERK', { amount: '120.00' }],
+    { bill: bill({ obstacles: ['PAYMENT_STOPPED', 'NO_PAYEE'] }), failedPayment },
+    ['PAYMENT_STOPPED', 'CLERK', { amount: '120.00', reason: 'PAYMENT_STOPPED' }],
+  ],
+  'a payable bill of a month that its mapping no longer has': [
+    { bill: bill({ obstacles: ['MONTH_NOT_MAPPED'] }) },
+    ['BLOCKED', 'OPERATOR', { amount: '120.00', reason: 'MONTH_NOT_MAPPED' }],
   ],
   'a bill whose payment failed': [
     { failedPayment },

@@ -203,7 +203,7 @@ describe('payment: a large selection', function () {
     const [first, second, later] = [bills[1]!, bills[2]!, bills[3]!];
     await setVerdict('NOT_VERIFIED', first, second);
     const addUp = async () => {
-      await store.change(sql`DELETE FROM ${stored} WHERE ${stored.subject} LIKE 'CANDIDATES%'`);
+      await store.change(sql`DELETE FROM ${stored} WHERE ${stored.subject} LIKE 'OBSTACLES%'`);
       const session = await getSelectingSession(store, path.split('/')[2]!);
       await readCandidateFigures(
         world.engine,

@@ -1,7 +1,6 @@
 import { expect } from 'chai';
 import {
   type BillToReserve,
-  type BillToSelect,
   isTemporaryReason,
   judgeReservation,
   type Reservation,
@@ -25,9 +24,7 @@ const payable: BillToReserve = {
     preRentCheckResult: 'PASS',
   },
   paymentEnabled: true,
-  paidToOther: false,
-  hasOpenResult: false,
-  isOutsideMapping: false,
+  obstacles: [],
   underWay: false,
   lock: null,
 };
@@ -56,7 +53,7 @@ describe('domain: which bills can be reserved for payment', () => {
     ],
     [
       'PAY-8 DEC-11 a bill is refused if its month was paid to another partner',
-      { ...payable, paidToOther: true },
+      { ...payable, obstacles: ['MONTH_PAID_TO_OTHER_PARTNER'] },
       refused('MONTH_PAID_TO_OTHER_PARTNER'),
     ],
     ['DEC-11 a missing bill is refused', { ...payable, basis: null }, refused('BILL_GONE')],
@@ -136,48 +133,20 @@ describe('domain: which bills can be reserved for payment', () => {
 
   it('DEC-11 PAY-3 PAY-8 a bill is not kept if a new one would be refused', () => {
     const { lock } = lockedAs('5', '2');
-    const bills = {
+    const bills: Record<string, BillToReserve> = {
       UNQUALIFIED: based({ partnerQueryStatus: 'UNQUALIFIED' }),
       PRE_RENT_FAILED: based({ preRentCheckResult: 'FAIL' }),
-      MONTH_NOT_MAPPED: { ...payable, isOutsideMapping: true },
-      UNMATCHED_RESULT: { ...payable, hasOpenResult: true },
-      MONTH_PAID_TO_OTHER_PARTNER: { ...payable, paidToOther: true },
+      MONTH_NOT_MAPPED: { ...payable, obstacles: ['MONTH_NOT_MAPPED'] },
+      UNMATCHED_RESULT: { ...payable, obstacles: ['UNMATCHED_RESULT'] },
+      MONTH_PAID_TO_OTHER_PARTNER: { ...payable, obstacles: ['MONTH_PAID_TO_OTHER_PARTNER'] },
     };
     for (const [reason, bill] of Object.entries(bills))
       expect(judgeReservation({ ...bill, lock }, ORDER)).to.deep.equal(refused(reason));
   });
 
-  it('DEC-11 DEC-12 PAY-8 PAY-9 each obstacle to selecting a bill has its own reason', () => {
-    // The lock belongs to the version that is being revised, so it is no obstacle. `paidToOther` is an SQL boolean.
-    const bill: BillToSelect = {
-      paymentStatus: 'PARTIALLY_PAID',
-      partnerQueryStatus: 'VERIFIED',
-      preRentCheckResult: null,
-      deduction: '0.00',
-      lockOrderId: '5',
-      lockDataVersion: '2',
-      paidToOther: '0',
-      openResult: '0',
-      outsideMapping: '0',
-    };
-    const reasons: readonly [Partial<BillToSelect>, string | null][] = [
-      [{}, null],
-      [{ partnerQueryStatus: null }, 'NOT_VERIFIED'],
-      [{ partnerQueryStatus: 'UNQUALIFIED' }, 'UNQUALIFIED'],
-      [{ paymentStatus: 'SETTLED' }, 'SETTLED'],
-      [{ paymentStatus: 'PAID', partnerQueryStatus: 'NOT_VERIFIED' }, 'PAID'],
-      [{ preRentCheckResult: 'FAIL' }, null],
-      [{ preRentCheckResult: 'FAIL', deduction: '0.01' }, 'PRE_RENT_FAILED'],
-      [{ deduction: '0.01' }, 'PRE_RENT_NOT_CHECKED'],
-      [{ outsideMapping: '1' }, 'MONTH_NOT_MAPPED'],
-      [{ openResult: '1' }, 'UNMATCHED_RESULT'],
-      [{ paidToOther: '1' }, 'MONTH_PAID_TO_OTHER_PARTNER'],
-      [{ lockOrderId: '6' }, 'LOCKED_BY_ORDER:6'],
-      [{ lockDataVersion: '1' }, 'LOCKED_BY_ORDER:5'],
-    ];
-    for (const [change, reason] of reasons)
-      expect(reasonAgainst({ ...bill, ...change }, { paymentOrderId: '5', dataVersion: '2' })).to.equal(
-        reason,
-      );
+  it('DEC-12 PAY-9 the released reason is the first obstacle, and names the lock of any order alike', () => {
+    expect(reasonAgainst([])).to.equal(null);
+    expect(reasonAgainst(['PAYMENT_STOPPED', 'NO_PAYEE'])).to.equal('PAYMENT_STOPPED');
+    expect(reasonAgainst(['MONTH_IN_OTHER_ORDER'])).to.equal('LOCKED_BY_ORDER');
   });
 });

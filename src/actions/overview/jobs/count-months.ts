@@ -1,6 +1,8 @@
 /** Counts the months that are too large to be counted in a request, and stores their figures (CON-14). */
+
 import { addMonths, shanghaiMonth } from '../../../domain/month.ts';
 import {
+  blockedByLookUps,
   type CountAge,
   hasOpenPayments,
   isCountDue,
@@ -26,6 +28,7 @@ import {
   readQuietMs,
   saveCount,
 } from '../../../store/overview/month-counts.ts';
+import { listBillIds } from '../../../store/overview/today.ts';
 import { monotonicMs } from '../../../telemetry/clock.ts';
 import { countMonth } from '../count-month.ts';
 import { areAllCountedInRequests } from '../read-months.ts';
@@ -72,7 +75,11 @@ export async function countDueMonths(
   for (const month of due.filter((one) => !unchanged.includes(one))) {
     if (stopping?.aborted) return false;
     const startMs = monotonicMs();
-    const figures = await countMonth(db, month);
+    const counted = await countMonth(db, month);
+    const figures = {
+      ...counted,
+      rareBlockedIds: await listBillIds(db, month, blockedByLookUps(counted).rare),
+    };
     const companies = await sumCompanyPayments(db, month, null);
     await saveCount(db, { month, figures, companies, durationMs: Math.round(monotonicMs() - startMs) });
   }

@@ -6,8 +6,9 @@
  */
 
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
-import { PASSED } from '../../../domain/ledger/pre-rent-check.ts';
+import { isPayableStatus } from '../../../domain/ledger/payment-status.ts';
 import { addMonths } from '../../../domain/month.ts';
+import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import {
   type Concern,
   type ConcernFigures,
@@ -19,7 +20,6 @@ import {
   EARLIER_MONTHS_MIN,
   findUnusualRents,
 } from '../../../domain/payments/audit/unusual-rent.ts';
-import { type BillToSelect, reasonAgainst } from '../../../domain/payments/selection/reservation.ts';
 import type { Db } from '../../../store/db.ts';
 import type { AuditPlan } from '../../../store/entities/payment.ts';
 import { listPartnersWithProposals } from '../../../store/ledger/checked-stations.ts';
@@ -44,8 +44,8 @@ import {
   UNCONFIRMED_ACCOUNTS,
 } from '../../../store/payments/audit/unconfirmed-accounts.ts';
 import { listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
+import type { BillToList } from '../../../store/payments/lists/payment-list-lines.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
-import { listNamedBills } from '../../../store/payments/selection/session-bills.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 
 const BILLS_AT_ONCE = 2_000;
@@ -77,40 +77,30 @@ export async function gatherConcerns(
 }
 
 /**
- * The concerns since the audit. For an order that an earlier release has approved, only a payment stop counts.
+ * The concerns since the audit. For an order that an earlier release has approved, only the look-ups count.
  * @param passedProposals have just passed their check under the guards; their snapshots may still show an older result
  */
 export async function findLateConcerns(
   tx: Transaction,
   order: OrderRow,
   version: VersionRow,
-  bills: readonly AuditedBill[],
+  bills: readonly BillToList[],
   passedProposals: ReadonlySet<string>,
 ): Promise<Concern[]> {
   const isOfThisRelease = (await listAudits(tx, version.id)).length > 0;
   const isEnabled = (await findPartner(tx, order.partnerOrgId))?.paymentFlow === 'ENABLED';
-  const named = await listNamedBills(
-    tx,
-    order.partnerOrgId,
-    bills.map((bill) => bill.partnerBillId),
-  );
-  const isFreed = ({ partnerBillId, paymentStatus }: (typeof named)[number]) =>
-    passedProposals.has(partnerBillId) && ['PRE_RENT_FAILED', 'NOT_DUE'].includes(paymentStatus);
-  const toSelect = new Map(
-    named.map((bill) => [
-      bill.partnerBillId,
-      isFreed(bill) ? { ...bill, paymentStatus: 'PAYABLE', preRentCheckResult: PASSED.result } : bill,
-    ]),
-  );
-  const obstacleOf = (bill: BillToSelect | undefined) => {
-    if (Number(bill?.stopped) === 1) return 'PAYMENT_STOPPED';
-    if (!isOfThisRelease) return null;
-    return isEnabled
-      ? reasonAgainst(bill, { paymentOrderId: order.id, dataVersion: version.targetDataVersion })
-      : 'NOT_APPLICABLE';
+  const obstacleOf = ({ obstacles, partnerBillId, paymentStatus }: BillToList) => {
+    const [found = null] = readObstacles(obstacles);
+    if (found !== null || !isOfThisRelease) return found;
+    if (!isEnabled) return 'NOT_APPLICABLE';
+    if (paymentStatus === null) return 'NO_SNAPSHOT';
+    const isFreed =
+      passedProposals.has(partnerBillId) && ['PRE_RENT_FAILED', 'NOT_DUE'].includes(paymentStatus);
+    return isFreed || isPayableStatus(paymentStatus) ? null : paymentStatus;
   };
-  const obstacles = bills.flatMap(({ orderBillId, partnerBillId }): Concern[] => {
-    const now = obstacleOf(toSelect.get(partnerBillId));
+  const obstacles = bills.flatMap((bill): Concern[] => {
+    const { orderBillId } = bill;
+    const now = obstacleOf(bill);
     return now === null
       ? []
       : [{ ...NO_DETAILS, orderBillId, reason: 'NOT_SELECTABLE', cause: 'OBSTACLE', fact: now, now }];

@@ -3,7 +3,10 @@
  *
  * Protected by: the order's row, so of two cashiers only one gets a file without a warning.
  */
+
 import { shanghaiTime } from '../../../domain/month.ts';
+import { OBSTACLE_WORDS, OBSTACLES, type ObstacleCode } from '../../../domain/obstacles/obstacles.ts';
+import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../../../domain/payments/account-gaps.ts';
 import { rowsOfBatch } from '../../../domain/payments/lists/batch-rows.ts';
 import { writeForm } from '../../../files/write/form.ts';
 import { isListBeforeHold } from '../../../store/installation/payment-holds.ts';
@@ -18,11 +21,14 @@ import {
   listTransfers,
   takeTemplateIfLive,
 } from '../../../store/payments/lists/batches.ts';
+import { findAccountChanges } from '../../../store/payments/orders/kept-accounts.ts';
 import type { Store, Transaction } from '../../../store/transaction.ts';
 import { requireNoHold } from '../hold/require-no-hold.ts';
 import { refuse } from '../refusals.ts';
 import { auditBatch, lockBatches } from './change-batch.ts';
 import { batchWithdrawn } from './sent-to-bank.ts';
+
+const NAMED_STATIONS_MAX = 20;
 
 interface BatchDownload {
   readonly paymentOrderId: string;
@@ -33,7 +39,7 @@ interface BatchDownload {
   readonly actor: string;
 }
 
-/** @throws RefusedError `BATCH_WITHDRAWN`, `NO_BANK_TEMPLATE`, `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, and those of a list */
+/** @throws RefusedError `BATCH_WITHDRAWN`, `NO_BANK_TEMPLATE`, `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED`, and those of a list */
 export function beginBatchDownload(
   store: Store,
   { paymentOrderId, batchNo, isAgain, actor }: BatchDownload,
@@ -72,16 +78,25 @@ export function beginBatchDownload(
 
 async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): Promise<void> {
   const warned: Batch[] = [];
-  const stopped = new Set<string>();
+  const stationsByReason = new Map<ObstacleCode | AccountChange, Set<string | null>>();
   // The download of a list from before a restore may be lost.
   const isOld = await isListBeforeHold(tx, batches[0]!.paymentOrderVersionId);
   for (const batch of batches) {
     const bills = await listBillsOfBatch(tx, batch);
-    if (isOld || batch.downloads > 0 || bills.some((bill) => bill.isAnswered || bill.hasOpenReport))
-      warned.push(batch);
-    for (const { stoppedStationNo } of bills) if (stoppedStationNo !== null) stopped.add(stoppedStationNo);
+    const hasReport = bills.some((bill) => bill.isAnswered || bill.obstacles.includes('UNMATCHED_RESULT'));
+    if (isOld || batch.downloads > 0 || hasReport) warned.push(batch);
+    // The file pays the accounts that the order has kept, even if others have replaced them since.
+    const changes = await findAccountChanges(
+      tx,
+      bills.map((bill) => bill.orderBillId),
+    );
+    for (const { orderBillId, obstacles, platformStationNo } of bills) {
+      const reasons = obstacles.filter((code) => OBSTACLES[code].warnsDownload);
+      for (const reason of [...reasons, changes.get(orderBillId) ?? []].flat())
+        stationsByReason.set(reason, (stationsByReason.get(reason) ?? new Set()).add(platformStationNo));
+    }
   }
-  if (warned.length + stopped.size === 0) return;
+  if (warned.length + stationsByReason.size === 0) return;
   const causes = warned.map(({ batchNo, downloadedBy, downloadTime }) => {
     if (downloadTime === null && isOld)
       return {
@@ -101,10 +116,16 @@ async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): P
   });
   if (warned.length > 0)
     causes.push({ en: 'If the bank gets a payment twice, it pays twice. ', zh: '再次提交银行会重复付款。' });
-  if (stopped.size > 0)
+  for (const [reason, stations] of stationsByReason) {
+    const { en, zh } = { ...OBSTACLE_WORDS, ...ACCOUNT_NOTICE_WORDS }[reason];
+    const named = [...stations].slice(0, NAMED_STATIONS_MAX);
+    const more = stations.size > named.length ? ` … (${stations.size})` : '';
+    causes.push({ en: `${en}: ${named.join(', ')}${more}. `, zh: `${zh}：${named.join('、')}${more}。` });
+  }
+  if (stationsByReason.size > 0)
     causes.push({
-      en: `The file still pays stations that have a payment stop: ${[...stopped].join(', ')}. To keep their money back, withdraw the batch.`,
-      zh: `文件仍包含已止付的电站：${[...stopped].join('、')}。如需拦下，请撤回该批次。`,
+      en: 'The file still pays these stations. To keep their money back, withdraw the batch.',
+      zh: '文件仍包含这些电站。如需拦下，请撤销该批次。',
     });
   const detail = {
     en: causes
@@ -113,7 +134,8 @@ async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): P
       .trim(),
     zh: causes.map(({ zh }) => zh).join(''),
   };
-  throw refuse(warned.length > 0 ? 'MAY_BE_AT_BANK' : 'PAYMENT_STOPPED', detail, {
+  const blocked = stationsByReason.has('PAYMENT_STOPPED') ? 'PAYMENT_STOPPED' : 'BILLS_BLOCKED';
+  throw refuse(warned.length > 0 ? 'MAY_BE_AT_BANK' : blocked, detail, {
     confirmWith: 'again=true',
   });
 }

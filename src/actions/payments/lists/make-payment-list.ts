@@ -200,18 +200,18 @@ async function sortBills(
   const ids = locked.map((bill) => bill.orderBillId);
   const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
   await lockGuardsOfBills(tx, locked);
-  const { stopped, passedProposals } = await judgeAgain(tx, order, locked);
+  const { failed, passedProposals } = await judgeAgain(tx, order, locked);
   const changes = await findChangedAccounts(tx, order, locked);
   const unchanged = locked.filter((bill) => !changes.has(bill.orderBillId));
   const late = Map.groupBy(
     await findLateConcerns(tx, order, version, unchanged, passedProposals),
     (one) => one.orderBillId,
   );
-  const failsProposalCheck = ({ partnerBillId, orderBillId }: BillToList) =>
-    stopped.has(partnerBillId) || changes.has(orderBillId) || late.has(orderBillId);
+  const isLeftOff = ({ partnerBillId, orderBillId }: BillToList) =>
+    failed.has(partnerBillId) || changes.has(orderBillId) || late.has(orderBillId);
   const { toPay = [], others = [] } = Object.groupBy(
     locked.filter((bill) => !excluded.has(bill.orderBillId)),
-    (bill) => (Number(bill.isToPay) === 1 && !failsProposalCheck(bill) ? 'toPay' : 'others'),
+    (bill) => (Number(bill.isAsOrdered) === 1 && !isLeftOff(bill) ? 'toPay' : 'others'),
   );
   const leftOffNow = [...(await readHistories(tx, others))]
     .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
@@ -230,9 +230,9 @@ async function judgeAgain(
   tx: Transaction,
   order: OrderRow,
   bills: readonly BillToList[],
-): Promise<Record<'stopped' | 'passedProposals', Set<string>>> {
+): Promise<Record<'failed' | 'passedProposals', Set<string>>> {
   const terms = await findPartnerTerms(tx, order.partnerOrgId);
-  if (terms?.cycleMonth == null) return { stopped: new Set(), passedProposals: new Set() };
+  if (terms?.cycleMonth == null) return { failed: new Set(), passedProposals: new Set() };
   const judged = await checkStations(
     tx,
     terms,
@@ -250,7 +250,7 @@ async function judgeAgain(
   const passed = bills.filter(
     (bill) => !isToLeave(bill) && judged.get(bill.partnerBillId)!.paymentBasis === 'PROPOSAL',
   );
-  return { stopped: idsOf(bills.filter(isToLeave)), passedProposals: idsOf(passed) };
+  return { failed: idsOf(bills.filter(isToLeave)), passedProposals: idsOf(passed) };
 }
 
 /** The audit has approved the accounts that the order has kept. A bill is paid with those, or not at all (PYT-4). */

@@ -9,6 +9,7 @@
  * Protected by: the version's row, then the guards of the platform stations.
  */
 
+import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import {
   isTemporaryReason,
   judgeReservation,
@@ -91,7 +92,7 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   // Throws BusyError while another version of the order has an unfinished release. The task then runs again later.
   if (isRevision) await postponeWhileReleasing(tx, version);
   const needsAccounts = (await findPartner(tx, partnerOrgId))?.paysToPayees === true;
-  const bills = await listReservableBills(tx, session.id, stations, needsAccounts);
+  const bills = await listReservableBills(tx, session.id, stations);
   // `judgeReservation` works out each amount again from the bill itself, because its snapshot may be out of date.
   const checked = await checkBills(tx, submit, bills);
   failIfBillSelectedByIdIsRefused(checked);
@@ -136,8 +137,8 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
 }
 
 /**
- * Decides for each bill whether it can be reserved, and with which amount. `paidToOther`: another partner was paid for
- * this station and month. `underWay`: unfinished work may still change the bill.
+ * Decides for each bill whether it can be reserved, and with which amount.
+ * `underWay`: unfinished work may still change the bill.
  * @throws BusyError, which postpones the task
  */
 async function checkBills(
@@ -164,13 +165,9 @@ async function checkBills(
       {
         basis: basisOf(bill, paid[at]!, judged.get(bill.partnerBillId)),
         paymentEnabled: terms?.paymentFlow === 'ENABLED',
-        paidToOther: Number(bill.paidToOther) === 1,
-        isOutsideMapping: Number(bill.outsideMapping) === 1,
-        hasPaymentStop: Number(bill.stopped) === 1,
-        hasOpenResult: Number(bill.openResult) === 1,
+        obstacles: readObstacles(bill.obstacles),
         underWay: underWay.has(bill.partnerBillId) || judged.get(bill.partnerBillId)?.hasOldBasis === true,
         lock: lockOf(bill),
-        accountGap: bill.accountGap,
       },
       { paymentOrderId, publishedVersion },
     );

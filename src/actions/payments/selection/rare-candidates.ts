@@ -3,11 +3,6 @@
  * test a whole month. The totals of a large selection therefore name these bills (PAY-18).
  */
 import { isNothingDue } from '../../../domain/ledger/payment-status.ts';
-import {
-  codeOfReason,
-  type ReasonAgainst,
-  reasonAgainst,
-} from '../../../domain/payments/selection/reservation.ts';
 import type { Db } from '../../../store/db.ts';
 import type { BillsOfFilter, SelectingSession } from '../../../store/payments/selection/selectable-bills.ts';
 import {
@@ -29,7 +24,7 @@ export async function findRareCandidates(
 ): Promise<RareCandidates> {
   const idsOf = async (selectable: boolean) => {
     const bills = groups
-      .filter((group) => !isNothingDue(group.paymentStatus) && (reasonOf(group) === null) === selectable)
+      .filter((group) => !isNothingDue(group.paymentStatus) && (group.obstacles === '') === selectable)
       .reduce((sum, group) => sum + Number(group.bills), 0);
     if (bills > RARE_MAX) return null;
     const ids =
@@ -37,20 +32,4 @@ export async function findRareCandidates(
     return ids.length > RARE_MAX ? null : ids;
   };
   return { selectable: await idsOf(true), blocked: await idsOf(false) };
-}
-
-/**
- * `reasonAgainst` compares the order that has locked a bill with the session's own order. The query has done that
- * already: `inAnotherOrder` is 1 only for a lock that is not the session's own. So placeholders stand for both orders.
- */
-const ANOTHER_ORDER = 'another order';
-const NO_OWN_ORDER = null;
-
-export function reasonOf({
-  inAnotherOrder,
-  ...bill
-}: Omit<CandidateGroup, 'bills' | 'chosenBills' | 'payable' | 'rent' | 'rest'>): ReasonAgainst | null {
-  const lock = { lockOrderId: Number(inAnotherOrder) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
-  const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
-  return reason === null ? null : codeOfReason(reason);
 }

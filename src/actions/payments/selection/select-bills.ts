@@ -6,9 +6,10 @@
  * that the revised order has locked.
  */
 
+import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import { takesSelection } from '../../../domain/payments/orders/payment-submit.ts';
 import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
-import { reasonAgainst } from '../../../domain/payments/selection/reservation.ts';
+import { lockedBy, reasonAgainst } from '../../../domain/payments/selection/reservation.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
@@ -205,13 +206,15 @@ async function selectByIds(
   // `BigInt` removes leading zeros, so that the ids equal those from the database.
   const distinct = [...new Set(ids.map((id) => String(BigInt(id))))];
   const found = new Map(
-    (await listNamedBills(tx, selecting.partnerOrgId, distinct)).map((bill) => [bill.partnerBillId, bill]),
+    (await listNamedBills(tx, selecting, distinct)).map((bill) => [bill.partnerBillId, bill]),
   );
   for (const bill of found.values()) requireSessionMonth(session, bill.billYearMonth);
   await requireSessionCompanies(tx, session, [...found.values()]);
   const faults = distinct.flatMap((partnerBillId) => {
-    const reason = reasonAgainst(found.get(partnerBillId), selecting.ownLocks);
-    return reason === null ? [] : [{ partnerBillId, reason }];
+    const bill = found.get(partnerBillId);
+    const reason = bill === undefined ? 'NO_SNAPSHOT' : reasonAgainst(readObstacles(bill.obstacles));
+    if (reason === null) return [];
+    return { partnerBillId, reason: reason === 'LOCKED_BY_ORDER' ? lockedBy(bill!.lockOrderId) : reason };
   });
   if (faults.length > 0) {
     const detail = {

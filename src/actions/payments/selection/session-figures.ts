@@ -189,8 +189,9 @@ export async function readRareCandidates(
     : null;
 }
 
+/** Release 0.3.0 stores groups of another form, under the subject `CANDIDATES`. */
 function candidatesKey(sessionId: string, { months }: BillsOfFilter) {
-  return { sessionId, subject: `CANDIDATES ${months.length === 1 ? months[0] : 'ALL'}` };
+  return { sessionId, subject: `OBSTACLES ${months.length === 1 ? months[0] : 'ALL'}` };
 }
 
 /**

@@ -1,8 +1,10 @@
 /** Lists the bills of a version of a payment order. */
+
 import { z } from 'zod';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { basisOfMonth } from '../../../domain/ledger/payment-terms.ts';
+import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import { ACCOUNT_NOTICE_WORDS } from '../../../domain/payments/account-gaps.ts';
 import { CONCERN_REASONS } from '../../../domain/payments/audit/concern.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
@@ -19,6 +21,7 @@ import { filter } from '../../filters.ts';
 import { column, STATION } from '../../headings.ts';
 import { VERIFIED_DESPITE_COLUMNS, verifiedDespite } from '../../ledger/bill-details.ts';
 import { lockStatus, PROPOSAL_APPROVAL_COLUMNS, verdictMarks } from '../../ledger/fields.ts';
+import { obstacle } from '../../ledger/state-fields.ts';
 import { pageOf, readIdCursor } from '../../list-parameters.ts';
 import { type Answer, list } from '../../route.ts';
 import { LOCK_STATUS_COLUMN, PAID_TIME_COLUMN, RELEASE_REASON_COLUMN } from '../columns.ts';
@@ -58,6 +61,9 @@ const orderBill = namedSchema(
       description: 'Why the bank could not pay it, if its payment failed and a reason was given.',
     }),
     paidAmount: money,
+    obstacles: z
+      .array(obstacle)
+      .meta({ description: 'What has arisen for the bill while this order has it.' }),
   }),
 );
 
@@ -171,7 +177,8 @@ function orderBillView({
   return {
     ...bill,
     kept: bill.kept === 1,
-    paymentStopped: Number(bill.paymentStopped) === 1,
+    paymentStopped: readObstacles(bill.obstacles).includes('PAYMENT_STOPPED'),
+    obstacles: bill.lockStatus === 'RELEASED' ? [] : readObstacles(bill.obstacles),
     paymentResult: isPaid ? 'PAID' : resultIfUnpaid,
     paidTime: isPaid ? instantOrNull(paidTime) : null,
   };

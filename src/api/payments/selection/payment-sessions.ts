@@ -153,7 +153,7 @@ const listRoute = list('GET /payment-sessions', {
 
 const payableMonthsRoute = show('GET /partners/{partnerOrgId}/payable-months', {
   id: 'showPayableMonths',
-  summary: 'Show the months in which a partner has payable bills that are in no payment order',
+  summary: 'Show the months in which a partner has bills that a new order would take',
   ids: { partnerOrgId: noSuchPartner },
   filters: { projectCompanyIds: filter.ids('Only bills of these project companies.', COMPANIES_MAX) },
   answer: namedSchema('PayableMonths', z.strictObject({ months: z.array(month) })),

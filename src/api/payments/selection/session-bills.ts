@@ -5,9 +5,9 @@
  * `reason` says why it cannot be selected, and is null if it can. `heldBy` is the payment order that has locked a bill.
  * "Chosen" means selected; "dropped" means selected, but left out by the last submit.
  */
+
 import { z } from 'zod';
 import { noSuchSession } from '../../../actions/payments/refusals.ts';
-import { reasonOf } from '../../../actions/payments/selection/rare-candidates.ts';
 import { getSelectingSession } from '../../../actions/payments/selection/select-bills.ts';
 import {
   readCandidateFigures,
@@ -17,8 +17,13 @@ import { isId } from '../../../domain/ids.ts';
 import { isNothingDue } from '../../../domain/ledger/payment-status.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { isMonth } from '../../../domain/month.ts';
+import { OBSTACLE_CODES, readObstacles, stateFieldsOf } from '../../../domain/obstacles/obstacles.ts';
 import { REASON_AGAINST_WORDS } from '../../../domain/payments/payment-words.ts';
-import { codeOfReason, REASONS_AGAINST } from '../../../domain/payments/selection/reservation.ts';
+import {
+  codeOfReason,
+  REASONS_AGAINST,
+  reasonAgainst,
+} from '../../../domain/payments/selection/reservation.ts';
 import { AS_RETURNED, malformed } from '../../../http/query.ts';
 import { readVerifiedDespite } from '../../../store/ledger/differing-verifications.ts';
 import { withHolder } from '../../../store/ledger/holders.ts';
@@ -34,6 +39,7 @@ import { type FilterValues, filter } from '../../filters.ts';
 import { amountColumn, STATION } from '../../headings.ts';
 import { VERIFIED_DESPITE_COLUMNS, verifiedDespite } from '../../ledger/bill-details.ts';
 import { billCursor, billPage } from '../../ledger/bill-filter.ts';
+import { obstacle, STATE_COLUMNS, STATE_WORDS, stateFields } from '../../ledger/state-fields.ts';
 import { requireStationList } from '../../refusals.ts';
 import { type Answer, list, show } from '../../route.ts';
 
@@ -85,6 +91,7 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       overpaidAtStation,
       verifiedDespite,
       heldBy: holder,
+      ...stateFields,
     }),
   ),
   pageName: 'PaymentCandidates',
@@ -100,8 +107,9 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       ...VERIFIED_DESPITE_COLUMNS,
       OVERPAID_COLUMN,
       amountColumn('proposal', 'Proposal', '拟付租金'),
+      ...STATE_COLUMNS,
     ],
-    words: { reason: REASON_AGAINST_WORDS },
+    words: { reason: REASON_AGAINST_WORDS, ...STATE_WORDS },
   },
   async read({ store }, { selectable, chosen, differing, nothingDue, wait, ...given }, page, { path }) {
     const session = await getSelectingSession(store, path.id);
@@ -135,6 +143,7 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       overpaidAtStation: overpaid.get(row.stationId) ?? null,
       verifiedDespite: despite.get(row.partnerBillId!) ?? null,
       heldBy: row.heldBy,
+      ...stateFieldsOf(row.obstacles),
     }));
     return { items, nextCursor: billCursor(next) };
   },
@@ -179,6 +188,10 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
       unfinishedBills: count.meta({
         description: 'Bills that are in neither list, because their processing has not ended or has failed.',
       }),
+      byObstacle: z.array(z.strictObject({ obstacle, ...billsAndAmount.shape })).meta({
+        description:
+          'The bills of `notPayable` and `nothingDue` by their first obstacle, with the same amounts.',
+      }),
     }),
   ),
   async read({ store, observer }, { path }, { wait, ...given }) {
@@ -207,6 +220,10 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
       known: figures.isKnown,
       // Bills that have no snapshot yet. The two counts are read at different moments, so 0 is the lower limit.
       unfinishedBills: Math.max(0, figures.partnerBills - totalOf(groups, 'rent').bills),
+      byObstacle: OBSTACLE_CODES.flatMap((obstacle) => {
+        const some = groups.filter((group) => readObstacles(group.obstacles)[0] === obstacle);
+        return some.length === 0 ? [] : { obstacle, ...totalOf(some, 'rest') };
+      }),
     };
   },
 });
@@ -290,6 +307,8 @@ function filterOf(
     stationSelection,
   };
 }
+
+const reasonOf = (row: { readonly obstacles: string }) => reasonAgainst(readObstacles(row.obstacles));
 
 /** Of the bills that cannot be selected, the most frequent reason first. */
 function totalsByReason(groups: readonly CandidateGroup[], money: 'rent' | 'rest') {

@@ -6,6 +6,7 @@
 import { isPayableStatus } from '../../ledger/payment-status.ts';
 import { needsApproval, type ProposalResult } from '../../ledger/proposal-check.ts';
 import { type Amount, amount, maxOfZeroAnd, moneyText } from '../../money.ts';
+import { OBSTACLES, type ObstacleCode } from '../../obstacles/obstacles.ts';
 import type { Text } from '../../text.ts';
 
 export const SETTLEMENT_KINDS = ['REFUNDED', 'OFFSET', 'WRITTEN_OFF'] as const;
@@ -42,10 +43,8 @@ export interface SettlingBill {
   /** The owner of the bill's month, and the one whom its last order has paid; without an order, the same (HIS-1). */
   readonly ownerId: string;
   readonly paidOwnerId: string;
-  /** Whether the station's mapping has the bill's month (NUM-7). */
-  readonly isMapped: boolean;
-  readonly isPaidToOther: boolean;
-  readonly hasOpenResult: boolean;
+  /** The obstacles that the look-ups have found. */
+  readonly obstacles: readonly ObstacleCode[];
   /** The number of the payment order that has locked the month. */
   readonly lockedBy: string | null;
 }
@@ -88,7 +87,7 @@ export function refuseSettlement(
   step: SettlementStep,
 ): SettlementRefusal | null {
   const month = overpaid.billYearMonth;
-  if (overpaid.hasOpenResult) return resultWaits(month);
+  if (overpaid.obstacles.includes('UNMATCHED_RESULT')) return resultWaits(month);
   const open = moneyText(settleableOf(overpaid, step));
   if (amount(asked).greaterThan(open))
     return refusal(
@@ -135,18 +134,13 @@ export function obstacleToOffset(overpaid: SettlingBill, target: SettlingBill): 
       `The bill for ${month} is not payable. Verify it first, or choose another month.`,
       `${month} 账期的账单当前不可付款。请先校核，或选择其他账期。`,
     );
-  if (!target.isMapped)
-    return refusal(
-      'MONTH_NOT_MAPPED',
-      `The station does not belong to this partner in ${month}. Choose another month.`,
-      `该电站在 ${month} 账期不属于此合作方。请选择其他账期。`,
-    );
-  if (target.hasOpenResult) return resultWaits(month);
-  if (!target.isPaidToOther) return null;
+  const obstacle = target.obstacles.find((code) => !OBSTACLES[code].allowsOffset);
+  if (obstacle === undefined) return null;
+  const { en, zh } = OBSTACLES[obstacle].words;
   return refusal(
-    'MONTH_PAID_TO_OTHER_PARTNER',
-    `Another partner was paid for ${month} of this station.`,
-    `该电站 ${month} 账期已向其他合作方付款。`,
+    obstacle,
+    `Nothing can be offset against ${month}. ${en}.`,
+    `不能抵减 ${month} 账期：${zh}。`,
   );
 }
 

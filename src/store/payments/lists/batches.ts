@@ -1,4 +1,5 @@
 /** Statements on batches and their transfers (TRF-1 to TRF-6). Every write needs the row of the order. */
+import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import type { OpenTransfer } from '../../../domain/payments/lists/batch-rows.ts';
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
@@ -6,6 +7,7 @@ import { OrderBill } from '../../entities/payment.ts';
 import { PaymentBatch, PaymentTransfer } from '../../entities/payment-batch.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import { openNumber } from '../../payees/account-numbers.ts';
 import type { SecretKey } from '../../secret-box.ts';
 import {
@@ -19,8 +21,6 @@ import {
   type Statement,
   sql,
 } from '../../statement.ts';
-import { hasOpenResult } from '../results/open-results.ts';
-import { hasPaymentStop } from '../selection/payment-stops.ts';
 import { templateIdOf } from './bank-templates.ts';
 
 const account = alias(BankAccount, 'account');
@@ -108,28 +108,22 @@ export async function listTransfers(
   }));
 }
 
-/** `isAnswered`: a result is or was booked. `hasOpenReport`: a report about its month waits, in any order. */
-export async function listBillsOfBatch(
-  db: Db,
-  key: BatchKey,
-): Promise<
-  { orderBillId: string; isAnswered: boolean; hasOpenReport: boolean; stoppedStationNo: string | null }[]
-> {
+/** `isAnswered`: a result is or was booked. */
+export async function listBillsOfBatch(db: Db, key: BatchKey) {
   const rows = await db.many(
-    sql`SELECT ${pick(line, 'orderBillId')},
+    sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo')},
                (SELECT COUNT(${report.bookedEventId}) FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
                  WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
-               ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })} ${AS.numeric('openReports')},
-               IF(${hasPaymentStop(bill.platformStationId)}, ${line.platformStationNo}, NULL) ${AS.textOrNull('stoppedStationNo')}
+               ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill))} ${AS.text('obstacles')}
           FROM ${transfer} FORCE INDEX (PRIMARY)
           STRAIGHT_JOIN ${line} FORCE INDEX (idx_list_line_transfer) ON ${line.transferReference} = ${transfer.reference}
           STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId}
          WHERE ${isOf(transfer, key)}`,
   );
-  return rows.map(({ booked, openReports, ...row }) => ({
+  return rows.map(({ booked, obstacles, ...row }) => ({
     ...row,
     isAnswered: Number(booked) > 0,
-    hasOpenReport: Number(openReports) > 0,
+    obstacles: readObstacles(obstacles),
   }));
 }
 

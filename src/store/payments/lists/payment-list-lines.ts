@@ -7,13 +7,8 @@ import { PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
-import {
-  ITS_COMPANY,
-  isOutsideItsMapping,
-  itsHousehold,
-  itsStationNumbersIn,
-  joinByPlatformStation,
-} from '../../lists/names.ts';
+import { ITS_COMPANY, itsHousehold, itsStationNumbersIn, joinByPlatformStation } from '../../lists/names.ts';
+import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import {
   AS,
   alias,
@@ -27,7 +22,7 @@ import {
 } from '../../statement.ts';
 import { joinKeptNames, keptNames, keptOr } from '../orders/order-bill-names.ts';
 import { LIVE_LOCK_KEY } from '../orders/reservations.ts';
-import { hasOpenResult } from '../results/open-results.ts';
+import { STATUS_OF_SNAPSHOT, snapshot } from '../selection/selectable-bills.ts';
 import type { ListCursor } from './sent-orders.ts';
 
 const bill = alias(OrderBill, 'o');
@@ -66,11 +61,14 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
   COALESCE(${keptNames.projectCompanyId}, ${ITS_COMPANY.id}, 0) ${AS.text('projectCompanyId')},
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
   ${pick(bill, 'partnerBillId')}, ${pick(keptNames, 'payeeId', 'payingAccountId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
-  (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK}
-   AND NOT ${isOutsideItsMapping(bill.billYearMonth)}
-   AND NOT ${hasOpenResult({ station: bill.platformStationId, month: bill.billYearMonth })}) ${AS.numeric('isToPay')}`;
+  (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK})
+  ${AS.numeric('isAsOrdered')}, ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill))} ${AS.text('obstacles')},
+  (SELECT ${STATUS_OF_SNAPSHOT} FROM ${snapshot} FORCE INDEX (uk_bill_snapshot)
+    WHERE ${snapshot.partnerOrgId} = ${bill.partnerOrgId} AND ${snapshot.platformStationId} = ${bill.platformStationId}
+      AND ${snapshot.billYearMonth} = ${bill.billYearMonth} AND ${snapshot.partnerBillId} = ${bill.partnerBillId})
+  ${AS.textOrNull('paymentStatus')}`;
 
-/** `isToPay` is 1 if the version still locks the bill, it has no result, booked or waiting (RES-3), and nothing holds it. */
+/** `isAsOrdered` is 1 if the version still locks the bill, it has no result, and its amount can still be right. */
 export type BillToList = RowOf<typeof BILL_COLUMNS>;
 
 /** The next bills of the version, by station and month. A station with a payee is never cut, so they may exceed the limit. */

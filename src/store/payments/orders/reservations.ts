@@ -5,7 +5,6 @@
  * order's published version holds the lock already. `dataVersion` is the number of a version within its order.
  */
 
-import type { AccountGap } from '../../../domain/payments/account-gaps.ts';
 import { liveLockKey } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../db.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
@@ -13,6 +12,7 @@ import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
 import { forgetCarriedBooks } from '../../ledger/carried-books.ts';
+import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import {
   AS,
   alias,
@@ -28,13 +28,8 @@ import {
   sql,
   tableName,
 } from '../../statement.ts';
-import { isOutsideMapping } from '../../stations/mapped-months.ts';
 import { textInSql } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
-import { hasOpenResult } from '../results/open-results.ts';
-import { asAccountGap, gapOfAccounts } from '../selection/account-gaps.ts';
-import { isPaidToOther } from '../selection/double-payments.ts';
-import { hasPaymentStop } from '../selection/payment-stops.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
 const account = outerAlias(PartnerAccount, 'a');
@@ -53,15 +48,7 @@ const nextBills = picked(SelectionSessionBill);
  * - `diffId` is null if the bill no longer exists, or has no difference any more.
  * - The lock is the live one on the station's month. Its values are null if the month is free.
  */
-export type ReservableBill = RowOf<typeof RESERVABLE_COLUMNS> & { readonly accountGap: AccountGap | null };
-
-/** 1 if another partner was paid for the month and no approval covers this bill (PAY-8). */
-const PAID_TO_OTHER = isPaidToOther({
-  partner: partnerBill.partnerOrgId,
-  station: selected.platformStationId,
-  month: selected.billYearMonth,
-  bill: selected.partnerBillId,
-});
+export type ReservableBill = RowOf<typeof RESERVABLE_COLUMNS>;
 
 /**
  * The next stations with selected bills, in ascending order. All bills of a station are taken together, so that its
@@ -89,25 +76,16 @@ const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMo
   ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
   ${pick(difference, 'preRentCheckResult')}, ${billLock.id.as('lockId')},
   ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
-  ${hasOpenResult({ station: selected.platformStationId, month: selected.billYearMonth })} ${AS.numeric('openResult')},
-  ${isOutsideMapping(partnerBill.partnerOrgId, selected.platformStationId, selected.billYearMonth)}
-  ${AS.numeric('outsideMapping')}, ${hasPaymentStop(selected.platformStationId)} ${AS.numeric('stopped')},
-  ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}`;
+  ${lookUpObstacles(columnsOf(partnerBill.partnerOrgId, selected))} ${AS.text('obstacles')}`;
 
 export async function listReservableBills(
   db: Db,
   sessionId: string,
   stationIds: readonly string[],
-  needsAccounts = false,
 ): Promise<ReservableBill[]> {
   if (stationIds.length === 0) return [];
-  const place = {
-    partner: partnerBill.partnerOrgId,
-    station: selected.platformStationId,
-    month: selected.billYearMonth,
-  };
   return db.many(
-    sql`SELECT ${RESERVABLE_COLUMNS}, ${asAccountGap(needsAccounts ? gapOfAccounts(place) : sql`NULL`)}
+    sql`SELECT ${RESERVABLE_COLUMNS}
        FROM ${selected} FORCE INDEX (PRIMARY)
        LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY)
          ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0

@@ -1,6 +1,7 @@
 /** Reads bills with everything that decides about a settlement. This stays true while their station's guard is locked. */
 
 import { RESULTS_NEEDING_APPROVAL } from '../../../domain/ledger/proposal-check.ts';
+import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import type { SettlingBill } from '../../../domain/payments/overpayments/overpayment.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
@@ -10,13 +11,11 @@ import { PaymentFact } from '../../entities/payment-result.ts';
 import { PushedRow } from '../../entities/push.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { householdOf } from '../../lists/names.ts';
+import { lookUpObstacles } from '../../obstacles/look-ups.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
-import { isActiveIn } from '../../stations/mapped-months.ts';
 import { formerNameOf, ownerIdOf } from '../../stations/periods.ts';
 import { lockingOrderNo } from '../locks/bill-locks.ts';
-import { hasOpenResult } from '../results/open-results.ts';
 import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
-import { isPaidToOther } from '../selection/double-payments.ts';
 import { pendingSettlementsOf } from './settlements.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -88,9 +87,7 @@ async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> 
                ${lastPaid(names.householdName)} ${AS.textOrNull('paidName')},
                CAST(${OWNER} AS CHAR) ${AS.text('ownerId')},
                CAST(COALESCE(${lastPaid(names.ownerId)}, ${OWNER}) AS CHAR) ${AS.text('paidOwnerId')},
-               ${isActiveIn(mapping, MONTH.month)} ${AS.numeric('isMapped')},
-               ${isPaidToOther(MONTH)} ${AS.numeric('isPaidToOther')},
-               ${hasOpenResult(MONTH)} ${AS.numeric('hasOpenResult')},
+               ${lookUpObstacles(MONTH)} ${AS.text('obstacles')},
                ${lockingOrderNo(MONTH)} ${AS.textOrNull('lockedBy')}
           FROM ${bill}
           STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
@@ -102,8 +99,6 @@ async function listWhere(db: Db, condition: Statement): Promise<SettlingBill[]> 
   return rows.map(({ paidName, householdName, ...row }) => ({
     ...row,
     wasPaidUnderOtherName: paidName !== null && paidName !== householdName,
-    isMapped: Number(row.isMapped) === 1,
-    isPaidToOther: Number(row.isPaidToOther) === 1,
-    hasOpenResult: Number(row.hasOpenResult) === 1,
+    obstacles: readObstacles(row.obstacles),
   }));
 }

@@ -1,14 +1,15 @@
 /** Finds the months in which a partner has something to pay (PAY-20). */
+
 import { PAYABLE_STATUSES, type PaymentStatus } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
 import { PARTNER_BILLS } from '../../ledger/bills.ts';
-import { isInOrder } from '../../ledger/in-order-or-failed.ts';
+import { obstaclesOfBill } from '../../obstacles/bill-obstacles.ts';
 import { type Statement, sql } from '../../statement.ts';
 
 const { table: bill, ofCompany } = PARTNER_BILLS;
 
 /**
- * The months with a payable bill that is in no order, oldest first.
+ * The months with a bill that has no obstacle, oldest first.
  * @param projectCompanyIds null: of all companies
  */
 export async function listPayableMonths(
@@ -29,12 +30,12 @@ export async function listPayableMonths(
   return [...months].sort();
 }
 
-/** Stops at the month's first bill that is in no order, whereas DISTINCT would read all payable bills. */
+/** Stops at the month's first such bill, whereas DISTINCT would read all payable bills. */
 async function findNextMonth(db: Db, isWanted: Statement, status: PaymentStatus, afterMonth: string) {
   const next = await db.maybeOne(
     sql`SELECT ${bill.billYearMonth.as('month')} FROM ${bill} FORCE INDEX (idx_partner_bill_status)
          WHERE ${bill.paymentStatus} = ${status} AND ${isWanted}
-           AND ${bill.billYearMonth} > ${afterMonth} AND NOT ${isInOrder(bill.id)}
+           AND ${bill.billYearMonth} > ${afterMonth} AND ${obstaclesOfBill(bill, 'UP_TO_ORDER')} = ''
          ORDER BY ${bill.billYearMonth} LIMIT 1`,
   );
   return next?.month ?? null;

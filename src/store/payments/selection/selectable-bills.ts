@@ -7,16 +7,12 @@ import { PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { BillSnapshot } from '../../entities/difference.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
-import { BillLock } from '../../entities/payment.ts';
 import { wanted, wantedStations } from '../../ledger/bill-page.ts';
+import { isMonthInOrder, type OwnLocks } from '../../ledger/in-order-or-failed.ts';
+import { type Extent, obstaclesFrom } from '../../obstacles/bill-obstacles.ts';
+import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import { alias, type Statement, sql } from '../../statement.ts';
-import { isOutsideMapping } from '../../stations/mapped-months.ts';
 import { bookedCompanyIdOf } from '../../stations/periods.ts';
-import { isLive } from '../locks/bill-locks.ts';
-import { hasOpenResult } from '../results/open-results.ts';
-import { accountGapOf } from './account-gaps.ts';
-import { isPaidToOther } from './double-payments.ts';
-import { hasPaymentStop } from './payment-stops.ts';
 
 /** The session that selects bills. REVISE may also select what the order's published version holds (PAY-3). */
 export interface SelectingSession {
@@ -28,12 +24,6 @@ export interface SelectingSession {
   readonly projectCompanyIds?: readonly string[] | null | undefined;
 }
 
-/** The order that is revised, and the number of its published version. Its locks do not prevent a selection. */
-export interface OwnLocks {
-  readonly paymentOrderId: string;
-  readonly dataVersion: string;
-}
-
 /** Bills given by month and station, not one by one. */
 export interface BillsOfFilter {
   readonly months: readonly string[];
@@ -43,69 +33,29 @@ export interface BillsOfFilter {
 
 /** The snapshot to which the conditions refer. */
 export const snapshot = alias(BillSnapshot, 's');
-const liveLock = alias(BillLock, 'live_lock');
 const item = alias(StationSelectionItem, 'item');
 const chosenMapping = alias(StationMappingTable, 'chosen_mapping');
 const companyMapping = alias(StationMappingTable, 'company_mapping');
 
-/** Whether another partner was paid for this station and month, and no approval allows a second payment. */
-export const paidToOther = isPaidToOther({
-  partner: snapshot.partnerOrgId,
-  station: snapshot.platformStationId,
-  month: snapshot.billYearMonth,
-  bill: snapshot.partnerBillId,
-});
+/** A snapshot's verification and pre-rent check can be newer than its status, and then count instead. */
+export const STATUS_OF_SNAPSHOT = sql`CASE
+  WHEN ${snapshot.paymentStatus} NOT IN (${PAYABLE_STATUSES}) THEN ${snapshot.paymentStatus}
+  WHEN NOT (${snapshot.partnerQueryStatus} <=> 'VERIFIED') THEN COALESCE(${snapshot.partnerQueryStatus}, 'NOT_VERIFIED')
+  WHEN ${snapshot.deductionAmount} <= 0 OR ${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') THEN ${snapshot.paymentStatus}
+  WHEN ${snapshot.preRentCheckResult} IS NULL THEN 'PRE_RENT_NOT_CHECKED' ELSE 'PRE_RENT_FAILED' END`;
 
-/** Whether a payment result for this station and month waits for a person. */
-export const openResult = hasOpenResult({
-  station: snapshot.platformStationId,
-  month: snapshot.billYearMonth,
-});
-
-/** Whether the partner's mapping lacks this month. */
-export const outsideMapping = isOutsideMapping(
-  snapshot.partnerOrgId,
-  snapshot.platformStationId,
-  snapshot.billYearMonth,
-);
-
-export const paymentStopped = hasPaymentStop(snapshot.platformStationId);
-
-/** The bank account that the bill lacks, or null (PYT-2). */
-export function accountGap(partnerOrgId: string): Statement {
-  return accountGapOf({
-    partner: partnerOrgId,
-    station: snapshot.platformStationId,
-    month: snapshot.billYearMonth,
-  });
+export function obstaclesOfSnapshot(
+  { partnerOrgId, ownLocks }: Pick<SelectingSession, 'partnerOrgId' | 'ownLocks'>,
+  extent: Extent,
+): Statement {
+  const bill = columnsOf(sql`${partnerOrgId}`, snapshot);
+  const inOrder = isMonthInOrder(bill, 'THIS', ownLocks);
+  return obstaclesFrom({ status: STATUS_OF_SNAPSHOT, inOrder, lookedUp: lookUpObstacles(bill) }, extent);
 }
 
-/** Whether another order has a live lock on this month of the station, for any partner (DEC-12). */
-export function isInAnotherOrder(own: OwnLocks | null): Statement {
-  const notOwn =
-    own === null
-      ? sql``
-      : sql`AND NOT (${liveLock.paymentOrderId} = ${own.paymentOrderId}
-                     AND ${liveLock.dataVersion} = ${own.dataVersion})`;
-  return sql`(SELECT COUNT(*) > 0 FROM ${liveLock} FORCE INDEX (idx_bill_lock_station)
-    WHERE ${liveLock.platformStationId} = ${snapshot.platformStationId}
-      AND ${liveLock.billYearMonth} = ${snapshot.billYearMonth}
-      AND ${isLive(liveLock)} ${notOwn})`;
-}
-
-/**
- * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
- * is in its mapping's months, is not locked by another order, has no open result, was not paid to another partner,
- * lacks no account, and has no payment stop.
- * `IS TRUE` turns NULL into false.
- * `reasonAgainst` is the same rule for a single bill.
- */
-export function isSelectable({ partnerOrgId, ownLocks: own }: SelectingSession): Statement {
-  return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
-    AND (${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') OR ${snapshot.deductionAmount} <= 0)
-    AND ${openResult} = 0 AND ${outsideMapping} = 0 AND ${paymentStopped} = 0
-    AND ${snapshot.partnerBillId} IS NOT NULL AND ${isInAnotherOrder(own)} = 0 AND NOT (${paidToOther})
-    AND ${accountGap(partnerOrgId)} IS NULL) IS TRUE)`;
+/** A bill is selectable if it has no obstacle. `IS TRUE` turns NULL into false. */
+export function isSelectable(session: SelectingSession): Statement {
+  return sql`((${snapshot.partnerBillId} IS NOT NULL AND ${obstaclesOfSnapshot(session, 'UP_TO_ORDER')} = '') IS TRUE)`;
 }
 
 /** The condition that the snapshot's month belongs to one of the session's project companies (PAY-19). */

@@ -6,7 +6,7 @@
  * order that is being revised; they do not keep a bill from being selected.
  */
 
-import { NOTHING_DUE_STATUSES, PAYABLE_STATUSES } from '../../../domain/ledger/payment-status.ts';
+import { NOTHING_DUE_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
@@ -24,18 +24,12 @@ import { joinByPlatformStation } from '../../lists/names.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
 import { bookedCompanyIdOf } from '../../stations/periods.ts';
 import { isDifferingCandidate } from '../differing-bills.ts';
-import { asAccountGap } from './account-gaps.ts';
 import {
-  accountGap,
   type BillsOfFilter,
   candidatesOf,
-  isInAnotherOrder,
   isOfCompanies,
   isSelectable,
-  openResult,
-  outsideMapping,
-  paidToOther,
-  paymentStopped,
+  obstaclesOfSnapshot,
   type SelectingSession,
   snapshot,
 } from './selectable-bills.ts';
@@ -121,14 +115,9 @@ export async function listCandidates(
     rowsOf: (ids: readonly string[]) => sql`
       SELECT ${pick(snapshot, 'id', 'partnerOrgId', 'platformStationId')},
              ${pick(snapshot, 'billYearMonth', 'partnerBillId', 'partnerRent')},
-             ${pick(snapshot, 'paymentStatus', 'paidAmount', 'currentPayable')},
-             ${pick(snapshot, 'partnerQueryStatus', 'preRentCheckResult')},
-             ${snapshot.deductionAmount.as('deduction')}, ${namesToPayIn(snapshot.billYearMonth)}, ${holderColumns},
-             ${isInAnotherOrder(session.ownLocks)} ${AS.text('inAnotherOrder')}, ${paidToOther} ${AS.text('paidToOther')},
-             ${openResult} ${AS.text('openResult')}, ${outsideMapping} ${AS.text('outsideMapping')},
-             ${paymentStopped} ${AS.text('stopped')},
+             ${pick(snapshot, 'paidAmount', 'currentPayable')}, ${namesToPayIn(snapshot.billYearMonth)}, ${holderColumns},
+             ${obstaclesOfSnapshot(session, 'ALL')} ${AS.text('obstacles')},
              ${ifProposal(session.partnerOrgId, bill.preRent)} ${AS.textOrNull('proposal')},
-             ${asAccountGap(accountGap(session.partnerOrgId))},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
         FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
              ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
@@ -173,23 +162,16 @@ export async function listDueCandidateIds(
   return rows.map(({ id }) => id);
 }
 
-/** The sum of bills that are alike in everything that decides whether a bill can be selected. */
+/** The sum of the bills with the same status and obstacles. */
 export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 
-/** Groups by all columns but the sums. Those from `deduction` to `stopped` are 1 for yes and 0 for no. */
 export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOfFilter) {
-  const gapIfPayable = sql`IF(${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}), ${accountGap(session.partnerOrgId)}, NULL)`;
   return db.many(
-    sql`SELECT ${pick(snapshot, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
-               IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
-                 ${isInAnotherOrder(session.ownLocks)} ${AS.text('inAnotherOrder')},
-                 ${paidToOther} ${AS.text('paidToOther')}, ${openResult} ${AS.text('openResult')},
-               ${outsideMapping} ${AS.text('outsideMapping')}, ${paymentStopped} ${AS.text('stopped')},
+    sql`SELECT ${pick(snapshot, 'paymentStatus')}, ${obstaclesOfSnapshot(session, 'UP_TO_ORDER')} ${AS.text('obstacles')},
                COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
                SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')},
-               SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}, ${asAccountGap(gapIfPayable)}
-        ${candidatesOf(session, filter)}
-         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9, accountGap`,
+               SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}
+        ${candidatesOf(session, filter)} GROUP BY 1, 2`,
   );
 }
 

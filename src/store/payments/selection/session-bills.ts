@@ -8,12 +8,12 @@
  * something else: a pasted list of stations that serves as a filter.
  */
 
-import type { BillToSelect } from '../../../domain/payments/selection/reservation.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
 import { BillLock } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
+import type { OwnLocks } from '../../ledger/in-order-or-failed.ts';
 import {
   AS,
   alias,
@@ -25,19 +25,13 @@ import {
   tableName,
   where,
 } from '../../statement.ts';
-import { isActiveIn } from '../../stations/mapped-months.ts';
 import { isLive } from '../locks/bill-locks.ts';
-import { asAccountGap } from './account-gaps.ts';
 import {
-  accountGap,
   type BillsOfFilter,
   candidatesOf,
   isInSelection,
   isSelectable,
-  type OwnLocks,
-  openResult,
-  paidToOther,
-  paymentStopped,
+  obstaclesOfSnapshot,
   type SelectingSession,
   snapshot,
 } from './selectable-bills.ts';
@@ -152,27 +146,13 @@ export async function deselectNamed(
 }
 
 /** A bill named in a request, with its snapshot and the order that has locked its station and month. */
-export interface NamedBill
-  extends BillToSelect,
-    Picked<typeof snapshot, 'platformStationId' | 'billYearMonth'> {
-  readonly partnerBillId: string;
-}
+export type NamedBill = Awaited<ReturnType<typeof listNamedBills>>[number];
 
-export async function listNamedBills(
-  db: Db,
-  partnerOrgId: string,
-  partnerBillIds: readonly string[],
-): Promise<NamedBill[]> {
+export async function listNamedBills(db: Db, session: SelectingSession, partnerBillIds: readonly string[]) {
   if (partnerBillIds.length === 0) return [];
-  return db.many<NamedBill>(
-    sql`SELECT ${partnerBill.id.as('partnerBillId')},
-            ${pick(snapshot, 'platformStationId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
-            ${pick(snapshot, 'preRentCheckResult')}, ${snapshot.deductionAmount.as('deduction')},
-            ${lock.paymentOrderId.as('lockOrderId')},
-            ${lock.dataVersion.as('lockDataVersion')}, ${asAccountGap(accountGap(partnerOrgId))},
-            ${openResult} ${AS.numeric('openResult')}, ${paymentStopped} ${AS.numeric('stopped')},
-            NOT ${isActiveIn(mapping, snapshot.billYearMonth)} ${AS.numeric('outsideMapping')},
-            ${paidToOther} ${AS.numeric('paidToOther')}
+  return db.many(
+    sql`SELECT ${partnerBill.id.as('partnerBillId')}, ${pick(snapshot, 'platformStationId', 'billYearMonth')},
+            ${lock.paymentOrderId.as('lockOrderId')}, ${obstaclesOfSnapshot(session, 'UP_TO_ORDER')} ${AS.text('obstacles')}
        FROM ${partnerBill} FORCE INDEX (PRIMARY)
        STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
        STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
@@ -183,7 +163,7 @@ export async function listNamedBills(
         AND ${snapshot.platformStationId} = ${mapping.platformStationId}
         AND ${snapshot.billYearMonth} = ${partnerBill.billYearMonth} AND ${snapshot.partnerBillId} = ${partnerBill.id}
        LEFT JOIN ${LIVE_LOCK}
-      WHERE ${partnerBill.id} IN (${partnerBillIds}) AND ${partnerBill.partnerOrgId} = ${partnerOrgId}
+      WHERE ${partnerBill.id} IN (${partnerBillIds}) AND ${partnerBill.partnerOrgId} = ${session.partnerOrgId}
         AND ${partnerBill.delFlag} = 0
       ORDER BY ${partnerBill.id}`,
   );

@@ -1,0 +1,74 @@
+/** All obstacles of a bill, as one SQL expression that `readObstacles` reads, and the filters by them (OBS-1). */
+
+import { PAYABLE_STATUSES, PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
+import { isLookedUp, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
+import { ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
+import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import { StationMappingTable } from '../entities/partner.ts';
+import { isInOrder } from '../ledger/in-order-or-failed.ts';
+import { IS_TERM_IN_USE } from '../payments/selection/account-gaps.ts';
+import { alias, type Columns, type Statement, sql } from '../statement.ts';
+import { lookUpObstacles } from './look-ups.ts';
+
+const bill = alias(PartnerBill, 'obstacle_bill');
+const account = alias(PartnerAccount, 'obstacle_account');
+const mapping = alias(StationMappingTable, 'obstacle_mapping');
+
+/** The lists' index has these columns, so the rows of bills that are not payable stay unread. */
+type ListedBill = Columns<'id' | 'paymentStatus'>;
+
+/** `ALL`: also what has arisen for a bill since an order has locked it. Sums and filters need not look that up. */
+export type Extent = 'ALL' | 'UP_TO_ORDER';
+
+/** Puts the three kinds of conditions together. Most stored bills are paid, and need no look-up at all. */
+export function obstaclesFrom(
+  { status, inOrder, lookedUp }: Readonly<Record<'status' | 'inOrder' | 'lookedUp', Statement>>,
+  extent: Extent,
+): Statement {
+  const own = sql`IF(${status} IN (${PAYABLE_STATUSES}), ${lookedUp}, ${status})`;
+  return sql`CASE WHEN ${status} = 'PAID' THEN 'PAID'
+    WHEN ${inOrder} THEN CONCAT_WS(',', 'LOCKED_BY_ORDER', ${extent === 'ALL' ? sql`NULLIF(${own}, '')` : null})
+    ELSE ${own} END`;
+}
+
+export function obstaclesOfBill(of: ListedBill, extent: Extent, lookedUp = lookUpForBill(of)): Statement {
+  return obstaclesFrom({ status: of.paymentStatus, inOrder: isInOrder(of.id), lookedUp }, extent);
+}
+
+function lookUpForBill(of: ListedBill): Statement {
+  const found = lookUpObstacles({
+    partner: bill.partnerOrgId,
+    station: mapping.platformStationId,
+    month: bill.billYearMonth,
+    bill: bill.id,
+  });
+  return sql`COALESCE((SELECT ${found} FROM ${bill} FORCE INDEX (PRIMARY)
+    STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${bill.customerAccountId}
+    STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+       ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+    WHERE ${bill.id} = ${of.id} AND ${mapping.platformStationId} IS NOT NULL), 'MONTH_NOT_MAPPED')`;
+}
+
+/**
+ * Whether the bill's first obstacle is one of these. Only the look-ups that can change the answer are made.
+ * @param wanted null stands for a bill without an obstacle
+ */
+export function hasFirstObstacle(of: ListedBill, wanted: readonly (ObstacleCode | null)[]): Statement {
+  if (wanted.length === 0) return sql`FALSE`;
+  const looksUp = wanted.some((code) => code === null || isLookedUp(code));
+  const statuses = PAYMENT_STATUSES.filter(
+    (status) =>
+      wanted.some((code) => code === status || (code === 'LOCKED_BY_ORDER' && status !== 'PAID')) ||
+      (looksUp && PAYABLE_STATUSES.includes(status)),
+  );
+  const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? lookUpForBill(of) : sql`NULL`);
+  return sql`(${of.paymentStatus} IN (${statuses})
+    AND SUBSTRING_INDEX(${found}, ',', 1) IN (${wanted.map((code) => code ?? '')}))`;
+}
+
+/** The released filter `lacksAccount`, which also finds a bill whose first obstacle is another. */
+export function lacksAccount(of: ListedBill): Statement {
+  return sql`(${of.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${IS_TERM_IN_USE}
+    AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} REGEXP ${ACCOUNT_GAPS.join('|')}
+    AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} NOT LIKE '%MONTH_NOT_MAPPED%')`;
+}

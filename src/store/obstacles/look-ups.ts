@@ -1,0 +1,41 @@
+/** The conditions of the table of obstacles that other tables decide. Each stands with its own subject (OBS-1). */
+import { isLookedUp, type LookUpName, OBSTACLE_CODES, OBSTACLES } from '../../domain/obstacles/obstacles.ts';
+import { isMonthInOrder } from '../ledger/in-order-or-failed.ts';
+import { hasOpenResult } from '../payments/results/open-results.ts';
+import type { BillColumns } from '../payments/results/paid-amounts.ts';
+import { accountGapOf } from '../payments/selection/account-gaps.ts';
+import { isPaidToOther } from '../payments/selection/double-payments.ts';
+import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
+import { type Columns, joined, type Statement, sql } from '../statement.ts';
+import { isOutsideMapping } from '../stations/mapped-months.ts';
+
+/** A look-up is true or false. One that serves several obstacles gives the code instead, or NULL. */
+const LOOK_UPS: Readonly<Record<LookUpName, (bill: BillColumns) => Statement>> = {
+  inOrderOfOther: (bill) => isMonthInOrder(bill, 'OTHER'),
+  stop: ({ station }) => hasPaymentStop(station),
+  outsideMapping: ({ partner, station, month }) => isOutsideMapping(partner, station, month),
+  openReport: hasOpenResult,
+  paidToOther: isPaidToOther,
+  accounts: accountGapOf,
+};
+
+const CODES_BY_LOOK_UP = Map.groupBy(
+  OBSTACLE_CODES.filter(isLookedUp),
+  (code) => OBSTACLES[code].when as LookUpName,
+);
+
+/** The codes that the look-ups find for a bill, in the table's order and with commas between them; '' for none. */
+export function lookUpObstacles(bill: BillColumns): Statement {
+  const found = [...CODES_BY_LOOK_UP].map(([name, codes]) =>
+    codes.length === 1 ? sql`IF(${LOOK_UPS[name](bill)}, ${codes[0]!}, NULL)` : LOOK_UPS[name](bill),
+  );
+  return sql`CONCAT_WS(',', ${joined(found, ', ')})`;
+}
+
+/** For a row that names its bill, such as a snapshot or the bill of an order. */
+export function columnsOf(
+  partner: Statement,
+  row: Columns<'platformStationId' | 'billYearMonth' | 'partnerBillId'>,
+): BillColumns {
+  return { partner, station: row.platformStationId, month: row.billYearMonth, bill: row.partnerBillId };
+}
