@@ -257,7 +257,7 @@ function LeftOut({ action }: { action: BulkAction }) {
 type Item = BulkActionItems['items'][number];
 
 function Items({ action }: { action: BulkAction }) {
-  const { bulk: words, bills, filters: labels, paymentStatuses, differenceStatuses } = useTexts();
+  const { bulk: words, bills, filters: labels, proposals, differenceStatuses } = useTexts();
   const [filters, change] = useFilters(['state', 'stationSelection']);
   const { stationSelection } = filters;
   const listFilters = { state: filters.state as BulkItemState | undefined, stationSelection };
@@ -310,8 +310,7 @@ function Items({ action }: { action: BulkAction }) {
           {
             title: action.kind === 'RETRY' ? bills.rent : bills.rentOrProposal,
             align: 'right',
-            render: (_, item) =>
-              item.lacksProposal ? paymentStatuses.NO_PROPOSAL : <Amount value={item.amount} />,
+            render: (_, item) => (item.lacksProposal ? proposals.none : <Amount value={item.amount} />),
           },
           ...(action.kind === 'RETRY'
             ? []

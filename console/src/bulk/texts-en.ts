@@ -21,7 +21,6 @@ export const bulk: typeof zh.bulk = {
   states: wordsIn('en', BULK_STATE_WORDS),
   itemStates: wordsIn('en', ITEM_STATE_WORDS),
   lostVerifications: wordsIn('en', LOST_VERIFICATION_WORDS),
-  lostVerification: 'Verification lost',
   leftOutReason: (code: string) => OBSTACLE_WORDS[code]?.en ?? code,
   kind: 'Action',
   person: 'Person',

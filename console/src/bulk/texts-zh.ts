@@ -16,7 +16,6 @@ export const bulk = {
   states: wordsIn('zh', BULK_STATE_WORDS),
   itemStates: wordsIn('zh', ITEM_STATE_WORDS),
   lostVerifications: wordsIn('zh', LOST_VERIFICATION_WORDS),
-  lostVerification: '失去校核',
   leftOutReason: (code: string) => OBSTACLE_WORDS[code]?.zh ?? code,
   kind: '操作',
   person: '操作人',

@@ -133,7 +133,7 @@ function ManyBills({ bills }: { bills: readonly StoppedBill[] }) {
           { title: labels.station, dataIndex: 'household' },
           { title: labels.month, dataIndex: 'month' },
           { title: words.rest, align: 'right', render: (_, { check }) => <Amount value={check.rest} /> },
-          { title: labels.status, render: (_, { check }) => <ProposalResult check={check} /> },
+          { title: labels.reason, render: (_, { check }) => <ProposalResult check={check} /> },
         ]}
       />
     </section>

@@ -1,10 +1,15 @@
-/** The partners' bills, with their verification and payment status. */
+/** The partners' bills, each with its one state. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Alert, Button, Tag, Tooltip } from 'antd';
+import { Button, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
-import { PAYABLE_STATUSES } from '../../../src/domain/ledger/payment-status.ts';
-import type { ComparisonFilter } from '../../../src/domain/ledger/verification.ts';
-import { listPartnerBillsInfiniteOptions, type PartnerBill } from '../api/client.ts';
+import { showsReason } from '../../../src/domain/obstacles/bill-state.ts';
+import { OBSTACLE_CODES, stateOf } from '../../../src/domain/obstacles/obstacles.ts';
+import {
+  type ListPartnerBillsData,
+  listPartnerBillsInfiniteOptions,
+  type PartnerBill,
+} from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { ImportButton } from '../imports/import-button.tsx';
@@ -17,11 +22,9 @@ import { NoteCell } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
-import { HolderText } from '../payments/locks/holder-text.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
-import type { BillPart, LostVerification, PaymentStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { ApproveProposals, approvalNeededBy } from './approve-proposals.tsx';
@@ -30,34 +33,41 @@ import { PaymentState, stoppedBillsOf } from './payment-state.tsx';
 import { UndecidedNotice, useUndecidedBills, VerifyTogetherButton } from './undecided-bills.tsx';
 import { BillDifference, householdOf, takesVerdict, VerdictButton } from './verdict-button.tsx';
 
+/** Saved addresses may still have these. */
+const OLDER_FILTERS = ['part', 'paymentStatus', 'lacksAccount'] as const;
+
+type Query = NonNullable<ListPartnerBillsData['query']>;
+
 export function BillsPage() {
-  const { bills: words, bulk, parts, payments, filters: labels, verifications, paymentStatuses } = useTexts();
+  const { bills: words, bulk, payments, filters: labels, verifying, differences, proposals } = useTexts();
+  const { billStates, obstacles, verifications } = useTexts();
   const [filters, change] = useFilters([
     'partnerOrgId',
     'projectCompanyId',
     'billYearMonth',
-    'verification',
-    'paymentStatus',
-    'part',
-    'stationSelection',
-    'lostVerification',
+    'state',
+    'obstacle',
     'comparison',
+    'stationSelection',
     'platformStationId',
-    'lacksAccount',
+    'verification',
+    'lostVerification',
+    ...OLDER_FILTERS,
   ]);
-  const { verifying, differences, proposals, paying } = useTexts();
-  // `part` is a part of the month's amount on the start page, such as PAYABLE. This list cannot filter by PROCESSING.
-  const { PROCESSING: _processing, ...billParts } = parts;
-  // The field "payment status" below sets `part`. `paymentStatus` comes only from the address, and is shown as a tag.
-  const listFilters = {
-    ...filters,
-    verification: filters.verification as Verification | undefined,
-    paymentStatus: filters.paymentStatus as PaymentStatus | undefined,
-    part: filters.part as BillPart | undefined,
-    lostVerification: filters.lostVerification as LostVerification | undefined,
-    comparison: filters.comparison as ComparisonFilter | undefined,
-    lacksAccount: filters.lacksAccount as 'true' | undefined,
-  };
+  const listFilters = filters as Pick<Query, keyof typeof filters>;
+  const { state, obstacle, verification, lostVerification } = listFilters;
+  // Stations without a bill have a page of their own.
+  const { NO_BILL: _noBill, ...states } = billStates;
+  const reasons = OBSTACLE_CODES.filter(
+    (code) => showsReason(stateOf(code)) && (state ?? stateOf(code)) === stateOf(code),
+  );
+  // Only links set these filters.
+  const linked = Object.entries({
+    platformStationId: filters.platformStationId && verifying.oneStation,
+    verification: verification && verifications[verification],
+    lostVerification: lostVerification && bulk.lostVerifications[lostVerification],
+    ...Object.fromEntries(OLDER_FILTERS.map((name) => [name, filters[name] && words.ofLink])),
+  });
   const query = useInfiniteQuery({
     ...listPartnerBillsInfiniteOptions({ query: { ...listFilters, wait: 'false' } }),
     ...PAGED,
@@ -113,52 +123,42 @@ export function BillsPage() {
         />
         <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
         <ChoiceField
-          label={labels.verification}
-          choices={verifications}
-          value={filters.verification}
-          onChange={(verification) => change({ verification })}
+          label={words.state}
+          choices={states}
+          value={state}
+          onChange={(chosen) => change({ state: chosen, obstacle: null })}
         />
+        {reasons.length === 0 ? null : (
+          <ChoiceField
+            label={words.reason}
+            choices={Object.fromEntries(
+              [...reasons, obstacle ?? []].flat().map((code) => [code, obstacles[code]]),
+            )}
+            value={obstacle}
+            onChange={(chosen) => change({ obstacle: chosen })}
+          />
+        )}
         <ChoiceField
           label={bulk.compared}
           choices={verifying.comparisons}
           value={filters.comparison}
           onChange={(comparison) => change({ comparison })}
         />
-        <ChoiceField
-          label={labels.paymentStatus}
-          choices={billParts}
-          value={filters.part}
-          onChange={(part) => change({ part })}
-        />
-        {listFilters.paymentStatus === undefined ? null : (
-          <Tag closable onClose={() => change({ paymentStatus: null })} style={{ alignSelf: 'center' }}>
-            {paymentStatuses[listFilters.paymentStatus]}
-          </Tag>
-        )}
-        <ChoiceField
-          label={bulk.lostVerification}
-          choices={bulk.lostVerifications}
-          value={filters.lostVerification}
-          onChange={(lostVerification) => change({ lostVerification })}
-        />
         <StationsField
           value={filters.stationSelection}
           onChange={(stationSelection) => change({ stationSelection })}
         />
-        {filters.lacksAccount === undefined ? null : (
-          <Tag closable onClose={() => change({ lacksAccount: null })} style={{ alignSelf: 'center' }}>
-            {paying.lacksAccount}
-          </Tag>
-        )}
-        {filters.platformStationId === undefined ? null : (
-          <Tag closable onClose={() => change({ platformStationId: null })} style={{ alignSelf: 'center' }}>
-            {verifying.oneStation}
-          </Tag>
+        {linked.map(([name, text]) =>
+          text ? (
+            <Tag key={name} closable onClose={() => change({ [name]: null })} style={{ alignSelf: 'center' }}>
+              {text}
+            </Tag>
+          ) : null,
         )}
       </div>
-      {filters.lacksAccount === undefined ? null : (
-        <Alert type="info" showIcon title={paying.lacksAccountLate} />
-      )}
+      {(state ?? (obstacle && stateOf(obstacle))) === 'BLOCKED' ? (
+        <span className="soft">{words.blockedLate}</span>
+      ) : null}
       <UndecidedNotice choice={listFilters} totals={totals} show={change} />
       <RecordTable<PartnerBill>
         query={query}
@@ -197,11 +197,11 @@ export function BillsPage() {
             align: 'right',
             render: (_, bill) => <BillDifference bill={bill} />,
           },
+          { title: words.state, render: (_, bill) => <PaymentState bill={bill} /> },
           {
             title: words.verification,
             render: (_, bill) => (
               <>
-                {bill.partnerQueryStatus === null ? '–' : verifications[bill.partnerQueryStatus]}
                 {takesVerdict(bill) ? (
                   <VerdictButton
                     bills={[bill]}
@@ -213,14 +213,12 @@ export function BillsPage() {
               </>
             ),
           },
-          { title: words.status, render: (_, bill) => <PaymentState bill={bill} /> },
           {
             title: words.payable,
             align: 'right',
             render: (_, bill) => <Amount value={bill.currentPayable} />,
           },
           { title: words.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
-          { title: payments.heldBy, render: (_, bill) => <HolderText heldBy={bill.heldBy} /> },
           { title: words.notes, render: (_, bill) => <NoteCell {...bill} month={bill.billYearMonth} /> },
         ]}
       />
@@ -238,11 +236,10 @@ function canBeApproved(bill: PartnerBill): boolean {
 
 /** The filter values with which this list can contain payable bills. Filters that are not named here do not matter. */
 const PAYABLE_FILTERS = {
-  part: ['PAYABLE', 'PAYMENT_FAILED'],
-  paymentStatus: PAYABLE_STATUSES,
+  state: ['TO_PAY'],
+  obstacle: [],
   verification: ['VERIFIED'],
   lostVerification: [],
-  lacksAccount: [],
 } as const satisfies Record<string, readonly string[]>;
 
 /** Starts a selection of bills for payment with this page's filters. Disabled if they exclude all payable bills. */

@@ -1,12 +1,12 @@
-/** The payment status of a bill in a list. A bill that is held or not due says why, and offers its approval. */
+/** The state of a bill in the list, with its order, and the approval that it needs if it is held or not due. */
 
 import type { PartnerBill } from '../api/client.ts';
-import { StateTag } from '../parts/state-tag.tsx';
-import { AccountRemedy } from '../payments/accounts/account-remedy.tsx';
+import { HolderText } from '../payments/locks/holder-text.tsx';
 import { useTexts } from '../texts/language.ts';
 import { ApproveDeduction } from './approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy, type StoppedBill } from './approve-proposals.tsx';
-import { ProposalResult, usePaymentStatus } from './proposal-sum.tsx';
+import { StateAndReasons } from './bill-state.tsx';
+import { ProposalResult } from './proposal-sum.tsx';
 import { householdOf } from './verdict-button.tsx';
 
 /** Those of the bills that the check of proposals holds, or that are not due. */
@@ -22,27 +22,22 @@ export function stoppedBillsOf(bills: readonly PartnerBill[]): StoppedBill[] {
 }
 
 export function PaymentState({ bill }: { bill: PartnerBill }) {
-  const { deductions, proposals, paying, orders, stops } = useTexts();
-  const status = usePaymentStatus(bill);
-  if (approvalNeededBy(bill) === 'DEDUCTION')
-    return (
-      <>
-        <div>{deductions.exceedPreRent}</div>
-        <ApproveDeduction partnerBillId={bill.id} />
-      </>
-    );
+  const { deductions, proposals, orders } = useTexts();
   const [stopped] = stoppedBillsOf([bill]);
+  // Such a bill does not wait for an approval (AMT-10).
+  const crossesPeriods = bill.state === 'BLOCKED' && stopped?.check.crossesPeriods;
   return (
     <>
-      <div>{status}</div>
-      {bill.paymentFailed && bill.heldBy === null ? <StateTag tone="bad">{orders.failed}</StateTag> : null}
-      {bill.paymentStopped ? <StateTag tone="warn">{stops.stopped}</StateTag> : null}
-      {bill.accountGap === null ? null : (
-        <div className="marks">
-          <StateTag tone="warn">{paying.notices[bill.accountGap]}</StateTag>
-          <AccountRemedy reason={bill.accountGap} platformStationId={bill.platformStationId} />
-        </div>
-      )}
+      <StateAndReasons {...bill} obstacles={crossesPeriods ? [] : bill.obstacles} />
+      {crossesPeriods ? <div className="soft">{proposals.untilProposedApart}</div> : null}
+      {bill.heldBy === null ? null : <HolderText heldBy={bill.heldBy} />}
+      {bill.paymentFailed && bill.heldBy === null ? <div className="soft">{orders.failed}</div> : null}
+      {approvalNeededBy(bill) === 'DEDUCTION' ? (
+        <>
+          <div className="soft marks">{deductions.exceedPreRent}</div>
+          <ApproveDeduction partnerBillId={bill.id} />
+        </>
+      ) : null}
       {stopped === undefined ? null : (
         <>
           <div className="soft marks">

@@ -1,5 +1,5 @@
 /** The sum by which the check of proposals holds a bill, or finds it not due (AMT-4). */
-import type { PartnerBill, ProposalCheck } from '../api/client.ts';
+import type { ProposalCheck } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -59,15 +59,4 @@ export function ProposalResult({
   if (early === NOTHING) return words.exceedsBy(formats.money(excess));
   if (excess !== NOTHING) return words.exceedsAndEarly(formats.money(excess), formats.money(early));
   return dueMonth === null ? words.dueWithOurBill : words.dueIn(formats.month(dueMonth));
-}
-
-/** The name of a bill's payment status. A held bill that crosses periods does not wait for an approval (AMT-10). */
-export function usePaymentStatus({
-  paymentStatus,
-  proposalCheck,
-}: Pick<PartnerBill, 'paymentStatus' | 'proposalCheck'>): string {
-  const { paymentStatuses, proposals } = useTexts();
-  return paymentStatus === 'PRE_RENT_FAILED' && proposalCheck?.crossesPeriods
-    ? proposals.untilProposedApart
-    : paymentStatuses[paymentStatus];
 }

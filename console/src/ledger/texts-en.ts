@@ -55,14 +55,18 @@ export const differences: typeof zh.differences = {
 
 export const bills: typeof zh.bills = {
   title: 'Bills',
-  about: 'The partners’ bills: verified, payable, paid.',
+  about: 'The partners’ bills, and how far each has come.',
   empty: 'No bill fits these filters.',
   station: 'Station',
   month: 'Month',
   rent: 'Rent',
   rentOrProposal: 'Rent or proposal',
   verification: 'Verification',
-  status: 'Payment status',
+  state: 'State',
+  reason: 'Reason',
+  ofLink: 'Filtered by the link',
+  blockedLate:
+    'With many stations, a blocked bill joins this list when Today has counted it. The export is always complete.',
   payable: 'Payable',
   paid: 'Paid',
   notes: 'Notes',

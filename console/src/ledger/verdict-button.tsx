@@ -11,8 +11,8 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
 import { BillFacts, Proposal, PushChanges, VerdictMarks } from './bill-facts.tsx';
+import { BillStateTag } from './bill-state.tsx';
 import { DifferingAmounts } from './both-sides.tsx';
-import { usePaymentStatus } from './proposal-sum.tsx';
 
 const DIALOG_WIDTH = 860;
 
@@ -108,11 +108,10 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
 }
 
 function OneBill({ bill }: { bill: PartnerBill }) {
-  const status = usePaymentStatus(bill);
   return (
     <>
       <div>
-        {[bill.partnerName, bill.partnerStationNo, status].join(' · ')}
+        {bill.partnerName} · {bill.partnerStationNo} <BillStateTag state={bill.state} />
         <VerdictMarks bill={bill} />
       </div>
       <BillFacts bill={bill} />

@@ -25,7 +25,7 @@ const STEPS: Readonly<Record<FirstStepCode, { role: UserRole; path(known: FirstS
   PARTNER_BILLS: { role: 'clerk', path: ({ partnerOrgId }) => newImportPath('bills', { partnerOrgId }) },
   VERIFICATION: {
     role: 'clerk',
-    path: ({ month }) => withQuery('/bills', { billYearMonth: month, verification: 'NOT_VERIFIED' }),
+    path: ({ month }) => withQuery('/bills', { billYearMonth: month, state: 'TO_CHECK' }),
   },
   ORDER: {
     role: 'clerk',

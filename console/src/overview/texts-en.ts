@@ -1,6 +1,8 @@
 /** English texts for the start page, the guide to the first payment, missing bills and a household’s page. */
-import { ACCOUNT_GAP_WORDS, type AccountGap } from '../../../src/domain/payments/account-gaps.ts';
+
+import type { ObstacleCode } from '../../../src/domain/obstacles/obstacles.ts';
 import { codeWords } from '../texts/code-words.ts';
+import type { OutcomeParameters } from '../texts/codes.ts';
 import { counted } from '../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
 
@@ -109,6 +111,9 @@ export const station: typeof zh.station = {
   sentence: (household, month, outcome) => `${household}, ${month}: ${outcome}.`,
 };
 
+const blocked = (p: OutcomeParameters) =>
+  `verified, but ${p.amount} cannot be paid yet: ${WORDS.obstacles[p.reason as ObstacleCode].toLowerCase()}`;
+
 /** The sentence for one month of a station. The values in `p` are already formatted. */
 export const outcomes: typeof zh.outcomes = {
   PAID: (p) => `paid ${p.amount} ${paidWhen(p.at)}`,
@@ -123,8 +128,8 @@ export const outcomes: typeof zh.outcomes = {
   RESULT_UNMATCHED: (p) =>
     `a result from the bank${p.orderNo ? ` for payment order ${p.orderNo}` : ''} does not fit the books. Nothing more is paid until it is checked`,
   PAYMENT_STOPPED: (p) => `${p.amount} is owed, and will be paid when the payment stop is lifted`,
-  ACCOUNT_NEEDED: (p) =>
-    `verified, but ${p.amount} cannot be paid yet: ${ACCOUNT_GAP_WORDS[p.reason as AccountGap].en.toLowerCase()}`,
+  ACCOUNT_NEEDED: blocked,
+  BLOCKED: blocked,
   READY_FOR_PAYMENT: (p) => `verified; ${p.amount} will be in the next payment`,
   NOTHING_DUE: () => 'nothing is due after deductions',
   NOT_PAID_BY_US: (p) => `paid by ${p.partnerName} itself`,

@@ -1,6 +1,6 @@
 /** Chinese texts for the start page, the guide to the first payment, missing bills and a household’s page. */
 
-import { ACCOUNT_GAP_WORDS, type AccountGap } from '../../../src/domain/payments/account-gaps.ts';
+import type { ObstacleCode } from '../../../src/domain/obstacles/obstacles.ts';
 import { codeWords } from '../texts/code-words.ts';
 import type { AttentionCode, FirstStepCode, OutcomeCode, OutcomeParameters } from '../texts/codes.ts';
 
@@ -104,6 +104,9 @@ export const station = {
   sentence: (household: string, month: string, outcome: string) => `${household}，${month}：${outcome}。`,
 };
 
+const blocked = (p: OutcomeParameters) =>
+  `已核对，${p.amount} 暂不能付：${WORDS.obstacles[p.reason as ObstacleCode]}`;
+
 /** The sentence for one month of a station. The values in `p` are already formatted. */
 export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => string>> = {
   PAID: (p) => `${p.at ?? '此前'}已付款 ${p.amount}`,
@@ -118,7 +121,8 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   RESULT_UNMATCHED: (p) =>
     `银行${p.orderNo ? `对付款单 ${p.orderNo} ` : ''}报来的结果与账面不符，核实之前不会再付款`,
   PAYMENT_STOPPED: (p) => `已止付，${p.amount} 在解除止付后支付`,
-  ACCOUNT_NEEDED: (p) => `已校核，${p.amount} 暂时不能支付：${ACCOUNT_GAP_WORDS[p.reason as AccountGap].zh}`,
+  ACCOUNT_NEEDED: blocked,
+  BLOCKED: blocked,
   READY_FOR_PAYMENT: (p) => `已校核，${p.amount} 将在下次付款中支付`,
   NOTHING_DUE: () => '抵扣后没有应付金额',
   NOT_PAID_BY_US: (p) => `由${p.partnerName}自行付款`,

@@ -84,7 +84,7 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
             column('differing', (billYearMonth) =>
               withQuery('/differences', { billYearMonth, status: 'MISMATCHED' }),
             ),
-            column('paid', (billYearMonth) => billsPath({ billYearMonth, part: 'PAID' })),
+            column('paid', (billYearMonth) => billsPath({ billYearMonth, obstacle: 'PAID' })),
           ])}
         />
       </div>

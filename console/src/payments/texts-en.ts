@@ -80,7 +80,7 @@ export const payments: typeof zh.payments = {
     title: (partner) => `Pay the households of ${partner}`,
     revise: (order) => `Revise payment order ${order}`,
     about: (months, companies) => `Months: ${months}${companies === null ? '' : ` · Only ${companies}`}`,
-    payable: (count) => `Payable: ${count}`,
+    payable: (count) => `To pay: ${count}`,
     notPayable: (count) => `Not payable: ${count}`,
     nothingDue: (count) => `Nothing due: ${count}`,
     proposal: 'Proposal',

@@ -76,7 +76,7 @@ export const payments = {
     revise: (order: string) => `修改付款单 ${order}`,
     about: (months: string, companies: string | null) =>
       `账期 ${months}${companies === null ? '' : ` · 仅限 ${companies}`}`,
-    payable: (count: string) => `可以付款 ${count}`,
+    payable: (count: string) => `待付款 ${count}`,
     notPayable: (count: string) => `不能付款 ${count}`,
     nothingDue: (count: string) => `暂无应付 ${count}`,
     proposal: '拟付租金',

@@ -142,7 +142,7 @@ function Preview({
               ...(hasPartners ? [{ title: filters.partner, dataIndex: 'partnerName' }] : []),
               { title: words.rent, align: 'right', render: (_, month) => <Amount value={month.rent} /> },
               {
-                title: labels.status,
+                title: labels.state,
                 render: (_, { state }) => (
                   <StateTag tone={state === 'UNPAID' ? 'neutral' : 'warn'}>{words.states[state]}</StateTag>
                 ),

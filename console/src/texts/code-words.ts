@@ -3,13 +3,14 @@
 import {
   DIFFERENCE_STATUS_WORDS,
   LOCK_STATUS_WORDS,
-  PAYMENT_STATUS_WORDS,
   RECEIVED_PART_WORDS,
   RELEASE_REASON_WORDS,
   VERIFICATION_WORDS,
 } from '../../../src/domain/ledger/bill-words.ts';
 import type { PaymentBasis } from '../../../src/domain/ledger/payment-terms.ts';
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
+import { BILL_STATE_WORDS } from '../../../src/domain/obstacles/bill-state.ts';
+import { OBSTACLE_WORDS } from '../../../src/domain/obstacles/obstacles.ts';
 import { COLUMN_CONTENT_WORDS } from '../../../src/domain/payments/lists/column-words.ts';
 import {
   AUDIT_STATUS_WORDS,
@@ -83,7 +84,8 @@ export function codeWords(language: Language) {
     pushStates: wordsIn(language, PUSH_STATE_WORDS),
     differenceStatuses: wordsIn(language, DIFFERENCE_STATUS_WORDS),
     verifications: wordsIn(language, VERIFICATION_WORDS),
-    paymentStatuses: wordsIn(language, PAYMENT_STATUS_WORDS),
+    billStates: wordsIn(language, BILL_STATE_WORDS),
+    obstacles: wordsIn(language, OBSTACLE_WORDS),
     paymentBases: wordsIn(language, PAYMENT_BASIS_WORDS),
     paymentCycles: wordsIn(language, PAYMENT_CYCLE_WORDS),
     parts: wordsIn(language, RECEIVED_PART_WORDS),

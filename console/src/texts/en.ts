@@ -83,7 +83,6 @@ export const en: Texts = {
     partnerAndCompany: 'Partner / project company',
     state: 'State',
     verification: 'Verification',
-    paymentStatus: 'Payment status',
     differenceStatus: 'Status',
     anyAmount: 'All',
     atLeast: (amount) => `≥ ¥${amount}`,

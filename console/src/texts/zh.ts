@@ -85,7 +85,6 @@ export const zh = {
     partnerAndCompany: '合作方 / 项目公司',
     state: '状态',
     verification: '校核',
-    paymentStatus: '付款状态',
     differenceStatus: '差异状态',
     anyAmount: '全部',
     atLeast: (amount: string) => `≥ ${amount} 元`,

@@ -4,26 +4,18 @@ import { CopyOutlined, DownOutlined, UpOutlined } from '@ant-design/icons';
 import { App, Button, Flex, Tooltip } from 'antd';
 import { useEffect, useRef, useState } from 'react';
 import { Link, useLocation } from 'react-router';
+import { isLookedUp } from '../../../../src/domain/obstacles/obstacles.ts';
 import type { StationMonth, StationMonths } from '../../api/client.ts';
 import { copyText } from '../../copy-text.ts';
 import { useFormats } from '../../formats.ts';
 import { ApproveDeduction } from '../../ledger/approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy } from '../../ledger/approve-proposals.tsx';
+import { BillStateTag, CureLink, Reasons } from '../../ledger/bill-state.tsx';
 import { unmatchedResultsPath } from '../../links.ts';
 import { AddNote } from '../../parts/note-cell.tsx';
-import { StateTag, type Tone } from '../../parts/state-tag.tsx';
-import { AccountRemedy } from '../../payments/accounts/account-remedy.tsx';
-import type { Actor } from '../../texts/codes.ts';
 import { useTexts } from '../../texts/language.ts';
 import { hasHistory, MonthHistory } from './month-history.tsx';
 import { useMonthSentence } from './month-sentence.ts';
-
-const TONES: Readonly<Record<Actor, Tone>> = {
-  PARTNER: 'warn',
-  CLERK: 'warn',
-  OPERATOR: 'bad',
-  NOBODY: 'good',
-};
 
 interface MonthProps {
   readonly month: StationMonth;
@@ -56,6 +48,11 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
           paymentBasis: partnerBill.paymentBasis,
           proposalCheck,
         });
+  const named = month.obstacles.find((code) => code === outcome.parameters.reason);
+  // The sentence names one reason. A bill may have more, such as a stop and no payee.
+  const unnamed = month.obstacles.filter(
+    (code) => isLookedUp(code) && code !== named && code !== 'UNMATCHED_RESULT',
+  );
   const household = month.householdName ?? station.partnerStationNo;
   // The page's title is the present owner.
   const names = [
@@ -74,10 +71,9 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
           {names.length === 0 ? null : <div className="soft">{names.join(' · ')}</div>}
         </div>
         <Flex gap={12} align="center" wrap>
+          {month.state === null ? null : <BillStateTag state={month.state} />}
           <span className="sentence">{sentence.forClerk}</span>
-          {outcome.actor === 'NOBODY' ? null : (
-            <StateTag tone={TONES[outcome.actor]}>{actors[outcome.actor]}</StateTag>
-          )}
+          {outcome.actor === 'NOBODY' ? null : <span className="soft">{actors[outcome.actor]}</span>}
           {approval === 'DEDUCTION' ? <ApproveDeduction partnerBillId={partnerBill!.id} /> : null}
           {approval === 'PROPOSAL' && !proposalCheck!.crossesPeriods ? (
             <ApproveProposals
@@ -86,12 +82,13 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
               button={{ size: 'small' }}
             />
           ) : null}
-          {outcome.code === 'ACCOUNT_NEEDED' ? (
-            <AccountRemedy reason={outcome.parameters.reason} platformStationId={station.platformStationId} />
-          ) : null}
           {outcome.code === 'RESULT_UNMATCHED' ? (
             <Link to={unmatchedResultsPath(outcome.parameters.paymentOrderId)}>{unmatched.handle}</Link>
           ) : null}
+          {named === undefined || named === 'PAYMENT_STOPPED' ? null : (
+            <CureLink obstacle={named} platformStationId={station.platformStationId} />
+          )}
+          <Reasons obstacles={unnamed} platformStationId={station.platformStationId} />
         </Flex>
         <Flex gap={2}>
           {hasHistory(month) ? (

@@ -16,17 +16,6 @@ export const paying: typeof zh.paying = {
   },
 
   notices: wordsIn('en', ACCOUNT_NOTICE_WORDS),
-  remedies: {
-    NO_PAYEE: 'Enter a payee',
-    PAYEE_WAITING: 'Review',
-    PAYEE_HELD: 'Change or free',
-    NO_PAYING_ACCOUNT: 'Enter a paying account',
-    PAYING_ACCOUNT_WAITING: 'Review',
-    PAYING_ACCOUNT_HELD: 'Change or free',
-  },
-  lacksAccountLate:
-    'With many stations, a bill joins this list when Today has counted it. The export is always complete.',
-  lacksAccount: 'Without an approved account',
 
   payee: 'Payee',
   companyAndAccount: 'Project company and paying account',

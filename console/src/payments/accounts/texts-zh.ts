@@ -1,5 +1,5 @@
 /** Chinese texts for paying to payees: the partner's term, missing accounts, and the accounts in an order. */
-import { ACCOUNT_NOTICE_WORDS, type AccountGap } from '../../../../src/domain/payments/account-gaps.ts';
+import { ACCOUNT_NOTICE_WORDS } from '../../../../src/domain/payments/account-gaps.ts';
 import { wordsIn } from '../../../../src/domain/words.ts';
 
 export const paying = {
@@ -14,16 +14,6 @@ export const paying = {
   },
 
   notices: wordsIn('zh', ACCOUNT_NOTICE_WORDS),
-  remedies: {
-    NO_PAYEE: '录入收款账户',
-    PAYEE_WAITING: '去批准',
-    PAYEE_HELD: '变更或恢复',
-    NO_PAYING_ACCOUNT: '录入付款账户',
-    PAYING_ACCOUNT_WAITING: '去批准',
-    PAYING_ACCOUNT_HELD: '变更或恢复',
-  } as Readonly<Record<AccountGap, string>>,
-  lacksAccountLate: '电站较多时，账单经“今日”统计后才会列入本列表；导出的文件始终完整。',
-  lacksAccount: '缺少已批准的账户',
 
   payee: '收款账户',
   companyAndAccount: '项目公司和付款账户',

@@ -73,7 +73,6 @@ export const stops: typeof zh.stops = {
   about: 'These stations are not paid for now. Their rent stays owed.',
   empty: 'No station has a payment stop. To add one, open the station’s page.',
   inToday: 'Some stations have a payment stop. Their bills count as payable here, but cannot be selected.',
-  stopped: 'Payments stopped',
   reason: 'Reason',
   by: 'Stopped by',
   notice: (person, time) => `${person} stopped this station’s payments on ${time}. Its rent stays owed.`,

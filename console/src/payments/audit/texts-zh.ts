@@ -72,7 +72,6 @@ export const stops = {
   about: '这些电站暂不付款，租金仍然应付。',
   empty: '没有止付的电站。如需止付，请打开电站的页面。',
   inToday: '有电站已止付。其账单仍计入“可以付款”，但解除之前不能选择。',
-  stopped: '已止付',
   reason: '原因',
   by: '止付人',
   notice: (person: string, time: string) =>

@@ -10,6 +10,7 @@ import { useTexts } from '../../texts/language.ts';
 
 /** A browser reads the file some time after the click. */
 const KEEP_FILE_MS = 60_000;
+const WARNINGS = ['MAY_BE_AT_BANK', 'PAYMENT_STOPPED', 'BILLS_BLOCKED'];
 
 interface Props extends Pick<ButtonProps, 'size' | 'type' | 'disabled'> {
   readonly orderId: string;
@@ -18,7 +19,7 @@ interface Props extends Pick<ButtonProps, 'size' | 'type' | 'disabled'> {
 }
 
 export function DownloadBankFiles({ orderId, batchNo, ...button }: Props) {
-  const { batches: words, actions, stops } = useTexts();
+  const { batches: words, actions } = useTexts();
   const { modal } = App.useApp();
   const queries = useQueryClient();
   const label = batchNo === undefined ? words.downloadAll : words.download;
@@ -34,12 +35,9 @@ export function DownloadBankFiles({ orderId, batchNo, ...button }: Props) {
       save(data as Blob, response.headers.get('Content-Disposition') ?? '');
     },
     onError(error) {
-      if (
-        error instanceof RefusedError &&
-        (error.code === 'MAY_BE_AT_BANK' || error.code === 'PAYMENT_STOPPED')
-      )
+      if (error instanceof RefusedError && WARNINGS.includes(error.code))
         modal.confirm({
-          title: error.code === 'PAYMENT_STOPPED' ? stops.stopped : words.againTitle,
+          title: error.code === 'MAY_BE_AT_BANK' ? words.againTitle : words.blockedTitle,
           content: error.message,
           okText: words.again,
           okButtonProps: { danger: true },

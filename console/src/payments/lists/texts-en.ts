@@ -57,6 +57,7 @@ export const batches: typeof zh.batches = {
   needsOther: 'Another person must take its bills out',
   download: 'Download the bank file',
   downloadAll: 'Download all (ZIP)',
+  blockedTitle: 'This file pays bills that are blocked now',
   againTitle: 'This may pay twice',
   again: 'Download anyway',
   hasResults:

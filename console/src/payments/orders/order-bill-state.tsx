@@ -1,7 +1,9 @@
 /** The state of a bill in an order: the bank's result or, without one, whether it is still in the order. */
+
 import { PAYMENT_REASONS } from '../../../../src/domain/payments/results/payment-result.ts';
 import type { PaymentOrderBill } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
+import { Reasons } from '../../ledger/bill-state.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { LockReleasesButton } from '../locks/lock-releases-button.tsx';
@@ -13,6 +15,7 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
   return (
     <>
       <StateTag tone={tone}>{name}</StateTag> <span className="soft">{detail}</span>
+      {bill.paymentResult === null ? <Reasons {...bill} /> : null}
       {bill.lockStatus === 'RELEASED' && bill.paymentResult === null ? (
         <div>
           <LockReleasesButton lock={{ orderBillId: bill.orderBillId }} />
@@ -23,7 +26,7 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
 }
 
 function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string | null] | null {
-  const { orders: words, releaseReason, stops } = useTexts();
+  const { orders: words, releaseReason } = useTexts();
   const formats = useFormats();
   const { paymentResult, paidTime, lockStatus, releaseReason: why, failureReason } = bill;
   if (paymentResult === 'PAID') {
@@ -35,6 +38,5 @@ function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string
   if (paymentResult === 'FAILED') return ['bad', wasPaid ? words.returned : words.failed, failureReason];
   if (wasPaid) return ['neutral', words.reversed, null];
   if (lockStatus === null) return null;
-  if (bill.paymentStopped && lockStatus !== 'RELEASED') return ['bad', stops.stopped, null];
   return ['neutral', lockStatus === 'RELEASED' ? words.leftOrder : words.waits, why && releaseReason(why)];
 }

@@ -17,6 +17,8 @@ import {
 } from '@tanstack/react-query';
 import { Alert, App, Button, Card, Checkbox, Flex, Segmented, Typography } from 'antd';
 import { useEffect, useRef } from 'react';
+import { isNothingDue } from '../../../../src/domain/ledger/payment-status.ts';
+import { stateOf } from '../../../../src/domain/obstacles/obstacles.ts';
 import {
   cancelSession,
   listPaymentCandidatesInfiniteOptions,
@@ -31,6 +33,7 @@ import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { DespiteDifference } from '../../ledger/bill-facts.tsx';
+import { BillStateTag, CureLink, StateAndReasons } from '../../ledger/bill-state.tsx';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
@@ -42,7 +45,6 @@ import { RecordTable } from '../../parts/record-table.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole, useMe } from '../../use-has-role.ts';
-import { AccountRemedy } from '../accounts/account-remedy.tsx';
 import { DifferingNotice, useDifferingFilter } from '../differing-bills.tsx';
 import { HolderText } from '../locks/holder-text.tsx';
 import { OverpaidAtStation, OverpaidTotal } from '../overpayments/overpayments.tsx';
@@ -172,8 +174,8 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
           <NothingPayable session={session} totals={totals.data} />
         </>
       )}
-      {view === 'others' ? <Reasons reasons={totals.data?.notPayable} /> : null}
-      {view === 'nothingDue' ? <Reasons reasons={totals.data?.nothingDue} /> : null}
+      {view === 'others' ? <Reasons totals={totals.data} nothingDue={false} /> : null}
+      {view === 'nothingDue' ? <Reasons totals={totals.data} nothingDue /> : null}
       {view === 'payable' ? <SelectAll session={session} totals={totals.data} filter={listFilters} /> : null}
       <Candidates key={view} session={session} view={view} filter={listFilters} />
     </>
@@ -219,7 +221,7 @@ function NothingPayable({
       action={
         <Flex gap={8} wrap>
           {hasNotPayable ? (
-            <LinkButton to={`/bills?partnerOrgId=${partnerOrgId}${ofMonth}&verification=NOT_VERIFIED`}>
+            <LinkButton to={`/bills?partnerOrgId=${partnerOrgId}${ofMonth}&state=TO_CHECK`}>
               {words.toVerify}
             </LinkButton>
           ) : null}
@@ -342,24 +344,27 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
 }
 
 /** Why bills cannot be selected, with their number and their unpaid amount for each reason. */
-function Reasons({ reasons = [] }: { reasons: ByReasons | undefined }) {
-  const { payments } = useTexts();
+function Reasons({
+  totals,
+  nothingDue,
+}: {
+  totals: PaymentCandidateTotals | undefined;
+  nothingDue: boolean;
+}) {
+  const { payments, obstacles } = useTexts();
   const formats = useFormats();
-  if (reasons.length === 0) return null;
-  return (
-    <ul style={{ margin: 0, paddingInlineStart: 20 }}>
-      {reasons.map(({ reason, bills, amount }) => (
-        <li key={reason}>
-          {payments.select.byReason(
-            payments.reason(reason),
-            formats.count(bills),
-            amount === '0.00' ? null : formats.money(amount),
-          )}
-          <AccountRemedy reason={reason} />
-        </li>
-      ))}
-    </ul>
-  );
+  const reasons = totals?.byObstacle.filter(({ obstacle }) => isNothingDue(obstacle) === nothingDue) ?? [];
+  return reasons.map(({ obstacle, bills, amount }) => (
+    <div key={obstacle}>
+      <BillStateTag state={stateOf(obstacle)} />{' '}
+      {payments.select.byReason(
+        obstacles[obstacle],
+        formats.count(bills),
+        amount === '0.00' ? null : formats.money(amount),
+      )}{' '}
+      <CureLink obstacle={obstacle} />
+    </div>
+  ));
 }
 
 interface FilteredProps {
@@ -475,17 +480,13 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
           ? []
           : [
               {
-                title: words.why,
-                render: (_: unknown, { reason, platformStationId }: PaymentCandidate) => (
+                title: bills.state,
+                render: (_: unknown, bill: PaymentCandidate) => (
                   <>
-                    {reason === null ? '–' : payments.reason(reason)}
-                    <AccountRemedy reason={reason} platformStationId={platformStationId} />
+                    <StateAndReasons {...bill} />
+                    {bill.heldBy === null ? null : <HolderText heldBy={bill.heldBy} />}
                   </>
                 ),
-              },
-              {
-                title: payments.heldBy,
-                render: (_: unknown, { heldBy }: PaymentCandidate) => <HolderText heldBy={heldBy} />,
               },
             ]),
       ]}
