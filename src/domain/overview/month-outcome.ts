@@ -190,8 +190,6 @@ function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): Mon
   // After a failed payment, the bill's lock is released within seconds, so it is ignored already.
   if (lock === null || (failedPayment !== null && lock.orderBillId === failedPayment.orderBillId))
     return null;
-  // Another partner's order pays nothing of this bill.
-  if (bill?.obstacles.includes('MONTH_IN_OTHER_ORDER')) return null;
   const holder = {
     paymentOrderId: lock.paymentOrderId,
     orderNo: lock.orderNo ?? undefined,
@@ -201,6 +199,8 @@ function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): Mon
   const [latest] = pushes;
   if (latest?.reason === 'PAYMENT_LOCKED')
     return outcome('PUSH_BLOCKED_BY_PAYMENT', 'NOBODY', { ...holder, pushId: latest.pushId });
+  // The month may be in an order with another partner's bill.
+  if (bill?.obstacles.length && bill.obstacles[0] !== 'LOCKED_BY_ORDER') return null;
   const unpaid = bill === null ? undefined : moneyText(unpaidOf(bill));
   return outcome('IN_PAYMENT', 'NOBODY', { ...holder, amount: unpaid });
 }

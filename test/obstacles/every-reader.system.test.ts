@@ -1,0 +1,221 @@
+/**
+ * OBS-1: gives a bill each obstacle of the table in turn, and asks everything that says or decides whether it can be
+ * paid. The bill without an obstacle shows that each reader can also say yes.
+ */
+
+import { globSync, readFileSync } from 'node:fs';
+import { expect } from 'chai';
+import { countMonth } from '../../src/actions/overview/count-month.ts';
+import { addMonths } from '../../src/domain/month.ts';
+import { BILL_STATE_WORDS, BILL_STATES } from '../../src/domain/obstacles/bill-state.ts';
+import {
+  OBSTACLE_CODES,
+  OBSTACLES,
+  type ObstacleCode,
+  stateOf,
+} from '../../src/domain/obstacles/obstacles.ts';
+import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
+import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
+import { makeCredential } from '../support/rows/factory.ts';
+import { ask, openSession, submitAll } from '../support/worlds/payments.ts';
+import { makeScene, PLANTS, type Scene } from './planted.ts';
+
+type Planted = ObstacleCode | null;
+const listOf = (code: Planted) => (code === null ? [] : [code]);
+const fieldsOf = (code: Planted) => ({ state: stateOf(code), obstacles: listOf(code) });
+const releasedReason = (code: Planted) => (code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code);
+
+let office: Treasury;
+let partnerApi: PartnerApi;
+const get = <Path extends string>(path: Path) => office.get(path);
+
+/** By the file of the store that makes the reader's statement. */
+const AT_REST: Record<string, (scene: Scene, code: Planted) => Promise<void>> = {
+  async 'ledger/bills.ts'({ partnerOrgId, world }, code) {
+    const path = `/partner-bills?partnerOrgId=${partnerOrgId}` as const;
+    expect((await get(path)).items[0]).to.deep.include(fieldsOf(code));
+    const found = async (filter: string) => (await get(`${path}&${filter}`)).items.length === 1;
+    for (const state of BILL_STATES)
+      expect(await found(`state=${state}`), state).to.equal(state === stateOf(code));
+    for (const one of OBSTACLE_CODES) expect(await found(`obstacle=${one}`), one).to.equal(one === code);
+    const { text } = await world.plane.ask('GET', `${path}&format=csv&lang=en`);
+    expect(text).to.include(
+      `${BILL_STATE_WORDS[stateOf(code)].en},${code === null ? '' : OBSTACLES[code].words.en}`,
+    );
+  },
+  async 'overview/station-months.ts'({ partnerOrgId, month }, code) {
+    const { stationId } = (await get(`/partner-bills?partnerOrgId=${partnerOrgId}`)).items[0]!;
+    const [shown] = (await get(`/stations/${stationId}/months?to=${month}`)).months;
+    expect(shown).to.deep.include(fieldsOf(code));
+    expect(shown!.outcome.code === 'READY_FOR_PAYMENT', 'promises the next payment').to.equal(code === null);
+    expect(shown!.outcome.code === 'IN_PAYMENT', 'is being paid').to.equal(code === 'LOCKED_BY_ORDER');
+  },
+  async 'ledger/bill-results.ts'({ store, partnerOrgId, month }, code) {
+    const partner = partnerApi.as({ key: await makeCredential(store, partnerOrgId) });
+    const isTheirs = code === 'UNQUALIFIED' || code === 'NO_PROPOSAL';
+    expect((await partner.get(`/api/v1/bills?month=${month}`)).body.items[0]).to.deep.include({
+      state: stateOf(code),
+      obstacles: isTheirs ? [code] : [],
+    });
+  },
+  async 'overview/today.ts'({ store, month }, code) {
+    expect((await countMonth(store, month)).reasons.map(({ obstacle }) => obstacle)).to.include(code);
+  },
+  async 'payments/selection/payable-months.ts'({ partnerOrgId, month }, code) {
+    expect((await get(`/partners/${partnerOrgId}/payable-months`)).months).to.deep.equal(
+      code === null ? [month] : [],
+    );
+  },
+  async 'payments/overpayments/settling-bills.ts'({ bill }, code) {
+    const { months } = await get(`/overpayments/${bill.partnerBillId}/offset-months`);
+    const isAllowed = code === null || OBSTACLES[code].allowsOffset === true;
+    expect(months.some(({ obstacle }) => obstacle === null)).to.equal(isAllowed);
+  },
+  'payments/selection/session-bill-lists.ts': (scene, code) =>
+    inSelection(scene, async (path) => {
+      expect((await get(`${path}/candidates`)).items[0]).to.deep.include({
+        ...fieldsOf(code),
+        reason: releasedReason(code),
+      });
+      const totals = await get(`${path}/candidate-totals`);
+      expect(totals.byObstacle.map(({ obstacle }) => obstacle)).to.deep.equal(listOf(code));
+      expect(totals.selectable.amount).to.equal(code === null ? '110.00' : '0.00');
+    }),
+  'payments/selection/selectable-bills.ts': (scene, code) =>
+    inSelection(scene, async (path) => {
+      expect((await ask(scene.world, `${path}/bills`)).toSubmit.billCount).to.equal(code === null ? 1 : 0);
+    }),
+  'payments/selection/session-bills.ts': (scene, code) =>
+    inSelection(scene, async (path) => {
+      const { body } = await scene.world.plane.ask('POST', `${path}/bills`, {
+        partnerBillIds: [scene.bill.partnerBillId],
+      });
+      const reasons = body.faults?.map(({ reason }) => reason!.split(':')[0]) ?? [];
+      expect(reasons).to.deep.equal(listOf(releasedReason(code)));
+    }),
+};
+
+/** `plant` makes the obstacle arise just before the gate. */
+const IN_AN_ORDER: Record<
+  string,
+  (scene: Scene, code: Planted, plant: () => Promise<unknown>) => Promise<void>
+> = {
+  async 'payments/orders/reservations.ts'({ world, roofs }, code, plant) {
+    const { sessionId, orderId } = await submitAll(world, roofs);
+    await plant();
+    await world.settle(roofs.partnerOrgId);
+    const { orderState } = await get(`/payment-orders/${orderId}`);
+    expect(orderState, `session ${sessionId}`).to.equal(code === null ? 'OPEN' : 'SUBMIT_FAILED');
+  },
+  async 'payments/orders/order-bill-lists.ts'(scene, code, plant) {
+    const { path } = await approveOrder(scene);
+    await plant();
+    expect((await get(`${path}/bills`)).items[0]!.obstacles).to.deep.equal(listOf(code));
+    const [listed] = (await get(`/partner-bills?partnerOrgId=${scene.partnerOrgId}`)).items;
+    expect(listed).to.deep.include({ state: 'BEING_PAID', obstacles: ['LOCKED_BY_ORDER', ...listOf(code)] });
+  },
+  async 'payments/lists/payment-list-lines.ts'(scene, code, plant) {
+    const { makeList } = await approveOrder(scene);
+    await plant();
+    expect((await makeList()).body.code).to.equal(code === null ? undefined : 'NOTHING_TO_PAY');
+  },
+  async 'payments/lists/batches.ts'(scene, code, plant) {
+    const { path, makeList } = await approveOrder(scene);
+    await makeList();
+    await scene.world.plane.ask('PUT', `/bank-accounts/${scene.paying.id}/template`, BANK_PRESETS.CCB);
+    await plant();
+    const { code: answer, bytes } = await office.download(`${path}/bank-files?batchNo=1`);
+    expect(answer !== 200).to.equal(code !== null && OBSTACLES[code].warnsDownload === true);
+    if (code !== null) expect(bytes.toString()).to.include(OBSTACLES[code].words.zh);
+    expect((await office.download(`${path}/bank-files?batchNo=1&again=true`)).code).to.equal(200);
+  },
+};
+
+async function inSelection(
+  { world, roofs }: Scene,
+  use: (path: `/payment-sessions/${string}`) => Promise<void>,
+) {
+  const path = `/payment-sessions/${(await openSession(world, roofs)).id}` as const;
+  await use(path);
+  await ask(world, `${path}/cancel`);
+}
+
+async function approveOrder({ world, roofs }: Scene) {
+  const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
+  await world.settle(roofs.partnerOrgId);
+  const path = `/payment-orders/${orderId}` as const;
+  await ask(world, `${path}/audit-results`, {
+    paymentOrderVersionId,
+    eventId: `audit-${orderId}`,
+    result: 'APPROVED',
+  });
+  return { path, makeList: () => world.plane.ask('POST', `${path}/payment-list`, { paymentOrderVersionId }) };
+}
+
+function filesWith(pattern: RegExp): string[] {
+  return globSync('**/*.ts', { cwd: 'src/store' }).filter(
+    (file) => !file.startsWith('obstacles/') && pattern.test(readFileSync(`src/store/${file}`, 'utf8')),
+  );
+}
+
+describe('obstacles: every reader gives the same answer', () => {
+  before(async () => {
+    office = await openTreasury();
+    const { waker } = office.world.store;
+    partnerApi = await startPartnerApi(office.world.store);
+    office.world.store.waker = waker;
+  });
+  after(async () => {
+    await partnerApi.close();
+    await office.world.close();
+  });
+
+  it('OBS-1 every obstacle is planted, and every statement that reads obstacles is asked', () => {
+    expect(PLANTS).to.have.all.keys(OBSTACLE_CODES);
+    expect(OBSTACLE_CODES.filter((code) => PLANTS[code].arisesLater)).to.deep.equal(
+      OBSTACLE_CODES.filter((code) => OBSTACLES[code].warnsDownload),
+    );
+    expect(filesWith(/\/obstacles\/(look-ups|bill-obstacles)\.ts|obstaclesOfSnapshot/)).to.have.members(
+      Object.keys({ ...AT_REST, ...IN_AN_ORDER }),
+    );
+  });
+
+  it('OBS-1 no reader asks for a single condition past the table', () => {
+    expect(
+      filesWith(
+        /(?<!function )\b(hasPaymentStop|isOutsideMapping|hasOpenResult|isPaidToOther|accountGapOf)\(/,
+      ),
+    ).to.have.members([
+      // The list of the bills that wait for this approval.
+      'payments/selection/double-payment-lists.ts',
+    ]);
+  });
+
+  for (const [at, code] of [null, ...OBSTACLE_CODES].entries()) {
+    const {
+      pushed,
+      plant = async () => {},
+      arisesLater,
+    } = code === null ? ({ arisesLater: true } as const) : PLANTS[code];
+    const name = code ?? 'no obstacle';
+
+    it(`OBS-1 OBS-2 OBS-3 ${name}: lists, household, partner, Today, offset and selection agree`, async () => {
+      // Today adds up all partners, so each bill has a month of its own.
+      const scene = await makeScene(office, addMonths('2024-01', at), pushed);
+      await plant(scene);
+      for (const [file, read] of Object.entries(AT_REST))
+        await read(scene, code).catch((error) => {
+          error.message = `${file}: ${error.message}`;
+          throw error;
+        });
+    });
+
+    if (arisesLater)
+      for (const [file, read] of Object.entries(IN_AN_ORDER))
+        it(`OBS-1 OBS-4 ${name}, arising later: ${file}`, async () => {
+          const scene = await makeScene(office, '2026-06');
+          await read(scene, code, () => plant(scene));
+        });
+  }
+});
