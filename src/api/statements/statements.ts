@@ -16,6 +16,7 @@ import { id, money, month, namedSchema, stationFields, text } from '../fields.ts
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
+import { releasedWord } from '../released-words.ts';
 import { list } from '../route.ts';
 
 const SCOPE_FILTERS = {
@@ -45,7 +46,7 @@ const MONTH_COLUMN = column('month', 'Statement month', '对账月份');
 /** A file travels without its page, and must not look final while its month is open. */
 const FINAL_COLUMN = column('isFinal', 'Month is closed', '已结账');
 const FIGURE_COLUMNS = FIGURES.map((name) =>
-  amountColumn(name, FIGURE_WORDS[name].en, FIGURE_WORDS[name].zh),
+  amountColumn(name, FIGURE_WORDS[name].en, releasedWord(FIGURE_WORDS[name], 'zh')),
 );
 
 const listStatements = list('GET /statements', {

@@ -44,6 +44,7 @@ export interface ReadableFormats {
   count(value: number): string;
   month(month: string): string;
   time(instant: string): string;
+  word?(word: Text, language: Language): string;
 }
 
 interface Field {
@@ -236,7 +237,7 @@ export function describeChanges(
   return [
     ...describeResults(after.results, language, formats),
     ...names.map((name) => ({
-      field: nameOf(name, language),
+      field: nameOf(name, language, formats),
       before: name in before ? format(name, before[name]) : null,
       after: format(name, after[name]),
     })),
@@ -256,10 +257,9 @@ function isEmpty(value: unknown): boolean {
 }
 
 /** The label of a field. In a partner's numbers of slots (`caps`), the field names are names of stages. */
-function nameOf(name: string, language: Language): string {
-  return (
-    AUDIT_FIELDS[name]?.name[language] ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS]?.[language] ?? name
-  );
+function nameOf(name: string, language: Language, formats: ReadableFormats): string {
+  const word = AUDIT_FIELDS[name]?.name ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS];
+  return formats.word && word ? formats.word(word, language) : (word?.[language] ?? name);
 }
 
 /** A list of objects is shown by its length, and a single object by its fields. */
@@ -275,7 +275,9 @@ function formatValue(
   if (typeof value === 'string') {
     if (definition?.isMoney) return formats.money(value);
     if (isMonth(value)) return formats.month(value);
-    return INSTANT.test(value) ? formats.time(value) : (definition?.words?.[value]?.[language] ?? value);
+    if (INSTANT.test(value)) return formats.time(value);
+    const word = definition?.words?.[value];
+    return formats.word && word ? formats.word(word, language) : (word?.[language] ?? value);
   }
   if (Array.isArray(value))
     return value.some((one) => typeof one === 'object')

@@ -12,7 +12,7 @@ import { CONCERN_REASONS } from '../../../domain/payments/audit/concern.ts';
 import { CONCERN_WORDS, describeConcern } from '../../../domain/payments/audit/concern-words.ts';
 import { ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
-import type { Language } from '../../../domain/text.ts';
+import type { Language, Text } from '../../../domain/text.ts';
 import type { Answer } from '../../../http/route-parts.ts';
 import { findLastOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
@@ -22,6 +22,7 @@ import { findConcernFigures, listConcerns } from '../../../store/payments/audit/
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
 import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
+import { releasedWord } from '../../released-words.ts';
 
 const concernReason = namedSchema('ConcernReason', z.enum(CONCERN_REASONS));
 const concernSums = z.array(
@@ -126,15 +127,19 @@ export async function readConcernFields(
   language: Language,
 ): Promise<(orderBillId: string) => Answer<z.ZodObject<typeof concernFields>>> {
   const byBill = Map.groupBy(await listConcerns(db, orderBillIds), (one) => one.orderBillId);
+  const inFile = (word: Text) => releasedWord(word, language);
   return (orderBillId) => {
-    const concerns = (byBill.get(orderBillId) ?? []).map((one) => ({
+    const found = byBill.get(orderBillId) ?? [];
+    const concerns = found.map((one) => ({
       reason: one.reason,
       text: describeConcern(one, language),
       afterAudit: one.isLate === 1,
     }));
     return {
       concerns,
-      concernsText: concerns.map((one) => `${CONCERN_WORDS[one.reason][language]}: ${one.text}`).join('; '),
+      concernsText: found
+        .map((one) => `${inFile(CONCERN_WORDS[one.reason])}: ${describeConcern(one, language, inFile)}`)
+        .join('; '),
     };
   };
 }
