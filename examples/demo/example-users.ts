@@ -23,7 +23,7 @@ export const EXAMPLE_USERS: readonly ExampleUser[] = [
   {
     name: 'lin',
     roles: ['clerk'],
-    about: { en: 'clerk: verifies bills and submits payments', zh: '财务：校核账单，提交付款' },
+    about: { en: 'clerk: verifies bills and submits payments', zh: '财务：核对账单，提交付款' },
   },
   {
     name: 'wang',

@@ -35,7 +35,7 @@ export async function runPaymentScenes(context: DemoContext): Promise<PaymentSce
   const scene: Scene = { ...context, partnerOrgId, bills };
   say({
     en: `\nSix bills of ${orgCode} for ${bills[0].billYearMonth} are verified: ${roofs(bills)}.`,
-    zh: `\n校核 ${orgCode} ${bills[0].billYearMonth} 账期的六张账单：${roofs(bills)}。`,
+    zh: `\n核对 ${orgCode} ${bills[0].billYearMonth} 账期的六张账单：${roofs(bills)}。`,
   });
   await verifyBills(world.admin, bills, 'VERIFIED');
   await waitForStatuses(

@@ -196,9 +196,9 @@ describe('console: the first months of a new company', () => {
 
   /** From the list of the month's bills. */
   async function verifyAll(rent: string): Promise<void> {
-    await button('校核 300 张一致的账单…').click();
-    await page.getByRole('heading', { name: `校核这 300 张账单？共 ${rent}` }).waitFor();
-    await button('全部校核').click();
+    await button('核对 300 张一致的账单…').click();
+    await page.getByRole('heading', { name: `核对这 300 张账单？共 ${rent}` }).waitFor();
+    await button('全部核对').click();
     await page.getByRole('progressbar').waitFor();
   }
 
@@ -284,7 +284,7 @@ describe('console: the first months of a new company', () => {
     await confirmImport('1 行，共 ¥175.00');
     await untilProcessed(AUGUST);
 
-    await followGuide('校核账单');
+    await followGuide('核对账单');
     await verifyAll('¥41,287.50');
     await untilMonthIs(AUGUST, { PAYABLE: '40987.50', WITHHELD: '300.00' });
     await followGuide('提交付款单');

@@ -168,7 +168,7 @@ describe('console: months, companies and phones', function () {
     const { page, context, moveTo } = visit;
     await moveTo(`/bills?billYearMonth=${OCTOBER}`);
     for (const box of await page.locator('tbody').getByRole('checkbox').all()) await box.check();
-    await page.getByRole('button', { name: '校核所选的 2 张' }).click();
+    await page.getByRole('button', { name: '核对所选的 2 张' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('radio', { name: '不合格' }).check();
     await dialog.getByRole('textbox').first().fill('怀疑重复计费');
@@ -185,7 +185,7 @@ describe('console: months, companies and phones', function () {
     await october.getByText('怀疑重复计费').waitFor();
     await october.getByRole('button', { name: '复制这句话' }).click();
     await page.getByText('已复制').waitFor();
-    expect(await page.evaluate('navigator.clipboard.readText()')).to.match(/校核不合格。$/);
+    expect(await page.evaluate('navigator.clipboard.readText()')).to.match(/核对不合格。$/);
   });
 
   it('CON-14 differences are no open work once every bill of the month has its verdict', async () => {
@@ -262,7 +262,7 @@ describe('console: months, companies and phones', function () {
     const opened = context.waitForEvent('page');
     await page.getByRole('link', { name: '手册' }).click();
     const manual = await opened;
-    await manual.getByRole('heading', { level: 1, name: '校核账单' }).waitFor();
+    await manual.getByRole('heading', { level: 1, name: '核对账单' }).waitFor();
     expect(
       await manual.evaluate("document.querySelector('.manual img').decode().then(() => 'shown')"),
     ).to.equal('shown');

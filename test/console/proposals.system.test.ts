@@ -131,7 +131,7 @@ describe('console: a quarterly partner with proposals', () => {
 
   async function verifyListed(count: number): Promise<void> {
     await page.getByRole('checkbox').first().check();
-    await button(`校核所选的 ${count} 张…`).click();
+    await button(`核对所选的 ${count} 张…`).click();
     await dialog().getByRole('columnheader', { name: '拟付租金' }).waitFor();
     await settle(page);
     await expectDetailsToFit(dialog().locator('.ant-table-row').first());
@@ -165,7 +165,7 @@ describe('console: a quarterly partner with proposals', () => {
     await receive('2025-09', ['300.00', '320.00', '250.00']);
 
     await page.goto(`/console/bills?partnerOrgId=${PARTNER_ID}`);
-    await button('校核', rowOf('农户乙', '2025-09')).click();
+    await button('核对', rowOf('农户乙', '2025-09')).click();
     await sees('拟付租金 ¥320.00', dialog());
     await sees('不从拟付租金中扣除', dialog());
     expect(await dialog().textContent()).to.not.contain('预付');
@@ -186,7 +186,7 @@ describe('console: a quarterly partner with proposals', () => {
     );
     await button('批准付款').click();
     await confirm('批准付款', '含青苗补偿');
-    await sees('已校核，¥320.00 将在下次付款中支付');
+    await sees('已核对，¥320.00 将在下次付款中支付');
     await page
       .getByRole('article')
       .getByText(/^林会计 · .+ · 含青苗补偿$/)

@@ -105,9 +105,9 @@ describe('console: a routine month', function () {
       (await get('/today')).parts.some(({ code, bills }) => code === part && bills === 2);
     await waitFor('the comparison', hasBoth('NOT_VERIFIED'));
     await toToday();
-    await follow(/2 张账单等待校核/);
+    await follow(/2 张账单等待核对/);
     await press(/2 张一致的账单/);
-    await press('全部校核');
+    await press('全部核对');
     await waitFor('the verification', hasBoth('PAYABLE'));
 
     for (const name of PARTNERS) {

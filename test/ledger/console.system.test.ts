@@ -69,28 +69,28 @@ describe('ledger: verifying in the console', () => {
     };
 
     await clerk.open(`/bills?${ofMonth}`);
-    await button(page, '校核 4 张一致的账单…').waitFor();
-    expect(await page.locator('.ant-btn-primary').allInnerTexts()).to.deep.equal(['校核 4 张一致的账单…']);
+    await button(page, '核对 4 张一致的账单…').waitFor();
+    expect(await page.locator('.ant-btn-primary').allInnerTexts()).to.deep.equal(['核对 4 张一致的账单…']);
     await isAccessible(page);
     // The preview is held back until the page says that it is being prepared, as for a large month.
     const hint = page.getByRole('status').filter({ hasText: '正在列出账单' });
     await page.route('**/bulk-verifications/steps', (route) => hint.waitFor().then(() => route.continue()));
-    await button(page, '校核 4 张一致的账单…').click();
-    await button(page, '全部校核').click();
+    await button(page, '核对 4 张一致的账单…').click();
+    await button(page, '全部核对').click();
     await page.getByText('已完成', { exact: true }).waitFor();
     expect(await countBills('verification=VERIFIED')).to.equal(4);
 
     await clerk.open(`/bills?${ofMonth}`);
     await page
       .getByRole('alert')
-      .filter({ hasText: '3 张账单有差异，等待校核，共 ¥5,363.00' })
+      .filter({ hasText: '3 张账单有差异，等待核对，共 ¥5,363.00' })
       .getByRole('button')
       .click();
     await rowOf(page, 6).waitFor({ state: 'detached' });
-    await rowOf(page, 0).getByRole('button', { name: '校核', exact: true }).click();
+    await rowOf(page, 0).getByRole('button', { name: '核对', exact: true }).click();
     for (const text of ['¥5,120.00', '¥5,000.00', '补发去年租金', '0.35', '租金: 120.00 → 5120.00'])
       await dialog.getByText(text, { exact: true }).waitFor();
-    await dialog.getByRole('radio', { name: '校核通过' }).check();
+    await dialog.getByRole('radio', { name: '核对通过' }).check();
     await button(page, '保存结论').click();
     await dialog.getByText('请填写原因。').waitFor();
     await dialog.getByRole('textbox').fill(REASON);
@@ -99,7 +99,7 @@ describe('ledger: verifying in the console', () => {
     await rowOf(page, 0).waitFor({ state: 'detached' });
 
     for (const station of [1, 2]) await rowOf(page, station).getByRole('checkbox').check();
-    await button(page, '校核所选的 2 张…').click();
+    await button(page, '核对所选的 2 张…').click();
     await dialog
       .getByRole('row')
       .filter({ hasText: /¥122\.00\s*¥120\.00\s*¥2\.00/ })
@@ -113,8 +113,8 @@ describe('ledger: verifying in the console', () => {
       (await countBills('part=PAYABLE')) === 5 ? true : null,
     );
 
-    const notice = '其中 1 张账单是带差异校核的，应付 ¥5,110.00';
-    const mark = /带差异校核.*合作方租金 ¥5,120\.00，我方 ¥120\.00.*林会计.*已电话确认补发/;
+    const notice = '其中 1 张账单是带差异核对的，应付 ¥5,110.00';
+    const mark = /带差异核对.*合作方租金 ¥5,120\.00，我方 ¥120\.00.*林会计.*已电话确认补发/;
     await clerk.open(`/pay?${ofMonth}`);
     await button(page, '下一步：选择账单').click();
     await button(page, '选择全部 5 张（¥5,550.00）').click();
@@ -131,7 +131,7 @@ describe('ledger: verifying in the console', () => {
     await button(auditor.page, '只看这些').click();
     await rowOf(auditor.page, 6).waitFor({ state: 'detached' });
     await rowOf(auditor.page, 0).filter({ hasText: mark }).waitFor();
-    await auditor.page.getByText(/带差异校核 · 1 张/).waitFor();
+    await auditor.page.getByText(/带差异核对 · 1 张/).waitFor();
     expect(await button(auditor.page, '审核通过').isDisabled()).to.equal(true);
     await isAccessible(auditor.page);
     await world.system.store.insert(

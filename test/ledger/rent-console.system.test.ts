@@ -10,8 +10,8 @@ import { push, untilDone } from '../support/system/rooftally.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const TEST_TIMEOUT_MS = 240_000;
 const MONTH = '2026-08';
-const KEEPS = '重推但内容未变的账单保留校核结果';
-const AUTOMATIC = '与我方账单完全一致的账单自动校核';
+const KEEPS = '重推但内容未变的账单保留核对结果';
+const AUTOMATIC = '与我方账单完全一致的账单自动核对';
 
 describe('ledger: terms for verdicts and held bills in the console', () => {
   let world: ConsoleWorld;
@@ -40,7 +40,7 @@ describe('ledger: terms for verdicts and held bills in the console', () => {
     await dialog.getByLabel(KEEPS).check();
     await dialog.getByLabel(AUTOMATIC).check();
     expect(await dialog.getByRole('button', { name: '新建合作方' }).isDisabled()).to.equal(true);
-    await dialog.getByLabel('自动校核的租金上限').fill('800');
+    await dialog.getByLabel('自动核对的租金上限').fill('800');
     await confirm(page, '新建合作方');
     await page.getByText('不超过 ¥800.00').waitFor();
     await page.getByText(KEEPS).waitFor();
@@ -62,11 +62,11 @@ describe('ledger: terms for verdicts and held bills in the console', () => {
     const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
     const dialog = page.getByRole('dialog');
     await open(`/partners/${partner.partnerOrgId}`);
-    await button(page, '更改校核方式').click();
+    await button(page, '更改核对方式').click();
     await dialog.getByLabel(AUTOMATIC).check();
-    await dialog.getByLabel('自动校核的租金上限').fill('500');
+    await dialog.getByLabel('自动核对的租金上限').fill('500');
     await dialog.getByLabel('原因').fill('合同约定');
-    await confirm(page, '更改校核方式');
+    await confirm(page, '更改核对方式');
     await page.getByText('不超过 ¥500.00').waitFor();
 
     await send({});

@@ -47,7 +47,7 @@ describe('console: the monthly statement', function () {
     expect((await download).suggestedFilename()).to.match(/^月度对账单-\d{4}-\d\d\.xlsx$/);
 
     await page.locator('.statement .unverified a').click();
-    await page.getByText('“未计入：未校核”合计 ¥120.00').waitFor();
+    await page.getByText('“未计入：未核对”合计 ¥120.00').waitFor();
     await page.getByText('共 1 条').waitFor();
     expect(await page.locator('tbody').textContent())
       .to.include(items[0]!.partnerStationNo)

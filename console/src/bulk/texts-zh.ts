@@ -10,13 +10,13 @@ import { wordsIn } from '../../../src/domain/words.ts';
 
 export const bulk = {
   title: '批量操作',
-  about: '一次校核许多账单，或重试所有失败的账单。最新的在前。',
+  about: '一次核对许多账单，或重试所有失败的账单。最新的在前。',
   empty: '还没有批量操作。',
   kinds: wordsIn('zh', BULK_KIND_WORDS),
   states: wordsIn('zh', BULK_STATE_WORDS),
   itemStates: wordsIn('zh', ITEM_STATE_WORDS),
   lostVerifications: wordsIn('zh', LOST_VERIFICATION_WORDS),
-  lostVerification: '失去校核',
+  lostVerification: '失去核对',
   leftOutReason: (code: string) => OBSTACLE_WORDS[code]?.zh ?? code,
   kind: '操作',
   person: '操作人',
@@ -33,20 +33,20 @@ export const bulk = {
   retryThese: '重试这些…',
   retryReason: '重试所有因此失败的…',
   previewOf: {
-    VERIFY: (count: string, amount: string) => `校核这 ${count} 张账单？共 ${amount}`,
+    VERIFY: (count: string, amount: string) => `核对这 ${count} 张账单？共 ${amount}`,
     RETRY: (count: string, amount: string) => `重试这 ${count} 张账单？共 ${amount}`,
   },
   nothingYet: '现在还没有任何变更。确认后只处理下面这些账单，确认前发生变更的账单不会处理。',
   nothingToDo: '这些账单都不能处理，原因如下。',
   willBeLeftOut: (count: string, amount: string) => `${count} 张账单不会处理，共 ${amount}`,
   differing: (count: string, amount: string) =>
-    `其中 ${count} 张账单与我方账单不一致，或我方没有对应账单，共 ${amount}。请确认后再校核。`,
+    `其中 ${count} 张账单与我方账单不一致，或我方没有对应账单，共 ${amount}。请确认后再核对。`,
   chosenFrom: '查看所选的列表',
   compared: '比对',
-  start: { VERIFY: '全部校核', RETRY: '全部重试' },
+  start: { VERIFY: '全部核对', RETRY: '全部重试' },
   startAbout: {
     VERIFY: (count: string, amount: string) =>
-      `${count} 张账单将标为已校核，共 ${amount}。可以关闭页面，校核会继续。`,
+      `${count} 张账单将标为已核对，共 ${amount}。可以关闭页面，核对会继续。`,
     RETRY: (count: string, amount: string) =>
       `${count} 张账单将重新处理，共 ${amount}。可以关闭页面，处理会继续。`,
   },

@@ -135,7 +135,7 @@ export const imports = {
   confirm: '确认导入',
   proposalsArePaid: (amount: string | null) =>
     amount === null ? '付款按拟付租金，但这些行都没有填写。' : `付款按拟付租金，合计 ${amount}。`,
-  billsReplaced: '被更改的账单将替换原账单，需要重新校核。',
+  billsReplaced: '被更改的账单将替换原账单，需要重新核对。',
   unreadMoney: (headings: readonly string[]) =>
     `${headings.map((heading) => `“${heading}”`).join('')}看起来是金额，但不会被读取。`,
   unreadMoneyAbout: '如果它影响应付金额（例如抵扣），请先在下方指定它的含义，再确认导入。',
@@ -173,7 +173,7 @@ export const imports = {
   details: '说明',
   /** Changed values that are not columns of every kind. */
   fields: {
-    partnerQueryStatus: '校核状态',
+    partnerQueryStatus: '核对状态',
     movedMonths: '随之变更的未付账期',
     stoppedPayees: '户名是后任户主、核实前暂停付款的原户主收款账户',
     keptMonths: '已在付款单中或已付、保持不变的账期',

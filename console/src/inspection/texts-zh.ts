@@ -32,5 +32,5 @@ export const inspection = {
 export const refreshPartner = {
   label: '刷新应付',
   title: '重新计算该合作方所有账单的应付？',
-  about: '会根据账单、校核和付款记录重新计算，不会更改账单。电站较多时需要几分钟。',
+  about: '会根据账单、核对和付款记录重新计算，不会更改账单。电站较多时需要几分钟。',
 };

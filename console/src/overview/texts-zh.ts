@@ -118,20 +118,20 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   RESULT_UNMATCHED: (p) =>
     `银行${p.orderNo ? `对付款单 ${p.orderNo} ` : ''}报来的结果与账面不符，核实之前不会再付款`,
   PAYMENT_STOPPED: (p) => `已止付，${p.amount} 在解除止付后支付`,
-  ACCOUNT_NEEDED: (p) => `已校核，${p.amount} 暂时不能支付：${ACCOUNT_GAP_WORDS[p.reason as AccountGap].zh}`,
-  READY_FOR_PAYMENT: (p) => `已校核，${p.amount} 将在下次付款中支付`,
+  ACCOUNT_NEEDED: (p) => `已核对，${p.amount} 暂时不能支付：${ACCOUNT_GAP_WORDS[p.reason as AccountGap].zh}`,
+  READY_FOR_PAYMENT: (p) => `已核对，${p.amount} 将在下次付款中支付`,
   NOTHING_DUE: () => '抵扣后没有应付金额',
   NOT_PAID_BY_US: (p) => `由${p.partnerName}自行付款`,
   WAITS_FOR_VERIFICATION: (p) =>
-    `收到账单 ${p.amount}${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}，等待我方校核`,
+    `收到账单 ${p.amount}${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}，等待我方核对`,
   UNQUALIFIED: (p) =>
-    `等待${p.partnerName}更正：校核不合格${p.reason ? `（${WORDS.reason(p.reason)}）` : ''}`,
+    `等待${p.partnerName}更正：核对不合格${p.reason ? `（${WORDS.reason(p.reason)}）` : ''}`,
   PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在计算可付金额`,
   PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务检查',
   PROPOSAL_HELD: (p) =>
     `${p.amount} 暂缓支付：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务检查`,
   BILL_NOT_DUE: (p) =>
-    `已校核，${p.amount} 未到付款期，${p.month === undefined ? '我方有了该账期的账单后' : `${p.month}起`}可以付款`,
+    `已核对，${p.amount} 未到付款期，${p.month === undefined ? '我方有了该账期的账单后' : `${p.month}起`}可以付款`,
   PROPOSAL_CROSSES_PERIODS: (p) =>
     `等待${p.partnerName}：${p.amount} 涉及其他户主或项目公司的租金，须按账期分开填写拟付租金`,
   NO_PROPOSAL: (p) => `等待${p.partnerName}：账单没有填写拟付租金`,
@@ -153,15 +153,15 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少我方电站映射`,
   BILLS_MISMATCHED: (count, amount) =>
     `${count} 张账单与我方账单不一致${amount === null ? '' : `，相差 ${amount}`}`,
-  BILLS_NOT_VERIFIED: (count, amount) => `${count} 张账单等待校核${amount === null ? '' : `，共 ${amount}`}`,
+  BILLS_NOT_VERIFIED: (count, amount) => `${count} 张账单等待核对${amount === null ? '' : `，共 ${amount}`}`,
   VERIFICATIONS_LOST: (count, amount) =>
-    `${count} 张已校核的账单重推后需要再次校核${amount === null ? '' : `，共 ${amount}`}`,
+    `${count} 张已核对的账单重推后需要再次核对${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_PAYABLE: (count, amount) => `${count} 张账单可以付款${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_OVERPAID: (count, amount) => `${count} 个账期多付，共 ${amount}，尚未处理`,
   SETTLEMENTS_PENDING: (count, amount) => `${count} 项多付处理等待批准，共 ${amount}`,
   ACCOUNTS_HELD: (count) => `${count} 个银行账户已暂停，等待变更或恢复`,
   ACCOUNTS_WAITING: (count) => `${count} 个银行账户等待批准`,
-  BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单校核不合格${amount === null ? '' : `，共 ${amount}`}`,
+  BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单核对不合格${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重推`,
   BILLS_HELD: (count, amount) =>
     `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
@@ -196,8 +196,8 @@ const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = 
     about: '上传合作方发来的表格，不必先改格式。合作方也可以用 API 密钥直接推送。',
   },
   VERIFICATION: {
-    name: '校核账单',
-    about: '只有校核过的账单才能付款。请在账单列表中先校核一致的账单，再逐张校核有差异的。',
+    name: '核对账单',
+    about: '只有核对过的账单才能付款。请在账单列表中先核对一致的账单，再逐张核对有差异的。',
   },
   ORDER: { name: '提交付款单', about: '选择要付款的账单并提交，生成一张付款单。' },
   AUDIT: {

@@ -94,7 +94,7 @@ export const payments = {
     allDone: '这些账单已付清、无应付金额或未到付款期。',
     emptyNothingDue: '没有已付清、无应付金额或未到付款期的账单。',
     noBills: '这些账期还没有账单。',
-    toVerify: '查看未校核的账单',
+    toVerify: '查看未核对的账单',
     toMissing: '查看缺报的电站',
     otherMonths: '选择其他账期',
     emptyOthers: '没有不能付款的账单。',

@@ -103,7 +103,7 @@ export const mappingForms = {
     MAPPING_HAS_BILLS:
       '该电站已有账单，不能改为映射到其他我方电站。如果站号填错或两个电站填反，请使用“更改站号”；如果该电站不属于此合作方，还须终止此映射。之后即可把原站号用于正确的我方电站。',
     MAPPING_HAS_OPEN_BILLS: (months: string) =>
-      `该电站在 ${months} 还有未付账单，映射必须包含这些月份。请先付清，或将其校核为不合格。`,
+      `该电站在 ${months} 还有未付账单，映射必须包含这些月份。请先付清，或将其判为不合格。`,
     PLATFORM_STATION_TAKEN: (station: string) =>
       `该合作方的电站 ${station} 已映射到此我方电站。如果电站回归此合作方，请填写站号 ${station}；如果合作方换了站号，请在该电站使用“更改站号”。`,
     CHANGED_MEANWHILE: '期初余额刚被其他人更改。请关闭此窗口，刷新页面后重新检查。',

@@ -84,7 +84,7 @@ export const zh = {
     partner: '合作方',
     partnerAndCompany: '合作方 / 项目公司',
     state: '状态',
-    verification: '校核',
+    verification: '核对',
     paymentStatus: '付款状态',
     differenceStatus: '差异状态',
     anyAmount: '全部',

@@ -10,7 +10,7 @@ import type { UserRole } from '../api/client.ts';
 
 const ROLE_HINTS: Readonly<Record<UserRole, string>> = {
   viewer: '查看所有页面',
-  clerk: '导入和校核账单，提交和审核付款',
+  clerk: '导入和核对账单，提交和审核付款',
   operator: '维护电站，重试任务，暂停和恢复处理',
   admin: '管理合作方、密钥和用户',
 };

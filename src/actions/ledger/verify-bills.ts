@@ -174,7 +174,7 @@ function refuseFaults(faults: readonly BillFault[], bills: BillsById): void {
   const name = nameOf(first.partnerBillId, bills.get(first.partnerBillId));
   const detail = {
     en: `Nothing was verified: ${text.en} (${name.en}${others.en}).`,
-    zh: `未校核任何账单：${text.zh}（${name.zh}${others.zh}）。`,
+    zh: `未核对任何账单：${text.zh}（${name.zh}${others.zh}）。`,
   };
   const members = { faults: faults.map(({ partnerBillId, code }) => ({ partnerBillId, code })) };
   throw new RefusedError(first.kind, first.code, detail, members);
@@ -206,7 +206,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   },
   CHANGED_SINCE: {
     en: 'the verification or our own bill has changed in the meantime; check the bill again',
-    zh: '校核状态或我方账单已变更，请重新校核',
+    zh: '核对状态或我方账单已变更，请重新核对',
   },
   PAYMENT_LOCKED: {
     en: 'a payment order holds the bill; to stop its payment, exclude it in the audit, or revise or void the order',

@@ -49,7 +49,7 @@ export const billsImport: PushKind<PushColumn> = {
     },
     billYearMonth: {
       en: 'One row for each station and month. A row replaces the month’s bill and ends its verification.',
-      zh: '每个电站每个账期一行。该账期已有的账单会被替换，并失去校核。',
+      zh: '每个电站每个账期一行。该账期已有的账单会被替换，并失去核对。',
     },
     rent: {
       en: 'What the household is owed for the month, before deductions.',

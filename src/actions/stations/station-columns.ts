@@ -50,5 +50,5 @@ export const COMPARED_HOUSEHOLD_COLUMN = {
 
 export const COMPARED_HOUSEHOLD_HINT = {
   en: 'Optional. It changes nothing, but is compared with the station’s household.',
-  zh: '可不填。不会更改任何内容，仅用于与该电站的户主核对。',
+  zh: '可不填。不会更改任何内容，仅用于与该电站的户主比对。',
 } as const;

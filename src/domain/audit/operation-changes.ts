@@ -109,7 +109,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   approvers: field('named approvers', '指定审核人'),
   awaitedApprovers: field('approved, and waits for', '已通过，尚待审核'),
   auditStatus: field('audit', '审核', AUDIT_STATUS_WORDS),
-  autoVerifyUpTo: money('verified automatically up to', '自动校核上限'),
+  autoVerifyUpTo: money('verified automatically up to', '自动核对上限'),
   bankCode: field('bank code', '联行号'),
   bankName: field('bank', '开户行'),
   bankLines: field('lines of the statement', '流水记录'),
@@ -152,7 +152,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   importKind: field('content', '内容', IMPORT_KIND_WORDS),
   isMasked: field('masked', '已脱敏'),
   items: field('bills', '数量'),
-  keepsVerdicts: field('unchanged bills keep their verdict', '未变账单保留校核结果'),
+  keepsVerdicts: field('unchanged bills keep their verdict', '未变账单保留核对结果'),
   keyName: field('key', '密钥'),
   keptMonths: field('months that stay', '保持不变的账期'),
   label: field('name', '名称'),
@@ -175,7 +175,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   owners: field('owners', '历任户主'),
   paidToOthers: money('paid to other partners', '已付给其他合作方'),
   paysToPayees: field('pays to payees', '按收款账户付款'),
-  partnerQueryStatus: field('verification', '校核', VERIFICATION_WORDS),
+  partnerQueryStatus: field('verification', '核对', VERIFICATION_WORDS),
   partnerReason: field('explanation for the partner', '给合作方的说明'),
   partnerRent: money('partner’s rent', '合作方租金'),
   partnerStationNo: field('partner’s station', '合作方电站'),
@@ -215,8 +215,8 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   unpayable: field('only bills that cannot be paid', '仅限不能付款的账单'),
   unqualifiedBills: field('unqualified bills', '不合格账单'),
   unqualifiedReason: field('why unqualified', '不合格原因'),
-  verifiedDespite: field('verified despite a difference', '带差异校核', DIFFERENCE_STATUS_WORDS),
-  verdictReset: field('verification lost', '校核已失效'),
+  verifiedDespite: field('verified despite a difference', '带差异核对', DIFFERENCE_STATUS_WORDS),
+  verdictReset: field('verification lost', '核对已失效'),
 };
 
 /** Fields whose names match this are technical and are hidden, unless `AUDIT_FIELDS` has a word for them. */

@@ -6,7 +6,7 @@ import type { Words } from '../words.ts';
 import type { BulkActionKind, BulkActionState, ItemStateName } from './bulk-action.ts';
 
 export const BULK_KIND_WORDS: Words<BulkActionKind> = {
-  VERIFY: { en: 'Verification', zh: '批量校核' },
+  VERIFY: { en: 'Verification', zh: '批量核对' },
   RETRY: { en: 'Retry', zh: '批量重试' },
 };
 
@@ -33,10 +33,10 @@ export const OBSTACLE_WORDS: Words = {
     en: 'pushed again since the preview; check the new figures',
     zh: '预览后又被重推，请检查新的数据',
   },
-  CHANGED_SINCE: { en: 'changed since the preview; check it again', zh: '预览后已变更，请重新校核' },
-  REJECTED_BEFORE: { en: 'rejected before; check it on its own', zh: '曾被判为不合格，请单独校核' },
+  CHANGED_SINCE: { en: 'changed since the preview; check it again', zh: '预览后已变更，请重新核对' },
+  REJECTED_BEFORE: { en: 'rejected before; check it on its own', zh: '曾被判为不合格，请单独核对' },
   REASON_NEEDED: { en: 'no longer matches our bill', zh: '与我方账单不再一致' },
-  ALREADY_GIVEN: { en: 'verified already', zh: '已经校核过' },
+  ALREADY_GIVEN: { en: 'verified already', zh: '已经核对过' },
   NO_SUCH_BILL: { en: 'the bill was deleted', zh: '账单已删除' },
   NO_DIFFERENCE: { en: 'not compared with our bill yet', zh: '还没有与我方账单比对' },
   DIFFERENCE_BEHIND: {
@@ -49,7 +49,7 @@ export const OBSTACLE_WORDS: Words = {
 };
 
 export const LOST_VERIFICATION_WORDS: Words<LostVerification> = {
-  PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重推后失去校核' },
-  BASIS_CHANGED: { en: 'Verification lost: the basis of payment changed', zh: '付款依据变更后失去校核' },
-  PLATFORM_BILL_CHANGED: { en: 'Verification lost: our bill changed', zh: '我方账单变更后失去校核' },
+  PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重推后失去核对' },
+  BASIS_CHANGED: { en: 'Verification lost: the basis of payment changed', zh: '付款依据变更后失去核对' },
+  PLATFORM_BILL_CHANGED: { en: 'Verification lost: our bill changed', zh: '我方账单变更后失去核对' },
 };

@@ -26,7 +26,7 @@ export const CONSEQUENCE_WORDS: Words<Consequence> = {
   OVERPAYMENTS_ARISE: { en: 'Overpayments arise', zh: '将产生多付' },
   PAID_BILLS_GROW: { en: 'More becomes owed for paid months', zh: '已付款账期将增加应付金额' },
   DEDUCTIONS_FALL: { en: 'Deductions fall, so more can be paid', zh: '抵扣金额减少，可付金额将增加' },
-  VERDICTS_END: { en: 'Verified or rejected bills lose their verdict', zh: '已校核或不合格的账单须重新校核' },
+  VERDICTS_END: { en: 'Verified or rejected bills lose their verdict', zh: '已核对或不合格的账单须重新核对' },
   PAYMENTS_REVERSED: {
     en: 'Earlier payments are reversed, so their months can be paid again',
     zh: '历史付款将被冲销，这些账期可再次付款',

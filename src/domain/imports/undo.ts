@@ -57,7 +57,7 @@ const OBSTACLES = {
   },
   PAID: {
     en: 'The month was paid or sent to the bank, or a report about it waits. Correct or reject the bill instead.',
-    zh: '该账期已付款、曾送银行，或有待处理的付款结果。请改为更正账单，或将其校核为不合格。',
+    zh: '该账期已付款、曾送银行，或有待处理的付款结果。请改为更正账单，或将其判为不合格。',
   },
   UNDER_WAY: {
     en: 'A bill is still being processed. Try again when that has ended; a failed task must be retried or cancelled first.',

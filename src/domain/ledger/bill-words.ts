@@ -16,15 +16,15 @@ export const DIFFERENCE_STATUS_WORDS: Words<DifferenceStatus> = {
 };
 
 export const VERIFICATION_WORDS: Words<Verification> = {
-  NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
-  VERIFIED: { en: 'Verified', zh: '已校核' },
+  NOT_VERIFIED: { en: 'Not verified', zh: '未核对' },
+  VERIFIED: { en: 'Verified', zh: '已核对' },
   UNQUALIFIED: { en: 'Unqualified', zh: '不合格' },
 };
 
 export const PAYMENT_STATUS_WORDS: Words<PaymentStatus> = {
   NOT_APPLICABLE: { en: 'Paid by the partner', zh: '合作方自行付款' },
   UNQUALIFIED: { en: 'Unqualified', zh: '不合格' },
-  NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
+  NOT_VERIFIED: { en: 'Not verified', zh: '未核对' },
   PAID: { en: 'Paid', zh: '已付' },
   PARTIALLY_PAID: { en: 'Partially paid', zh: '部分已付' },
   SETTLED: { en: 'Nothing due', zh: '无应付' },
@@ -41,8 +41,8 @@ export const RECEIVED_PART_WORDS: Words<ReceivedPart> = {
   IN_PAYMENT: { en: 'Being paid', zh: '正在付款' },
   PAYMENT_FAILED: { en: 'Payment failed', zh: '付款失败' },
   PAYABLE: { en: 'Can be paid', zh: '可以付款' },
-  NOT_VERIFIED: { en: 'Waits for verification', zh: '等待校核' },
-  UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
+  NOT_VERIFIED: { en: 'Waits for verification', zh: '等待核对' },
+  UNQUALIFIED: { en: 'Unqualified', zh: '核对不合格' },
   WITHHELD: { en: 'Deducted, frozen, held or nothing due', zh: '抵扣、冻结、暂缓或无应付' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NOT_PAID_BY_US: { en: 'Paid by the partner', zh: '合作方自行付款' },

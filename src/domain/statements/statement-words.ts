@@ -15,7 +15,7 @@ export const FIGURE_WORDS: Words<Figure> = {
   corrections: { en: 'Plus: corrections', zh: '加：更正' },
   moved: { en: 'Plus: moved between companies', zh: '加：项目公司间转移' },
   closing: { en: 'Owed at the end', zh: '期末应付' },
-  unverified: { en: 'Not included: unverified', zh: '未计入：未校核' },
+  unverified: { en: 'Not included: unverified', zh: '未计入：未核对' },
   rejected: { en: 'Not included: rejected', zh: '未计入：不合格' },
   frozen: { en: 'Included: frozen', zh: '其中：冻结' },
   overpaid: { en: 'Already subtracted: overpaid', zh: '已减除：多付款' },

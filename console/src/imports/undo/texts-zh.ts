@@ -34,7 +34,7 @@ export const undo = {
   withdraw: { PARTNER: '撤回合作方账单', PLATFORM: '撤回我方账单' },
   withdrawAbout: {
     PARTNER: '用于账期写错且尚未付款的账单。撤回后不再付款；合作方会收到通知，可以重新推送。',
-    PLATFORM: '用于账期写错且尚未付款的账单。该账期的合作方账单须重新校核。我方账单可以重新导入。',
+    PLATFORM: '用于账期写错且尚未付款的账单。该账期的合作方账单须重新核对。我方账单可以重新导入。',
   },
   withdrawn: '账单已撤回。',
 };

@@ -39,7 +39,7 @@ export const overpayments = {
   atMost: (amount: string) => `最多 ${amount}`,
   offsetMonth: '抵减账期',
   offsetChoice: (month: string, amount: string) => `${month}，可抵减 ${amount}`,
-  noOffsetMonth: '该电站没有可付款的账期。请先校核下一账期的账单。',
+  noOffsetMonth: '该电站没有可付款的账期。请先核对下一账期的账单。',
   warnings: wordsIn('zh', OFFSET_WARNING_WORDS),
   settlements: '多付处理',
   settlementsAbout: '每项处理由一位财务申请、另一位财务批准，批准后才计入金额。',

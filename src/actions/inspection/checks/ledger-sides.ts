@@ -37,7 +37,7 @@ export const ledgerSides: InvariantRule = {
   },
   why: {
     en: 'Comparison, verification and payment use outdated amounts',
-    zh: '比对、校核和付款依据的金额已不正确',
+    zh: '差异比对、核对和付款依据的金额已不正确',
   },
   whatToDo: {
     en: 'If the request of a changed bill of ours was cancelled, change the bill again or ask the partner to push the month again; otherwise report it as a software error',

@@ -39,7 +39,7 @@ export const projectionNotFacts: InvariantRule = {
   },
   looksFor: {
     en: 'Differences whose status, paid or payable amount does not match bill, verification, payment flow and payments, although no refresh is open',
-    zh: '付款状态、已付或应付与账单、校核、付款流程和付款不符，且没有正在处理的刷新的差异',
+    zh: '付款状态、已付或应付与账单、核对、付款流程和付款不符，且没有正在处理的刷新的差异',
   },
   why: {
     en: 'Bills are selected for payment by these values: too much is offered, or too little',

@@ -11,7 +11,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   MAY_BE_PAID: { en: 'May have been paid before', zh: '可能已付过' },
   OUR_BILL_CHANGED: { en: 'Our bill was changed afterwards', zh: '我方账单事后被修改' },
   UNUSUAL_RENT: { en: 'Unusually high rent', zh: '租金异常偏高' },
-  VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异校核' },
+  VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异核对' },
   APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '暂缓后获批准' },
   TERMS_CHANGED: { en: 'Opening balance, cycle or deduction changed', zh: '期初余额、付款周期或抵扣有改动' },
   EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit', zh: '曾被审核人排除' },
@@ -42,7 +42,7 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   },
   VERIFIED_DESPITE_DIFFERENCE: {
     en: 'The partner’s bill differs from ours, or we have none. Check the clerk’s reason.',
-    zh: '合作方账单与我方账单不一致，或没有我方账单。请检查校核人填写的原因。',
+    zh: '合作方账单与我方账单不一致，或没有我方账单。请检查核对人填写的原因。',
   },
   APPROVED_ALTHOUGH_HELD: {
     en: 'The bill was held or not due, and a clerk has approved it. Check the reason and the excess.',

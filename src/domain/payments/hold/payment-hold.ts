@@ -41,7 +41,7 @@ export const LOST_PAYMENT_WORDS = {
   },
   NO_MONTHS: {
     en: 'No payable months fit: enter the lost payee, bills or verification first',
-    zh: '没有吻合的可付账期：请先补录收款账户、账单或校核',
+    zh: '没有吻合的可付账期：请先补录收款账户、账单或核对',
   },
   SEVERAL_STATIONS: {
     en: 'Several stations fit: name the months by hand',

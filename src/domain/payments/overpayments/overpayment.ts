@@ -100,7 +100,7 @@ export function refuseSettlement(
     return refusal(
       'BILL_NOT_VERIFIED',
       `The bill for ${month} is rejected or not verified, so its overpayment cannot be settled. Verify the bill first, or have the partner correct it.`,
-      `${month} 账期的账单不合格或尚未校核，其多付款不能处理。请先校核该账单，或请合作方更正。`,
+      `${month} 账期的账单不合格或尚未核对，其多付款不能处理。请先核对该账单，或请合作方更正。`,
     );
   if (target === null) return null;
   const obstacle = obstacleToOffset(overpaid, target);
@@ -133,7 +133,7 @@ export function obstacleToOffset(overpaid: SettlingBill, target: SettlingBill): 
     return refusal(
       'MONTH_NOT_PAYABLE',
       `The bill for ${month} is not payable. Verify it first, or choose another month.`,
-      `${month} 账期的账单当前不可付款。请先校核，或选择其他账期。`,
+      `${month} 账期的账单当前不可付款。请先核对，或选择其他账期。`,
     );
   if (!target.isMapped)
     return refusal(
