@@ -61,7 +61,7 @@ export function benchCommand(): Command {
     )
     .option(
       '--push-rounds <number>',
-      say({ en: 'rounds that compare a push with plain upserts', zh: '推送与直接写库对比的轮数' }),
+      say({ en: 'rounds that compare a push with plain upserts', zh: '报送与直接写库对比的轮数' }),
       numberBetween(0, PUSH_ROUNDS_MAX),
       3,
     )

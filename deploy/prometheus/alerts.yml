@@ -28,7 +28,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: MySQL does not answer or refuses writes. Pushes are refused, and all accepted work waits
-          summary_zh: MySQL 无响应或不可写。推送被拒绝，所有处理暂停
+          summary_zh: MySQL 无响应或不可写。报送被拒绝，所有处理暂停
           runbook: docs/operations/runbooks/database-down.md
 
       - alert: RooftallyDatabaseRefusesWork
@@ -61,7 +61,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Redis does not answer, refuses writes, or its memory is nearly full. Pushes are accepted, but their bills may have to wait
-          summary_zh: Redis 无响应、不可写或内存即将耗尽。推送仍可接收，但账单处理会等待
+          summary_zh: Redis 无响应、不可写或内存即将耗尽。报送仍可接收，但账单处理会等待
           runbook: docs/operations/runbooks/redis-down.md
 
       - alert: RooftallySchedulerMissing

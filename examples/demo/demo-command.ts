@@ -77,7 +77,7 @@ async function runAndCheck(context: DemoContext): Promise<Text[]> {
   await clearLeftovers(context);
   // `tellStory` sends the example's pushes and waits for them. `verdict` lists the results that are not as expected.
   const coverage = verdict(observedOf(await tellStory(context)));
-  printFaults(context, { en: 'Coverage', zh: '推送进度' }, coverage);
+  printFaults(context, { en: 'Coverage', zh: '报送进度' }, coverage);
   const payments = [
     ...(await faultsOf(payAndCheck(context))),
     ...(await faultsOf(runQuarterlyPartner(context))),

@@ -60,7 +60,7 @@ export function invitation(
     '',
     say({ en: `Programs use the admin token ${adminToken}.`, zh: `程序使用管理令牌 ${adminToken}。` }),
     '',
-    say({ en: 'Send a push from a second terminal:', zh: `在另一个终端发送推送：` }),
+    say({ en: 'Send a push from a second terminal:', zh: `在另一个终端报送账单：` }),
     `  npx rooftally push ${EXAMPLE_PUSH} --watch`,
     say({ en: 'or with curl:', zh: `或使用 curl：` }),
     `  curl -sS ${url}/api/v1/pushes -H 'Authorization: Bearer ${example.partners[0]?.demoKey}' \\`,

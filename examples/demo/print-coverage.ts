@@ -13,7 +13,7 @@ export async function printCoverage({ say }: DemoContext, push: SentPush, report
   const pushNo = report.pushNo ?? push.pushId;
   say({
     en: `\n${expected.orgCode} ${expected.partnerName}, push ${pushNo} (${expected.file}: ${expected.title.en})`,
-    zh: `\n${expected.orgCode} ${expected.partnerName}，推送 ${pushNo}（${expected.file}：${expected.title.zh}）`,
+    zh: `\n${expected.orgCode} ${expected.partnerName}，报送 ${pushNo}（${expected.file}：${expected.title.zh}）`,
   });
   // These notes are the reasons why rows were refused, failed, skipped or replaced. They are read from the API.
   for (const line of coverageText(report, await readNotes(push, report))) say(`  ${line}`);

@@ -93,7 +93,7 @@ async function pushAll(
     const push = await sendExample(world, expected);
     say({
       en: `\n${expected.orgCode} pushes examples/pushes/${expected.file}: ${expected.title.en}`,
-      zh: `\n${expected.orgCode} 推送 examples/pushes/${expected.file}：${expected.title.zh}`,
+      zh: `\n${expected.orgCode} 报送 examples/pushes/${expected.file}：${expected.title.zh}`,
     });
     for (const line of receiptText(push.reply)) say(`  ${line}`);
     sent.push(push);

@@ -20,7 +20,7 @@ export function limitConcurrency(atOnceMax: number, keyOf: (request: Request) =>
         'TOO_MANY_AT_ONCE',
         {
           en: `At most ${atOnceMax} pushes are accepted at the same time. Wait until one is answered, then send the request again.`,
-          zh: `最多同时接收 ${atOnceMax} 个推送。请等其中一个返回后重新发送。`,
+          zh: `最多同时接收 ${atOnceMax} 个报送。请等其中一个返回后重新发送。`,
         },
         {},
         { headers: { 'Retry-After': String(RETRY_AFTER_S) } },

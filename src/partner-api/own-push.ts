@@ -11,7 +11,7 @@ export async function getOwnPush(db: Db, partnerOrgId: string, pushId: string): 
   if (push === null)
     throw new RefusedError('not-found', 'NO_SUCH_PUSH', {
       en: 'You have no push with this id. Check the id.',
-      zh: '您没有该编号的推送，请检查编号。',
+      zh: '您没有该编号的报送，请检查编号。',
     });
   return push;
 }

@@ -21,7 +21,7 @@ export function limitRate(perMinute: number, keyOf: (request: Request) => string
     handler: (_request, _response, next) => {
       const detail = {
         en: `At most ${perMinute} pushes per minute are accepted. Wait for the time in Retry-After, then send the request again.`,
-        zh: `每分钟最多接收 ${perMinute} 个推送。请按 Retry-After 等待后重新发送。`,
+        zh: `每分钟最多接收 ${perMinute} 个报送。请按 Retry-After 等待后重新发送。`,
       };
       next(new RefusedError('too-many', 'RATE_LIMITED', detail));
     },

@@ -42,7 +42,7 @@ const LANGUAGES = [
     resume: '恢复',
     reason: /^原因/,
     paused: /自.*起暂停处理/,
-    waits: '这次推送已接收并保存，恢复后会自动继续处理。',
+    waits: '这次报送已接收并保存，恢复后会自动继续处理。',
     through: /处理完成|全部通过/,
     missing: '请填写原因。',
     inspect: '立即巡检',

@@ -10,7 +10,7 @@ import { push, untilDone } from '../support/system/rooftally.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const TEST_TIMEOUT_MS = 240_000;
 const MONTH = '2026-08';
-const KEEPS = '重推但内容未变的账单保留核对结果';
+const KEEPS = '重新报送但内容未变的账单保留核对结果';
 const AUTOMATIC = '与我方账单完全一致的账单自动核对';
 
 describe('ledger: terms for verdicts and held bills in the console', () => {

@@ -56,7 +56,7 @@ describe('messages: formats', () => {
         }
         const [zh, en] = received.map(({ text }) => text);
         expect(zh).to.include(
-          '合作方「青耕」的推送 1002 已处理完：1,200 条账单中有 12 条异常，涉及租金 9,876.50 元。',
+          '合作方「青耕」的报送 1002 已处理完：1,200 条账单中有 12 条异常，涉及租金 9,876.50 元。',
         );
         expect(en).to.include(
           'Push 1002 of 青耕 has ended: 12 of 1,200 bills have exceptions, 9,876.50 yuan of rent.',
@@ -87,9 +87,9 @@ describe('messages: formats', () => {
         expect(outcome, answer).to.equal('delivered');
         // 500 pushes, with 500 × 12 exceptions and 500 × 9,876.50 yuan; "and 49x more pushes".
         expect(received[0]!.text)
-          .to.include('500 次推送有异常')
+          .to.include('500 次报送有异常')
           .and.to.include('共 6,000 条账单异常，涉及租金 4,938,250.00 元。')
-          .and.to.match(/另有 49\d 次推送/);
+          .and.to.match(/另有 49\d 次报送/);
       });
     });
   }
@@ -377,8 +377,8 @@ describe('messages: formats', () => {
     expect(
       composeMessage([pushNews(), pushNews({ pushId: '1', exceptions: 2 })], ZH, 1).lines.slice(1),
     ).to.deep.equal([
-      { text: '青耕，推送 1002：1,200 条账单中 12 条异常', url: `${ZH.publicUrl}/console/pushes/1002` },
-      { text: '另有 1 次推送', url: `${ZH.publicUrl}/console/pushes` },
+      { text: '青耕，报送 1002：1,200 条账单中 12 条异常', url: `${ZH.publicUrl}/console/pushes/1002` },
+      { text: '另有 1 次报送', url: `${ZH.publicUrl}/console/pushes` },
     ]);
     const checks = ['X', 'Y'].map((code) => ({ code, found: 3, fresh: 2, broken: code === 'Y' }));
     const news: News[] = [{ kind: 'FINDINGS', rules: checks }];

@@ -103,7 +103,7 @@ describe('messages: the complete system', function () {
     });
     const [first, second] = jsonReceiver.received;
     // "Push … has ended: 1 of 2 bills have exceptions."
-    expect(first!.text).to.include(`推送 ${pushId} 已处理完：2 条账单中有 1 条异常。`);
+    expect(first!.text).to.include(`报送 ${pushId} 已处理完：2 条账单中有 1 条异常。`);
     expect(second!.headers['webhook-id']).to.equal(first!.headers['webhook-id']);
     expect(second!.body.data).to.deep.equal(first!.body.data);
   });

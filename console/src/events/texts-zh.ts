@@ -17,7 +17,7 @@ export const callbacks = {
   receiver: '接收方',
   actions: '操作',
   create: '新建回调',
-  createAbout: '合作方只收到自己的推送和账单事件。公司系统收到付款单、付款清单和不符的付款结果事件。',
+  createAbout: '合作方只收到自己的报送和账单事件。公司系统收到付款单、付款清单和不符的付款结果事件。',
   url: '地址',
   urlHint: '保存后只显示域名和端口，因为地址中可能含有密钥。',
   created: '回调已创建',

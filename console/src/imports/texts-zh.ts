@@ -39,8 +39,8 @@ export const imports = {
     },
     bills: {
       action: '导入合作方账单',
-      about: '合作方发来的账单，每个电站每个账期一行。导入后成为该合作方的一次推送。',
-      see: '查看推送',
+      about: '合作方发来的账单，每个电站每个账期一行。导入后成为该合作方的一次报送。',
+      see: '查看报送',
       amount: '租金合计',
     },
     'earlier-payments': {

@@ -5,7 +5,7 @@ export const findings = {
   empty: '最近一次巡检没有发现问题。',
   finding: '发现',
   subject: '涉及',
-  push: (pushNo: string) => `推送 ${pushNo}`,
+  push: (pushNo: string) => `报送 ${pushNo}`,
   record: '记录',
   records: { TASK: '任务', SLOT: '槽位' } as Readonly<Record<string, string>>,
   month: '账期',

@@ -95,7 +95,7 @@ export const verifying = {
   saved: '已保存核对结论',
   explanation: '合作方的说明和变更',
   notCompared: '还没有与我方账单比对。',
-  lastPush: (time: string) => `最近一次推送：${time}`,
+  lastPush: (time: string) => `最近一次报送：${time}`,
   nothingChanged: '金额和明细都没有变化。',
   byRule: '按规则自动核对',
   rejectedBy: { CLERK: '曾被判为不合格', AUDIT: '曾在审核中被判为不合格' },

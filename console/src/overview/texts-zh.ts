@@ -34,7 +34,7 @@ export const today = {
   twelveMonths: '近十二个月',
   chart: '各账期应到、收到、已付和不一致金额的柱状图。数字见下表。',
   differing: '不一致',
-  pushes: (count: string) => `${count} 次推送`,
+  pushes: (count: string) => `${count} 次报送`,
   allDone: '没有需要处理的事。',
   partners: '合作方',
   underWay: '处理中',
@@ -47,21 +47,21 @@ export const today = {
 
 export const missing = {
   title: '缺报',
-  about: (month: string) => `还没有${month}账单的电站：尚未推送，或推送后被拒收、尚未更正。`,
+  about: (month: string) => `还没有${month}账单的电站：尚未报送，或报送后被拒收、尚未更正。`,
   empty: '这个账期的账单都已收到。',
-  push: '推送',
-  notPushed: '还没有推送',
+  push: '报送',
+  notPushed: '还没有报送',
   refused: (day: string, why: string) => `${day}被拒收${why === '' ? '' : `：${why}`}`,
   station: '电站',
   partner: '合作方',
-  lastMonth: '最近推送的账期',
-  never: '从未推送',
+  lastMonth: '最近报送的账期',
+  never: '从未报送',
   expected: '预计租金',
   notes: '备注',
   copy: '复制给合作方的文字',
   copied: '已复制，可以直接发给合作方。',
   letter: (partner: string, month: string, count: number, lines: string) =>
-    `${partner}，您好：\n\n截至目前，以下 ${count} 个电站${month}的账单尚未收到，请尽快推送；被拒收的请更正后重推。\n\n${lines}\n\n谢谢！`,
+    `${partner}，您好：\n\n截至目前，以下 ${count} 个电站${month}的账单尚未收到，请尽快报送；被拒收的请更正后重新报送。\n\n${lines}\n\n谢谢！`,
   copyIncomplete: (count: string) => `只包含已显示的 ${count} 个电站。全部名单请导出 Excel。`,
 };
 
@@ -78,7 +78,7 @@ export const station = {
   copy: '复制这句话',
   copied: '已复制',
   details: '经过',
-  pushes: '推送',
+  pushes: '报送',
   received: '接收',
   refused: '拒收',
   current: '当前采用',
@@ -86,9 +86,9 @@ export const station = {
     `${count > 1 ? `曾被拒收 ${count} 次，最近一次是` : '曾于'}${day}${count > 1 ? '' : '被拒收'}${textSuffix(why)}`,
   amounts: '金额',
   lock: '所在付款单',
-  noLock: '这张账单不在任何付款单中，可以重推。',
+  noLock: '这张账单不在任何付款单中，可以重新报送。',
   locked: (order: string, by: string, since: string) =>
-    `付款单 ${order}（${by}）自${since}起包含这张账单，付款结束前不能重推。`,
+    `付款单 ${order}（${by}）自${since}起包含这张账单，付款结束前不能重新报送。`,
   payments: '付款',
   settled: '已结清',
   inParts: (count: number) => `（已付金额是 ${count} 次转账的合计，日期为最近一次）`,
@@ -110,7 +110,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PARTIALLY_PAID: (p) => `${p.at ?? '此前'}已付款 ${p.amount}，其余 ${p.remaining} 将在下次付款中支付`,
   IN_PAYMENT: (p) => `正在付款 ${p.amount}，付款单 ${p.orderNo}（${p.orderCreatorUserId}）`,
   PUSH_BLOCKED_BY_PAYMENT: (p) =>
-    `现在不能重推：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起包含这张账单，付款结束后可以重推`,
+    `现在不能重新报送：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起包含这张账单，付款结束后可以重新报送`,
   PAYMENT_FAILED: (p) =>
     `${p.at}付款 ${p.amount} 失败${textSuffix(p.reason)}。请核实收款账户，再用新的付款单付款`,
   PAYMENT_RETURNED: (p) =>
@@ -135,12 +135,12 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PROPOSAL_CROSSES_PERIODS: (p) =>
     `等待${p.partnerName}：${p.amount} 涉及其他户主或项目公司的租金，须按账期分开填写拟付租金`,
   NO_PROPOSAL: (p) => `等待${p.partnerName}：账单没有填写拟付租金`,
-  REFUSED: (p) => `等待${p.partnerName}：${p.at}的推送被拒收${textSuffix(WORDS.refusal(p))}`,
+  REFUSED: (p) => `等待${p.partnerName}：${p.at}的报送被拒收${textSuffix(WORDS.refusal(p))}`,
   PROCESSING: (p) => `${p.at}收到账单，正在处理`,
   PROCESSING_PAUSED: (p) => `${p.at}收到账单，处理已暂停`,
   PROCESSING_FAILED: (p) => `${p.at}收到账单，但处理失败${reasonSuffix(p.reason)}`,
   MAPPING_INCOMPLETE: () => '收到账单，但不知道对应哪个我方电站，等待补全电站映射',
-  NOT_SENT: (p) => `等待${p.partnerName}：还没有推送这个账期的账单`,
+  NOT_SENT: (p) => `等待${p.partnerName}：还没有报送这个账期的账单`,
   NOT_DUE_YET: () => '账期尚未结束',
   NOT_EXPECTED: () => '该账期电站未启用',
 };
@@ -149,20 +149,20 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
 export const attention: Readonly<Record<AttentionCode, (count: string, amount: string | null) => string>> = {
   PAYMENTS_FAILED: (count, amount) => `${count} 张账单付款失败${amount === null ? '' : `，共 ${amount}`}`,
   MISSING_STATIONS: (count) => `${count} 个电站缺少账单`,
-  PUSHES_WITH_EXCEPTIONS: (count) => `${count} 次推送中有账单没有通过`,
+  PUSHES_WITH_EXCEPTIONS: (count) => `${count} 次报送中有账单没有通过`,
   MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少我方电站映射`,
   BILLS_MISMATCHED: (count, amount) =>
     `${count} 张账单与我方账单不一致${amount === null ? '' : `，相差 ${amount}`}`,
   BILLS_NOT_VERIFIED: (count, amount) => `${count} 张账单等待核对${amount === null ? '' : `，共 ${amount}`}`,
   VERIFICATIONS_LOST: (count, amount) =>
-    `${count} 张已核对的账单重推后需要再次核对${amount === null ? '' : `，共 ${amount}`}`,
+    `${count} 张已核对的账单重新报送后需要再次核对${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_PAYABLE: (count, amount) => `${count} 张账单可以付款${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_OVERPAID: (count, amount) => `${count} 个账期多付，共 ${amount}，尚未处理`,
   SETTLEMENTS_PENDING: (count, amount) => `${count} 项多付处理等待批准，共 ${amount}`,
   ACCOUNTS_HELD: (count) => `${count} 个银行账户已暂停，等待变更或恢复`,
   ACCOUNTS_WAITING: (count) => `${count} 个银行账户等待批准`,
   BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单核对不合格${amount === null ? '' : `，共 ${amount}`}`,
-  BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重推`,
+  BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重新报送`,
   BILLS_HELD: (count, amount) =>
     `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款账户或付款账户，共 ${amount}`,
@@ -193,7 +193,7 @@ const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = 
   },
   PARTNER_BILLS: {
     name: '导入合作方账单',
-    about: '上传合作方发来的表格，不必先改格式。合作方也可以用 API 密钥直接推送。',
+    about: '上传合作方发来的表格，不必先改格式。合作方也可以用 API 密钥直接报送。',
   },
   VERIFICATION: {
     name: '核对账单',

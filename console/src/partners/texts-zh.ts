@@ -2,7 +2,7 @@
 
 export const partners = {
   title: '合作方',
-  about: '推送账单的公司，以及与其约定的条款。',
+  about: '报送账单的公司，以及与其约定的条款。',
   empty: '没有符合条件的合作方。',
   search: '名称、代码或编号',
   onlyPaused: '仅看已暂停',
@@ -15,11 +15,11 @@ export const partners = {
   incomplete: (count: string) => `${count} 个未映射`,
   keys: '有效密钥',
   noKey: '无密钥',
-  lastPush: '最近推送',
-  neverPushed: '从未推送',
+  lastPush: '最近报送',
+  neverPushed: '从未报送',
 
   create: '新建合作方',
-  createAbout: '合作方的编号和代码以后不能更改。建好后为其创建 API 密钥，合作方即可推送账单。',
+  createAbout: '合作方的编号和代码以后不能更改。建好后为其创建 API 密钥，合作方即可报送账单。',
   id: '合作方编号',
   idHint: '可不填。公司主数据中的机构编号（数字）；不填则自动生成。',
   code: '机构代码',
@@ -36,7 +36,7 @@ export const partners = {
   versions: '账单版本号',
   versionsNeeded: '必须提供',
   versionsNone: '不需要',
-  seePushes: '查看推送',
+  seePushes: '查看报送',
   seeStations: '查看电站映射',
   seeBills: '查看账单',
 
@@ -46,7 +46,7 @@ export const partners = {
     ENABLED: '已核对的账单将变为应付。系统会在后台重新计算该合作方全部电站的应付金额。',
     DISABLED:
       '该合作方的账单不再由我方付款，应付金额变为 0。已经付出的款项不变。系统会在后台重新计算全部电站。',
-    NONE: '新推送的账单会停在比对之前，直到确定由谁付款。已有账单的应付金额不变。',
+    NONE: '新报送的账单会停在比对之前，直到确定由谁付款。已有账单的应付金额不变。',
   },
 
   tolerance: '容差',
@@ -54,14 +54,14 @@ export const partners = {
     RENT: '合作方账单与我方账单的每项金额相差不超过容差时，视为一致。',
     PROPOSAL: '合作方账单与我方账单的租金相差不超过容差时，视为一致。',
   },
-  toleranceEffect: '从现在起的比对使用新容差。已有差异保持不变，直到其账单再次推送或更改。',
+  toleranceEffect: '从现在起的比对使用新容差。已有差异保持不变，直到其账单再次报送或更改。',
   toleranceWrong: '请输入金额，例如 0.50',
 
   verdicts: '核对方式',
   changeVerdicts: '更改核对方式',
-  verdictsByHand: '每次推送后都由财务核对',
-  verdictsEffect: '从下一次推送或我方账单变更起生效，已有的核对结果不变。付款单仍须人工审核。',
-  keepsVerdicts: '重推但内容未变的账单保留核对结果',
+  verdictsByHand: '每次报送后都由财务核对',
+  verdictsEffect: '从下一次报送或我方账单变更起生效，已有的核对结果不变。付款单仍须人工审核。',
+  keepsVerdicts: '重新报送但内容未变的账单保留核对结果',
   autoVerify: '与我方账单完全一致的账单自动核对',
   autoVerifyUpTo: {
     RENT: (amount: string) => `与我方账单完全一致、租金不超过 ${amount} 的账单自动核对`,
@@ -74,13 +74,13 @@ export const partners = {
   caps: '并发数',
   capsAbout: '同时处理该合作方多少项工作，按处理阶段设置。',
   capsEffect:
-    '数值越大，大批推送完成得越快，但占用的处理能力也越多。减少时，正在进行的工作会先完成。留空则使用默认值。',
+    '数值越大，大批报送完成得越快，但占用的处理能力也越多。减少时，正在进行的工作会先完成。留空则使用默认值。',
   capsDefault: '默认',
 
   apiKeys: 'API 密钥',
-  keysAbout: '合作方用密钥推送账单。最多同时有两个有效密钥，以便更换时不中断。',
+  keysAbout: '合作方用密钥报送账单。最多同时有两个有效密钥，以便更换时不中断。',
   keysFull: '该合作方已有两个有效密钥。请先吊销其中一个。',
-  noKeys: '该合作方还没有密钥，无法推送账单。',
+  noKeys: '该合作方还没有密钥，无法报送账单。',
   key: '密钥',
   created: '创建时间',
   valid: '有效',
@@ -103,7 +103,7 @@ export const partners = {
   revoke: '吊销',
   revokeTitle: (label: string) => `吊销密钥“${label}”`,
   revokeAbout: '使用该密钥的请求将立即被拒绝，且无法恢复。',
-  lastKeyAbout: '这是该合作方唯一的有效密钥：吊销后，合作方无法推送账单，直到有新密钥。',
+  lastKeyAbout: '这是该合作方唯一的有效密钥：吊销后，合作方无法报送账单，直到有新密钥。',
 
   newKey: '新密钥',
   shownOnce: '请现在复制。关闭后无法再次查看。',

@@ -85,7 +85,7 @@ export const payments = {
     none: '全部取消选择',
     sum: (count: string, amount: string) => `已选 ${count} 张账单，共 ${amount}`,
     unfinished: (count: string) => `另有 ${count} 张账单尚未处理完或处理失败，暂时不能选择。`,
-    toPushes: '查看推送',
+    toPushes: '查看报送',
     notYours: (creator: string) => `这是${creator}的选单，只有${creator}可以更改和提交。`,
     nothing: '还没有选择账单',
     one: (household: string, month: string) => `选择 ${household} ${month}`,
@@ -134,7 +134,7 @@ export const payments = {
     cancelled: '已取消，没有付款',
     done: (order: string) => `付款单 ${order} 已生成`,
     doneAbout: (count: string) =>
-      `付款单包含 ${count} 张账单，等待审核和付款。付款结束之前，合作方不能重推这些账单。`,
+      `付款单包含 ${count} 张账单，等待审核和付款。付款结束之前，合作方不能重新报送这些账单。`,
     open: '打开付款单',
     left: (count: string) => `${count} 张账单没有放进付款单`,
     invalid: '付款单已移交给他人，这次修改已失效',

@@ -1,10 +1,10 @@
 /** Chinese texts for pushes. */
 
 export const pushes = {
-  title: '推送',
+  title: '报送',
   about: '合作方送来的账单，最新的在前。',
-  empty: '没有符合条件的推送。',
-  push: '推送',
+  empty: '没有符合条件的报送。',
+  push: '报送',
   time: '时间',
   state: '结果',
   received: '收到账单',
@@ -12,12 +12,12 @@ export const pushes = {
 };
 
 export const push = {
-  title: (partner: string, id: string) => `${partner} · 推送 ${id}`,
+  title: (partner: string, id: string) => `${partner} · 报送 ${id}`,
   sent: (time: string) => `${time}收到`,
   allThrough: (bills: string, amount: string) => `全部通过：${bills} 张账单，${amount}。`,
   doneWithSomeEnded: (bills: string, amount: string) => `处理完成，${bills} 张账单可供付款，共 ${amount}。`,
-  allStale: '这次推送没有改变任何账单：都早于已有的推送。',
-  lowerVersion: '原因：已保存的账单有更高的版本号（dataVersion）。如需替换，请合作方提高版本号后重推。',
+  allStale: '这次报送没有改变任何账单：都早于已有的报送。',
+  lowerVersion: '原因：已保存的账单有更高的版本号（dataVersion）。如需替换，请合作方提高版本号后重新报送。',
   nothingNew: '处理完成，没有账单因此改变应付。',
   ended: (bills: string, amount: string, why: string) => `${bills} 张账单（${amount}）：${why}`,
   partly: (bills: string, amount: string) => `${bills} 张账单没有通过，共 ${amount}。`,
@@ -39,12 +39,12 @@ export const push = {
   rowsFor: (what: string) => `账单：${what}`,
   allRows: '显示全部未通过',
   noRows: '没有这样的账单。',
-  retired: '这次推送已过保存期限，只保留合计，不再列出单张账单。',
+  retired: '这次报送已过保存期限，只保留合计，不再列出单张账单。',
   station: '电站',
   month: '账期',
   rent: '租金',
   reason: '原因',
   remedy: '怎么办',
   field: (pointer: string) => `位置：${pointer}`,
-  replaced: (id: string) => `已被推送 ${id} 替换`,
+  replaced: (id: string) => `已被报送 ${id} 替换`,
 };

@@ -56,7 +56,7 @@ export const ownStations = {
 
 export const mappingForms = {
   stationNo: '合作方站号',
-  stationNoHint: '与推送中的 partnerStationNo 完全一致',
+  stationNoHint: '与报送中的 partnerStationNo 完全一致',
   stationId: '合作方电站编号',
   stationIdHint: '可不填',
   platformStation: '我方电站',
@@ -117,7 +117,7 @@ export const mappingForms = {
   retryFailed: '账单仍未通过。原因见电站页面。',
   stillRunning: '处理仍在进行，请稍后查看。',
   pushAgain: (bills: string, amount: string) =>
-    `${bills} 张账单（${amount}）因电站当时未登记而被拒收。请合作方重推。`,
+    `${bills} 张账单（${amount}）因电站当时未登记而被拒收。请合作方重新报送。`,
   mapped: (station: string) => `电站 ${station} 已映射。`,
   noneWaiting: '没有账单在等待此映射。',
   toStation: '查看电站',
@@ -157,7 +157,7 @@ export const stationHistory = {
   formerName: '原户主姓名',
   formerNameHint: '仅当目前登记的不是原户主时填写。',
   unchanged: '目前的登记已是如此，无需变更。',
-  sameOwner: '该账期的户主已是此人。如果是因为合作方已在推送新户主的姓名，请填写原户主姓名。',
+  sameOwner: '该账期的户主已是此人。如果是因为合作方已在报送新户主的姓名，请填写原户主姓名。',
   noMonths: '现有账单的归属不变。以后的账单按其账期归属。',
   summary: (moving: number, staying: number) =>
     `${moving} 个未付账期随之变更${staying === 0 ? '' : `，${staying} 个账期保持不变`}。`,

@@ -6,7 +6,7 @@ export const tasks = {
   empty: '没有符合条件的任务。',
   task: '任务',
   reason: '原因',
-  push: '推送',
+  push: '报送',
   changed: '更新时间',
 };
 
@@ -55,7 +55,7 @@ export const pauses = {
   pauseAPartner: '暂停合作方',
   pausePartner: (partner: string) => `暂停处理${partner}？`,
   pausePartnerAbout:
-    '推送仍会接收并保存，但不再处理，直到恢复。正在进行的一步会先完成。合作方查询推送时会看到处理已暂停。',
+    '报送仍会接收并保存，但不再处理，直到恢复。正在进行的一步会先完成。合作方查询报送时会看到处理已暂停。',
   resumePartner: (partner: string) => `恢复处理${partner}？`,
   pauseStage: (stage: string) => `暂停处理阶段“${stage}”？`,
   pauseStageAbout: '所有合作方的任务都停在这个阶段之前，直到恢复。正在进行的一步会先完成。',
@@ -67,7 +67,7 @@ export const pauses = {
     [reason === null ? null : `原因：${reason}`, by === null ? null : `操作人：${by}`]
       .filter((part) => part !== null)
       .join('；'),
-  pushWaits: '这次推送已接收并保存，恢复后会自动继续处理。',
+  pushWaits: '这次报送已接收并保存，恢复后会自动继续处理。',
 };
 
 export const taskActions = {

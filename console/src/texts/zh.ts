@@ -32,7 +32,7 @@ import { codeWords } from './code-words.ts';
 export const zh = {
   shell: {
     today: '今日',
-    pushes: '推送',
+    pushes: '报送',
     missing: '缺报',
     differences: '差异',
     bills: '账单',
@@ -100,9 +100,9 @@ export const zh = {
     csv: 'CSV',
   },
   search: {
-    label: '搜索农户、站号、合作方、推送或付款单',
+    label: '搜索农户、站号、合作方、报送或付款单',
     hint: '按 / 搜索',
-    nothing: '没有找到。可以输入农户姓名、站号、合作方名称、推送编号、追踪编号、付款单号或付款参考号。',
+    nothing: '没有找到。可以输入农户姓名、站号、合作方名称、报送编号、追踪编号、付款单号或付款参考号。',
     matchedBy: {
       FORMER_HOUSEHOLD_NAME: '原户主',
       FORMER_STATION_NO: '曾用站号',
@@ -110,10 +110,10 @@ export const zh = {
     } as Readonly<Record<string, string>>,
     stations: '农户与电站',
     partners: '合作方',
-    pushes: '推送',
+    pushes: '报送',
     orders: '付款单',
     more: '还有更多，请输入得更具体一些',
-    push: (id: string) => `推送 ${id}`,
+    push: (id: string) => `报送 ${id}`,
   },
   notes: {
     add: '添加备注',

@@ -24,15 +24,15 @@ const PUSH_RESULT_WORDS: Words<PushResult> = {
   PARTIALLY_ACCEPTED: { en: 'Some bills refused', zh: '部分拒绝' },
   REJECTED: { en: 'All bills refused', zh: '全部拒绝' },
   SKIPPED: { en: 'No bills', zh: '无账单' },
-  REPEATED: { en: 'Repeated', zh: '重复推送' },
+  REPEATED: { en: 'Repeated', zh: '重复报送' },
   DRY_RUN: { en: 'Only checked', zh: '仅校验' },
-  INVALID: { en: 'Push refused as a whole', zh: '整次推送被拒绝' },
+  INVALID: { en: 'Push refused as a whole', zh: '整次报送被拒绝' },
   FAILED: { en: 'Failed', zh: '处理失败' },
 };
 
 const STUCK_WORDS: Words<'FAILED' | 'MISSING'> = {
   FAILED: { en: 'Refused or failed', zh: '被拒绝或失败' },
-  MISSING: { en: 'Not sent yet', zh: '尚未推送' },
+  MISSING: { en: 'Not sent yet', zh: '尚未报送' },
 };
 
 const RULE_WORDS: Words = Object.fromEntries(rules.map(({ code, shortName }) => [code, shortName]));
@@ -57,7 +57,7 @@ export const money = dashboard({
           queries: [['sum(max by (month, part) (rooftally_month_received_bills))']],
         }),
         numberPanel({
-          title: 'Rent not sent yet · 尚未推送的租金',
+          title: 'Rent not sent yet · 尚未报送的租金',
           description:
             'Stations that have a mapping but no bill for the month. Estimated from their last rent. 按上次租金估算。',
           unit: YUAN,
@@ -70,14 +70,14 @@ export const money = dashboard({
           queries: [['max(rooftally_month_stuck_rent_yuan{reason="FAILED"})']],
         }),
         linesPanel({
-          title: 'Rent in pushes per hour · 每小时推送的租金',
-          description: 'By receipt. A bill that is sent again is counted again. 重复推送会重复计入。',
+          title: 'Rent in pushes per hour · 每小时报送的租金',
+          description: 'By receipt. A bill that is sent again is counted again. 重复报送会重复计入。',
           unit: YUAN,
           words: RECEIPT_WORDS,
           queries: [['sum by (receipt) (increase(rooftally_push_rent_yuan_total[1h]))', '{{receipt}}']],
         }),
         linesPanel({
-          title: 'Pushes per hour, by result · 每小时推送次数（按结果）',
+          title: 'Pushes per hour, by result · 每小时报送次数（按结果）',
           words: PUSH_RESULT_WORDS,
           queries: [['sum by (result) (increase(rooftally_pushes_total[1h]))', '{{result}}']],
         }),
@@ -104,7 +104,7 @@ export const money = dashboard({
       title: 'Problems · 需要处理',
       panels: [
         linesPanel({
-          title: 'Bills refused or failed, and bills not sent yet · 失败与未推送的账单',
+          title: 'Bills refused or failed, and bills not sent yet · 失败与未报送的账单',
           words: STUCK_WORDS,
           queries: [['max by (reason) (rooftally_month_stuck_bills)', '{{reason}}']],
         }),

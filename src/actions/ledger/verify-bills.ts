@@ -193,7 +193,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   NO_SUCH_BILL: { en: 'there is no such bill', zh: '账单不存在' },
   PUSHED_AGAIN: {
     en: 'the bill was pushed again in the meantime; check the new figures',
-    zh: '账单已重新推送，请检查新的数据',
+    zh: '账单已重新报送，请检查新的数据',
   },
   NO_DIFFERENCE: {
     en: 'the bill has no difference in the ledger yet; try again later',

@@ -55,7 +55,7 @@ export function testMessage(wording: Wording): Message {
   const { translate, link } = wordsOf(wording);
   const text = translate({
     en: 'This is a test. Pushes with exceptions and new findings of the inspection will be reported here.',
-    zh: '这是一条测试消息。推送异常和巡检新发现将发送到这里。',
+    zh: '这是一条测试消息。报送异常和巡检新发现将发送到这里。',
   });
   return {
     title: translate({ en: 'Rooftally: test message', zh: 'Rooftally：测试消息' }),
@@ -96,10 +96,10 @@ function composePushMessage(push: PushNews, wording: Wording): Message {
   const name = plainName(push.partnerName);
   const text = translate({
     en: `Push ${push.pushNo ?? push.pushId} of ${name} has ended: ${exceptions} of ${bills} bills have exceptions${rent.en}.`,
-    zh: `合作方「${name}」的推送 ${push.pushNo ?? push.pushId} 已处理完：${bills} 条账单中有 ${exceptions} 条异常${rent.zh}。`,
+    zh: `合作方「${name}」的报送 ${push.pushNo ?? push.pushId} 已处理完：${bills} 条账单中有 ${exceptions} 条异常${rent.zh}。`,
   });
   return {
-    title: translate({ en: 'Rooftally: a push has exceptions', zh: 'Rooftally：推送有异常' }),
+    title: translate({ en: 'Rooftally: a push has exceptions', zh: 'Rooftally：报送有异常' }),
     lines: [{ text, url: link(`/pushes/${push.pushId}`) }],
   };
 }
@@ -120,20 +120,20 @@ function composePushesMessage(pushes: readonly PushNews[], wording: Wording, lis
   const listed = mostFirst.slice(0, listedMax).map((push) => ({
     text: translate({
       en: `${plainName(push.partnerName)}, push ${push.pushNo ?? push.pushId}: ${withCommas(push.exceptions)} of ${withCommas(push.bills)} bills`,
-      zh: `${plainName(push.partnerName)}，推送 ${push.pushNo ?? push.pushId}：${withCommas(push.bills)} 条账单中 ${withCommas(push.exceptions)} 条异常`,
+      zh: `${plainName(push.partnerName)}，报送 ${push.pushNo ?? push.pushId}：${withCommas(push.bills)} 条账单中 ${withCommas(push.exceptions)} 条异常`,
     }),
     url: link(`/pushes/${push.pushId}`),
   }));
   const more = pushes.length - listed.length;
   const rest = translate({
     en: `and ${withCommas(more)} more pushes`,
-    zh: `另有 ${withCommas(more)} 次推送`,
+    zh: `另有 ${withCommas(more)} 次报送`,
   });
   const count = withCommas(pushes.length);
   return {
     title: translate({
       en: `Rooftally: ${count} pushes have exceptions`,
-      zh: `Rooftally：${count} 次推送有异常`,
+      zh: `Rooftally：${count} 次报送有异常`,
     }),
     lines: [
       { text: total, url: null },

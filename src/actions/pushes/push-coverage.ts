@@ -62,6 +62,6 @@ export async function refuseIfRetired(db: Db, pushId: string): Promise<void> {
   if (kept === null) return;
   throw new RefusedError('gone', 'PUSH_RETIRED', {
     en: `The rows of this push were deleted after its retention time (${kept.retiredAt}). GET /api/v1/pushes/${pushId} still has the summary.`,
-    zh: `该推送的明细已超过保留期限并删除（${kept.retiredAt}）。汇总结果仍可通过 GET /api/v1/pushes/${pushId} 查询。`,
+    zh: `该报送的明细已超过保留期限并删除（${kept.retiredAt}）。汇总结果仍可通过 GET /api/v1/pushes/${pushId} 查询。`,
   });
 }

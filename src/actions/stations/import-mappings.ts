@@ -74,7 +74,7 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
     householdName: COMPARED_HOUSEHOLD_HINT,
     partnerStationNo: {
       en: 'The number under which the partner sends the bills. If its mapping exists, empty cells change nothing.',
-      zh: '合作方推送账单所用的站号。映射已存在时，留空的单元格不作更改。',
+      zh: '合作方报送账单所用的站号。映射已存在时，留空的单元格不作更改。',
     },
     platformStationNo: {
       en: 'Our station must exist. Without it, the partner’s bills are stored but not compared.',

@@ -52,11 +52,11 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
     },
     partnerStationNo: {
       en: 'The number under which the partner sends the bills. If it is empty, a new mapping uses our number.',
-      zh: '合作方推送账单所用的站号。留空则新映射使用我方站号。',
+      zh: '合作方报送账单所用的站号。留空则新映射使用我方站号。',
     },
     activeFromMonth: {
       en: `The first month for which the partner sends bills. If it is empty, a new mapping covers all months from ${FIRST_BILL_MONTH} on.`,
-      zh: `合作方开始推送账单的账期。留空则新映射包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
+      zh: `合作方开始报送账单的账期。留空则新映射包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
     },
     changeFromMonth: {
       en: 'For a sale or a move: the first month of the household or company in this row. If it is empty, they correct a mistake.',

@@ -75,7 +75,7 @@ export const MAPPING_HINTS = {
   },
   partnerStationId: {
     en: 'Optional. If it is given, the partner’s pushes may not name another id.',
-    zh: '可不填。填写后，合作方推送的电站编号必须与其一致。',
+    zh: '可不填。填写后，合作方报送的电站编号必须与其一致。',
   },
   projectCompanyId: {
     en: 'Optional: the id that your own platform has for the company.',

@@ -284,6 +284,6 @@ function placesToList(place: PlaceName | null, needsAttention: boolean | null): 
 function noSuchPush(pushId: string): RefusedError {
   return new RefusedError('not-found', 'NO_SUCH_PUSH', {
     en: `There is no push ${pushId.slice(0, 40)}.`,
-    zh: `推送 ${pushId.slice(0, 40)} 不存在。`,
+    zh: `报送 ${pushId.slice(0, 40)} 不存在。`,
   });
 }

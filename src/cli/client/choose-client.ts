@@ -85,7 +85,7 @@ export async function clientForPush(options: PartnerOptions, pushId: string): Pr
   for (const client of clientsOfDemo(options)) if (await hasPush(client, pushId)) return client;
   throw new Failure('NOT_FOUND', {
     en: `No partner of the demo has a push with the id ${pushId}`,
-    zh: `演示环境的合作方没有编号为 ${pushId} 的推送`,
+    zh: `演示环境的合作方没有编号为 ${pushId} 的报送`,
   });
 }
 
@@ -120,7 +120,7 @@ export async function findLatestPush(
   );
   const [latest] = found.flat().sort((a, b) => Date.parse(b.acceptedAt) - Date.parse(a.acceptedAt));
   if (latest === undefined)
-    throw new Failure('NOT_FOUND', { en: 'There are no pushes yet', zh: '还没有推送' });
+    throw new Failure('NOT_FOUND', { en: 'There are no pushes yet', zh: '还没有报送' });
   return latest;
 }
 

@@ -64,7 +64,7 @@ export function notesOf(bills: readonly PlacedBill[]): PlaceNote[] {
 function explain(bill: PlacedBill): string {
   const later = bill.supersededByPushNo ?? bill.supersededByPushId;
   if (later !== null) {
-    const byPush = say({ en: `by push ${later}`, zh: `被推送 ${later} 替换` });
+    const byPush = say({ en: `by push ${later}`, zh: `被报送 ${later} 替换` });
     return bill.message === null ? byPush : `${byPush}: ${bill.message}`;
   }
   const explanation = bill.message ?? say({ en: 'no reason was given', zh: '未说明原因' });

@@ -19,7 +19,7 @@ export function pushCommand(): Command {
     .description(
       say({
         en: 'Send a file of bills (.json, .ndjson, .csv, .xlsx, .xls, also .gz). Uses the running demo unless --url is given',
-        zh: '推送账单文件（.json、.ndjson、.csv、.xlsx、.xls，也可为 .gz）。未指定 --url 时使用正在运行的演示环境',
+        zh: '报送账单文件（.json、.ndjson、.csv、.xlsx、.xls，也可为 .gz）。未指定 --url 时使用正在运行的演示环境',
       }),
     )
     .argument('<file>');
@@ -28,12 +28,12 @@ export function pushCommand(): Command {
       '--identity <key>',
       say({
         en: 'Idempotency-Key; use the same key to send a push again (default: a new key)',
-        zh: 'Idempotency-Key；重发同一推送时使用相同的值（默认：新值）',
+        zh: 'Idempotency-Key；重发同一报送时使用相同的值（默认：新值）',
       }),
     )
     .option(
       '--watch',
-      say({ en: 'show the progress until the push is complete', zh: '显示进度，直到推送处理完成' }),
+      say({ en: 'show the progress until the push is complete', zh: '显示进度，直到报送处理完成' }),
     )
     .action(push);
 }

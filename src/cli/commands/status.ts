@@ -23,7 +23,7 @@ export function statusCommand(): Command {
     .description(
       say({
         en: 'Show the server state and the latest pushes. Uses the running Rooftally or demo unless --url is given',
-        zh: '显示服务器状态和最近的推送。未指定 --url 时使用正在运行的 Rooftally 或演示环境',
+        zh: '显示服务器状态和最近的报送。未指定 --url 时使用正在运行的 Rooftally 或演示环境',
       }),
     )
     .action(showStatus);
@@ -47,7 +47,7 @@ async function showStatus(options: AdminOptions): Promise<void> {
   ]);
   const head = say({
     en: 'push,partner,code,accepted rows,accepted CNY,received (Shanghai)',
-    zh: '推送,合作方,结果代码,接收账单数,接收金额（元）,接收时间（上海）',
+    zh: '报送,合作方,结果代码,接收账单数,接收金额（元）,接收时间（上海）',
   }).split(',');
   for (const line of table(head, rows)) print(line);
 }

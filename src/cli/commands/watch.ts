@@ -27,12 +27,12 @@ export function watchCommand(): Command {
     .description(
       say({
         en: 'Show the progress of a push until it is complete. Uses the running demo unless --url is given',
-        zh: '显示推送的处理进度，直到完成。未指定 --url 时使用正在运行的演示环境',
+        zh: '显示报送的处理进度，直到完成。未指定 --url 时使用正在运行的演示环境',
       }),
     )
     .argument(
       '[pushId]',
-      say({ en: 'its number or id; default: the latest push', zh: '推送的序号或编号；默认：最近的推送' }),
+      say({ en: 'its number or id; default: the latest push', zh: '报送的序号或编号；默认：最近的报送' }),
     );
   return withPartnerOptions(command)
     .option(
@@ -60,11 +60,11 @@ export async function watchToTheEnd(
   { pushId, pushNo = pushId }: PushNames,
   deadlineMs = DEADLINE_DEFAULT_S * 1000,
 ): Promise<void> {
-  const push = { label: say({ en: `push ${pushNo}`, zh: `推送 ${pushNo}` }), client, pushId };
+  const push = { label: say({ en: `push ${pushNo}`, zh: `报送 ${pushNo}` }), client, pushId };
   const [report] = await watchPushes({
     pushes: [push],
     until: areAllComplete,
-    what: say({ en: 'the push to complete', zh: '推送处理完成' }),
+    what: say({ en: 'the push to complete', zh: '报送处理完成' }),
     deadlineMs,
     lines: new LiveLines(process.stdout),
   });

@@ -64,7 +64,7 @@ export function drawFunnel(columns: readonly FunnelColumn[], width: number): str
 /** One line for a log: how many rows have reached each stage. */
 export function progressLine(column: FunnelColumn): string {
   const { label, report } = column;
-  if (report === null) return say({ en: `${label}: not sent yet`, zh: `${label}：尚未推送` });
+  if (report === null) return say({ en: `${label}: not sent yet`, zh: `${label}：尚未报送` });
   const reached = FUNNEL_STAGES.map(
     (stage) => `${say(STAGE_TITLES[stage])} ${rowsThatReached(report, stage)}`,
   );

@@ -145,7 +145,7 @@ export function resultLines(report: ImportReport): string[] {
   const lines = [title + counts + money];
   if (pushId !== null)
     lines.push(
-      say({ en: `The bills are now push ${pushNo ?? pushId}.`, zh: `账单已成为推送 ${pushNo ?? pushId}。` }),
+      say({ en: `The bills are now push ${pushNo ?? pushId}.`, zh: `账单已成为报送 ${pushNo ?? pushId}。` }),
     );
   if (state === 'DONE' && CREATED + CHANGED > 0 && hasPayees(report))
     lines.push(

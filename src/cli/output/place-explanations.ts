@@ -16,7 +16,7 @@ export const PLACE_EXPLANATIONS: Words<PlaceName> = {
     en: 'done: compared; the partner pays its households itself',
     zh: '已完成：已比对，由合作方自行付款',
   },
-  SUPERSEDED: { en: 'replaced by a later push of the same bill', zh: '已被同一账单的后来推送替换' },
+  SUPERSEDED: { en: 'replaced by a later push of the same bill', zh: '已被同一账单的后来报送替换' },
   STALE: { en: 'not saved: a newer version of the bill exists', zh: '未保存：已有更新版本的账单' },
   INVALID: { en: 'refused: invalid data', zh: '拒收：数据有误' },
   LOCKED: { en: 'refused: the month is being paid', zh: '拒收：该账期正在付款' },

@@ -17,7 +17,7 @@ export function receiptText(reply: PushReply): string[] {
         `push ${reply.pushNo ?? reply.pushId ?? '(not stored)'}: ${reply.code}, ${grouped(counts.accepted)} of ${countOf(counts.requested)}, ` +
         `${grouped(amounts.accepted)} of ${grouped(amounts.requested)} CNY accepted`,
       zh:
-        `推送 ${reply.pushNo ?? reply.pushId ?? '（未保存）'}：${reply.code}，接收 ${grouped(counts.accepted)} / ${countOf(counts.requested)}，` +
+        `报送 ${reply.pushNo ?? reply.pushId ?? '（未保存）'}：${reply.code}，接收 ${grouped(counts.accepted)} / ${countOf(counts.requested)}，` +
         `${grouped(amounts.accepted)} / ${grouped(amounts.requested)} 元`,
     }),
     ...refused

@@ -31,7 +31,7 @@ export const OBSTACLE_WORDS: Words = {
   ...REASON_WORDS,
   PUSHED_AGAIN: {
     en: 'pushed again since the preview; check the new figures',
-    zh: '预览后又被重推，请检查新的数据',
+    zh: '预览后又被重新报送，请检查新的数据',
   },
   CHANGED_SINCE: { en: 'changed since the preview; check it again', zh: '预览后已变更，请重新核对' },
   REJECTED_BEFORE: { en: 'rejected before; check it on its own', zh: '曾被判为不合格，请单独核对' },
@@ -49,7 +49,7 @@ export const OBSTACLE_WORDS: Words = {
 };
 
 export const LOST_VERIFICATION_WORDS: Words<LostVerification> = {
-  PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重推后失去核对' },
+  PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重新报送后失去核对' },
   BASIS_CHANGED: { en: 'Verification lost: the basis of payment changed', zh: '付款依据变更后失去核对' },
   PLATFORM_BILL_CHANGED: { en: 'Verification lost: our bill changed', zh: '我方账单变更后失去核对' },
 };

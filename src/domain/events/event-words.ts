@@ -4,7 +4,7 @@ import type { DeliveryState } from './delivery.ts';
 import type { EventType } from './event.ts';
 
 export const EVENT_TYPE_WORDS: Words<EventType> = {
-  'push.completed': { en: 'Push completed', zh: '推送处理完毕' },
+  'push.completed': { en: 'Push completed', zh: '报送处理完毕' },
   'bills.rejected': { en: 'Bills rejected', zh: '账单不合格' },
   'bills.paid': { en: 'Bills paid', zh: '账单已付款' },
   'bills.returned': { en: 'Payments returned', zh: '付款被退票' },

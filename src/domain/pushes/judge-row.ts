@@ -87,7 +87,7 @@ export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
   if (context.acceptedBefore !== null) {
     return refusal('DUPLICATE_IN_PUSH', row.billPointer, {
       en: `Send only one bill for station "${row.stationNo}" and month ${row.month}. The bill at ${context.acceptedBefore} of this push was accepted.`,
-      zh: `电站 "${row.stationNo}" 的 ${row.month} 账期只能有一笔账单。本次推送中 ${context.acceptedBefore} 处的账单已接收。`,
+      zh: `电站 "${row.stationNo}" 的 ${row.month} 账期只能有一笔账单。本次报送中 ${context.acceptedBefore} 处的账单已接收。`,
     });
   }
   // Locks belong to platform stations, so a station without one cannot be locked.
@@ -95,11 +95,11 @@ export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
   if (context.lock === 'LOCKED') {
     return refusal('PAYMENT_LOCKED', row.billPointer, {
       en: `The bill of station "${row.stationNo}" for ${row.month} is being paid and cannot be changed. Send it again after the payment has ended.`,
-      zh: `电站 "${row.stationNo}" 的 ${row.month} 账单正在付款，暂时不能更改。请在付款结束后重新推送。`,
+      zh: `电站 "${row.stationNo}" 的 ${row.month} 账单正在付款，暂时不能更改。请在付款结束后重新报送。`,
     });
   }
   return refusal('PAYMENT_CHECK_UNAVAILABLE', row.billPointer, {
     en: `Could not check whether the bill of station "${row.stationNo}" for ${row.month} is being paid. Send it again later.`,
-    zh: `暂时无法确认电站 "${row.stationNo}" 的 ${row.month} 账单是否正在付款。请稍后重新推送。`,
+    zh: `暂时无法确认电站 "${row.stationNo}" 的 ${row.month} 账单是否正在付款。请稍后重新报送。`,
   });
 }

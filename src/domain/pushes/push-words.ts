@@ -17,8 +17,8 @@ export const PLACE_WORDS: Words<PlaceName> = {
   LOCKED: { en: 'Refused: being paid', zh: '拒收：正在付款' },
   STATION_PENDING: { en: 'Waits to be stored', zh: '等待保存' },
   STATION_FAILED: { en: 'Could not be stored', zh: '保存失败' },
-  STALE: { en: 'Older than what is there', zh: '早于已有的推送' },
-  SUPERSEDED: { en: 'Replaced by a later push', zh: '已被后来的推送替换' },
+  STALE: { en: 'Older than what is there', zh: '早于已有的报送' },
+  SUPERSEDED: { en: 'Replaced by a later push', zh: '已被后来的报送替换' },
   DIFF_PENDING: { en: 'Waits for comparison', zh: '等待比对' },
   DIFF_FAILED: { en: 'Comparison failed', zh: '比对失败' },
   PAYMENT_DISABLED: { en: 'Paid by the partner', zh: '合作方自行付款' },
@@ -35,12 +35,12 @@ export const PLACE_WORDS: Words<PlaceName> = {
 export const REMEDY_WORDS: Words<RemedyCode> = {
   NONE: { en: 'Nothing to do', zh: '无需处理' },
   WAIT: { en: 'Continues automatically', zh: '会自动继续' },
-  CORRECT_AND_PUSH_AGAIN: { en: 'The partner corrects it and pushes again', zh: '请合作方改正后重推' },
+  CORRECT_AND_PUSH_AGAIN: { en: 'The partner corrects it and pushes again', zh: '请合作方改正后重新报送' },
   PUSH_AGAIN_AFTER_PAYMENT: {
     en: 'The partner pushes again after the payment',
-    zh: '付款结束后请合作方重推',
+    zh: '付款结束后请合作方重新报送',
   },
-  PUSH_AGAIN: { en: 'The partner pushes again', zh: '请合作方重推' },
+  PUSH_AGAIN: { en: 'The partner pushes again', zh: '请合作方重新报送' },
   COMPLETE_MAPPING_AND_RETRY: {
     en: 'Complete the station mapping, then retry',
     zh: '补全电站映射，然后重试',

@@ -6,7 +6,7 @@ import type { RefusalReason } from './refusal.ts';
 const REFUSAL_WORDS: Words<RefusalReason> = {
   INVALID_FIELD: { en: 'invalid data', zh: '数据有误' },
   UNKNOWN_STATION: { en: 'station not registered', zh: '电站未登记' },
-  DUPLICATE_IN_PUSH: { en: 'sent twice in one push', zh: '同一推送中重复' },
+  DUPLICATE_IN_PUSH: { en: 'sent twice in one push', zh: '同一报送中重复' },
   PAYMENT_LOCKED: { en: 'the month is being paid', zh: '该账期正在付款' },
   PAYMENT_CHECK_UNAVAILABLE: { en: 'the payment status could not be checked', zh: '暂时无法检查付款状态' },
 };
@@ -18,8 +18,8 @@ const SELF_EXPLAINING: Words = {
   SNAPSHOT_TASK_CANCELLED: { en: 'snapshot task was cancelled', zh: '快照任务已取消' },
   PAYMENT_DISABLED: { en: 'the partner pays itself', zh: '合作方自行付款' },
   NO_SNAPSHOT: { en: 'the month is not open for payment yet', zh: '该账期尚未开放付款' },
-  SUPERSEDED: { en: 'replaced by a later push', zh: '已被后来的推送替换' },
-  STALE: { en: 'older than what is there', zh: '早于已有的推送' },
+  SUPERSEDED: { en: 'replaced by a later push', zh: '已被后来的报送替换' },
+  STALE: { en: 'older than what is there', zh: '早于已有的报送' },
   CANCELLED: { en: 'cancelled by an operator', zh: '已由运维取消' },
   BILL_LOCK_CONFLICT: { en: 'another payment order holds a bill', zh: '账单已在其他付款单中' },
   INVALID_REVISE_SESSION: {

@@ -24,7 +24,7 @@ export function readIdentity(
       fault: 'IDENTITY_MISSING',
       detail: {
         en: 'The header Idempotency-Key is missing. Choose a unique value for this push, and use the same value when you send it again.',
-        zh: '缺少请求头 Idempotency-Key。请为本次推送设定唯一的值，重新发送时使用同一个值。',
+        zh: '缺少请求头 Idempotency-Key。请为本次报送设定唯一的值，重新发送时使用同一个值。',
       },
     };
   }

@@ -205,6 +205,6 @@ function explainLowerVersion({ place, sentDataVersion, billDataVersion }: Traced
   if (!hasLost || BigInt(billDataVersion ?? 0) <= BigInt(sent)) return null;
   return {
     en: `The stored bill has a higher dataVersion (${billDataVersion}) than this row (${sent}). To replace it, push with a dataVersion of at least ${billDataVersion}.`,
-    zh: `已保存账单的 dataVersion（${billDataVersion}）高于本行（${sent}）。如需替换，请用不低于 ${billDataVersion} 的 dataVersion 重推。`,
+    zh: `已保存账单的 dataVersion（${billDataVersion}）高于本行（${sent}）。如需替换，请用不低于 ${billDataVersion} 的 dataVersion 重新报送。`,
   };
 }

@@ -274,7 +274,7 @@ function refuseMove(
     },
     remedy: {
       en: 'If the number is wrong, correct it (POST /station-numbers). If the partner has no such station, also end this mapping (activeToMonth). The correct platform station can then get the number, and the partner must send the bills again.',
-      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此映射（activeToMonth）。之后即可把原站号用于正确的我方电站，并请合作方重新推送账单。',
+      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此映射（activeToMonth）。之后即可把原站号用于正确的我方电站，并请合作方重新报送账单。',
     },
   };
 }

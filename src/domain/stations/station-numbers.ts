@@ -100,7 +100,7 @@ function refuseTaken(
     },
     remedy: {
       en: `If the two numbers were swapped, correct ${newStationNo} to a spare number such as ${spare}, then ${partnerStationNo} to ${newStationNo}, then ${spare} to ${partnerStationNo}. The bills stay with their households, so reject the unpaid ones, and have the partner send all bills of both stations again.`,
-      zh: `如果两个电站的站号填反了：先把 ${newStationNo} 更正为临时站号（如 ${spare}），再把 ${partnerStationNo} 更正为 ${newStationNo}，最后把 ${spare} 更正为 ${partnerStationNo}。已有账单仍留在原户主名下，因此请把未付账单标记为不合格，并请合作方重新推送这两个电站的全部账单。`,
+      zh: `如果两个电站的站号填反了：先把 ${newStationNo} 更正为临时站号（如 ${spare}），再把 ${partnerStationNo} 更正为 ${newStationNo}，最后把 ${spare} 更正为 ${partnerStationNo}。已有账单仍留在原户主名下，因此请把未付账单标记为不合格，并请合作方重新报送这两个电站的全部账单。`,
     },
     members: { partnerStationNo: takenBy },
   };
@@ -147,7 +147,7 @@ function refuseWorkUnderWay({ partnerStationNo, monthsInProgress }: NumberFacts)
     code: 'STATION_HAS_WORK_UNDER_WAY',
     fault: {
       en: `Pushed bills of station ${partnerStationNo} are still being processed, or have failed: ${months.join(', ')}.`,
-      zh: `电站 ${partnerStationNo} 有推送的账单仍在处理或处理失败：${months.join('、')}。`,
+      zh: `电站 ${partnerStationNo} 有报送的账单仍在处理或处理失败：${months.join('、')}。`,
     },
     remedy: {
       en: 'Wait until they are done, or retry or cancel their failed tasks. Then change the number.',

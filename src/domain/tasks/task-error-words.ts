@@ -31,7 +31,7 @@ export const TASK_TEXTS = {
   ],
   STATION_RENUMBERED: [
     'The station got the number {partnerStationNo} while this push arrived; cancel this task, and ask the partner to send the bills again',
-    '接收此推送期间，该电站的站号已改为 {partnerStationNo}。请取消此任务，并请合作方重新推送账单',
+    '接收这次报送期间，该电站的站号已改为 {partnerStationNo}。请取消此任务，并请合作方重新报送账单',
   ],
   NO_PLATFORM_STATION: [
     'The station mapping names no platform station; complete the mapping, then run this task again',

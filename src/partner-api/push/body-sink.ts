@@ -29,7 +29,7 @@ export function tooManyBytes({ bytesMax }: IngestLimits): RefusedError {
     'BODY_TOO_LARGE',
     {
       en: `A push may have at most ${bytesMax} bytes (bytesMax), uncompressed. Split it into several pushes, each with its own Idempotency-Key.`,
-      zh: `单次推送解压后最多 ${bytesMax} 字节（bytesMax）。请拆分为多次推送，并分别使用不同的 Idempotency-Key。`,
+      zh: `单次报送解压后最多 ${bytesMax} 字节（bytesMax）。请拆分为多次报送，并分别使用不同的 Idempotency-Key。`,
     },
     { limit: { name: 'bytesMax', value: bytesMax } },
   );

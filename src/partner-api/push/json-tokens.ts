@@ -99,7 +99,7 @@ export class JsonTokenReader {
       'TOKEN_TOO_LARGE',
       {
         en: `A value in a push may have at most ${TOKEN_BYTES_MAX} bytes.`,
-        zh: `推送中的单个值最多 ${TOKEN_BYTES_MAX} 字节。`,
+        zh: `报送中的单个值最多 ${TOKEN_BYTES_MAX} 字节。`,
       },
       { limit: { name: 'tokenBytesMax', value: TOKEN_BYTES_MAX } },
     );

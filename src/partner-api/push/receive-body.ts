@@ -83,7 +83,7 @@ function tooSlow(limits: IngestLimits): RefusedError {
     'RECEIVE_TIMEOUT',
     {
       en: `The body did not arrive within ${limits.receiveTimeoutMs} ms (receiveTimeoutMs). Split it into several pushes, or use a faster connection.`,
-      zh: `请求内容未在 ${limits.receiveTimeoutMs} 毫秒（receiveTimeoutMs）内传输完成。请拆分为多次推送，或使用更快的网络。`,
+      zh: `请求内容未在 ${limits.receiveTimeoutMs} 毫秒（receiveTimeoutMs）内传输完成。请拆分为多次报送，或使用更快的网络。`,
     },
     { limit: { name: 'receiveTimeoutMs', value: limits.receiveTimeoutMs } },
   );

@@ -33,7 +33,7 @@ export const undo = {
   outcomes: { CHANGED: '撤销', UNCHANGED: '此前已撤销', REFUSED: '保持不变' },
   withdraw: { PARTNER: '撤回合作方账单', PLATFORM: '撤回我方账单' },
   withdrawAbout: {
-    PARTNER: '用于账期写错且尚未付款的账单。撤回后不再付款；合作方会收到通知，可以重新推送。',
+    PARTNER: '用于账期写错且尚未付款的账单。撤回后不再付款；合作方会收到通知，可以重新报送。',
     PLATFORM: '用于账期写错且尚未付款的账单。该账期的合作方账单须重新核对。我方账单可以重新导入。',
   },
   withdrawn: '账单已撤回。',

@@ -30,7 +30,7 @@ export const billWithoutDifference: InvariantRule = {
   },
   looksFor: {
     en: 'Partner bills without a difference, although their pushed row does not wait for the comparison and shows no reason',
-    zh: '没有差异记录的合作方账单，且其推送行既不在等待比对，也没有说明原因',
+    zh: '没有差异记录的合作方账单，且其报送行既不在等待比对，也没有说明原因',
   },
   why: {
     en: 'The bill was accepted and then lost: it is not compared and never becomes payable',
@@ -38,7 +38,7 @@ export const billWithoutDifference: InvariantRule = {
   },
   whatToDo: {
     en: 'Ask the partner to push the bill again, and report the push and the row as a software error',
-    zh: '请合作方重推该账单，并将推送编号和行号作为程序错误上报',
+    zh: '请合作方重新报送该账单，并将报送编号和行号作为程序错误上报',
   },
   inConsole: {
     problem: {
@@ -47,7 +47,7 @@ export const billWithoutDifference: InvariantRule = {
     },
     advice: {
       en: 'Ask the partner to push the bill again, and report a fault of the system.',
-      zh: '请合作方重推这张账单，并报告系统故障。',
+      zh: '请合作方重新报送这张账单，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, PARTNER_BILLS, listBillsWithoutDifference),

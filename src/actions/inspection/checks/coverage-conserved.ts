@@ -16,11 +16,11 @@ const w = alias(PushedRowPlace, 'w');
 export const coverageConserved: InvariantRule = {
   code: 'COVERAGE_CONSERVED',
   targetType: 'PUSHED_ROW',
-  shortName: { en: 'Pushed bills that are lost', zh: '推送的账单去向不明' },
-  title: { en: 'Every pushed bill has a place with its amount', zh: '每张推送的账单都有位置和金额' },
+  shortName: { en: 'Pushed bills that are lost', zh: '报送的账单去向不明' },
+  title: { en: 'Every pushed bill has a place with its amount', zh: '每张报送的账单都有位置和金额' },
   looksFor: {
     en: 'Pushed bills without a place, or whose rent there differs from the pushed one',
-    zh: '没有位置的推送账单，或位置记录的租金与推送的不同',
+    zh: '没有位置的报送账单，或位置记录的租金与报送的不同',
   },
   why: {
     en: 'Bills and amounts would be missing in the progress of pushes',
@@ -33,7 +33,7 @@ export const coverageConserved: InvariantRule = {
   inConsole: {
     problem: {
       en: 'A pushed bill is lost, or has another rent than was pushed',
-      zh: '推送的账单去向不明，或租金与推送时不同',
+      zh: '报送的账单去向不明，或租金与报送时不同',
     },
     advice: ADVICE_TO_REPORT,
   },

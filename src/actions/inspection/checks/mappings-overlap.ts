@@ -25,7 +25,7 @@ export const mappingsOverlap: InvariantRule = {
   },
   why: {
     en: 'Both partners send bills for the same roof and month, and only one of them can be paid',
-    zh: '两个合作方会推送同一屋顶同一账期的账单，而只能支付其中一个',
+    zh: '两个合作方会报送同一屋顶同一账期的账单，而只能支付其中一个',
   },
   whatToDo: {
     en: 'End the mapping of the partner that no longer operates the roof: POST /admin/api/v1/station-mappings with activeToMonth',

@@ -23,7 +23,7 @@ export const partnerAccountTotals: InvariantRule = {
   why: { en: 'People and reports read the account, not its bills', zh: '人员和报表查看的是账户，而不是账单' },
   whatToDo: {
     en: 'Push any bill of the station again, or request a full refresh: both calculate the totals again',
-    zh: '重推该电站的任一账单，或请求全量刷新：两者都会重新计算合计',
+    zh: '重新报送该电站的任一账单，或请求全量刷新：两者都会重新计算合计',
   },
   inConsole: {
     problem: {

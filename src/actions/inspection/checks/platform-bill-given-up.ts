@@ -40,7 +40,7 @@ export const platformBillGivenUp: InvariantRule = {
   },
   why: {
     en: 'It is not visible that the partner has sent no bill for a month for which we have one',
-    zh: '无法看出我方有账单而合作方没有推送',
+    zh: '无法看出我方有账单而合作方没有报送',
   },
   whatToDo: {
     en: 'Change the bill by POST /admin/api/v1/platform-bills, which sends a new request, or delete it',

@@ -21,11 +21,11 @@ const retired = alias(Push, 'retired');
 export const pushTotals: InvariantRule = {
   code: 'PUSH_TOTALS',
   targetType: 'PUSH',
-  shortName: { en: 'Wrong totals of pushes', zh: '推送合计有误' },
-  title: { en: 'A push adds up to its bills', zh: '推送合计等于其账单之和' },
+  shortName: { en: 'Wrong totals of pushes', zh: '报送合计有误' },
+  title: { en: 'A push adds up to its bills', zh: '报送合计等于其账单之和' },
   looksFor: {
     en: 'Pushes whose numbers or amounts of requested, accepted or refused bills do not match the places of their bills',
-    zh: '收到、接收或拒收的账单数或金额与各账单位置合计不符的推送',
+    zh: '收到、接收或拒收的账单数或金额与各账单位置合计不符的报送',
   },
   why: {
     en: 'The answer to the partner and the progress shown later contradict each other',
@@ -33,10 +33,10 @@ export const pushTotals: InvariantRule = {
   },
   whatToDo: {
     en: 'Compare the receipts with the places of the push, and report it as a software error',
-    zh: '比较该推送的回执和位置，并作为程序错误上报',
+    zh: '比较该报送的回执和位置，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'The totals of a push differ from its bills', zh: '推送的合计与其账单不符' },
+    problem: { en: 'The totals of a push differ from its bills', zh: '报送的合计与其账单不符' },
     advice: ADVICE_TO_REPORT,
   },
   find: (reader) => findInRanges(reader, PUSHES_BY_ROWS, listPushesWithWrongTotals),

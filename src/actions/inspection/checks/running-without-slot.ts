@@ -31,7 +31,7 @@ export const runningWithoutSlot: InvariantRule = {
   },
   whatToDo: {
     en: 'Report it as a software error; until it is repaired, push the bills again so that a new task does the work',
-    zh: '作为程序错误上报；修复前请重推相关账单，由新任务处理',
+    zh: '作为程序错误上报；修复前请重新报送相关账单，由新任务处理',
   },
   inConsole: {
     problem: {
@@ -40,7 +40,7 @@ export const runningWithoutSlot: InvariantRule = {
     },
     advice: {
       en: 'Report a fault of the system. Until it is repaired, the partner can push the bills again.',
-      zh: '请报告系统故障。修复之前，可请合作方重推相关账单。',
+      zh: '请报告系统故障。修复之前，可请合作方重新报送相关账单。',
     },
   },
   // Runs the statement for one range of push ids at a time. `TOTAL_COUNT` also counts the findings beyond the limit.

@@ -13,7 +13,7 @@ export function checkTotals(push: ReadPush): void {
   if (exceedsMoney(push.cents)) {
     throw new RefusedError('invalid', 'AMOUNT_TOO_LARGE', {
       en: `The rents add up to ${centsText(push.cents)}, which is more than a push may have. Correct them, or split the push.`,
-      zh: `租金合计 ${centsText(push.cents)}，超过单次推送的上限。请更正金额，或拆分推送。`,
+      zh: `租金合计 ${centsText(push.cents)}，超过单次报送的上限。请更正金额，或拆分报送。`,
     });
   }
   const mismatches = totalsMismatches(push.totals, { count: push.rows.length, cents: push.cents });

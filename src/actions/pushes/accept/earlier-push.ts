@@ -69,7 +69,7 @@ export async function refuseWhileRunning<T>(
       'IDENTITY_RUNNING',
       {
         en: `The push ${shownIdentity(requested.orgCode, requested.key)} is still being accepted. Send the same request again to get its answer.`,
-        zh: `推送 ${shownIdentity(requested.orgCode, requested.key)} 正在接收中。请稍后重新发送同一请求以获取结果。`,
+        zh: `报送 ${shownIdentity(requested.orgCode, requested.key)} 正在接收中。请稍后重新发送同一请求以获取结果。`,
       },
       {},
       { headers: { 'Retry-After': String(RUNNING_RETRY_AFTER_S) }, cause: error },

@@ -47,7 +47,7 @@ function tooMany(name: string, value: number, noun: Text): RefusedError {
     'PUSH_TOO_LARGE',
     {
       en: `A push may have at most ${value} ${noun.en} (${name}). Split it into several pushes, each with its own Idempotency-Key.`,
-      zh: `单次推送最多 ${value} ${noun.zh}（${name}）。请拆分为多次推送，并分别使用不同的 Idempotency-Key。`,
+      zh: `单次报送最多 ${value} ${noun.zh}（${name}）。请拆分为多次报送，并分别使用不同的 Idempotency-Key。`,
     },
     { limit: { name, value } },
   );

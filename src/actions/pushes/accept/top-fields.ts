@@ -87,7 +87,7 @@ function unknownField(name: string): RefusedError {
   const shown = JSON.stringify(name.slice(0, 40));
   return malformed(name, {
     en: `Remove ${shown}: a push has no such field. Known fields: stations, totalCount, totalAmount.`,
-    zh: `请删除 ${shown}：推送没有这样的字段。可用字段：stations, totalCount, totalAmount。`,
+    zh: `请删除 ${shown}：报送没有这样的字段。可用字段：stations, totalCount, totalAmount。`,
   });
 }
 
