@@ -48,7 +48,7 @@ const LANGUAGES = [
     inspect: '立即巡检',
     findings: '巡检发现',
     refresh: '刷新应付',
-    importStage: '导入电站映射',
+    importStage: '导入站号对照',
     retry: '重试',
     confirm: '确认',
   },

@@ -137,7 +137,7 @@ describe('a roof in the console', function () {
     const created = await askControlOrThrow(world.system.url, 'POST', '/own-stations', station);
     await visit.open(`/own-stations/${created.platformStationId}`);
     await visit.page.getByRole('heading', { name: '王五' }).waitFor();
-    await visit.page.getByText('该电站还没有电站映射').waitFor();
+    await visit.page.getByText('该电站还没有站号对照').waitFor();
     await expectAccessible();
   });
 });

@@ -116,7 +116,7 @@ describe('importing a partner’s bills', () => {
     expect(verdicts[1]).to.have.nested.property('refusal.message.en').that.contains('Row 2 ');
     expect(verdicts[3])
       .to.have.nested.property('refusal.message.zh')
-      .that.matches(/^租金不是金额。.*预付租金.*2099-01.*没有电站映射/);
+      .that.matches(/^租金不是金额。.*预付租金.*2099-01.*没有站号对照/);
   });
 
   it('ING-13 the file becomes one ordinary push, also if it is confirmed again after a crash; the audit names the clerk', async () => {

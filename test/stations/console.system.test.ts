@@ -53,13 +53,13 @@ describe('stations: console', () => {
       await field('户主姓名').fill('何秀兰');
       await choose('项目公司', '临邑新能源', '新建项目公司');
     });
-    await row('WY-001').getByText('未映射').waitFor();
+    await row('WY-001').getByText('未关联').waitFor();
     await inDialog('更改', () => field('户主姓名').fill('何秀英'), row('WY-001'));
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
 
-    await page.locator('#content').getByRole('link', { name: '电站映射' }).click();
-    await inDialog('新建映射', async () => {
+    await page.locator('#content').getByRole('link', { name: '站号对照' }).click();
+    await inDialog('新建站号对照', async () => {
       await choose('合作方', '向阳');
       await field('合作方站号').fill('XY-1');
       await choose('我方电站', 'WY-001');

@@ -98,13 +98,13 @@ describe('stations: numbers and returns in the console', function () {
     });
 
     await visit.open(`/station-mappings?partnerOrgId=${earlier.partnerOrgId}`);
-    await page.getByRole('button', { name: '新建映射' }).click();
+    await page.getByRole('button', { name: '新建站号对照' }).click();
     await field('合作方站号').fill('LY-0018');
     await fillMonth('生效月份', '2025-07');
     await dialog().getByText('将自2025年7月起回归').waitFor();
-    await button('新建映射').click();
-    await dialog().getByText('的映射终止于 2025年6月').click();
-    await confirm('新建映射');
+    await button('新建站号对照').click();
+    await dialog().getByText('的站号对照终止于 2025年6月').click();
+    await confirm('新建站号对照');
     await row('LY-0018').getByText('2025年1月至2025年3月；2025年7月起').waitFor();
 
     await row('LY-0018').getByRole('button', { name: '更正', exact: true }).click();

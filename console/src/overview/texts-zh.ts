@@ -139,7 +139,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PROCESSING: (p) => `${p.at}收到账单，正在处理`,
   PROCESSING_PAUSED: (p) => `${p.at}收到账单，处理已暂停`,
   PROCESSING_FAILED: (p) => `${p.at}收到账单，但处理失败${reasonSuffix(p.reason)}`,
-  MAPPING_INCOMPLETE: () => '收到账单，但不知道对应哪个我方电站，等待补全电站映射',
+  MAPPING_INCOMPLETE: () => '收到账单，但不知道对应哪个我方电站，等待补全站号对照',
   NOT_SENT: (p) => `等待${p.partnerName}：还没有报送这个账期的账单`,
   NOT_DUE_YET: () => '账期尚未结束',
   NOT_EXPECTED: () => '该账期电站未启用',
@@ -150,7 +150,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   PAYMENTS_FAILED: (count, amount) => `${count} 张账单付款失败${amount === null ? '' : `，共 ${amount}`}`,
   MISSING_STATIONS: (count) => `${count} 个电站缺少账单`,
   PUSHES_WITH_EXCEPTIONS: (count) => `${count} 次报送中有账单没有通过`,
-  MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少我方电站映射`,
+  MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少站号对照`,
   BILLS_MISMATCHED: (count, amount) =>
     `${count} 张账单与我方账单不一致${amount === null ? '' : `，相差 ${amount}`}`,
   BILLS_NOT_VERIFIED: (count, amount) => `${count} 张账单等待核对${amount === null ? '' : `，共 ${amount}`}`,
@@ -185,7 +185,7 @@ const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = 
   },
   STATIONS: {
     name: '导入电站',
-    about: '用一张表导入我方的电站和项目公司，以及每个电站在合作方那里的站号（电站映射）。',
+    about: '用一张表导入我方的电站和项目公司，以及每个电站在合作方那里的站号（站号对照）。',
   },
   OWN_BILLS: {
     name: '导入我方账单',
@@ -245,8 +245,8 @@ export const roof = {
   owner: '户主',
   noName: '未登记姓名',
   partnerNo: '合作方站号',
-  notMapped: '该电站还没有电站映射，因此收不到账单。',
-  toMappings: '添加电站映射',
+  notMapped: '该电站还没有站号对照，因此收不到账单。',
+  toMappings: '添加站号对照',
   monthsTab: '各账期',
   transfersTab: '银行转账',
   ofPartner: '农户账户、多付款和更改站号针对的合作方',

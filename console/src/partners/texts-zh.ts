@@ -12,7 +12,7 @@ export const partners = {
   working: '正常',
   paidBy: '付款',
   stations: '电站',
-  incomplete: (count: string) => `${count} 个未映射`,
+  incomplete: (count: string) => `${count} 个未关联`,
   keys: '有效密钥',
   noKey: '无密钥',
   lastPush: '最近报送',
@@ -37,7 +37,7 @@ export const partners = {
   versionsNeeded: '必须提供',
   versionsNone: '不需要',
   seePushes: '查看报送',
-  seeStations: '查看电站映射',
+  seeStations: '查看站号对照',
   seeBills: '查看账单',
 
   flow: '由谁向农户付款',

@@ -3,9 +3,9 @@ import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../../src/domain/le
 import { wordsIn } from '../../../src/domain/words.ts';
 
 export const mappings = {
-  title: '电站映射',
+  title: '站号对照',
   about: '合作方电站对应哪个我方电站。没有对应的电站，账单无法比对和付款。',
-  empty: '没有符合条件的电站映射。',
+  empty: '没有符合条件的站号对照。',
   onlyIncomplete: '仅看缺少我方电站的',
   station: '合作方电站',
   platformStation: '我方电站',
@@ -14,12 +14,12 @@ export const mappings = {
 
 export const ownStations = {
   title: '我方电站',
-  about: '我方的电站及其户主和项目公司。映射到合作方之后，电站才能有账单。',
+  about: '我方的电站及其户主和项目公司。关联到合作方之后，电站才能有账单。',
   search: '站号、户主或名称',
   empty: '还没有电站。可以从文件导入，也可以逐个新建。',
   nothingFound: '没有符合条件的结果',
   importFile: '导入电站',
-  mappings: '电站映射',
+  mappings: '站号对照',
   stationNo: '我方站号',
   household: '户主姓名',
   name: '电站名称',
@@ -27,9 +27,9 @@ export const ownStations = {
   id: '我方电站ID',
   idHint: '可不填。仅当贵司自有平台已有编号（数字）时填写，否则自动生成。',
   company: '项目公司',
-  companyHint: '新映射默认使用此项目公司；已有映射不受影响。',
+  companyHint: '新的站号对照默认使用此项目公司；已有的不受影响。',
   partners: '合作方及其站号',
-  notMapped: '未映射',
+  notMapped: '未关联',
   create: '新建电站',
   change: '更改',
   changeTitle: (stationNo: string) => `更改电站 ${stationNo}`,
@@ -43,11 +43,11 @@ export const ownStations = {
     name: '名称',
     id: '项目公司编号',
     stations: '电站数',
-    mappings: '映射数',
+    mappings: '站号对照数',
     create: '新建项目公司',
     rename: '更名',
     renameTitle: (name: string) => `更改“${name}”的名称`,
-    renameAbout: '该项目公司的所有电站和映射都将显示新名称。',
+    renameAbout: '该项目公司的所有电站和站号对照都将显示新名称。',
     created: '项目公司已新建。',
     choose: '选择，或输入新名称',
     createNamed: (name: string) => `新建项目公司“${name}”`,
@@ -63,7 +63,7 @@ export const mappingForms = {
   platformStationHint: '输入我方站号的开头',
   nothingFound: '没有以此开头的电站',
   moreFound: '还有更多，请继续输入',
-  mappedTo: (stations: string) => `已映射：${stations}`,
+  mappedTo: (stations: string) => `已关联：${stations}`,
   companyHint: '留空则使用我方电站的项目公司。',
   companyMissing: '该我方电站没有项目公司，请选择一个。',
   from: '生效月份',
@@ -77,40 +77,40 @@ export const mappingForms = {
   noBalance: '请输入最多两位小数的金额，例如 -120.50 或 0。',
   household: '户主姓名',
 
-  create: '新建映射',
+  create: '新建站号对照',
   createAbout: '登记合作方的一个电站，之后其账单会被接收。',
   complete: '补全',
   completeTitle: (station: string) => `电站 ${station} 对应哪个我方电站？`,
   completeAbout: '补全后，该电站的账单可以与我方账单比对并付款。请检查无误：有账单后不能再更改。',
   correct: '更正',
-  correctTitle: (station: string) => `更正电站 ${station} 的映射`,
-  correctAbout: '只更改填写的内容。已有账单的电站不能改为映射到其他我方电站。',
+  correctTitle: (station: string) => `更正电站 ${station} 的站号对照`,
+  correctAbout: '只更改填写的内容。已有账单的电站不能改为关联到其他我方电站。',
   end: '终止',
-  endTitle: (station: string) => `终止电站 ${station} 的映射`,
+  endTitle: (station: string) => `终止电站 ${station} 的站号对照`,
   endAbout: '所选月份是最后一个账期。之后的账单会被拒收，也不再视为缺报。',
   lastMonth: '最后账期',
 
   overlapChoice: '如何继续？',
   endOther: (partner: string, station: string, month: string) =>
-    `将${partner}电站 ${station} 的映射终止于 ${month}`,
-  allowBoth: '两个映射都正确：允许向两个合作方付款（请说明原因）',
+    `将${partner}电站 ${station} 的站号对照终止于 ${month}`,
+  allowBoth: '两条对照都正确：允许向两个合作方付款（请说明原因）',
   otherMonths: '我在上面更改月份',
   refusals: {
     MAPPING_OVERLAP: (others: string) =>
-      `该我方电站在相同月份还映射到：${others}。同一屋顶可能会向两个合作方付款。`,
+      `该我方电站在相同月份还关联到：${others}。同一屋顶可能会向两个合作方付款。`,
     overlapWith: (partner: string, station: string, from: string, to: string | null) =>
       `${partner}的电站 ${station}（${to === null ? `${from}起` : `${from}至${to}`}）`,
     MAPPING_HAS_BILLS:
-      '该电站已有账单，不能改为映射到其他我方电站。如果站号填错或两个电站填反，请使用“更改站号”；如果该电站不属于此合作方，还须终止此映射。之后即可把原站号用于正确的我方电站。',
+      '该电站已有账单，不能改为关联到其他我方电站。如果站号填错或两个电站填反，请使用“更改站号”；如果该电站不属于此合作方，还须终止此站号对照。之后即可把原站号用于正确的我方电站。',
     MAPPING_HAS_OPEN_BILLS: (months: string) =>
-      `该电站在 ${months} 还有未付账单，映射必须包含这些月份。请先付清，或将其判为不合格。`,
+      `该电站在 ${months} 还有未付账单，站号对照必须包含这些月份。请先付清，或将其判为不合格。`,
     PLATFORM_STATION_TAKEN: (station: string) =>
-      `该合作方的电站 ${station} 已映射到此我方电站。如果电站回归此合作方，请填写站号 ${station}；如果合作方换了站号，请在该电站使用“更改站号”。`,
+      `该合作方的电站 ${station} 已关联到此我方电站。如果电站回归此合作方，请填写站号 ${station}；如果合作方换了站号，请在该电站使用“更改站号”。`,
     CHANGED_MEANWHILE: '期初余额刚被其他人更改。请关闭此窗口，刷新页面后重新检查。',
     REASON_NEEDED: '此更改涉及已有账单，请填写原因。',
   },
 
-  waiting: (bills: string, amount: string) => `${bills} 张账单（${amount}）在等待此映射。`,
+  waiting: (bills: string, amount: string) => `${bills} 张账单（${amount}）在等待此站号对照。`,
   waitingAbout: '它们已存入系统，但没有我方电站就无法比对。现在可以重试。',
   retry: '重试这些账单',
   retried: (bills: string) => `${bills} 张账单正在继续处理。`,
@@ -118,8 +118,8 @@ export const mappingForms = {
   stillRunning: '处理仍在进行，请稍后查看。',
   pushAgain: (bills: string, amount: string) =>
     `${bills} 张账单（${amount}）因电站当时未登记而被拒收。请合作方重新报送。`,
-  mapped: (station: string) => `电站 ${station} 已映射。`,
-  noneWaiting: '没有账单在等待此映射。',
+  mapped: (station: string) => `电站 ${station} 已关联。`,
+  noneWaiting: '没有账单在等待此站号对照。',
   toStation: '查看电站',
 };
 
@@ -133,7 +133,7 @@ export const stationHistory = {
   subject: '变更什么？',
   subjects: { OWNER: '户主', COMPANY: '项目公司' },
   allPartners: '所有合作方',
-  notMapped: '该电站还没有映射，没有账期属于任何项目公司。请直接更改电站的默认项目公司。',
+  notMapped: '该电站还没有站号对照，没有账期属于任何项目公司。请直接更改电站的默认项目公司。',
   noName: '（未登记）',
   period: (name: string, from: string | null) => (from === null ? name : `${name}（${from}起）`),
   soFar: (periods: string) => `目前的登记：${periods}`,

@@ -49,7 +49,7 @@ export const zh = {
     ownStations: '我方电站',
     partners: '合作方',
     overpayments: '多付款',
-    mappings: '电站映射',
+    mappings: '站号对照',
     stops: '止付',
     monthsWork: '每月工作',
     stationsAndPartners: '电站与合作方',

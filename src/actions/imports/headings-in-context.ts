@@ -30,7 +30,7 @@ const PARTNER_NUMBER_HEADING: Question = {
 
 const OUR_NUMBER_STANDS_IN: Text = {
   en: '“合作方电站编号” is read as an id, not as the partner’s station number. New mappings get our number instead. Answer the question before you confirm.',
-  zh: '“合作方电站编号”被读作内部编号，而不是合作方站号，新映射将使用我方站号。请先回答问题，再确认导入。',
+  zh: '“合作方电站编号”被读作内部编号，而不是合作方站号，新的站号对照将使用我方站号。请先回答问题，再确认导入。',
 };
 
 export async function readInContext(

@@ -135,7 +135,7 @@ export const FAULT_TEXTS: Readonly<Record<PlatformBillFaultCode, Text>> = {
   NO_SUCH_PLATFORM_STATION: { en: 'there is no such platform station', zh: '我方电站不存在' },
   STATION_NOT_MAPPED: {
     en: 'no station of this partner is mapped to the platform station; complete the mapping first',
-    zh: '该合作方没有电站映射到此我方电站，请先完成电站映射',
+    zh: '该合作方没有电站关联到此我方电站，请先建立站号对照',
   },
   DUPLICATE_ACCOUNT: {
     en: 'there is more than one account of this partner and station; keep only one',

@@ -191,7 +191,7 @@ function forClerks(fault: Refusal, read: ReadRow, judged: JudgedTable): Text {
     const month = fault.pointer.endsWith('/billYearMonth') ? values.billYearMonth : null;
     return {
       en: `The partner’s station "${values.partnerStationNo}" has no station mapping${month === null ? '' : ` for ${month}`}. Correct the row, or ask an operator to import the mapping.`,
-      zh: `合作方电站 "${values.partnerStationNo}" 没有${month === null ? '' : ` ${month} 账期的`}电站映射。请更正该行，或请运维导入电站映射。`,
+      zh: `合作方电站 "${values.partnerStationNo}" 没有${month === null ? '' : ` ${month} 账期的`}站号对照。请更正该行，或请运维导入站号对照。`,
     };
   }
   if (fault.reason === 'DUPLICATE_IN_PUSH') {

@@ -45,7 +45,7 @@ export const billsImport: PushKind<PushColumn> = {
   hints: {
     partnerStationNo: {
       en: 'The number by which the partner calls the station. It needs a station mapping.',
-      zh: '合作方对该电站的编号，须已有电站映射。',
+      zh: '合作方对该电站的编号，须已有站号对照。',
     },
     billYearMonth: {
       en: 'One row for each station and month. A row replaces the month’s bill and ends its verification.',

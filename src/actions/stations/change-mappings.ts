@@ -189,7 +189,7 @@ const CHANGED_MEANWHILE: MappingRefusal = {
   code: 'CHANGED_MEANWHILE',
   fault: {
     en: 'Somebody has changed this mapping since it was checked.',
-    zh: '检查之后，有人更改了此映射。',
+    zh: '检查之后，有人更改了此站号对照。',
   },
   remedy: { en: 'Check it again.', zh: '请重新检查。' },
 };
@@ -200,7 +200,7 @@ function fieldsMissing(missing: readonly string[]): MappingRefusal {
     code: 'FIELDS_MISSING',
     fault: {
       en: `This station has no mapping yet. A new mapping also needs ${missing.join(', ')}.`,
-      zh: `该电站尚无映射。新建映射还需提供：${missing.join('、')}。`,
+      zh: `该电站尚无站号对照。新建时还需提供：${missing.join('、')}。`,
     },
     remedy: { en: '', zh: '' },
     members: { missing },

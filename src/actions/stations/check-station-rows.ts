@@ -443,7 +443,7 @@ function showNewCompany(company: Company | null, { shownCompanies }: Memory): Sh
 const PARTNER_MISSING = naming.fault(
   'FIELDS_MISSING',
   'The row has cells of a mapping, but no partner. Name the partner in the row, or choose it for the whole file.',
-  '此行填写了映射内容，但没有合作方。请在此行填写合作方，或为整个文件选择合作方。',
+  '此行填写了站号对照的内容，但没有合作方。请在此行填写合作方，或为整个文件选择合作方。',
 );
 
 const partnerNoNeeded = (stationNo: string) =>

@@ -74,7 +74,7 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
     householdName: COMPARED_HOUSEHOLD_HINT,
     partnerStationNo: {
       en: 'The number under which the partner sends the bills. If its mapping exists, empty cells change nothing.',
-      zh: '合作方报送账单所用的站号。映射已存在时，留空的单元格不作更改。',
+      zh: '合作方报送账单所用的站号。站号对照已存在时，留空的单元格不作更改。',
     },
     platformStationNo: {
       en: 'Our station must exist. Without it, the partner’s bills are stored but not compared.',
@@ -82,9 +82,9 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
     },
     projectCompanyName: {
       en: 'If it is empty, a new mapping gets the company of our station.',
-      zh: '留空则新映射使用我方电站的项目公司。',
+      zh: '留空则新的站号对照使用我方电站的项目公司。',
     },
-    activeFromMonth: { en: 'A new mapping needs its first month.', zh: '新映射必须填写。' },
+    activeFromMonth: { en: 'A new mapping needs its first month.', zh: '新建站号对照时必须填写。' },
     changeFromMonth: {
       en: 'For a move or a renumbering: the first month of the project company or the new number in this row. If it is empty, they correct a mistake.',
       zh: '划转或更换站号时填写：本行项目公司或新站号的第一个账期。留空则视为更正错误。过户请用电站文件。',

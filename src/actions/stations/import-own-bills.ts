@@ -80,7 +80,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
     householdName: COMPARED_HOUSEHOLD_HINT,
     partnerName: {
       en: 'Its code or name. If it is empty, the partner is the one whose mapping covers the month.',
-      zh: '机构代码或名称。留空则取映射包含该账期的合作方。',
+      zh: '机构代码或名称。留空则按该账期的站号对照确定合作方。',
     },
     platformStationId: {
       en: 'Only if several of our stations have the same number.',
@@ -253,7 +253,7 @@ const mappingIncomplete = (partnerStationNo: string) =>
   fault(
     'STATION_NOT_MAPPED',
     `The partner’s station ${partnerStationNo} is not mapped to one of ours yet. Complete the mapping first.`,
-    `合作方电站 ${partnerStationNo} 尚未映射到我方电站。请先完成电站映射。`,
+    `合作方电站 ${partnerStationNo} 尚未关联到我方电站。请先建立站号对照。`,
   );
 
 const repeatedBill = (rowNo: number) =>

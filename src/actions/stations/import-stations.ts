@@ -44,19 +44,19 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
     },
     projectCompanyName: {
       en: 'A new name creates a company. It becomes the station’s default, and the company of the mapping in this row.',
-      zh: '新名称将新建项目公司。它是电站的默认项目公司，也是本行映射的项目公司。',
+      zh: '新名称将新建项目公司。它是电站的默认项目公司，也是本行站号对照的项目公司。',
     },
     partnerName: {
       en: 'Its code or name. Without a partner, no mapping changes. A station can have one row for each partner.',
-      zh: '机构代码或名称。不填合作方则不更改任何映射。同一电站可为每个合作方各填一行。',
+      zh: '机构代码或名称。不填合作方则不更改任何站号对照。同一电站可为每个合作方各填一行。',
     },
     partnerStationNo: {
       en: 'The number under which the partner sends the bills. If it is empty, a new mapping uses our number.',
-      zh: '合作方报送账单所用的站号。留空则新映射使用我方站号。',
+      zh: '合作方报送账单所用的站号。留空则新的站号对照使用我方站号。',
     },
     activeFromMonth: {
       en: `The first month for which the partner sends bills. If it is empty, a new mapping covers all months from ${FIRST_BILL_MONTH} on.`,
-      zh: `合作方开始报送账单的账期。留空则新映射包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
+      zh: `合作方开始报送账单的账期。留空则新的站号对照包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
     },
     changeFromMonth: {
       en: 'For a sale or a move: the first month of the household or company in this row. If it is empty, they correct a mistake.',

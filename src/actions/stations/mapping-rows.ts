@@ -71,7 +71,7 @@ const cycleWords = (language: Language) =>
 export const MAPPING_HINTS = {
   activeToMonth: {
     en: 'The last month of the mapping. If it is empty, a new mapping has no end.',
-    zh: '映射的最后一个账期。留空则新映射长期有效。',
+    zh: '站号对照的最后一个账期。留空则新的站号对照长期有效。',
   },
   partnerStationId: {
     en: 'Optional. If it is given, the partner’s pushes may not name another id.',
@@ -201,7 +201,7 @@ export function faultOfMapping({ code, fault: message, members }: MappingRefusal
   return fault(
     code,
     `${message.en} Give other months, end the other mapping first, or fill in “Reason for overlap”.`,
-    `${message.zh}请填写其他生效月份、先结束另一映射，或填写“重叠原因”。`,
+    `${message.zh}请填写其他生效月份、先结束另一条站号对照，或填写“重叠原因”。`,
   );
 }
 
@@ -210,7 +210,7 @@ export function cellsMissing(names: readonly (keyof MappingCells)[]): RowRefusal
   return fault(
     'FIELDS_MISSING',
     `This mapping is new and also needs: ${headings.map(({ en }) => en).join(', ')}.`,
-    `该映射是新映射，还需填写：${headings.map(({ zh }) => zh).join('、')}。`,
+    `这是新的站号对照，还需填写：${headings.map(({ zh }) => zh).join('、')}。`,
   );
 }
 

@@ -205,6 +205,6 @@ const NO_MAPPING: StationRefusal = {
   code: 'NO_MAPPING',
   message: {
     en: 'The station has no such mapping, so no months have a project company. Change its default company instead.',
-    zh: '该电站没有相应的映射，因此没有账期属于任何项目公司。请改为更改其默认项目公司。',
+    zh: '该电站没有相应的站号对照，因此没有账期属于任何项目公司。请改为更改其默认项目公司。',
   },
 };

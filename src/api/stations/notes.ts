@@ -92,7 +92,7 @@ async function monthOfDifference(db: Db, differenceId: string): Promise<StationM
   if (stationMonth === null)
     throw subjectNotFound({
       en: `There is no difference ${differenceId} with a mapped station.`,
-      zh: `没有编号为 ${differenceId} 且电站已映射的差异。`,
+      zh: `没有编号为 ${differenceId} 且电站已关联的差异。`,
     });
   return stationMonth;
 }

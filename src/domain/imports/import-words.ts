@@ -5,7 +5,7 @@ import type { ImportState } from './import-state.ts';
 
 export const IMPORT_KIND_WORDS: Words<ImportKindName> = {
   stations: { en: 'Our stations', zh: '我方电站' },
-  mappings: { en: 'Station mappings', zh: '电站映射' },
+  mappings: { en: 'Station mappings', zh: '站号对照' },
   'own-bills': { en: 'Our bills', zh: '我方账单' },
   bills: { en: 'Partner’s bills', zh: '合作方账单' },
   'earlier-payments': { en: 'Earlier payments', zh: '历史付款' },

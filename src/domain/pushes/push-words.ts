@@ -43,7 +43,7 @@ export const REMEDY_WORDS: Words<RemedyCode> = {
   PUSH_AGAIN: { en: 'The partner pushes again', zh: '请合作方重新报送' },
   COMPLETE_MAPPING_AND_RETRY: {
     en: 'Complete the station mapping, then retry',
-    zh: '补全电站映射，然后重试',
+    zh: '补全站号对照，然后重试',
   },
   CHECK_STATION_MAPPING: {
     en: 'Check the station number, or register the station',

@@ -14,7 +14,7 @@ const REFUSAL_WORDS: Words<RefusalReason> = {
 /** These words say everything, so no message is shown beside them (except for `INVALID_FIELD`). */
 const SELF_EXPLAINING: Words = {
   ...REFUSAL_WORDS,
-  NO_PLATFORM_STATION: { en: 'no platform station mapped', zh: '缺少我方电站映射' },
+  NO_PLATFORM_STATION: { en: 'no platform station mapped', zh: '缺少站号对照' },
   SNAPSHOT_TASK_CANCELLED: { en: 'snapshot task was cancelled', zh: '快照任务已取消' },
   PAYMENT_DISABLED: { en: 'the partner pays itself', zh: '合作方自行付款' },
   NO_SNAPSHOT: { en: 'the month is not open for payment yet', zh: '该账期尚未开放付款' },
@@ -53,7 +53,7 @@ const FAILURE_WORDS: Words = {
   INTERNAL: { en: 'an error in the software', zh: '程序错误' },
   KEPT_LOCK_MISSING: { en: 'a bill lock is missing', zh: '缺少账单占用锁' },
   LOCKS_LEFT: { en: 'bills are still locked', zh: '仍有账单被占用' },
-  MAPPING_CHANGES: { en: 'the station mapping is being changed', zh: '电站映射正在变更' },
+  MAPPING_CHANGES: { en: 'the station mapping is being changed', zh: '站号对照正在变更' },
   NAMED_BILL_NOT_PAYABLE: { en: 'a chosen bill cannot be paid', zh: '选中的账单不能付款' },
   NO_ACCOUNT: { en: 'the station has no account', zh: '电站没有账户' },
   NO_BATCH_DEDUCTION: { en: 'the deduction must be calculated again', zh: '需要重新计算抵扣' },

@@ -154,11 +154,11 @@ function refuseTaken(station: string | null, { takenBy }: MappingFacts): Mapping
     code: 'PLATFORM_STATION_TAKEN',
     fault: {
       en: `Another station of this partner, ${takenBy}, is already mapped to platform station ${station}.`,
-      zh: `该合作方的另一电站 ${takenBy} 已映射到我方电站 ${station}。`,
+      zh: `该合作方的另一电站 ${takenBy} 已关联到我方电站 ${station}。`,
     },
     remedy: {
       en: 'Two stations of a partner cannot have the same platform station. If the partner has renumbered it, change the number of the existing mapping.',
-      zh: '同一合作方的两个电站不能映射到同一我方电站。如合作方更换了站号，请更改现有映射的站号。',
+      zh: '同一合作方的两个电站不能关联到同一我方电站。如合作方更换了站号，请在现有的站号对照中更改站号。',
     },
     members: { partnerStationNo: takenBy },
   };
@@ -197,7 +197,7 @@ function judgeOverlap(
       const shown = periodText(period);
       return {
         en: `station ${other.partnerStationNo} of partner ${other.partnerName} is also mapped to it ${shown.en}`,
-        zh: `合作方“${other.partnerName}”的电站 ${other.partnerStationNo} 在 ${shown.zh}也映射到该电站`,
+        zh: `合作方“${other.partnerName}”的电站 ${other.partnerStationNo} 在 ${shown.zh}也关联到该电站`,
       };
     }),
   );
@@ -220,7 +220,7 @@ function judgeOverlap(
     },
     remedy: {
       en: 'End the other mapping earlier (activeToMonth), choose other months, or send allowOverlap: true with a reason.',
-      zh: '请提前结束另一映射（activeToMonth）、选择其他账期，或发送 allowOverlap: true 并说明原因。',
+      zh: '请提前结束另一条站号对照（activeToMonth）、选择其他账期，或发送 allowOverlap: true 并说明原因。',
     },
     members: { overlaps },
   };
@@ -270,11 +270,11 @@ function refuseMove(
     code: 'MAPPING_HAS_BILLS',
     fault: {
       en: `Station ${partnerStationNo} has bills under its platform station, so it cannot be mapped to another one.`,
-      zh: `电站 ${partnerStationNo} 在现在的我方电站下已有账单，不能改为映射到其他电站。`,
+      zh: `电站 ${partnerStationNo} 在现在的我方电站下已有账单，不能改为关联到其他电站。`,
     },
     remedy: {
       en: 'If the number is wrong, correct it (POST /station-numbers). If the partner has no such station, also end this mapping (activeToMonth). The correct platform station can then get the number, and the partner must send the bills again.',
-      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此映射（activeToMonth）。之后即可把原站号用于正确的我方电站，并请合作方重新报送账单。',
+      zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此站号对照（activeToMonth）。之后即可把原站号用于正确的我方电站，并请合作方重新报送账单。',
     },
   };
 }
@@ -295,11 +295,11 @@ function refuseLeavingPayments(
     code: 'MAPPING_HAS_EARLIER_PAYMENTS',
     fault: {
       en: `Station ${partnerStationNo} has earlier payments (${months.join(', ')}), so it cannot be mapped to another platform station.`,
-      zh: `电站 ${partnerStationNo} 已有历史付款（${months.join('、')}），不能改为映射到其他电站。`,
+      zh: `电站 ${partnerStationNo} 已有历史付款（${months.join('、')}），不能改为关联到其他电站。`,
     },
     remedy: {
       en: 'Reverse them, change the mapping, and import them again.',
-      zh: '请先冲销这些历史付款，更改映射后再重新导入。',
+      zh: '请先冲销这些历史付款，更改站号对照后再重新导入。',
     },
     members: { months },
   };
@@ -327,7 +327,7 @@ function refuseOpenBills(
     code: 'MAPPING_HAS_OPEN_BILLS',
     fault: {
       en: `Station ${before.partnerStationNo} has unpaid bills in months that the mapping would no longer include: ${months.join(', ')}.`,
-      zh: `电站 ${before.partnerStationNo} 在映射将不再包含的账期内仍有未付账单：${months.join('、')}。`,
+      zh: `电站 ${before.partnerStationNo} 在站号对照将不再包含的账期内仍有未付账单：${months.join('、')}。`,
     },
     remedy: {
       en: 'Keep these months in the mapping, or first pay the bills or mark them UNQUALIFIED.',

@@ -79,14 +79,14 @@ export const notMapped = (stationNo: string, partnerName: string | null) =>
   fault(
     'STATION_NOT_MAPPED',
     `Station ${stationNo} has no mapping with ${partnerName ?? 'any partner'}. Check the number, or create the mapping first.`,
-    `电站 ${stationNo} 与${partnerName ?? '任何合作方'}之间没有映射。请检查站号，或先建立电站映射。`,
+    `电站 ${stationNo} 与${partnerName ?? '任何合作方'}之间没有站号对照。请检查站号，或先建立站号对照。`,
   );
 
 export const stationsDisagree = (partnerStationNo: string, stationNo: string) =>
   fault(
     'STATIONS_DISAGREE',
     `The partner’s station ${partnerStationNo} is not mapped to our station ${stationNo}. Check both numbers.`,
-    `合作方电站 ${partnerStationNo} 未映射到我方电站 ${stationNo}。请检查两个站号。`,
+    `合作方电站 ${partnerStationNo} 未关联到我方电站 ${stationNo}。请检查两个站号。`,
   );
 
 type PartnerPeriod = MappingPeriod & { readonly partnerName: string };
@@ -102,7 +102,7 @@ export function monthNotMapped(
   return fault(
     'MONTH_NOT_MAPPED',
     `No mapping of station ${stationNo} covers ${month} (${en}). Check the month, or change the mapping.`,
-    `电站 ${stationNo} 的映射均不包含 ${month}（${zh}）。请检查账期，或更改映射。`,
+    `电站 ${stationNo} 的站号对照均不包含 ${month}（${zh}）。请检查账期，或更改站号对照。`,
   );
 }
 
@@ -115,7 +115,7 @@ export function severalPartners(
   return fault(
     'PARTNER_NOT_UNIQUE',
     `The partner is ambiguous: in ${month}, station ${stationNo} has mappings with ${names.join(', ')}. Name the partner.`,
-    `合作方不唯一：${month} 电站 ${stationNo} 与${names.join('、')}均有映射。请填写合作方。`,
+    `合作方不唯一：${month} 电站 ${stationNo} 与${names.join('、')}均有站号对照。请填写合作方。`,
   );
 }
 

@@ -35,7 +35,7 @@ export const TASK_TEXTS = {
   ],
   NO_PLATFORM_STATION: [
     'The station mapping names no platform station; complete the mapping, then run this task again',
-    '电站映射缺少我方电站。请补全映射，然后重新执行此任务',
+    '站号对照缺少我方电站。请补全站号对照，然后重新执行此任务',
   ],
   NO_BATCH_DEDUCTION: [
     'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
@@ -47,7 +47,7 @@ export const TASK_TEXTS = {
   ],
   MAPPING_CHANGES: [
     'The station mapping keeps changing; it is tried again',
-    '电站映射正在变更，稍后自动重试',
+    '站号对照正在变更，稍后自动重试',
   ],
   PARTNER_ACCOUNT_MISSING: [
     'The partner account of bill {billId} (station {partnerStationNo}) is missing',

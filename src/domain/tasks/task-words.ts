@@ -15,7 +15,7 @@ export const STAGE_WORDS: Words<StageName> = {
   'lock-release': { en: 'Release bill locks', zh: '释放账单占用' },
   'session-cleanup': { en: 'Clean up sessions', zh: '清理选单' },
   'bulk-action': { en: 'Bulk actions', zh: '批量操作' },
-  'mapping-import': { en: 'Import station mappings', zh: '导入电站映射' },
+  'mapping-import': { en: 'Import station mappings', zh: '导入站号对照' },
   import: { en: 'Check and import files', zh: '检查和导入文件' },
 };
 

@@ -31,7 +31,7 @@ export const guardWithoutStation: InvariantRule = {
   title: { en: 'Every guard row belongs to a station', zh: '每条电站保护锁都属于一个电站' },
   looksFor: {
     en: 'Guard rows of partner stations without a mapping or account, and of platform stations that do not exist',
-    zh: '没有映射和账户的合作方电站的保护锁，以及不存在的我方电站的保护锁',
+    zh: '没有站号对照和账户的合作方电站的保护锁，以及不存在的我方电站的保护锁',
   },
   why: {
     en: 'Some work locked the wrong row, so it was not protected',

@@ -17,11 +17,11 @@ const other = alias(StationMappingTable, 'other');
 export const mappingsOverlap: InvariantRule = {
   code: 'MAPPINGS_OVERLAP',
   targetType: 'STATION_MAPPING',
-  shortName: { en: 'Roofs mapped to two partners', zh: '同一电站映射到两个合作方' },
+  shortName: { en: 'Roofs mapped to two partners', zh: '同一电站关联到两个合作方' },
   title: { en: 'A roof is mapped to one partner at a time', zh: '一个屋顶同一时间只对应一个合作方' },
   looksFor: {
     en: 'Mappings of one platform station by two partners that share months, unless a person has allowed this with a reason',
-    zh: '两个合作方对同一我方电站的映射有重叠账期，且无人说明原因予以允许',
+    zh: '两个合作方与同一我方电站的站号对照有重叠账期，且无人说明原因予以允许',
   },
   why: {
     en: 'Both partners send bills for the same roof and month, and only one of them can be paid',
@@ -29,16 +29,16 @@ export const mappingsOverlap: InvariantRule = {
   },
   whatToDo: {
     en: 'End the mapping of the partner that no longer operates the roof: POST /admin/api/v1/station-mappings with activeToMonth',
-    zh: '结束屋顶已离开的合作方的映射：POST /admin/api/v1/station-mappings，填写 activeToMonth',
+    zh: '终止原合作方的站号对照：POST /admin/api/v1/station-mappings，填写 activeToMonth',
   },
   inConsole: {
     problem: {
       en: 'Two partners have the same station at the same time',
-      zh: '同一电站同时映射到两个合作方',
+      zh: '同一电站同时关联到两个合作方',
     },
     advice: {
       en: 'In the station mappings, end the mapping of the partner that no longer operates the station.',
-      zh: '在电站映射中，结束已不再运营该电站的合作方的映射。',
+      zh: '在“站号对照”中，终止已不再运营该电站的合作方的那条对照。',
     },
   },
   // The query runs once for each range of mapping ids, so that no statement takes long.

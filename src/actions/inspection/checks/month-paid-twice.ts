@@ -37,7 +37,7 @@ export const monthPaidTwice: InvariantRule = {
   why: { en: 'The household’s income of one month is paid twice', zh: '同一账期的收益被支付两次' },
   whatToDo: {
     en: 'Find out which partner the roof belonged to, have the other payment reversed or settled, and end the mapping of that partner; or approve the second payment with a reason',
-    zh: '查明屋顶属于哪个合作方，冲销或处理另一笔付款，并结束那个合作方的映射；或说明原因，批准再次付款',
+    zh: '查明屋顶属于哪个合作方，冲销或处理另一笔付款，并结束那个合作方的站号对照；或说明原因，批准再次付款',
   },
   inConsole: {
     problem: {
@@ -46,7 +46,7 @@ export const monthPaidTwice: InvariantRule = {
     },
     advice: {
       en: 'Find out whose station it was, reverse the other payment, and end that mapping. If both payments are right, approve the second one.',
-      zh: '确认电站属于哪个合作方，追回另一笔付款，然后结束其映射。如两笔付款都应支付，请批准再次付款。',
+      zh: '确认电站属于哪个合作方，追回另一笔付款，然后结束其站号对照。如两笔付款都应支付，请批准再次付款。',
     },
   },
   find: (reader) => findInRanges(reader, ORDER_BILLS_BY_STATION, listMonthsPaidTwice),

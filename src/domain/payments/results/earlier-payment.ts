@@ -154,14 +154,14 @@ export function refuseIfLocked(month: string, { lockedBy }: Pick<MonthState, 'lo
 const MAPPING_CHANGED = fault(
   'CHANGED_MEANWHILE',
   'The mapping of this station was changed after the file was checked. Upload the row again.',
-  '文件检查之后，该电站的映射已被更改。请重新上传此行。',
+  '文件检查之后，该电站的站号对照已被更改。请重新上传此行。',
 );
 
 export const withoutOurStation = (partnerStationNo: string) =>
   fault(
     'NO_PLATFORM_STATION',
     `The partner’s station ${partnerStationNo} is not mapped to one of our stations yet. Complete the mapping first.`,
-    `合作方电站 ${partnerStationNo} 尚未映射到我方电站。请先补全映射。`,
+    `合作方电站 ${partnerStationNo} 尚未关联到我方电站。请先补全站号对照。`,
   );
 
 /** Two rows may be two instalments or one payment twice. Only a person knows, so neither is recorded. */
