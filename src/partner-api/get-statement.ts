@@ -94,7 +94,7 @@ async function readScope(store: Store, request: Request) {
   if (!hasStatement)
     throw new RefusedError('not-found', 'NO_SUCH_STATEMENT', {
       en: `There is no statement for ${month}. The statements go from ${firstMonth} to ${currentMonth}.`,
-      zh: `${month} 没有对账单。现有对账单从 ${firstMonth} 到 ${currentMonth}。`,
+      zh: `${month} 没有应付月报。现有月报从 ${firstMonth} 到 ${currentMonth}。`,
     });
   return { month, isFinal, partnerOrgId: partnerOf(request).partnerOrgId, projectCompanyId: null };
 }

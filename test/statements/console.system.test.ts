@@ -35,7 +35,7 @@ describe('console: the monthly statement', function () {
     });
 
     const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
-    await page.getByRole('link', { name: '月度对账', exact: true }).click();
+    await page.getByRole('link', { name: '应付月报', exact: true }).click();
     await page.getByRole('link', { name: items[0]!.partnerName! }).waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
@@ -54,7 +54,7 @@ describe('console: the monthly statement', function () {
       .and.include('¥120.00');
 
     await open('/statements?month=2020-01');
-    await page.getByText('没有对账单').waitFor();
+    await page.getByText('没有应付月报').waitFor();
     expect(browserErrors).to.deep.equal([]);
   });
 });

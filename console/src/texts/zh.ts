@@ -38,7 +38,7 @@ export const zh = {
     bills: '账单',
     orders: '付款单',
     companyMonths: '项目公司汇总',
-    statements: '月度对账',
+    statements: '应付月报',
     bank: '银行对账',
     audit: '操作记录',
     users: '用户',

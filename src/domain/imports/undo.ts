@@ -73,7 +73,7 @@ const OBSTACLES = {
   },
   IN_USE: {
     en: 'The station has bills, payees or payments, or stands in a past statement. Withdraw its bills first, or correct it on its page.',
-    zh: '该电站已有账单、收款账户或付款记录，或已列入往月的对账单。请先撤回其账单，或在电站页面上更正。',
+    zh: '该电站已有账单、收款账户或付款记录，或已列入往月的应付月报。请先撤回其账单，或在电站页面上更正。',
   },
 } as const satisfies Record<string, Text>;
 export type UndoObstacle = keyof typeof OBSTACLES;

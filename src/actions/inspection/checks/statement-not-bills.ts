@@ -25,14 +25,14 @@ const rowPlace = alias(PushedRowPlace, 'w');
 export const statementNotBills: InvariantRule = {
   code: 'STATEMENT_NOT_BILLS',
   targetType: 'DIFFERENCE',
-  shortName: { en: 'Statements that do not match the bills', zh: '月度对账单与账单不符' },
+  shortName: { en: 'Statements that do not match the bills', zh: '应付月报与账单不符' },
   title: {
     en: 'The monthly statements add up to what the bills owe',
-    zh: '月度对账单的合计等于账单的应付',
+    zh: '应付月报的合计等于账单的应付',
   },
   looksFor: {
     en: 'Bills whose statements do not end with what bill and payments say, or where a month does not begin with the end of the month before',
-    zh: '对账单的期末数与账单及付款不符，或某月期初不等于上月期末的账单',
+    zh: '应付月报的期末数与账单及付款不符，或某月期初不等于上月期末的账单',
   },
   why: { en: 'Accounting would book wrong amounts', zh: '会计会按错误的金额记账' },
   whatToDo: {
@@ -40,7 +40,7 @@ export const statementNotBills: InvariantRule = {
     zh: '请求全量刷新该合作方，缺少的金额会记入当月；如仍有此发现，请作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'The monthly statement does not match a bill', zh: '月度对账单与账单不符' },
+    problem: { en: 'The monthly statement does not match a bill', zh: '应付月报与账单不符' },
     advice: ADVICE_TO_REFRESH,
     isCorrectedByRefresh: true,
   },
