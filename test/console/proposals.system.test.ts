@@ -262,7 +262,7 @@ describe('console: a quarterly partner with proposals', () => {
 
     await button('更改付款依据').click();
     await sees('最早可从2025年10月起适用', dialog());
-    await sees('1 个电站的暂扣未支付租金 ¥50.00', dialog());
+    await sees('1 个电站的累计未付租金 ¥50.00', dialog());
     await sees('农户丙', dialog());
     expect(await button('更改付款依据', dialog()).isDisabled()).to.equal(true);
     await dialog().getByRole('checkbox').check();

@@ -131,9 +131,9 @@ export const paymentTerms = {
   allMonths: '全部账期',
   anyMonth: '该合作方还没有付款或付款单，可以从任何账期起适用。',
   earliest: (month: string) => `最早可从${month}起适用，因为上一个账期已有付款或付款单。`,
-  nothingWithheld: '此次更改不会留下暂扣未支付租金。',
+  nothingWithheld: '此次更改不会留下累计未付租金。',
   withheld: (stations: string, amount: string) =>
-    `${stations} 个电站的暂扣未支付租金 ${amount} 将没有账单可以支付`,
+    `${stations} 个电站的累计未付租金 ${amount} 将没有账单可以支付`,
   withheldAbout: '按租金付款后，以后的账单不会补付这些租金。请先让合作方将其列入起始账期之前的拟付租金。',
   onlyLargest: (count: string) => `这里只列出金额最大的 ${count} 个电站。`,
   confirmWithheld: (amount: string) => `我已知道这 ${amount} 不会通过 Rooftally 支付`,

@@ -50,7 +50,7 @@ export async function planBasisChange(
       'WITHHELD_RENT',
       {
         en: `Withheld rent of ${withheld.amount} would be left without a bill. Let the partner propose it first, or confirm this amount (withheldRent).`,
-        zh: `暂扣未支付租金 ${withheld.amount} 元将没有账单可以支付。请先让合作方将其列入拟付租金，或确认该金额（withheldRent）。`,
+        zh: `累计未付租金 ${withheld.amount} 元将没有账单可以支付。请先让合作方将其列入拟付租金，或确认该金额（withheldRent）。`,
       },
       { withheldRent: withheld.amount },
     );
