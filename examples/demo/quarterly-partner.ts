@@ -178,7 +178,7 @@ function describeBill({
   const { available, excess } = proposalCheck;
   return {
     en: `  ${partnerStationNo}: held. Our own bills cover ${available} CNY, and the proposal is ${excess} CNY more. A clerk can approve it in the console.`,
-    zh: `  ${partnerStationNo}：暂缓。按我方账单可付 ${available} 元，拟付租金超出 ${excess} 元。财务人员可在控制台批准。`,
+    zh: `  ${partnerStationNo}：待批准。按我方账单可付 ${available} 元，拟付租金超出 ${excess} 元。财务人员可在控制台批准。`,
   };
 }
 

@@ -441,7 +441,7 @@ describe('console', () => {
       // The legend's entry below is "deducted, frozen, held or nothing due", and 可以付款 is "payable".
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
-        return (await page.locator('ul.legend').getByText('抵扣、冻结、暂缓或无应付').count()) > 0
+        return (await page.locator('ul.legend').getByText('抵扣、冻结、待批准或无应付').count()) > 0
           ? true
           : null;
       });

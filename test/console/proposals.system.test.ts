@@ -206,7 +206,7 @@ describe('console: a quarterly partner with proposals', () => {
 
     const auditor = await openWindow('周会计');
     await auditor.goto(page.url());
-    await sees('暂缓后获批准 · 1 张，¥320.00', auditor);
+    await sees('经批准后付款 · 1 张，¥320.00', auditor);
     await sees('含青苗补偿', auditor);
     const exported = await fetch(
       `${system.url}/admin/api/v1/payment-orders/${orders[0]!.id}/bills?proposalApproved=true&format=csv`,
@@ -306,7 +306,7 @@ describe('console: a quarterly partner with proposals', () => {
     await sell(station);
     await sees('须由合作方在2025年8月或更早账期的账单中拟付');
     await page.goto(`/console/bills?platformStationId=${platformStationId}`);
-    await sees('暂缓，待分开拟付', rowOf('买方', '2025-09'));
+    await sees('待分开拟付', rowOf('买方', '2025-09'));
     expect(browserErrors).to.deep.equal([]);
   });
 

@@ -109,11 +109,11 @@ export const verifying = {
 };
 
 export const deductions = {
-  exceedPreRent: '暂缓：抵扣超过预付租金',
+  exceedPreRent: '待批准：抵扣超过预付租金',
   approve: '批准抵扣',
   title: '批准超过预付租金的抵扣',
   about:
-    '该电站的累计抵扣超过累计预付租金。批准后，这张账单按抵扣后的金额付款；如果超出的金额变大，账单会再次暂缓。',
+    '该电站的累计抵扣超过累计预付租金。批准后，这张账单按抵扣后的金额付款；如果超出的金额变大，账单须重新批准。',
   deductionAmount: '本账单抵扣',
   totalDeduction: '累计抵扣',
   totalPreRent: '累计预付租金',
@@ -138,7 +138,7 @@ export const proposals = {
   rest: '本账单待付',
   excess: '超出我方账面',
   sinceChange: (month: string) => `只计算${month}起的账期。此前是另一位户主或另一个项目公司。`,
-  untilProposedApart: '暂缓，待分开拟付',
+  untilProposedApart: '待分开拟付',
   crossesPeriods: (amount: string) =>
     `其中 ${amount} 涉及其他户主或项目公司的租金，请合作方按账期分开填写拟付租金`,
   early: '尚未到期',
@@ -151,12 +151,12 @@ export const proposals = {
   approve: '批准付款',
   chosen: (count: string) => `批准所选的 ${count} 张…`,
   oneTitle: (household: string, month: string) => `批准 ${household} ${month}的账单`,
-  manyTitle: (count: string) => `批准 ${count} 张暂缓或未到付款期的账单`,
+  manyTitle: (count: string) => `批准 ${count} 张超额或未到付款期的账单`,
   about: '批准后即可付款，付款单的审核人会看到批准人和原因。如果账单金额或超出的金额变大，批准即失效。',
   tooMany: (count: string) => `每次最多批准 ${count} 张，请少选一些。`,
   keepsExcess: '超出的金额归农户，以后不扣回',
   keptEffect: '超出的金额会加入期初余额，不影响其他账期。',
-  notKeptEffect: '不勾选时，该电站的其他未付账单（包括更早的）要少付这笔钱，否则会暂缓。',
+  notKeptEffect: '不勾选时，该电站的其他未付账单（包括更早的）要少付这笔钱，否则也须批准。',
   approved: (count: string) => `已批准 ${count} 张账单`,
   leftOut: (approved: string, count: string) => `已批准 ${approved} 张，以下 ${count} 张未批准`,
   close: '知道了',

@@ -129,7 +129,7 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在计算可付金额`,
   PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务检查',
   PROPOSAL_HELD: (p) =>
-    `${p.amount} 暂缓支付：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务检查`,
+    `${p.amount} 待批准：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务检查`,
   BILL_NOT_DUE: (p) =>
     `已核对，${p.amount} 未到付款期，${p.month === undefined ? '我方有了该账期的账单后' : `${p.month}起`}可以付款`,
   PROPOSAL_CROSSES_PERIODS: (p) =>
@@ -163,8 +163,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   ACCOUNTS_WAITING: (count) => `${count} 个银行账户等待批准`,
   BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单核对不合格${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重新报送`,
-  BILLS_HELD: (count, amount) =>
-    `${count} 张账单暂缓，等待更正或批准${amount === null ? '' : `，共 ${amount}`}`,
+  BILLS_HELD: (count, amount) => `${count} 张账单待批准或更正${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款账户或付款账户，共 ${amount}`,
   BILLS_IN_PAYMENT: (count) => `${count} 张账单等待审核或付款结果`,
   RESULTS_UNMATCHED: (count, amount) =>

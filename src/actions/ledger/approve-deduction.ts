@@ -76,7 +76,7 @@ export function approveDeduction(store: Store, approval: DeductionApproval) {
 function nothingToApprove(month: string): RefusedError {
   return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
     en: `The bill for ${month} needs no approval: the pre-rent check does not hold it.`,
-    zh: `${month} 账期的账单无需批准：它没有因预付租金检查而暂缓。`,
+    zh: `${month} 账期的账单无需批准：它的抵扣没有被预付租金检查拦下。`,
   });
 }
 

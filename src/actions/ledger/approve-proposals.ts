@@ -116,7 +116,7 @@ function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): Refu
   if (bill === undefined || !bill.isVerified || bill.hasOldBasis || !needsApproval(bill.judgement?.result))
     return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
       en: 'Only a verified bill that is held or not due can be approved.',
-      zh: '只有已核对且暂缓或未到付款期的账单可以批准。',
+      zh: '只能批准已核对、且状态为待批准或未到付款期的账单。',
     });
   const { excess, crossesPeriods } = bill.judgement!;
   if (crossesPeriods)

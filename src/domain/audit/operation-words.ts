@@ -21,7 +21,7 @@ const WORDS = {
   CREDENTIAL_REVOKE: { en: 'Revoke an API key', zh: '吊销密钥' },
   CREDENTIAL_SIGNING: { en: 'Change how a key’s requests are signed', zh: '更改密钥的签名要求' },
   DEDUCTION_APPROVE: { en: 'Approve a deduction beyond the pre-rent', zh: '批准超过预付租金的抵扣' },
-  PROPOSAL_APPROVE: { en: 'Approve a bill that was held or not due', zh: '批准暂缓或未到付款期的账单' },
+  PROPOSAL_APPROVE: { en: 'Approve a bill that was held or not due', zh: '批准超额或未到付款期的账单' },
   PROPOSAL_APPROVAL_END: {
     en: 'An approval has ended, because its figures grew',
     zh: '金额增加，批准已失效',

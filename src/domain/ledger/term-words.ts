@@ -27,7 +27,7 @@ export const PARTNERS_CYCLE_WORD: Text = { en: 'As the partner', zh: '同合作�
 
 export const PROPOSAL_RESULT_WORDS: Words<ProposalResult> = {
   PASSED: { en: 'Passed', zh: '通过' },
-  HELD: { en: 'Held', zh: '暂缓' },
+  HELD: { en: 'Held', zh: '待批准' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   APPROVED: { en: 'Approved', zh: '已批准' },
 };

@@ -79,7 +79,7 @@ export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   NOT_VERIFIED: { en: 'Not verified', zh: '未核对' },
   UNQUALIFIED: { en: 'Unqualified', zh: '核对不合格' },
   PRE_RENT_NOT_CHECKED: { en: 'Waits for the check of its payable amount', zh: '等待计算可付金额' },
-  PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
+  PRE_RENT_FAILED: { en: 'Held for approval', zh: '待批准' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NO_PROPOSAL: { en: 'The partner has proposed no amount', zh: '合作方未填写拟付租金' },
   PAID: { en: 'Paid', zh: '已付' },

@@ -99,7 +99,7 @@ describe('payment: the scope of a selection in the console', () => {
     await page.getByRole('button', { name: '选择全部 2 张（¥320.00）' }).waitFor();
     await page.getByRole('row', { name: /Household 0.*¥120\.00.*¥220\.00.*¥220\.00/ }).waitFor();
     await page.getByText('不能付款 1').click();
-    await page.getByText('暂缓，待批准：1 张，未付 ¥500.00').waitFor();
+    await page.getByText('待批准：1 张，未付 ¥500.00').waitFor();
     await page.getByText('暂无应付 1').click();
     await page.getByText('无应付金额：1 张', { exact: true }).waitFor();
     await expectAccessible(page);

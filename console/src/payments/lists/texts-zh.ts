@@ -12,7 +12,7 @@ export const paymentList = {
   summary: (count: string, amount: string, person: string, time: string) =>
     `${count} 笔，共 ${amount}。${person} 于 ${time} 生成。`,
   leftOut: (count: string) =>
-    `另有 ${count} 张审核通过的账单未列入清单：生成时已移出付款单、已有银行结果、已暂缓、未到付款期，或审核后有新情况。这些账单会退出本付款单，处理后请用新的付款单支付。`,
+    `另有 ${count} 张审核通过的账单未列入清单：生成时已移出付款单、已有银行结果、待批准、未到付款期，或审核后有新情况。这些账单会退出本付款单，处理后请用新的付款单支付。`,
   atBank: '付款单不能修改或作废，除非其他人确认银行未付款。',
   hasResults: '已录入付款结果。清单仍包含全部原有各行，请勿再次提交银行。',
   download: '下载付款清单',

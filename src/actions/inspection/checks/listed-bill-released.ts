@@ -29,7 +29,7 @@ export const listedBillReleased: InvariantRule = {
   },
   whatToDo: {
     en: 'Hold back other payments of this station and month, ask the bank about the reference, and report it as a software error',
-    zh: '暂停该电站该账期的其他付款，凭参考号向银行查询，并作为程序错误上报',
+    zh: '对该电站止付，凭参考号向银行查询，并作为程序错误上报',
   },
   inConsole: {
     problem: {
@@ -38,7 +38,7 @@ export const listedBillReleased: InvariantRule = {
     },
     advice: {
       en: 'Hold back other payments of this station and month, ask the bank whether it has paid, and report a fault.',
-      zh: '暂缓该电站该账期的其他付款，向银行查询是否已付款，并报告系统故障。',
+      zh: '对该电站止付，向银行查询是否已付款，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listReleasedWithoutResult),

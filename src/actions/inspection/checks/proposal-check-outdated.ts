@@ -36,7 +36,7 @@ export const proposalCheckOutdated: InvariantRule = {
   shortName: { en: 'Outdated checks of proposals', zh: '拟付租金检查已过时' },
   title: {
     en: 'Each bill is payable, held or not due as its station’s books say',
-    zh: '账单是否应付、暂缓或未到付款期，与电站账面一致',
+    zh: '账单是否应付、待批准或未到付款期，与电站账面一致',
   },
   looksFor: {
     en: 'Bills whose basis, due date or check of proposals does not follow from the present terms, bills and payments',

@@ -28,13 +28,13 @@ export const publishedLockReleased: InvariantRule = {
   },
   whatToDo: {
     en: 'Hold back any later submit of this station and month, check whether it was paid twice, and report it as a software error',
-    zh: '暂停该电站该账期的后续提交，检查是否重复付款，并作为程序错误上报',
+    zh: '对该电站止付，检查是否重复付款，并作为程序错误上报',
   },
   inConsole: {
     problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前释放' },
     advice: {
       en: 'Hold back other payments of this station and month, check for a double payment, and report a fault.',
-      zh: '暂缓该电站该账期的其他付款，检查是否重复付款，并报告系统故障。',
+      zh: '对该电站止付，检查是否重复付款，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listWronglyReleasedLocks),

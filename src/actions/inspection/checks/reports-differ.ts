@@ -29,13 +29,13 @@ export const reportsDiffer: InvariantRule = {
   },
   whatToDo: {
     en: 'Hold back payments of this station and month, compare them with the bank’s statement, and report it as a software error',
-    zh: '暂停该电站该账期的付款，查看银行流水，并作为程序错误上报',
+    zh: '对该电站止付，查看银行流水，并作为程序错误上报',
   },
   inConsole: {
     problem: { en: 'The bank’s reports do not add up to the books', zh: '银行的付款结果与账面不符' },
     advice: {
       en: 'Hold back payments of this station and month, check the bank’s statement, and report a fault.',
-      zh: '暂缓该电站该账期的付款，查看银行流水，并报告系统故障。',
+      zh: '对该电站止付，查看银行流水，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, UNMATCHED_RESULTS, listDifferingReports),

@@ -23,13 +23,13 @@ export const twoLocksForOneMonth: InvariantRule = {
   why: { en: 'Two submits may pay the same bill', zh: '两次提交可能支付同一账单' },
   whatToDo: {
     en: 'Hold back both payments. Find out which submit is the right one, and release the lock of the other (COMPENSATION_RELEASE)',
-    zh: '暂停两笔付款。查明哪次提交是正确的，并释放另一个占用锁（COMPENSATION_RELEASE）',
+    zh: '止付这两笔付款。查明哪次提交是正确的，并释放另一个占用锁（COMPENSATION_RELEASE）',
   },
   inConsole: {
     problem: { en: 'Two payments hold the same month of a station', zh: '同一账期被两笔付款占用' },
     advice: {
       en: 'Hold back both payments, find out which is right, and release the bill lock of the other.',
-      zh: '暂缓两笔付款，确认哪一笔正确，释放另一笔的账单占用。',
+      zh: '止付这两笔付款，确认哪一笔正确，释放另一笔的账单占用。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listDoubleLocks),

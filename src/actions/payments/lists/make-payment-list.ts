@@ -284,6 +284,6 @@ function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
     });
   return refuse('NOTHING_TO_PAY', {
     en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, taken out, held or not due, or have a reported result.`,
-    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、暂缓、未到付款期，或已收到付款结果。`,
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、待批准、未到付款期，或已收到付款结果。`,
   });
 }

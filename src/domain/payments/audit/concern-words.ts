@@ -12,7 +12,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   OUR_BILL_CHANGED: { en: 'Our bill was changed afterwards', zh: '我方账单事后被修改' },
   UNUSUAL_RENT: { en: 'Unusually high rent', zh: '租金异常偏高' },
   VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异核对' },
-  APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '暂缓后获批准' },
+  APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '经批准后付款' },
   TERMS_CHANGED: { en: 'Opening balance, cycle or deduction changed', zh: '期初余额、付款周期或抵扣有改动' },
   EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit', zh: '曾被审核人排除' },
   SHARED_ACCOUNT: { en: 'Shared account', zh: '多个电站共用账户' },
@@ -46,7 +46,7 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   },
   APPROVED_ALTHOUGH_HELD: {
     en: 'The bill was held or not due, and a clerk has approved it. Check the reason and the excess.',
-    zh: '账单原为暂缓或未到付款期，经财务人员批准后付款。请检查原因和超出的金额。',
+    zh: '账单原为待批准或未到付款期，经财务人员批准后付款。请检查原因和超出的金额。',
   },
   TERMS_CHANGED: {
     en: 'These decide how much may be paid, and were changed since the station’s last payment. Check them against the old ledger or the contract.',
