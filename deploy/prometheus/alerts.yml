@@ -178,5 +178,5 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: All payments are held, after a restore or on request, until an admin resumes them
-          summary_zh: 因数据恢复或人工操作，全部付款已暂停，须由管理员确认后恢复
+          summary_zh: 因数据恢复或人工操作，已全部止付，须由管理员确认后解除
           runbook: docs/operations/runbooks/payments-held.md

@@ -109,10 +109,10 @@ describe('payees: console', function () {
     const giveReason = (dialog: Locator) => dialog.getByLabel('原因').fill('银行通知');
     await second.open(path);
     await inDialog(row(second.page, '****1234'), /^批\s?准$/);
-    await inDialog(row(second.page, '****1234'), /^暂\s?停$/, giveReason);
+    await inDialog(row(second.page, '****1234'), /^止\s?付$/, giveReason);
     await row(second.page, '须由其他财务人员处理').waitFor();
     await first.open(path);
-    await inDialog(row(first.page, '已暂停'), /^恢\s?复$/, giveReason);
+    await inDialog(row(first.page, '已止付'), /^解除止付$/, giveReason);
     await row(first.page, '已批准').waitFor();
   });
 });

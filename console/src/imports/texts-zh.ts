@@ -175,7 +175,7 @@ export const imports = {
   fields: {
     partnerQueryStatus: '核对状态',
     movedMonths: '随之变更的未付账期',
-    stoppedPayees: '户名是后任户主、核实前暂停付款的原户主收款账户',
+    stoppedPayees: '户名是后任户主、核实前止付的原户主收款账户',
     keptMonths: '已在付款单中或已付、保持不变的账期',
     newProjectCompany: '新建项目公司',
     platformStationId: '我方电站',

@@ -159,7 +159,7 @@ export const attention: Readonly<Record<AttentionCode, (count: string, amount: s
   BILLS_PAYABLE: (count, amount) => `${count} 张账单可以付款${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_OVERPAID: (count, amount) => `${count} 个账期多付，共 ${amount}，尚未处理`,
   SETTLEMENTS_PENDING: (count, amount) => `${count} 项多付处理等待批准，共 ${amount}`,
-  ACCOUNTS_HELD: (count) => `${count} 个银行账户已暂停，等待变更或恢复`,
+  ACCOUNTS_HELD: (count) => `${count} 个银行账户已止付，等待变更或解除止付`,
   ACCOUNTS_WAITING: (count) => `${count} 个银行账户等待批准`,
   BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单核对不合格${amount === null ? '' : `，共 ${amount}`}`,
   BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重新报送`,

@@ -43,7 +43,7 @@ export const bankAccounts = {
   entered: (name: string, time: string) => `${name} 录入于 ${time}`,
   fromImport: '查看导入',
   decided: (name: string, time: string) => `${name} 审批于 ${time}`,
-  heldBy: (name: string) => `由 ${name} 暂停`,
+  heldBy: (name: string) => `由 ${name} 止付`,
   ownerUnclear: '户主不明',
   ownerUnclearAbout:
     '该记录的起始账期在录入后已归属另一位户主，户名也不是本户主，因此不再生效。请为正确的户主重新录入。',
@@ -63,11 +63,15 @@ export const bankAccounts = {
   reject: { label: '驳回', title: '驳回此账户？', about: '如有原账户，原账户将继续使用。' },
   withdraw: { label: '撤回', title: '撤回您录入的账户？' },
   hold: {
-    label: '暂停',
-    title: '暂停此账户？',
-    about: '暂停后不再用此账户付款，直到批准了新账户，或由另一人恢复。',
+    label: '止付',
+    title: '止付此账户？',
+    about: '止付后不再用此账户付款，直到批准了新账户，或由另一人解除止付。',
   },
-  free: { label: '恢复', title: '恢复此账户？', about: '请先确认账户可以正常使用。恢复后即可再次付款。' },
+  free: {
+    label: '解除止付',
+    title: '解除此账户的止付？',
+    about: '请先确认账户可以正常使用。解除后即可再次付款。',
+  },
   enter: {
     PAYEE: { label: '录入收款账户', change: '变更收款账户' },
     PAYING: { label: '录入付款账户', change: '变更付款账户' },
@@ -87,7 +91,7 @@ export const bankAccounts = {
     unnamed: '未登记姓名的户主',
     none: '还没有收款账户。',
     waits: '有账户等待批准。批准或驳回之前，不向该户主的账户付款。',
-    suspended: '账户已暂停。请变更账户，或由另一人恢复。',
+    suspended: '账户已止付。请变更账户，或由另一人解除止付。',
     ofNobody: '过户已撤销，以下记录不再生效',
   },
   ofImport: {

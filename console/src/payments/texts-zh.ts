@@ -188,7 +188,7 @@ export const approvals = {
   title: '重复付款批准',
   about: '同一电站同一账期已向其他合作方付款时，账单不会再付款，除非在此批准。',
   waiting: '等待决定',
-  noneWaiting: '没有因已向其他合作方付款而停付的账单。',
+  noneWaiting: '没有因已向其他合作方付款而暂不能付的账单。',
   given: '已有批准',
   noneGiven: '没有符合条件的批准。',
   station: '电站',

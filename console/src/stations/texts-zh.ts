@@ -164,7 +164,7 @@ export const stationHistory = {
   keptAbout:
     '已在付款单中或已付的账期不变；如果之后付款失败、作废或退票，再按新的登记归属。按收款账户付款时，若其付款单尚未生成付款清单，这些账期不会列入清单。',
   payeeStopped: (holder: string, lastFour: string) =>
-    `${holder}尾号 ${lastFour} 的账户会收到原户主的租金，因此在另一位财务恢复或批准之前不会向它付款。如账户不对，请录入原户主本人的账户。`,
+    `${holder}尾号 ${lastFour} 的账户会收到原户主的租金，因此在另一位财务解除止付或批准之前不会向它付款。如账户不对，请录入原户主本人的账户。`,
   payeeUnclear: (holder: string, lastFour: string) =>
     `变更后，${holder}尾号 ${lastFour} 的账户不属于任何户主，不会再向它付款。请随后在电站页面的“收款账户”中为正确的户主重新录入，并请另一位财务批准。原户主如有未付租金，也需要收款账户。`,
   payeeAbout: '如果按收款账户付款，请随后为新户主登记收款账户。',

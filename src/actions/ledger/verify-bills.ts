@@ -210,7 +210,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   },
   PAYMENT_LOCKED: {
     en: 'a payment order holds the bill; to stop its payment, exclude it in the audit, or revise or void the order',
-    zh: '账单已在付款单中；如需停付，请由审核人判为不合格，或修改、作废付款单',
+    zh: '账单已在付款单中；如不应付款，请由审核人判为不合格，或修改、作废付款单',
   },
   REASON_NEEDED: {
     en: 'a reason is required unless both bills are present and match',

@@ -43,7 +43,7 @@ export function wrongStatus(status: AccountStatus): RefusedError {
 export function userNeeded(): RefusedError {
   return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
     en: 'The admin token names no person, so it cannot approve or free a bank account. Sign in as a user with the role “clerk”.',
-    zh: '管理令牌无法证明操作人身份，不能批准或恢复账户。请以具有“财务”角色的用户登录。',
+    zh: '管理令牌无法证明操作人身份，不能批准账户或解除止付。请以具有“财务”角色的用户登录。',
   });
 }
 
@@ -57,7 +57,7 @@ export function enteredYourself(): RefusedError {
 export function suspendedYourself(): RefusedError {
   return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
     en: 'You held this account, so you cannot free it. Ask another clerk.',
-    zh: '该账户由您暂停，您不能恢复它。请由其他财务人员恢复。',
+    zh: '该账户由您止付，须由其他财务人员解除止付。',
   });
 }
 

@@ -61,7 +61,7 @@ async function restore(file: string, options: RestoreOptions): Promise<void> {
   print(
     say({
       en: `The data of ${time} (Beijing time) is restored; later changes are missing. Start Rooftally now. Payments are held until an admin has followed the steps in the console.`,
-      zh: `已恢复到 ${time}（北京时间）的数据，此后的更改已丢失。现在请启动 Rooftally。管理员按控制台中的提示处理之前，付款保持暂停。`,
+      zh: `已恢复到 ${time}（北京时间）的数据，此后的更改已丢失。现在请启动 Rooftally。管理员按控制台中的提示处理之前，保持全部止付。`,
     }),
   );
 }

@@ -11,7 +11,7 @@ export const ACCOUNT_STATUS_WORDS: Words<AccountStatus> = {
   WAITING: { en: 'waits for approval', zh: '待批准' },
   APPROVED: { en: 'approved', zh: '已批准' },
   REJECTED: { en: 'rejected or withdrawn', zh: '已驳回或撤回' },
-  HELD: { en: 'held', zh: '已暂停' },
+  HELD: { en: 'held', zh: '已止付' },
   REPLACED: { en: 'replaced', zh: '已被替换' },
 };
 

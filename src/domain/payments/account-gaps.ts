@@ -31,10 +31,10 @@ export type AccountNotice = (typeof ACCOUNT_NOTICES)[number];
 export const ACCOUNT_GAP_WORDS: Words<AccountGap> = {
   NO_PAYEE: { en: 'No payee', zh: '没有收款账户' },
   PAYEE_WAITING: { en: 'The payee waits for approval', zh: '收款账户待批准' },
-  PAYEE_HELD: { en: 'The payee is held', zh: '收款账户已暂停' },
+  PAYEE_HELD: { en: 'The payee is held', zh: '收款账户已止付' },
   NO_PAYING_ACCOUNT: { en: 'The project company has no paying account', zh: '项目公司没有付款账户' },
   PAYING_ACCOUNT_WAITING: { en: 'The paying account waits for approval', zh: '付款账户待批准' },
-  PAYING_ACCOUNT_HELD: { en: 'The paying account is held', zh: '付款账户已暂停' },
+  PAYING_ACCOUNT_HELD: { en: 'The paying account is held', zh: '付款账户已止付' },
 };
 
 export const ACCOUNT_NOTICE_WORDS: Words<AccountNotice> = {

@@ -14,7 +14,7 @@ export const USER_ROLE_WORDS: Words<UserRole> = {
 
 export const PROGRAM_TOKEN_STATE_WORDS: Words<ProgramTokenState> = {
   VALID: { en: 'Valid', zh: '有效' },
-  SUSPENDED: { en: 'Suspended: its creator is no active admin', zh: '已暂停：创建人已停用或不再是管理员' },
+  SUSPENDED: { en: 'Suspended: its creator is no active admin', zh: '暂不可用：创建人已停用或不再是管理员' },
   REVOKED: { en: 'Revoked', zh: '已吊销' },
 };
 

@@ -81,7 +81,7 @@ describe('console: the hold of payments', function () {
 
   it('HLD-3 the page leads from the bank’s file to resumed payments', async () => {
     await page.goto('/console/payment-hold');
-    await act('暂停付款');
+    await act('全部止付');
     await page.getByText(/^季阳能源 #/).waitFor();
     await page.getByRole('link', { name: '导入付款结果' }).click();
     const buffer = Buffer.from(`付款参考号,账号,户名,金额\nRT0000000000ZZ,${accountNo},农户甲,100.00`);
@@ -99,12 +99,12 @@ describe('console: the hold of payments', function () {
     );
     await page.getByRole('link', { name: '查看处理步骤' }).click();
     await page.getByRole('cell', { name: '完全吻合' }).waitFor();
-    await page.getByRole('button', { name: '恢复付款', disabled: true }).waitFor();
+    await page.getByRole('button', { name: '解除全部止付', disabled: true }).waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await act('将吻合的付款入账');
-    await act('恢复付款');
-    await page.getByText('付款未暂停。').waitFor();
+    await act('解除全部止付');
+    await page.getByText('当前未启用全部止付。').waitFor();
     expect((await untilBillIs('PAID')).paidAmount).to.equal('100.00');
   });
 });

@@ -114,12 +114,12 @@ describe('console: paying to payees', function () {
     await dialog.getByRole('radio', { name: /失败/ }).check();
     await dialog.getByRole('checkbox', { name: /账户有问题/ }).check();
     await dialog.getByRole('button', { name: '录入所选 1 张的付款结果' }).press('Enter');
-    await row.getByText('收款账户已暂停').waitFor();
+    await row.getByText('收款账户已止付').waitFor();
     await until('both bills to be released', STEP_TIMEOUT_MS, async () =>
       (await ask('GET', `/payment-orders/${paymentOrderId}`)).locks.held === 0 ? true : null,
     );
     await clerk.open(`/stations/${bills[1]!.stationId}`);
-    await page.getByText(/暂时不能支付：收款账户已暂停/).waitFor();
+    await page.getByText(/暂时不能支付：收款账户已止付/).waitFor();
     await clerk.open(`/stations/${bills[0]!.stationId}`);
     await page
       .getByText(/将在下次付款中支付/)

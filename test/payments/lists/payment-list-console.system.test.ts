@@ -147,7 +147,7 @@ describe('console: the payment list', function () {
     await ask('POST', '/payment-hold', { reason: '磁盘回滚到了快照' });
     try {
       await clerk.open(`/payment-orders/${orderId}`);
-      await page.getByText(/全部付款已暂停/).waitFor();
+      await page.getByText(/已全部止付/).waitFor();
       await page.getByText('下载 CSV').waitFor();
       expect(await links.count()).to.equal(0);
     } finally {

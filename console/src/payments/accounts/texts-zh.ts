@@ -17,10 +17,10 @@ export const paying = {
   remedies: {
     NO_PAYEE: '录入收款账户',
     PAYEE_WAITING: '去批准',
-    PAYEE_HELD: '变更或恢复',
+    PAYEE_HELD: '变更或解除止付',
     NO_PAYING_ACCOUNT: '录入付款账户',
     PAYING_ACCOUNT_WAITING: '去批准',
-    PAYING_ACCOUNT_HELD: '变更或恢复',
+    PAYING_ACCOUNT_HELD: '变更或解除止付',
   } as Readonly<Record<AccountGap, string>>,
   lacksAccountLate: '电站较多时，账单经“今日”统计后才会列入本列表；导出的文件始终完整。',
   lacksAccount: '缺少已批准的账户',
@@ -34,9 +34,9 @@ export const paying = {
   wholeNumbers: '清单含完整账号，每次下载都会留下记录。请只交给出纳。',
   maskedNumbers: '您下载的清单只有账号后四位，不能用于付款。完整账号须由财务人员下载。',
 
-  blames: '账户有问题，暂停向该账户付款',
+  blames: '账户有问题，止付该账户',
   hold: '账户有问题',
-  holdTitle: (holder: string) => `暂停向${holder}付款？`,
+  holdTitle: (holder: string) => `止付${holder}的账户？`,
   holdAbout: (account: string) =>
-    `账户 ${account} 将不再收到付款，直到有新的收款账户获批，或由其他财务人员恢复付款。`,
+    `账户 ${account} 将不再收到付款，直到有新的收款账户获批，或由其他财务人员解除止付。`,
 };

@@ -3,14 +3,14 @@ import { HOLD_CAUSE_WORDS, LOST_PAYMENT_WORDS } from '../../../../src/domain/pay
 import { wordsIn } from '../../../../src/domain/words.ts';
 
 export const paymentHold = {
-  title: '付款暂停',
+  title: '全部止付',
   about:
     '数据恢复后，已付的账期可能显示为未付。在账上补齐银行的全部付款之前，不能提交付款，不能生成或下载付款清单和银行文件，也不发送有关付款的回调。',
-  onHold: '全部付款已暂停',
+  onHold: '已全部止付',
   whatToDo: '查看处理步骤',
-  noHold: '付款未暂停。',
-  whenToHold: '如果数据可能缺失（例如磁盘或整机回滚到了快照），请暂停付款。',
-  hold: '暂停付款',
+  noHold: '当前未启用全部止付。',
+  whenToHold: '如果数据可能缺失（例如磁盘或整机回滚到了快照），请点“全部止付”。',
+  hold: '全部止付',
   since: '数据缺失起始时间（北京时间，可不填）',
   missingSince: (time: string) => `${time} 之后录入的内容可能都已缺失。`,
   stop: '1. 拦下还没交给银行的文件',
@@ -43,12 +43,12 @@ export const paymentHold = {
   tokens: '程序令牌',
   keys: '合作方密钥',
   callbacks: '回调',
-  end: '6. 由管理员恢复付款',
+  end: '6. 由管理员解除全部止付',
   waiting: (reports: number) => `须先处理 ${reports} 条找不到账单的付款。`,
-  noFiles: '暂停以来，还没有导入任何银行文件。',
-  resume: '恢复付款',
+  noFiles: '止付以来，还没有导入任何银行文件。',
+  resume: '解除全部止付',
   resumeAbout:
-    '没有导入的银行文件，Rooftally 无从得知。请确认账上已有银行的每一笔付款再恢复，否则这些农户会被重复付款。',
+    '没有导入的银行文件，Rooftally 无从得知。请确认账上已有银行的每一笔付款再解除止付，否则这些农户会被重复付款。',
   causes: wordsIn('zh', HOLD_CAUSE_WORDS),
   verdicts: wordsIn('zh', LOST_PAYMENT_WORDS),
 };

@@ -25,7 +25,7 @@ export const reports = {
   takeBackOther: {
     label: '撤销入账',
     about:
-      '仅在这条结果有误时使用。如果它扣回过一笔付款，该付款重新计入已付，结果改为已忽略。否则结果改为待处理，该账期暂停付款，因为银行仍可能付款。',
+      '仅在这条结果有误时使用。如果它扣回过一笔付款，该付款重新计入已付，结果改为已忽略。否则结果改为待处理，该账期暂不能付，因为银行仍可能付款。',
     done: '已撤销入账',
   },
   secondPayment: {
@@ -106,5 +106,5 @@ export const unknownPayment = {
   books: (payable: string, paid: string) => `应付 ${payable}，已付 ${paid}`,
   noBills: '该电站还没有账单。',
   sum: (sum: string, whole: string) => `已分配 ${sum}，共 ${whole}`,
-  holds: '暂停付款的电站：',
+  holds: '暂不能付的电站：',
 };

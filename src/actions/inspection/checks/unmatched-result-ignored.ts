@@ -15,7 +15,7 @@ export const unmatchedResultIgnored: InvariantRule = {
   shortName: { en: 'Unmatched results without effect', zh: '不符的付款结果未生效' },
   title: {
     en: 'An unmatched result holds its month until it is booked or dismissed',
-    zh: '不符的付款结果在入账或忽略前暂停该账期的付款',
+    zh: '不符的付款结果入账或忽略之前，该账期暂不能付',
   },
   looksFor: {
     en: 'Open results whose month a payment order has locked later, and booked results without a payment or failure',

@@ -32,7 +32,10 @@ import { type Decision, decideReports } from '../results/decide-reports.ts';
 
 const REPORTS_PER_REQUEST = 100;
 
-export const NOT_ON_HOLD = refuse('PAYMENTS_NOT_HELD', { en: 'Payments are not held.', zh: '付款未暂停。' });
+export const NOT_ON_HOLD = refuse('PAYMENTS_NOT_HELD', {
+  en: 'Payments are not held.',
+  zh: '当前未启用全部止付。',
+});
 
 interface ReportPlan extends LostPaymentPlan {
   /** The report of a statement's line that repeats the payment. */

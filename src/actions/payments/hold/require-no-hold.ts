@@ -12,6 +12,6 @@ export async function requireNoHold(db: Db): Promise<void> {
   const { en, zh } = HOLD_CAUSE_WORDS[hold.cause];
   throw refuse('PAYMENTS_HELD', {
     en: `All payments are on hold. ${en}, so paid months may look unpaid. Follow the console’s page “Payment hold”; then an admin resumes payments.`,
-    zh: `全部付款已暂停：${zh}，已付的账期可能显示为未付。请按“付款暂停”页面的步骤处理，再由管理员恢复付款。`,
+    zh: `已全部止付：${zh}，已付的账期可能显示为未付。请按“全部止付”页面的步骤处理，再由管理员解除止付。`,
   });
 }

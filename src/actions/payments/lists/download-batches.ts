@@ -86,7 +86,7 @@ async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): P
     if (downloadTime === null && isOld)
       return {
         en: `Batch ${batchNo} is from before the last hold of payments, and may have gone to the bank already. `,
-        zh: `第 ${batchNo} 批生成于上次暂停付款之前，可能已提交银行。`,
+        zh: `第 ${batchNo} 批生成于上次全部止付之前，可能已提交银行。`,
       };
     if (downloadTime === null)
       return {

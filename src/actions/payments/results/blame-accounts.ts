@@ -66,7 +66,7 @@ export function holdPayeesOfOrder(
       if (payeeId === null)
         throw refuse('NO_KEPT_PAYEE', {
           en: `Order bill ${id} was submitted without a payee, so there is no account to hold.`,
-          zh: `明细 ${id} 提交时没有收款账户，没有可暂停的账户。`,
+          zh: `明细 ${id} 提交时没有收款账户，没有可止付的账户。`,
         });
       return payeeId;
     });

@@ -8,7 +8,7 @@ export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
   RESTORE: { en: 'A backup was restored', zh: '已从备份恢复数据' },
   LOADED_DUMP: { en: 'The database was loaded from a dump', zh: '数据库已由导出文件重新载入' },
   COPIED_FOLDER: { en: 'The data folder is a copy', zh: '数据目录是一份副本' },
-  REQUEST: { en: 'An admin has asked for it', zh: '管理员要求暂停' },
+  REQUEST: { en: 'An admin has asked for it', zh: '管理员要求止付' },
 };
 
 /** Stands as the bank's reason in the report of a pending row (HLD-4). */

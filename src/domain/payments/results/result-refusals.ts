@@ -343,5 +343,5 @@ export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>,
 
 export const LOST_LIST: RowRefusal['message'] = {
   en: 'No payment list has this reference; the list may have been lost in the restore. Confirm the import, and go on at the page “Payment hold”.',
-  zh: '找不到该参考号，它的付款清单可能在恢复数据时丢失了。请确认导入，再到“付款暂停”页面继续处理。',
+  zh: '找不到该参考号，它的付款清单可能在恢复数据时丢失了。请确认导入，再到“全部止付”页面继续处理。',
 };
