@@ -132,7 +132,7 @@ export function clampLimit(asked: number | undefined): number {
 /** @param lost whether the task runs in a slot whose holder died */
 function reasonToSkip(task: TaskRow, lost: boolean): Text | null {
   if (task.status === TaskStatus.SUCCESS) return { en: 'The task has already succeeded', zh: '任务已成功' };
-  if (task.status === TaskStatus.CANCELLED) return { en: 'The task was cancelled', zh: '任务已取消' };
+  if (task.status === TaskStatus.CANCELLED) return { en: 'The task was cancelled', zh: '任务已撤销' };
   if (task.status === TaskStatus.RUNNING && !lost)
     return {
       en: `The task is being processed by ${task.worker ?? 'a worker'}`,

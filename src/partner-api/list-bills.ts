@@ -54,7 +54,7 @@ export const listBills = show('GET /pushes/{pushId}/bills', {
 
 const CANCELLED: Text = {
   en: 'The work on this bill was cancelled. Ask us for the reason.',
-  zh: '该账单的处理已取消，原因请联系我们。',
+  zh: '该账单的处理已撤销，原因请联系我们。',
 };
 
 /**

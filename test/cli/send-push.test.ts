@@ -275,7 +275,7 @@ describe('requests of the command line', () => {
     const items = outcomes.map((outcome) => ({ taskCode: 'T', outcome, reason: null }));
     for (const [LANG, words] of [
       ['en', outcomes],
-      ['zh-CN', ['成功', '失败', '跳过', '已取消', '仍在等待', 'NEW']],
+      ['zh-CN', ['成功', '失败', '跳过', '已撤销', '仍在等待', 'NEW']],
     ] as const) {
       const { lines } = await run(tasksCommand(), 'run income-diff', { items }, { LANG });
       expect(lines.slice(0, -1)).to.deep.equal(words.map((word) => `T ${word}`));

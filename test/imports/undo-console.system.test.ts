@@ -88,10 +88,10 @@ describe('console: the wrong month', function () {
     await untilBills(...paid, ...both('2026-10 110.00 NOT_VERIFIED 0.00'));
     await open(`/differences?partnerOrgId=${PARTNER}&billYearMonth=2026-10`);
     await press('展开行');
-    await press('撤回合作方账单');
+    await press('撤销合作方账单');
     await giveReason('十月未发电');
     await expectAccessible();
-    await press('撤回合作方账单');
+    await press('撤销合作方账单');
     await untilBills(...paid, '2026-10 110.00 NOT_VERIFIED 0.00');
     expect(browserErrors).to.deep.equal([]);
     await context.close();

@@ -48,7 +48,7 @@ export const reconciliation = {
   noLines: '没有这样的记录。',
   choose: (name: string) => `选择 ${name}`,
   toReports: '处理银行结果',
-  itsResults: '查看或撤销结果',
+  itsResults: '查看或冲销结果',
   file: (id: string, first: string, last: string, closing: string) =>
     `导入 ${id}：${first} 至 ${last}，余额 ${closing}`,
   byRule: '按规则',

@@ -61,7 +61,7 @@ export const bankAccounts = {
     accept: '我已核实以上提醒',
   },
   reject: { label: '驳回', title: '驳回此账户？', about: '如有原账户，原账户将继续使用。' },
-  withdraw: { label: '撤回', title: '撤回您录入的账户？' },
+  withdraw: { label: '撤销', title: '撤销您录入的账户？' },
   hold: {
     label: '止付',
     title: '止付此账户？',
@@ -104,12 +104,12 @@ export const bankAccounts = {
     accept: (warning: string, count: string) => `已核实：${warning}（${count} 个）`,
     willApprove: (count: string, rest: string) => `将批准 ${count} 个，${rest} 个继续等待。`,
     reject: '全部驳回',
-    withdraw: '全部撤回',
+    withdraw: '全部撤销',
     rejectAbout: (count: string) => `${count} 个等待批准的账户将不再生效。如有原账户，原账户将继续使用。`,
     running: (done: string, all: string) => `正在处理：${done} / ${all}`,
     ended: {
       APPROVE: (name: string, count: string) => `${name} 已批准 ${count} 个。`,
-      REJECT: (name: string, count: string) => `${name} 已驳回或撤回 ${count} 个。`,
+      REJECT: (name: string, count: string) => `${name} 已驳回或撤销 ${count} 个。`,
     },
     leftOut: (count: string) => `${count} 个未处理：有未确认的提醒，或户主不明。`,
     interrupted: '处理已中断。可重新批准或驳回其余账户。',

@@ -50,7 +50,7 @@ const PHASE_STATES: Readonly<Record<BatchStatus, string>> = {
   RUNNING: '进行中',
   FAILED: '未成功',
   DONE: '完成',
-  CANCELLED: '已取消',
+  CANCELLED: '已撤销',
 };
 
 export const payments = {
@@ -118,8 +118,8 @@ export const payments = {
     progress: (done: string, all: string) => `${done} / ${all}`,
     phases: PHASES,
     phaseStates: PHASE_STATES,
-    cancel: '取消提交',
-    cancelTitle: '取消这次提交？',
+    cancel: '撤销提交',
+    cancelTitle: '撤销这次提交？',
     cancelAbout: '不会生成付款单，所选账单以后可以重新选择。',
     discard: '放弃选单',
     discardTitle: '放弃这次选单？',
@@ -128,10 +128,10 @@ export const payments = {
     failedBill: (household: string, month: string, reason: string) => `${household} ${month}：${reason}`,
     failedNext: '请移除不能付款的账单，然后重新提交。',
     again: '重新提交',
-    releasing: (count: string) => `正在撤回 ${count} 张账单`,
+    releasing: (count: string) => `正在移出 ${count} 张账单`,
     released: (count: string) => `${count} 张账单都可以重新选择`,
     nothingLocked: '没有账单留在付款单中',
-    cancelled: '已取消，没有付款',
+    cancelled: '已撤销，没有付款',
     done: (order: string) => `付款单 ${order} 已生成`,
     doneAbout: (count: string) =>
       `付款单包含 ${count} 张账单，等待审核和付款。付款结束之前，合作方不能重新报送这些账单。`,
@@ -197,13 +197,13 @@ export const approvals = {
   paidToOthers: '已付其他合作方',
   reason: '原因',
   by: '批准人',
-  statuses: { OPEN: '有效', USED: '已用于付款', WITHDRAWN: '已撤回' },
+  statuses: { OPEN: '有效', USED: '已用于付款', WITHDRAWN: '已撤销' },
   approve: '批准付款',
   approveTitle: (station: string, month: string) => `批准支付 ${station} ${month} 的账单`,
   approveAbout: (amount: string, paid: string) =>
     `这张账单（${amount}）可以进入下次付款，尽管该电站该账期已向其他合作方付款 ${paid}。如果任一金额增加，需要重新批准。`,
-  withdraw: '撤回',
-  withdrawTitle: (station: string, month: string) => `撤回 ${station} ${month} 的批准`,
+  withdraw: '撤销',
+  withdrawTitle: (station: string, month: string) => `撤销 ${station} ${month} 的批准`,
   withdrawAbout: '此账单不再付款。已在付款单中的账单须先从付款单中移除。',
 };
 

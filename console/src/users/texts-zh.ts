@@ -38,7 +38,7 @@ export const people = {
   addAbout: '用户可以立即用这个用户名和密码登录。请让本人登录后修改密码。',
   changeRoles: '修改角色',
   changeRolesTitle: (name: string) => `修改 ${name} 的角色`,
-  changeRolesAbout: '立即生效，已登录的用户也不例外。取消“管理员”角色后，其创建的程序令牌暂不可用。',
+  changeRolesAbout: '立即生效，已登录的用户也不例外。去掉“管理员”角色后，其创建的程序令牌暂不可用。',
   resetPassword: '重设密码',
   resetPasswordTitle: (name: string) => `重设 ${name} 的密码`,
   resetPasswordAbout: '该用户会在所有浏览器中退出，需要用新密码登录。',

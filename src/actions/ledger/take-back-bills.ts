@@ -198,7 +198,7 @@ async function withdraw(
 
 const NO_BILL = {
   en: 'There is no such bill. It may have been withdrawn already.',
-  zh: '该账单不存在，可能已被撤回。',
+  zh: '该账单不存在，可能已被撤销。',
 };
 
 /** Withdraws one unpaid bill of either side. @throws RefusedError */

@@ -64,7 +64,7 @@ export function suspendedYourself(): RefusedError {
 export function notYours(): RefusedError {
   const detail = {
     en: 'You can withdraw only what you have entered. Rejecting needs the role “clerk”.',
-    zh: '您只能撤回自己录入的账户。驳回需要“财务”角色。',
+    zh: '您只能撤销自己录入的账户。驳回需要“财务”角色。',
   };
   return new RefusedError('forbidden', 'ROLE_MISSING', detail, { role: 'clerk' });
 }

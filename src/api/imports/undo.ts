@@ -45,7 +45,7 @@ const resume = command('POST /imports/{id}/resume', {
   run: (engine, _body, call) =>
     steer(engine, call, resumeTask, {
       en: 'The import is not stopped, or its task was cancelled.',
-      zh: '此导入未停止，或其任务已被取消。',
+      zh: '此导入未停止，或其任务已被撤销。',
     }),
 });
 

@@ -88,14 +88,14 @@ const CONTROL_DESCRIPTIONS = {
   resume: { en: 'resume a stopped task', zh: '恢复已停止的任务' },
   cancel: {
     en: 'cancel a task permanently; stop a running task first',
-    zh: '永久取消任务；正在运行的任务需先停止',
+    zh: '永久撤销任务；正在运行的任务需先停止',
   },
 };
 
 const CONTROL_CONFIRMATIONS = {
   stop: (task: string) => ({ en: `stopped: ${task}`, zh: `已停止：${task}` }),
   resume: (task: string) => ({ en: `resumed: ${task}`, zh: `已恢复：${task}` }),
-  cancel: (task: string) => ({ en: `cancelled: ${task}`, zh: `已取消：${task}` }),
+  cancel: (task: string) => ({ en: `cancelled: ${task}`, zh: `已撤销：${task}` }),
 };
 
 function addSubcommand(command: Command, name: string, description: string): Command {
@@ -159,7 +159,7 @@ async function run(stage: string, taskCodes: readonly string[], options: RunOpti
   }
   const counts = say({
     en: `${succeeded} succeeded, ${failed} failed, ${skipped} skipped, ${cancelled} cancelled`,
-    zh: `成功 ${succeeded}，失败 ${failed}，跳过 ${skipped}，取消 ${cancelled}`,
+    zh: `成功 ${succeeded}，失败 ${failed}，跳过 ${skipped}，撤销 ${cancelled}`,
   });
   print(say({ en: `${selected} selected: ${counts}`, zh: `选中 ${selected} 个任务：${counts}` }));
   if (failed > 0) process.exitCode = 1;
@@ -170,7 +170,7 @@ const OUTCOME_WORDS: Readonly<Record<string, Text>> = {
   SUCCEEDED: { en: 'SUCCEEDED', zh: '成功' },
   FAILED: { en: 'FAILED', zh: '失败' },
   SKIPPED: { en: 'SKIPPED', zh: '跳过' },
-  CANCELLED: { en: 'CANCELLED', zh: '已取消' },
+  CANCELLED: { en: 'CANCELLED', zh: '已撤销' },
   STILL_WAITING: { en: 'STILL_WAITING', zh: '仍在等待' },
 };
 

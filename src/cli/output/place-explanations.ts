@@ -34,7 +34,7 @@ export const PLACE_EXPLANATIONS: Words<PlaceName> = {
     en: 'FAILED: refreshed, but the bill snapshot is out of date',
     zh: '失败：已刷新，但账单快照已过期',
   },
-  CANCELLED: { en: 'CANCELLED by an operator', zh: '已由运维取消' },
+  CANCELLED: { en: 'CANCELLED by an operator', zh: '已由运维撤销' },
   STATION_PENDING: { en: 'in progress: waiting to be saved', zh: '处理中：等待保存' },
   DIFF_PENDING: { en: 'in progress: saved, waiting to be compared', zh: '处理中：已保存，等待比对' },
   ACCOUNT_PENDING: {

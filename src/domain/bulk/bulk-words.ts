@@ -16,7 +16,7 @@ export const BULK_STATE_WORDS: Words<BulkActionState> = {
   STOPPING: { en: 'Stopping', zh: '正在停止' },
   STOPPED: { en: 'Stopped', zh: '已停止' },
   DONE: { en: 'Done', zh: '已完成' },
-  CANCELLED: { en: 'Cancelled', zh: '已取消' },
+  CANCELLED: { en: 'Cancelled', zh: '已撤销' },
   FAILED: { en: 'Interrupted', zh: '已中断' },
 };
 
@@ -45,7 +45,7 @@ export const OBSTACLE_WORDS: Words = {
   },
   PAYMENT_NOT_ENABLED: { en: 'the partner pays itself', zh: '合作方自行付款' },
   TASK_STOPPED: { en: 'the task is stopped; resume it first', zh: '任务已停止，请先恢复任务' },
-  TASK_CANCELLED: { en: 'the task was cancelled', zh: '任务已取消' },
+  TASK_CANCELLED: { en: 'the task was cancelled', zh: '任务已撤销' },
 };
 
 export const LOST_VERIFICATION_WORDS: Words<LostVerification> = {

@@ -8,7 +8,7 @@ export const EVENT_TYPE_WORDS: Words<EventType> = {
   'bills.rejected': { en: 'Bills rejected', zh: '账单不合格' },
   'bills.paid': { en: 'Bills paid', zh: '账单已付款' },
   'bills.returned': { en: 'Payments returned', zh: '付款被退票' },
-  'bills.withdrawn': { en: 'Bills withdrawn', zh: '账单已撤回' },
+  'bills.withdrawn': { en: 'Bills withdrawn', zh: '账单已撤销' },
   'bills.reversed': { en: 'Payments reversed', zh: '付款已冲销' },
   'bills.payment_failed': { en: 'Payments failed', zh: '付款失败' },
   'bills.refunded': { en: 'Overpayments refunded', zh: '多付款已退回' },

@@ -22,7 +22,7 @@ export const NO_UNDO_TEXTS: Readonly<Record<Exclude<UndoState, 'POSSIBLE'>, Text
   },
   NOT_OF_THIS_KIND: {
     en: 'This cannot be undone as a whole. Take results back under “Bank reports”, reject payees, or remove the account statement. To reverse an undo, import the file again.',
-    zh: '此类导入不能整体撤销。付款结果请逐笔撤销入账，收款账户请驳回，银行流水请删除。如需恢复已撤销的内容，请重新导入文件。',
+    zh: '此类导入不能整体撤销。付款结果请逐笔冲销入账，收款账户请驳回，银行流水请删除。如需恢复已撤销的内容，请重新导入文件。',
   },
   NOT_KEPT: {
     en: 'This import cannot be undone: an earlier release has made it, and has kept no former values. Import a file with the right values.',
@@ -45,7 +45,7 @@ const OBSTACLES = {
   },
   PAYMENT_STOPPED: {
     en: 'The station has a payment stop, which would be lost with it. Lift the stop first.',
-    zh: '该电站已止付，撤回会使止付失效。请先解除止付。',
+    zh: '该电站已止付，撤销电站会使止付失效。请先解除止付。',
   },
   IN_ORDER: {
     en: 'The month is in a payment order. Take it out or void the order, and try again.',
@@ -61,7 +61,7 @@ const OBSTACLES = {
   },
   UNDER_WAY: {
     en: 'A bill is still being processed. Try again when that has ended; a failed task must be retried or cancelled first.',
-    zh: '账单仍在处理中。请在处理结束后重试；失败的任务须先重试或取消。',
+    zh: '账单仍在处理中。请在处理结束后重试；失败的任务须先重试或撤销。',
   },
   ORDERED_SINCE: {
     en: 'The station was ordered or paid after the import. Correct it on the station’s page.',
@@ -73,7 +73,7 @@ const OBSTACLES = {
   },
   IN_USE: {
     en: 'The station has bills, payees or payments, or stands in a past statement. Withdraw its bills first, or correct it on its page.',
-    zh: '该电站已有账单、收款账户或付款记录，或已列入往月的应付月报。请先撤回其账单，或在电站页面上更正。',
+    zh: '该电站已有账单、收款账户或付款记录，或已列入往月的应付月报。请先撤销其账单，或在电站页面上更正。',
   },
 } as const satisfies Record<string, Text>;
 export type UndoObstacle = keyof typeof OBSTACLES;
@@ -84,7 +84,7 @@ export function refusalOfObstacle(code: UndoObstacle): RowRefusal {
 
 export const WITHDRAWN: RowRefusal = {
   code: 'WITHDRAWN',
-  message: { en: 'The import has added it, so it is withdrawn.', zh: '由此次导入新增，予以撤回。' },
+  message: { en: 'The import has added it, so it is withdrawn.', zh: '由此次导入新增，予以撤销。' },
 };
 
 /** The fields that differ, each with its present and its former value. */

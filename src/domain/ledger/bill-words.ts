@@ -58,7 +58,7 @@ export const LOCK_STATUS_WORDS: Words<LockStatus> = {
 export const RELEASE_REASON_WORDS: Words<LockReleaseReason> = {
   BUILD_FAILED: { en: 'submit failed', zh: '提交失败' },
   INVALID_REVISE_SESSION: { en: 'revision invalid', zh: '修改已失效' },
-  SUBMIT_CANCEL: { en: 'submit cancelled', zh: '提交已取消' },
+  SUBMIT_CANCEL: { en: 'submit cancelled', zh: '提交已撤销' },
   REVISE_FAILED: { en: 'revision failed', zh: '修改失败' },
   REVISE_REMOVED: { en: 'removed by a revision', zh: '修改时移除' },
   NOT_ON_PAYMENT_LIST: { en: 'left off the payment list', zh: '未列入付款清单' },

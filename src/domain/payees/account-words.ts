@@ -10,7 +10,7 @@ export const ACCOUNT_KIND_WORDS: Words<AccountKind> = {
 export const ACCOUNT_STATUS_WORDS: Words<AccountStatus> = {
   WAITING: { en: 'waits for approval', zh: '待批准' },
   APPROVED: { en: 'approved', zh: '已批准' },
-  REJECTED: { en: 'rejected or withdrawn', zh: '已驳回或撤回' },
+  REJECTED: { en: 'rejected or withdrawn', zh: '已驳回或撤销' },
   HELD: { en: 'held', zh: '已止付' },
   REPLACED: { en: 'replaced', zh: '已被替换' },
 };

@@ -21,7 +21,7 @@ export const SESSION_STATUS_WORDS: Words<SessionStatus> = {
   PUBLISHING: { en: 'Publishing', zh: '发布中' },
   PUBLISHED_LOCK_SYNCING: { en: 'Almost done', zh: '即将完成' },
   PUBLISHED: { en: 'Published', zh: '已发布' },
-  CANCELLED: { en: 'Cancelled', zh: '已取消' },
+  CANCELLED: { en: 'Cancelled', zh: '已撤销' },
 };
 
 export const ORDER_STATUS_WORDS: Words<OrderStatus> = {
@@ -33,7 +33,7 @@ export const ORDER_STATE_WORDS: Words<OrderState> = {
   OPEN: { en: 'Open', zh: '有效' },
   SUBMITTING: { en: 'Being submitted', zh: '提交中' },
   SUBMIT_FAILED: { en: 'Submit failed', zh: '提交失败' },
-  SUBMIT_CANCELLED: { en: 'Submit cancelled', zh: '提交已取消' },
+  SUBMIT_CANCELLED: { en: 'Submit cancelled', zh: '提交已撤销' },
   VOID: { en: 'Void', zh: '已作废' },
 };
 
@@ -48,7 +48,7 @@ export const VERSION_STATUS_WORDS: Words<VersionStatus> = {
   BUILD_FAILED: { en: 'failed', zh: '生成失败' },
   BUILT: { en: 'built', zh: '已生成' },
   PUBLISHED: { en: 'published', zh: '已发布' },
-  CANCELLED: { en: 'cancelled', zh: '已取消' },
+  CANCELLED: { en: 'cancelled', zh: '已撤销' },
 };
 
 /** The result of a payment. A file of payment results may have the same words (PAY-10). */
@@ -61,7 +61,7 @@ export const PAYMENT_RESULT_WORDS: Words<PaymentOutcome> = {
 export const APPROVAL_STATUS_WORDS: Words<ApprovalStatus> = {
   OPEN: { en: 'Open', zh: '有效' },
   USED: { en: 'Used', zh: '已使用' },
-  WITHDRAWN: { en: 'Withdrawn', zh: '已撤回' },
+  WITHDRAWN: { en: 'Withdrawn', zh: '已撤销' },
 };
 
 /** Whether we pay a partner's households. */

@@ -29,7 +29,7 @@ export const PLACE_WORDS: Words<PlaceName> = {
   SNAPSHOT_FAILED: { en: 'Snapshot could not be updated', zh: '更新快照失败' },
   NO_SNAPSHOT: { en: 'Month not open for payment yet', zh: '该账期尚未开放付款' },
   CURRENT: { en: 'Done', zh: '完成' },
-  CANCELLED: { en: 'Cancelled', zh: '已取消' },
+  CANCELLED: { en: 'Cancelled', zh: '已撤销' },
 };
 
 export const REMEDY_WORDS: Words<RemedyCode> = {

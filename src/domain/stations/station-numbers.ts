@@ -151,7 +151,7 @@ function refuseWorkUnderWay({ partnerStationNo, monthsInProgress }: NumberFacts)
     },
     remedy: {
       en: 'Wait until they are done, or retry or cancel their failed tasks. Then change the number.',
-      zh: '请等待处理完成，或重试、取消失败的任务，然后再更改站号。',
+      zh: '请等待处理完成，或重试、撤销失败的任务，然后再更改站号。',
     },
     members: { months },
   };

@@ -24,13 +24,13 @@ const STOP_INSTEAD: Text = {
 /** @returns why the task must not be cancelled; null if no other work depends on it */
 export function obstacleToCancel({ stage, businessKey }: TaskToCancel): Text | null {
   if (stage === 'lock-release')
-    return withRemedy('Its bills would stay locked.', '取消后，相关账单会一直被占用。');
+    return withRemedy('Its bills would stay locked.', '撤销后，相关账单会一直被占用。');
   if (stage === 'session-cleanup')
-    return withRemedy('Its payment order could not be revised again.', '取消后，付款单无法再次修改。');
+    return withRemedy('Its payment order could not be revised again.', '撤销后，付款单无法再次修改。');
   if (stage === 'payment-submit' && PHASE_AFTER_PUBLISHING.test(businessKey))
     return withRemedy(
       'Its payment order is published and could be neither audited nor voided. To pay nothing, void the order afterwards.',
-      '付款单已发布，取消后既不能审核也不能作废。如不付款，请在任务完成后作废付款单。',
+      '付款单已发布，撤销后既不能审核也不能作废。如不付款，请在任务完成后作废付款单。',
     );
   return null;
 }
@@ -38,7 +38,7 @@ export function obstacleToCancel({ stage, businessKey }: TaskToCancel): Text | n
 function withRemedy(en: string, zh: string): Text {
   return {
     en: `This task cannot be cancelled. ${en} ${STOP_INSTEAD.en}`,
-    zh: `该任务不能取消。${zh}${STOP_INSTEAD.zh}`,
+    zh: `该任务不能撤销。${zh}${STOP_INSTEAD.zh}`,
   };
 }
 

@@ -21,7 +21,7 @@ export const TASK_TEXTS = {
   TASK_IDENTITY_CONFLICT: ['Task {taskCode} already exists for other work', '任务 {taskCode} 已用于其他处理'],
   UNREADABLE_TASK: [
     'The data of this task cannot be understood: it was changed by hand, or written by another version of Rooftally. Correct it and run the task again, or cancel the task',
-    '任务数据无法识别：数据被手工修改过，或由其他版本的 Rooftally 写入。请更正后重新执行，或取消此任务',
+    '任务数据无法识别：数据被手工修改过，或由其他版本的 Rooftally 写入。请更正后重新执行，或撤销此任务',
   ],
 
   // Bills and their comparison
@@ -31,7 +31,7 @@ export const TASK_TEXTS = {
   ],
   STATION_RENUMBERED: [
     'The station got the number {partnerStationNo} while this push arrived; cancel this task, and ask the partner to send the bills again',
-    '接收这次报送期间，该电站的站号已改为 {partnerStationNo}。请取消此任务，并请合作方重新报送账单',
+    '接收这次报送期间，该电站的站号已改为 {partnerStationNo}。请撤销此任务，并请合作方重新报送账单',
   ],
   NO_PLATFORM_STATION: [
     'The station mapping names no platform station; complete the mapping, then run this task again',
@@ -120,7 +120,7 @@ export const TASK_TEXTS = {
   ],
   SNAPSHOT_TASK_CANCELLED: [
     'The snapshot task of platform station {platformStationId} was cancelled; a person must decide',
-    '我方电站 {platformStationId} 的快照任务已取消，需要人工决定',
+    '我方电站 {platformStationId} 的快照任务已撤销，需要人工决定',
   ],
 
   // Payment submits
@@ -146,7 +146,7 @@ export const TASK_TEXTS = {
     'Version {versionId} is {status}; this task cannot run the phase {phase}',
     '版本 {versionId} 的状态为 {status}，此任务不能执行 {phase}',
   ],
-  SUBMIT_CANCEL: ['Cancelled by {actor}', '由 {actor} 取消'],
+  SUBMIT_CANCEL: ['Cancelled by {actor}', '由 {actor} 撤销'],
   phaseEnded: ['The task of {phase} ended: {code}', '{phase} 阶段的任务已结束：{code}'],
 
   // Lock releases
@@ -159,7 +159,7 @@ export const TASK_TEXTS = {
   RELEASE_CONTEXT_MISSING: ['There is no {row}', '{row} 不存在'],
   RELEASE_BATCH_CANCELLED: [
     'Batch {batchId} is cancelled and cannot run again',
-    '批次 {batchId} 已取消，不会再执行',
+    '批次 {batchId} 已撤销，不会再执行',
   ],
   LOCKS_LEFT: [
     '{left} locks of version {versionId} are still held',
@@ -209,9 +209,9 @@ export const TASK_TEXTS = {
   SESSION_CHANGED: ['Session {sessionId} changed while it was checked', '会话 {sessionId} 在检查时发生变更'],
   sessionCancelled: [
     'Session {sessionId} is cancelled; its order is free for another REVISE',
-    '会话 {sessionId} 已取消，其付款单可以再次修改',
+    '会话 {sessionId} 已撤销，其付款单可以再次修改',
   ],
-  sessionCancelledBefore: ['Session {sessionId} is already cancelled', '会话 {sessionId} 此前已取消'],
+  sessionCancelledBefore: ['Session {sessionId} is already cancelled', '会话 {sessionId} 此前已撤销'],
 
   // Parts of the sentences above
   several: ['{errors}', '{errors}'],

@@ -26,7 +26,7 @@ export const TASK_STATUS_WORDS: Words<TaskStatusName> = {
   RUNNING: { en: 'Running', zh: '运行中' },
   SUCCESS: { en: 'Succeeded', zh: '成功' },
   FAILED: { en: 'Failed', zh: '失败' },
-  CANCELLED: { en: 'Cancelled', zh: '已取消' },
+  CANCELLED: { en: 'Cancelled', zh: '已撤销' },
 };
 
 export const SLOT_STATE_WORDS: Words<SlotState> = {

@@ -114,7 +114,7 @@ describe('console: the payment list', function () {
       expect(await clerk.page.getByRole('button', { name, exact: true }).count(), name).to.equal(0);
     await colleague.open(`/payment-orders/${orderId}`);
     await confirm(colleague.page, '确认银行未付款', '银行退回了整个文件');
-    await colleague.page.getByText('已撤回', { exact: true }).waitFor();
+    await colleague.page.getByText('已撤销', { exact: true }).waitFor();
     await colleague.page.getByRole('dialog').waitFor({ state: 'hidden' });
     await confirm(colleague.page, '作废', '账期有误');
     await colleague.page.getByText(/由您本人确认/).waitFor();

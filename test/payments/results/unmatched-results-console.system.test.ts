@@ -190,7 +190,7 @@ describe('console: returns and unmatched results', function () {
     const returned = page.getByRole('row', { name: '点错了农户' });
     await returned.getByText('手工录入').waitFor();
     // The newest report is the return.
-    await confirm('撤销入账', '银行没有退票');
+    await confirm('冲销入账', '银行没有退票');
     await returned.getByText('已忽略').waitFor();
     expect(await paidAmount()).to.equal(paid.amount);
 

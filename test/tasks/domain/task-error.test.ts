@@ -66,7 +66,7 @@ describe('the texts of task errors', () => {
 
   it('ENG-22 a value stays as it is, also with braces or several lines; a long one is cut between characters', () => {
     const actor = '{actor} $& \nlock 9';
-    expect(shown(taskError('SUBMIT_CANCEL', { actor })).zh).to.equal(`由 ${actor} 取消`);
+    expect(shown(taskError('SUBMIT_CANCEL', { actor })).zh).to.equal(`由 ${actor} 撤销`);
     const long = taskError('SUBMIT_CANCEL', { actor: `x${'🌞'.repeat(600)}` });
     expect(String(long.coded!.values.actor).isWellFormed()).to.equal(true);
     expect(shown(long).zh)

@@ -18,7 +18,7 @@ export const undo = {
   title: (kind: string) => `撤销导入：${kind}`,
   requested: (by: string, time: string) => `${by} 于 ${time} 发起`,
   running: (done: string, total: string) => `正在撤销：${done} / ${total} 行。可以关闭此页面。`,
-  checked: (rows: string) => `尚未撤销。确认后 ${rows} 行将恢复原值或被撤回。`,
+  checked: (rows: string) => `尚未撤销。确认后 ${rows} 行中，被更改的恢复原值，新增的予以撤销。`,
   done: (rows: string) => `已撤销 ${rows} 行。`,
   nothing: '没有可以撤销的行。',
   left: (rows: string) => `${rows} 行保持不变，原因见下表。排除原因后，可在原导入页面再次撤销。`,
@@ -31,10 +31,10 @@ export const undo = {
   partlyUndone: '部分撤销',
   seeUndo: '查看撤销结果',
   outcomes: { CHANGED: '撤销', UNCHANGED: '此前已撤销', REFUSED: '保持不变' },
-  withdraw: { PARTNER: '撤回合作方账单', PLATFORM: '撤回我方账单' },
+  withdraw: { PARTNER: '撤销合作方账单', PLATFORM: '撤销我方账单' },
   withdrawAbout: {
-    PARTNER: '用于账期写错且尚未付款的账单。撤回后不再付款；合作方会收到通知，可以重新报送。',
+    PARTNER: '用于账期写错且尚未付款的账单。撤销后不再付款；合作方会收到通知，可以重新报送。',
     PLATFORM: '用于账期写错且尚未付款的账单。该账期的合作方账单须重新核对。我方账单可以重新导入。',
   },
-  withdrawn: '账单已撤回。',
+  withdrawn: '账单已撤销。',
 };

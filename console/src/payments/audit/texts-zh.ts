@@ -35,7 +35,7 @@ export const auditing = {
 const ERRANDS: Readonly<Record<OrderErrand, string>> = {
   AUDIT: '审核',
   REVISE: '修改或作废',
-  CONFIRM_WITHDRAWAL: '处理已撤回的批次',
+  CONFIRM_WITHDRAWAL: '处理已撤销的批次',
   MAKE_LIST: '生成付款清单',
   DOWNLOAD_FILES: '下载银行文件',
   RECORD_RESULTS: '录入银行结果',

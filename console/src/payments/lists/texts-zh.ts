@@ -8,7 +8,7 @@ export const paymentList = {
   makeAbout: (count: string, amount: string) =>
     `审核通过 ${count} 张账单，共 ${amount}。已移出付款单、已有银行结果，账户有变或审核后有新情况的账单不列入清单，清单金额会相应减少。生成后付款单即视为已送银行，不能修改或作废，除非其他人确认银行未付款。`,
   finish: '继续生成',
-  statuses: { UNFINISHED: '尚未生成完毕', SENT: '已送银行', WITHDRAWN: '已撤回' },
+  statuses: { UNFINISHED: '尚未生成完毕', SENT: '已送银行', WITHDRAWN: '已撤销' },
   summary: (count: string, amount: string, person: string, time: string) =>
     `${count} 笔，共 ${amount}。${person} 于 ${time} 生成。`,
   leftOut: (count: string) =>
@@ -16,7 +16,7 @@ export const paymentList = {
   atBank: '付款单不能修改或作废，除非其他人确认银行未付款。',
   hasResults: '已录入付款结果。清单仍包含全部原有各行，请勿再次提交银行。',
   download: '下载付款清单',
-  hasWithdrawnBatch: '清单含有已撤回的批次，不能再下载。',
+  hasWithdrawnBatch: '清单含有已撤销的批次，不能再下载。',
   csv: '下载 CSV',
   downloadOf: (company: string) => `下载${company}的付款清单`,
   downloadPart: '下载',
@@ -26,7 +26,7 @@ export const paymentList = {
   withdraw: '确认银行未付款',
   withdrawTitle: '确认银行未付款？',
   withdrawAbout:
-    '请先向银行核实：清单中没有结果的各行均未支付，以后也不会支付。确认后清单即撤回，不能恢复。之后须由您以外的人修改或作废付款单。',
+    '请先向银行核实：清单中没有结果的各行均未支付，以后也不会支付。确认后清单即撤销，不能恢复。之后须由您以外的人修改或作废付款单。',
   stated: (person: string, time: string, reason: string) => `${person} 于 ${time} 确认银行未付款：${reason}`,
   withdrawn: '此清单不得再用于付款。请由确认人以外的人修改或作废付款单；修改后须重新审核，再生成新的清单。',
   reference: '付款参考号',
@@ -49,7 +49,7 @@ export const batches = {
   notDownloaded: '尚未下载',
   downloaded: (person: string, time: string, count: number) =>
     `${person} 于 ${time} 下载${count > 1 ? `，共下载 ${count} 次` : ''}`,
-  withdrawn: (person: string, reason: string) => `${person} 已撤回：${reason}`,
+  withdrawn: (person: string, reason: string) => `${person} 已撤销：${reason}`,
   released: (person: string) => `${person} 已移出账单，本付款单不再支付`,
   needsOther: '须由其他人移出账单',
   download: '下载银行文件',
@@ -66,9 +66,9 @@ export const batches = {
       '仅在银行因格式问题拒收整个文件时使用。参考号、收款人和金额不变；如果银行已受理原文件，再提交新文件会重复付款。',
   },
   withdraw: {
-    label: '撤回本批',
+    label: '撤销本批',
     about:
-      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤回后不能恢复，请通知另一名财务人员在本页移出账单。其他批次不受影响。',
+      '请先向银行核实：本批中没有结果的转账均未支付，以后也不会支付。撤销后不能恢复，请通知另一名财务人员在本页移出账单。其他批次不受影响。',
   },
   release: {
     label: '移出账单',

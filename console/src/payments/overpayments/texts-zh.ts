@@ -55,9 +55,9 @@ export const overpayments = {
   summary: (what: string, amount: string, person: string, reason: string) =>
     `${what} ${amount}。${person} 的原因：${reason}`,
   reject: '驳回',
-  withdraw: '撤回',
+  withdraw: '撤销申请',
   rejectTitle: '不再办理此项申请？',
-  undo: '撤销',
+  undo: '撤销处理',
   undoTitle: '申请撤销此项处理？',
   undoAbout: '用于更正录错的处理。另一位财务批准后，这笔钱重新算作多付。',
 };

@@ -14,19 +14,19 @@ export const reports = {
   whole: (amount: string) => `整笔 ${amount}`,
   wholeReturned: (months: string, amount: string) => `整笔转账都已退回：${months}，共 ${amount}`,
   withTransfer: (amount: string) => `同一笔转账的其他账期一并处理（整笔 ${amount}）`,
-  partOfTransfer: '这笔转账还包含其他账期，此操作只针对本账期。如果整笔有误，请在“银行结果”中撤销入账。',
+  partOfTransfer: '这笔转账还包含其他账期，此操作只针对本账期。如果整笔有误，请在“银行结果”中冲销入账。',
   repeats: (id: string) => `与结果 ${id} 重复`,
   takeBackPayment: {
-    label: '撤销入账',
+    label: '冲销入账',
     about:
-      '仅在银行并未付出这笔钱时使用。这笔付款不再计入已付，结果改为已忽略。该账期可以再次付款，下一张付款单的审核人会看到这次撤销。',
-    done: '已撤销入账',
+      '仅在银行并未付出这笔钱时使用。这笔付款不再计入已付，结果改为已忽略。该账期可以再次付款，下一张付款单的审核人会看到这次冲销。',
+    done: '已冲销入账',
   },
   takeBackOther: {
-    label: '撤销入账',
+    label: '冲销入账',
     about:
       '仅在这条结果有误时使用。如果它扣回过一笔付款，该付款重新计入已付，结果改为已忽略。否则结果改为待处理，该账期暂不能付，因为银行仍可能付款。',
-    done: '已撤销入账',
+    done: '已冲销入账',
   },
   secondPayment: {
     label: '这是第二笔付款',

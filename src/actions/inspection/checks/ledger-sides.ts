@@ -41,7 +41,7 @@ export const ledgerSides: InvariantRule = {
   },
   whatToDo: {
     en: 'If the request of a changed bill of ours was cancelled, change the bill again or ask the partner to push the month again; otherwise report it as a software error',
-    zh: '如果我方账单变更的消息已被取消，请再次更改该账单，或请合作方重新报送该账期；否则作为程序错误上报',
+    zh: '如果我方账单变更的消息已被撤销，请再次更改该账单，或请合作方重新报送该账期；否则作为程序错误上报',
   },
   inConsole: {
     problem: {

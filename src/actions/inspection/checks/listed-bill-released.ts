@@ -21,7 +21,7 @@ export const listedBillReleased: InvariantRule = {
   },
   looksFor: {
     en: 'Bills on a payment list that were released without a payment result, although the list was not withdrawn',
-    zh: '付款清单未撤回，其中的账单却在没有付款结果的情况下被释放',
+    zh: '付款清单未撤销，其中的账单却在没有付款结果的情况下被释放',
   },
   why: {
     en: 'The bank may pay the bill, and another order can pay it again',

@@ -37,7 +37,7 @@ export const lockWithoutSubmit: InvariantRule = {
   },
   looksFor: {
     en: 'Locks that are RESERVED or ACTIVE although their submit failed, was cancelled, voided or never existed, and no release is open',
-    zh: '状态为 RESERVED 或 ACTIVE，但其提交已失败、取消、作废或不存在，且没有正在处理的释放的占用锁',
+    zh: '状态为 RESERVED 或 ACTIVE，但其提交已失败、撤销、作废或不存在，且没有正在处理的释放的占用锁',
   },
   why: {
     en: 'While the lock exists, the partner cannot correct the month, and it cannot be paid',

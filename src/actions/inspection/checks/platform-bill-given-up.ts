@@ -36,7 +36,7 @@ export const platformBillGivenUp: InvariantRule = {
   },
   looksFor: {
     en: 'Bills of ours without a difference whose request was cancelled',
-    zh: '没有差异记录、且消息已被取消的我方账单',
+    zh: '没有差异记录、且消息已被撤销的我方账单',
   },
   why: {
     en: 'It is not visible that the partner has sent no bill for a month for which we have one',

@@ -20,7 +20,7 @@ export const publishedLockReleased: InvariantRule = {
   title: { en: 'A failed submit does not release published bills', zh: '失败的提交不会释放已发布的账单' },
   looksFor: {
     en: 'Locks of a published version that were released with the reason of a failed, cancelled or rejected submit',
-    zh: '已发布版本的占用锁，以提交失败、取消或被拒的原因释放',
+    zh: '已发布版本的占用锁，以提交失败、撤销或被拒的原因释放',
   },
   why: {
     en: 'The published version is paying the bill, and another submit can select it again',

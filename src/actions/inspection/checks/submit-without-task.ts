@@ -41,7 +41,7 @@ export const submitWithoutTask: InvariantRule = {
   },
   whatToDo: {
     en: 'Cancel the session of an unpublished version (POST /admin/api/v1/payment-sessions/{id}/cancel) and submit again; report a published one as a software error',
-    zh: '未发布的版本：取消其会话（POST /admin/api/v1/payment-sessions/{id}/cancel）后重新提交；已发布的版本：作为程序错误上报',
+    zh: '未发布的版本：撤销其会话（POST /admin/api/v1/payment-sessions/{id}/cancel）后重新提交；已发布的版本：作为程序错误上报',
   },
   inConsole: {
     problem: {
@@ -50,7 +50,7 @@ export const submitWithoutTask: InvariantRule = {
     },
     advice: {
       en: 'If it is not published: cancel its selection session and submit again. If it is: report a fault.',
-      zh: '如果尚未发布：取消选单并重新提交。如果已经发布：请报告系统故障。',
+      zh: '如果尚未发布：撤销选单并重新提交。如果已经发布：请报告系统故障。',
     },
   },
   // Runs the statement for one range of version ids at a time, and adds up the findings.

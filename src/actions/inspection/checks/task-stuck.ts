@@ -34,13 +34,13 @@ export const taskStuck: InvariantRule = {
   },
   whatToDo: {
     en: 'Read the error of the task. Stop the task if it does harm. Remove the cause and run it manually, or cancel it',
-    zh: '查看任务的错误。如有危害请停止任务。排除原因后手动执行，或取消任务',
+    zh: '查看任务的错误。如有危害请停止任务。排除原因后手动执行，或撤销任务',
   },
   inConsole: {
     problem: { en: 'A task runs again and again without progress', zh: '任务反复运行但没有进展' },
     advice: {
       en: 'Read why it fails, remove the cause, and retry. If it does harm, stop or cancel it first.',
-      zh: '查看失败原因，排除后重试；如有影响，请先停止或取消任务。',
+      zh: '查看失败原因，排除后重试；如有影响，请先停止或撤销任务。',
     },
   },
   find: async (reader) => foundOf(await listStuckTasks(reader)),

@@ -73,7 +73,7 @@ export function releaseBatch(store: Store, change: BatchChange): Promise<void> {
     if (isSamePerson(batch.withdrawnBy, actor))
       throw new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
         en: 'You withdrew this batch yourself. Another person must take its bills out.',
-        zh: '该批次由您本人撤回，须由其他人移出账单。',
+        zh: '该批次由您本人撤销，须由其他人移出账单。',
       });
     if (batch.releasedBy !== null) return;
     await markReleasedIfWithdrawn(tx, batch, actor);

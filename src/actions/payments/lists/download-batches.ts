@@ -104,7 +104,7 @@ async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): P
   if (stopped.size > 0)
     causes.push({
       en: `The file still pays stations that have a payment stop: ${[...stopped].join(', ')}. To keep their money back, withdraw the batch.`,
-      zh: `文件仍包含已止付的电站：${[...stopped].join('、')}。如需拦下，请撤回该批次。`,
+      zh: `文件仍包含已止付的电站：${[...stopped].join('、')}。如需拦下，请撤销该批次。`,
     });
   const detail = {
     en: causes

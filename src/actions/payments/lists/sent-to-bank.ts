@@ -83,7 +83,7 @@ export async function getPayableList(db: Db, order: OrderRow): Promise<PaymentLi
 export function batchWithdrawn({ batchNo }: { readonly batchNo: number }): RefusedError {
   return refuse('BATCH_WITHDRAWN', {
     en: `Batch ${batchNo} was withdrawn and must not be paid, so no file with its transfers is given out.`,
-    zh: `第 ${batchNo} 批已撤回，不得再用于付款，因此不再提供含有该批转账的文件。`,
+    zh: `第 ${batchNo} 批已撤销，不得再用于付款，因此不再提供含有该批转账的文件。`,
   });
 }
 
@@ -97,6 +97,6 @@ function noPaymentList({ orderNo }: OrderRow): RefusedError {
 export function listWithdrawn({ orderNo }: OrderRow): RefusedError {
   return refuse('LIST_WITHDRAWN', {
     en: `The payment list of order ${orderNo} was withdrawn and must not be paid. For a new list, revise the order and have it approved again.`,
-    zh: `付款单 ${orderNo} 的付款清单已撤回，不得再用于付款。如需新的清单，请修改付款单并重新审核。`,
+    zh: `付款单 ${orderNo} 的付款清单已撤销，不得再用于付款。如需新的清单，请修改付款单并重新审核。`,
   });
 }

@@ -95,7 +95,7 @@ async function refuseRunningSubmit(
   if (unpublished !== undefined)
     throw refuse('SUBMIT_UNDER_WAY', {
       en: `Payment order ${order.orderNo} is being submitted. Cancel its selection first.`,
-      zh: `付款单 ${order.orderNo} 正在提交。请先取消这次选单。`,
+      zh: `付款单 ${order.orderNo} 正在提交。请先撤销这次选单。`,
     });
   // A submit also runs for a while after publishing, until its bill locks are active.
   const published = versions.find((version) => isCurrentVersion(order, version));

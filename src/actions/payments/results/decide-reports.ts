@@ -270,7 +270,7 @@ function wrongPlace(decision: ReportDecision): RefusedError {
 
 const CAME_BACK = refuse('ALREADY_REVERSED', {
   en: 'This payment was returned or reversed. Take that back first.',
-  zh: '这笔付款已退票或已冲销。请先撤销退票或冲销的入账。',
+  zh: '这笔付款已退票或已冲销。请先在“银行结果”中找到那条结果，点“冲销入账”。',
 });
 
 const UNREADABLE = refuse('RESULT_UNCLEAR', {

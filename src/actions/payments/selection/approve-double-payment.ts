@@ -118,7 +118,7 @@ async function getApproval(tx: Transaction, id: string): Promise<ApprovalRow> {
 function inUse({ paymentOrderId }: ApprovalRow, orderNo: string): RefusedError {
   const detail = {
     en: `Payment order ${orderNo} uses this approval. Revise or void the order, or reverse the payment, then withdraw the approval.`,
-    zh: `付款单 ${orderNo} 正在使用这项批准。请先修改或作废付款单，或冲销付款，再撤回批准。`,
+    zh: `付款单 ${orderNo} 正在使用这项批准。请先修改或作废付款单，或冲销付款，再撤销批准。`,
   };
   return refuse('APPROVAL_IN_USE', detail, { paymentOrderId });
 }

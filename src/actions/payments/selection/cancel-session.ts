@@ -70,12 +70,12 @@ function requireCancellable(session: SelectionSession, version: PaymentOrderVers
   if (status === 'CANCELLED')
     throw refuse('SESSION_ENDED', {
       en: 'This selection is already cancelled.',
-      zh: '这次选单已取消。',
+      zh: '这次选单已撤销。',
     });
   if (status === 'PUBLISHED' || status === 'PUBLISHED_LOCK_SYNCING')
     throw refuse('ALREADY_PUBLISHED', {
       en: `This selection can no longer be cancelled: its status is ${status}. Revise or void its order instead.`,
-      zh: `这次选单的状态为“${SESSION_STATUS_WORDS[status].zh}”，不能取消。请修改或作废付款单。`,
+      zh: `这次选单的状态为“${SESSION_STATUS_WORDS[status].zh}”，不能撤销。请修改或作废付款单。`,
     });
   // This session ends by itself: the lock release closes it, and the clean-up cancels it (LCK-19, SES-1).
   if (session.invalidatedFlag === 1 || version?.failureCode === INVALID_REVISE)

@@ -49,7 +49,7 @@ export function faultOfState(reason: LockReleaseReason, subject: ReleaseSubject)
         ? null
         : {
             en: `the version was not cancelled by a user; its status is ${versionStatus}`,
-            zh: `付款版本不是由人工取消的，其状态为 ${versionStatus}`,
+            zh: `付款版本不是由人工撤销的，其状态为 ${versionStatus}`,
           };
     case 'ORDER_VOID':
       return subject.orderStatus === 'VOID'

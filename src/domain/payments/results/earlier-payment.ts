@@ -50,7 +50,7 @@ export function faultsOfValues(given: GivenValues, nowMs: number, cycle: Payment
   if (given.amount !== null && !amount(given.amount).greaterThan(0))
     add(
       `The paid amount must be above 0, but is ${given.amount}. Leave out months that were not paid; to take a payment back, reverse it.`,
-      `已付金额必须大于 0，现为 ${given.amount}。未付款的账期请勿列入；如需撤销付款，请冲销。`,
+      `已付金额必须大于 0，现为 ${given.amount}。未付款的账期请勿列入；误录的付款请冲销。`,
     );
   if (paidTime !== null && Date.parse(paidTime) > nowMs)
     add(

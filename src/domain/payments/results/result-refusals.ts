@@ -263,7 +263,7 @@ const REPEAT_ADVICE = {
   DISMISSED: { en: 'A person has dismissed that one.', zh: '该结果已被人工忽略。' },
   TAKEN_BACK: {
     en: 'But the books say that this payment came back. If it did not, take back the return among the bank’s reports.',
-    zh: '但账面记录这笔付款已退回。如并未退回，请在银行结果中撤销退票的入账。',
+    zh: '但账面记录这笔付款已退回。如并未退回，请在银行结果中冲销退票的入账。',
   },
 } as const;
 
@@ -287,7 +287,7 @@ export const bookedToMonths = (id: string) =>
   refusal(
     'BOOKED_TO_MONTHS',
     `A person has booked this serial number to months already (report ${id}). If those are wrong, take them back and book this row; otherwise dismiss it.`,
-    `该流水号已由人工指定账期入账（结果 ${id}）。如指定有误，请先撤销再将本行入账；否则请忽略本行。`,
+    `该流水号已由人工指定账期入账（结果 ${id}）。如指定有误，请先冲销再将本行入账；否则请忽略本行。`,
   );
 
 export const OTHER_MONTHS_FIT = refusal(

@@ -53,7 +53,7 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   MAY_BE_OLD: { en: 'May be the result of an earlier order', zh: '可能是此前付款单的结果' },
   MONTH_IN_PAYMENT: { en: 'The month is in a payment order', zh: '该账期已在付款单中' },
   NOT_SAVED: { en: 'Booking it failed', zh: '入账时出错' },
-  TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已撤销' },
+  TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已冲销' },
   OTHER_AMOUNT: { en: 'Not the amount of the transfer', zh: '金额与转账金额不符' },
   ASSIGNED: { en: 'Its months were named by a person', zh: '已由人工指定账期' },
   IN_STATEMENT: { en: 'The account statement differs from the books', zh: '银行流水与账上不符' },
