@@ -158,7 +158,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   label: field('name', '名称'),
   leftOut: field('left out', '未处理'),
   live: field('valid', '有效'),
-  lockReleaseReason: field('release', '释放原因', RELEASE_REASON_WORDS),
+  lockReleaseReason: field('release', '移出原因', RELEASE_REASON_WORDS),
   mode: field('for', '用途', SESSION_MODES),
   months: field('months', '账期'),
   movedMonths: field('months that move', '随之变更的账期'),

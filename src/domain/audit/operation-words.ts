@@ -48,7 +48,7 @@ const WORDS = {
   IMPORT_PAYEES_REJECT: { en: 'Reject or withdraw the payees of an import', zh: '驳回或撤销导入的收款账户' },
   IMPORT_START: { en: 'Import a file', zh: '导入文件' },
   INSPECT: { en: 'Run an inspection', zh: '执行巡检' },
-  LOCK_RELEASE: { en: 'Release bill locks', zh: '释放账单占用' },
+  LOCK_RELEASE: { en: 'Release bill locks', zh: '将账单移出付款单' },
   OVERPAYMENT_APPROVE: { en: 'Approve the settlement of an overpayment', zh: '批准多付处理' },
   OVERPAYMENT_REJECT: { en: 'Reject the settlement of an overpayment', zh: '驳回多付处理' },
   OVERPAYMENT_SETTLE: { en: 'Ask to settle an overpayment', zh: '申请处理多付款' },

@@ -69,7 +69,7 @@ export const RELEASE_REASON_WORDS: Words<LockReleaseReason> = {
   PAYMENT_FAIL: { en: 'payment failed', zh: '付款失败' },
   ORDER_VOID: { en: 'order void', zh: '付款单作废' },
   RESUBMIT_REFRESH: { en: 'submitted again', zh: '重新提交' },
-  COMPENSATION_RELEASE: { en: 'released by an operator', zh: '人工释放' },
+  COMPENSATION_RELEASE: { en: 'released by an operator', zh: '人工移出' },
 };
 
 /** Which side an account belongs to. */

@@ -6,7 +6,7 @@
 
 const NOT_RESERVED = [
   'Bill {partnerBillId} (platform station {platformStationId}, {billYearMonth}) was selected by its id, but cannot be reserved: {reason}',
-  '选中的账单 {partnerBillId}（我方电站 {platformStationId}，{billYearMonth}）不能预占：{reason}',
+  '选中的账单 {partnerBillId}（我方电站 {platformStationId}，{billYearMonth}）不能加入付款单：{reason}',
 ] as const;
 
 export const TASK_TEXTS = {

@@ -331,7 +331,7 @@ describe('payment: build', () => {
       expect(errorMessage).to.contain(`LOCKED_BY_ORDER:${first.orderId}`);
       const [version] = await listOrderVersions(world.store, second.orderId);
       expect(errorTextIn('zh', version!.failureMessage, version!.failureValues)).to.contain(
-        `不能预占：已在其他付款单中（${first.orderId}）`,
+        `不能加入付款单：已在其他付款单中（${first.orderId}）`,
       );
       expect((await stateOf(world.store, second)).releases).to.deep.equal({
         BUILD_FAILED: TaskStatus.PENDING,

@@ -57,7 +57,7 @@ describe('the texts of task errors', () => {
     const bill = { partnerBillId: '359', platformStationId: '31', billYearMonth: '2026-08' };
     const { en, zh } = shown(taskError('BILL_LOCK_CONFLICT', { ...bill, reason: 'LOCKED_BY_ORDER:3' }));
     expect(en).to.match(/cannot be reserved: LOCKED_BY_ORDER:3$/);
-    expect(zh).to.match(/不能预占：已在其他付款单中（3）$/);
+    expect(zh).to.match(/不能加入付款单：已在其他付款单中（3）$/);
     const counts = { versionId: '3', releasedCount: 12, batchCount: 2 };
     expect(shown(taskError('released', { reason: 'PAYMENT_FAIL', ...counts })).zh).to.equal(
       '付款失败，版本 3：分批释放了 12 个占用锁（2 批），没有剩余',

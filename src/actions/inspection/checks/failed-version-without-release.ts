@@ -39,8 +39,11 @@ export const failedVersionWithoutRelease: InvariantRule = {
     zh: '按失败方式请求相应的释放：POST /admin/api/v1/lock-releases',
   },
   inConsole: {
-    problem: { en: 'A failed payment submit still holds its bills', zh: '付款提交已失败，但仍占用账单' },
-    advice: { en: 'Release the bill locks in the payment order.', zh: '在付款单中释放账单占用。' },
+    problem: {
+      en: 'A failed payment submit still holds its bills',
+      zh: '付款提交已失败，但账单仍在付款单中',
+    },
+    advice: { en: 'Release the bill locks in the payment order.', zh: '请将账单移出付款单。' },
   },
   find: (reader) => findInRanges(reader, ORDER_VERSIONS, listFailedVersionsWithoutRelease),
 };

@@ -34,7 +34,7 @@ export const listedBillReleased: InvariantRule = {
   inConsole: {
     problem: {
       en: 'A bill at the bank was released without a result',
-      zh: '已送银行的账单在没有结果时被释放',
+      zh: '已送银行的账单还没有结果就被移出付款单',
     },
     advice: {
       en: 'Hold back other payments of this station and month, ask the bank whether it has paid, and report a fault.',

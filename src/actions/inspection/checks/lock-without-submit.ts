@@ -48,10 +48,10 @@ export const lockWithoutSubmit: InvariantRule = {
     zh: '查明该提交如何结束。如已结束，请手动执行其释放任务，或请求释放（COMPENSATION_RELEASE，并填写原因）',
   },
   inConsole: {
-    problem: { en: 'A submit that has ended still holds a bill', zh: '账单被已经结束的付款提交占用' },
+    problem: { en: 'A submit that has ended still holds a bill', zh: '付款提交已经结束，但账单仍在付款单中' },
     advice: {
       en: 'See in the payment order how the submit ended. If it is over, release the bill locks.',
-      zh: '在付款单中查看提交结果；如果已经结束，释放账单占用。',
+      zh: '在付款单中查看提交结果；如果已经结束，请将账单移出付款单。',
     },
   },
   // Runs the statement for one range of lock ids at a time. `TOTAL_COUNT` also counts the findings beyond the limit.

@@ -31,7 +31,7 @@ export const publishedLockReleased: InvariantRule = {
     zh: '对该电站止付，检查是否重复付款，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前释放' },
+    problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前移出付款单' },
     advice: {
       en: 'Hold back other payments of this station and month, check for a double payment, and report a fault.',
       zh: '对该电站止付，检查是否重复付款，并报告系统故障。',

@@ -26,10 +26,10 @@ export const twoLocksForOneMonth: InvariantRule = {
     zh: '止付这两笔付款。查明哪次提交是正确的，并释放另一个占用锁（COMPENSATION_RELEASE）',
   },
   inConsole: {
-    problem: { en: 'Two payments hold the same month of a station', zh: '同一账期被两笔付款占用' },
+    problem: { en: 'Two payments hold the same month of a station', zh: '同一账期同时在两张付款单中' },
     advice: {
       en: 'Hold back both payments, find out which is right, and release the bill lock of the other.',
-      zh: '止付这两笔付款，确认哪一笔正确，释放另一笔的账单占用。',
+      zh: '止付这两笔付款，确认哪一笔正确，将另一笔的账单移出付款单。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listDoubleLocks),
