@@ -7,7 +7,7 @@ import { deniesPayment, findResultMeaning, isFailureReason } from './result-word
 
 const PAY = '(?:发放|支付|付款|打款|打卡|转账|汇款|到账|到帐|入账|兑付|拨付|领取|付|发(?![票电生现送]))';
 const BACK = '退票|退汇|退回|退款|被退|冲正|冲销|冲回|returned|reversed|bounced|refunded';
-const UNPAID = `(?:未能?|没有?|暂不|不予|暂停|暂缓|停止|无法|待)${PAY}|[缓停欠拒止][发付]|[未不]成功|unpaid|not ?(?:yet )?paid|on hold`;
+const UNPAID = `(?:未能?|没有?|暂不能?|不予|暂停|暂缓|停止|无法|待)${PAY}|[缓停欠拒止][发付]|[未不]成功|unpaid|not ?(?:yet )?paid|on hold`;
 
 const YES = /^(是|有|y|yes|true|1|[√✓✔])$/u;
 const NO = /^(否|不是?|未|无|没有?|n|no|false|0|[x×✗✘✕❌])([,:( ].*)?$/u;
@@ -25,7 +25,7 @@ const CREDIT = /^(贷[方记]?|来账|收入?|转入|入账?|cr?|credit)$/u;
 const CREDIT_AMOUNT = /^(贷方(发生额|金额)?|转入金额|credit( amount)?)$/u;
 
 const BACK_WORD = new RegExp(`${BACK}|(?:${PAY}|交易)失败|payment failed`, 'u');
-const UNPAID_WORD = new RegExp(`${UNPAID}|^暂缓$`, 'u');
+const UNPAID_WORD = new RegExp(`${UNPAID}|^(暂缓|待批准)$`, 'u');
 /** 无退票, 如有退票, 补发上月退票 */
 const HARMLESS_BEFORE = /(无|未|非|没|不|如|若)(有|遇|被|予|发生|出现|存在)?$|\b(not?|never) $|[重补][发付]/u;
 /** The words are about the rest of a partial payment, or about other money. */
