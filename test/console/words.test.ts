@@ -1,16 +1,45 @@
+/**
+ * The console and the manuals use only the Chinese words of the glossary.
+ * The released words of exports stand in `src/api/`: in the lists' columns, and in `released-words.ts` (CON-3).
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
 
+const CONSOLE = 'console/src/**/*zh.ts';
+const MANUALS = 'docs/{clerks,partners}/*.zh-CN.md';
+const ALL = [CONSOLE, MANUALS, 'src/domain/**/*-words.ts'];
+
+/** Returns each use of the words, after its file. */
+function findUses(words: RegExp, patterns: readonly string[]): string[] {
+  const files = globSync(patterns);
+  expect(files).to.not.be.empty;
+  return files.flatMap((file) =>
+    (readFileSync(file, 'utf8').match(words) ?? []).map((word) => `${file}: ${word}`),
+  );
+}
+
 describe('the Chinese words', () => {
-  it('console and manual have one word for verifying, for our bill and for our station', () => {
-    const files = globSync([
-      'console/src/**/*zh.ts',
-      'src/domain/**/*-words.ts',
-      'docs/{clerks,partners}/*.zh-CN.md',
-    ]);
-    expect(files).to.not.be.empty;
+  it('there is one word for our bill, our station and a selection', () => {
+    expect(findUses(/小单|平台(电站|站号)|选单会话/g, ALL)).to.deep.equal([]);
+  });
+
+  it('verifying, pushes, mappings and the monthly statement have the words of finance departments', () => {
+    // 核对账单 and 比对账单 only look like 对账单.
+    expect(findUses(/校核|推送|重推|映射|月度对账|对账月份|(?<![核比行])对账单/g, ALL)).to.deep.equal([]);
+  });
+
+  it('money is stopped with 止付, and a bill waits with 待批准', () => {
     expect(
-      files.filter((file) => /核对|小单|平台(电站|站号)|选单会话/.test(readFileSync(file, 'utf8'))),
+      findUses(/暂扣|暂缓|停付|(付款|账户)[已未被]?暂停|暂停的?(全部|收款|付款|账户)/g, ALL),
     ).to.deep.equal([]);
+  });
+
+  it('things are taken back with 撤销 or 冲销, and 取消 only closes a dialog or unticks a box', () => {
+    expect(findUses(/撤回|撤销入账|取消(?!'|勾选|选择)|已取消/g, ALL)).to.deep.equal([]);
+  });
+
+  it('clerks and partners read nothing about locks', () => {
+    // The words for tasks' errors and for the exported column `lockStatus` still name locks.
+    expect(findUses(/释放|预占|占用(?!的处理能力)/g, [CONSOLE, MANUALS])).to.deep.equal([]);
   });
 });
