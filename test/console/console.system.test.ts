@@ -53,7 +53,7 @@ const LANGUAGES = [
     locale: 'zh-CN',
     byHostName: false,
     search: /搜索/,
-    pushes: '推送',
+    pushes: '报送',
     missing: '缺报',
     differences: '差异',
     partner: '合作方',
@@ -62,12 +62,12 @@ const LANGUAGES = [
     hundred: '≥ 100 元',
     september: '2026年9月',
     april: '2026年4月',
-    rent: '徐长河，2026年9月：收到账单 ¥130.76，等待我方校核。',
-    staleWord: '早于已有的推送',
-    stale: /4 张账单.*¥655\.45.*早于已有的推送/,
+    rent: '徐长河，2026年9月：收到账单 ¥130.76，等待我方核对。',
+    staleWord: '早于已有的报送',
+    stale: /4 张账单.*¥655\.45.*早于已有的报送/,
     exceptions: /26 张账单没有通过，共 ¥4,316\.36/,
-    whyNot: ['缺少我方电站映射', '快照任务已取消', '同一推送中重复', '电站未登记'],
-    locked: /现在不能重推：付款单 EXAMPLE-860101（example）自\d+年\d+月\d+日起包含这张账单/,
+    whyNot: ['缺少站号对照', '快照任务已撤销', '同一报送中重复', '电站未登记'],
+    locked: /现在不能重新报送：付款单 EXAMPLE-860101（example）自\d+年\d+月\d+日起包含这张账单/,
   },
   {
     // At a host name without HTTPS, browsers offer no clipboard and store no cookie that requires HTTPS.
@@ -441,7 +441,7 @@ describe('console', () => {
       // The legend's entry below is "deducted, frozen, held or nothing due", and 可以付款 is "payable".
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
-        return (await page.locator('ul.legend').getByText('抵扣、冻结、暂缓或无应付').count()) > 0
+        return (await page.locator('ul.legend').getByText('抵扣、冻结、待批准或无应付').count()) > 0
           ? true
           : null;
       });

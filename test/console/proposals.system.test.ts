@@ -131,7 +131,7 @@ describe('console: a quarterly partner with proposals', () => {
 
   async function verifyListed(count: number): Promise<void> {
     await page.getByRole('checkbox').first().check();
-    await button(`校核所选的 ${count} 张…`).click();
+    await button(`核对所选的 ${count} 张…`).click();
     await dialog().getByRole('columnheader', { name: '拟付租金' }).waitFor();
     await settle(page);
     await expectDetailsToFit(dialog().locator('.ant-table-row').first());
@@ -165,7 +165,7 @@ describe('console: a quarterly partner with proposals', () => {
     await receive('2025-09', ['300.00', '320.00', '250.00']);
 
     await page.goto(`/console/bills?partnerOrgId=${PARTNER_ID}`);
-    await button('校核', rowOf('农户乙', '2025-09')).click();
+    await button('核对', rowOf('农户乙', '2025-09')).click();
     await sees('拟付租金 ¥320.00', dialog());
     await sees('不从拟付租金中扣除', dialog());
     expect(await dialog().textContent()).to.not.contain('预付');
@@ -186,7 +186,7 @@ describe('console: a quarterly partner with proposals', () => {
     );
     await button('批准付款').click();
     await confirm('批准付款', '含青苗补偿');
-    await sees('已校核，¥320.00 将在下次付款中支付');
+    await sees('已核对，¥320.00 将在下次付款中支付');
     await page
       .getByRole('article')
       .getByText(/^林会计 · .+ · 含青苗补偿$/)
@@ -206,7 +206,7 @@ describe('console: a quarterly partner with proposals', () => {
 
     const auditor = await openWindow('周会计');
     await auditor.goto(page.url());
-    await sees('暂缓后获批准 · 1 张，¥320.00', auditor);
+    await sees('经批准后付款 · 1 张，¥320.00', auditor);
     await sees('含青苗补偿', auditor);
     const exported = await fetch(
       `${system.url}/admin/api/v1/payment-orders/${orders[0]!.id}/bills?proposalApproved=true&format=csv`,
@@ -262,7 +262,7 @@ describe('console: a quarterly partner with proposals', () => {
 
     await button('更改付款依据').click();
     await sees('最早可从2025年10月起适用', dialog());
-    await sees('1 个电站的暂扣未支付租金 ¥50.00', dialog());
+    await sees('1 个电站的累计未付租金 ¥50.00', dialog());
     await sees('农户丙', dialog());
     expect(await button('更改付款依据', dialog()).isDisabled()).to.equal(true);
     await dialog().getByRole('checkbox').check();
@@ -306,7 +306,7 @@ describe('console: a quarterly partner with proposals', () => {
     await sell(station);
     await sees('须由合作方在2025年8月或更早账期的账单中拟付');
     await page.goto(`/console/bills?platformStationId=${platformStationId}`);
-    await sees('暂缓，待分开拟付', rowOf('买方', '2025-09'));
+    await sees('待分开拟付', rowOf('买方', '2025-09'));
     expect(browserErrors).to.deep.equal([]);
   });
 

@@ -35,7 +35,7 @@ describe('console: the monthly statement', function () {
     });
 
     const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
-    await page.getByRole('link', { name: '月度对账', exact: true }).click();
+    await page.getByRole('link', { name: '应付月报', exact: true }).click();
     await page.getByRole('link', { name: items[0]!.partnerName! }).waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
@@ -47,14 +47,14 @@ describe('console: the monthly statement', function () {
     expect((await download).suggestedFilename()).to.match(/^月度对账单-\d{4}-\d\d\.xlsx$/);
 
     await page.locator('.statement .unverified a').click();
-    await page.getByText('“未计入：未校核”合计 ¥120.00').waitFor();
+    await page.getByText('“未计入：未核对”合计 ¥120.00').waitFor();
     await page.getByText('共 1 条').waitFor();
     expect(await page.locator('tbody').textContent())
       .to.include(items[0]!.partnerStationNo)
       .and.include('¥120.00');
 
     await open('/statements?month=2020-01');
-    await page.getByText('没有对账单').waitFor();
+    await page.getByText('没有应付月报').waitFor();
     expect(browserErrors).to.deep.equal([]);
   });
 });

@@ -21,14 +21,14 @@ export const imports = {
   kinds: {
     stations: {
       action: '导入我方电站',
-      about: '我方的电站、户主和项目公司，每个电站一行。指明合作方后，会同时建立电站映射。',
+      about: '我方的电站、户主和项目公司，每个电站一行。指明合作方后，会同时建立站号对照。',
       see: '查看我方电站',
       amount: '金额合计',
     },
     mappings: {
-      action: '导入电站映射',
-      about: '合作方的站号对应我方哪个电站。可以导出电站映射列表，修改后上传；空单元格不会更改原值。',
-      see: '查看电站映射',
+      action: '导入站号对照',
+      about: '合作方的站号对应我方哪个电站。可以导出站号对照列表，修改后上传；空单元格不会更改原值。',
+      see: '查看站号对照',
       amount: '金额合计',
     },
     'own-bills': {
@@ -39,8 +39,8 @@ export const imports = {
     },
     bills: {
       action: '导入合作方账单',
-      about: '合作方发来的账单，每个电站每个账期一行。导入后成为该合作方的一次推送。',
-      see: '查看推送',
+      about: '合作方发来的账单，每个电站每个账期一行。导入后成为该合作方的一次报送。',
+      see: '查看报送',
       amount: '租金合计',
     },
     'earlier-payments': {
@@ -135,7 +135,7 @@ export const imports = {
   confirm: '确认导入',
   proposalsArePaid: (amount: string | null) =>
     amount === null ? '付款按拟付租金，但这些行都没有填写。' : `付款按拟付租金，合计 ${amount}。`,
-  billsReplaced: '被更改的账单将替换原账单，需要重新校核。',
+  billsReplaced: '被更改的账单将替换原账单，需要重新核对。',
   unreadMoney: (headings: readonly string[]) =>
     `${headings.map((heading) => `“${heading}”`).join('')}看起来是金额，但不会被读取。`,
   unreadMoneyAbout: '如果它影响应付金额（例如抵扣），请先在下方指定它的含义，再确认导入。',
@@ -173,9 +173,9 @@ export const imports = {
   details: '说明',
   /** Changed values that are not columns of every kind. */
   fields: {
-    partnerQueryStatus: '校核状态',
+    partnerQueryStatus: '核对状态',
     movedMonths: '随之变更的未付账期',
-    stoppedPayees: '户名是后任户主、核实前暂停付款的原户主收款账户',
+    stoppedPayees: '户名是后任户主、核实前止付的原户主收款账户',
     keptMonths: '已在付款单中或已付、保持不变的账期',
     newProjectCompany: '新建项目公司',
     platformStationId: '我方电站',

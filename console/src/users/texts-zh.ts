@@ -10,7 +10,7 @@ import type { UserRole } from '../api/client.ts';
 
 const ROLE_HINTS: Readonly<Record<UserRole, string>> = {
   viewer: '查看所有页面',
-  clerk: '导入和校核账单，提交和审核付款',
+  clerk: '导入和核对账单，提交和审核付款',
   operator: '维护电站，重试任务，暂停和恢复处理',
   admin: '管理合作方、密钥和用户',
 };
@@ -38,13 +38,13 @@ export const people = {
   addAbout: '用户可以立即用这个用户名和密码登录。请让本人登录后修改密码。',
   changeRoles: '修改角色',
   changeRolesTitle: (name: string) => `修改 ${name} 的角色`,
-  changeRolesAbout: '立即生效，已登录的用户也不例外。取消“管理员”角色后，其创建的程序令牌会暂停。',
+  changeRolesAbout: '立即生效，已登录的用户也不例外。去掉“管理员”角色后，其创建的程序令牌暂不可用。',
   resetPassword: '重设密码',
   resetPasswordTitle: (name: string) => `重设 ${name} 的密码`,
   resetPasswordAbout: '该用户会在所有浏览器中退出，需要用新密码登录。',
   disable: '停用',
   disableTitle: (name: string) => `停用 ${name}`,
-  disableAbout: '该用户会立即退出，不能再登录，其创建的程序令牌也会暂停。操作记录和备注会保留。',
+  disableAbout: '该用户会立即退出，不能再登录，其创建的程序令牌也暂不可用。操作记录和备注会保留。',
   enable: '启用',
   enableTitle: (name: string) => `启用 ${name}`,
   enableAbout: '该用户可以按原来的方式登录，角色不变。',
@@ -101,7 +101,7 @@ export const people = {
     states: wordsIn('zh', PROGRAM_TOKEN_STATE_WORDS),
     create: '新建令牌',
     createAbout:
-      '在需要两人完成的操作中，令牌视同您本人：您不能审核它提交的付款单。您被停用或不再是管理员时，令牌会暂停。',
+      '在需要两人完成的操作中，令牌视同您本人：您不能审核它提交的付款单。您被停用或不再是管理员时，令牌暂不可用。',
     created: '新的程序令牌',
     shownOnce: '请立即复制令牌，之后不会再显示。',
     token: '令牌',

@@ -174,7 +174,7 @@ function refuseFaults(faults: readonly BillFault[], bills: BillsById): void {
   const name = nameOf(first.partnerBillId, bills.get(first.partnerBillId));
   const detail = {
     en: `Nothing was verified: ${text.en} (${name.en}${others.en}).`,
-    zh: `未校核任何账单：${text.zh}（${name.zh}${others.zh}）。`,
+    zh: `未核对任何账单：${text.zh}（${name.zh}${others.zh}）。`,
   };
   const members = { faults: faults.map(({ partnerBillId, code }) => ({ partnerBillId, code })) };
   throw new RefusedError(first.kind, first.code, detail, members);
@@ -193,7 +193,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   NO_SUCH_BILL: { en: 'there is no such bill', zh: '账单不存在' },
   PUSHED_AGAIN: {
     en: 'the bill was pushed again in the meantime; check the new figures',
-    zh: '账单已重新推送，请检查新的数据',
+    zh: '账单已重新报送，请检查新的数据',
   },
   NO_DIFFERENCE: {
     en: 'the bill has no difference in the ledger yet; try again later',
@@ -206,11 +206,11 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   },
   CHANGED_SINCE: {
     en: 'the verification or our own bill has changed in the meantime; check the bill again',
-    zh: '校核状态或我方账单已变更，请重新校核',
+    zh: '核对状态或我方账单已变更，请重新核对',
   },
   PAYMENT_LOCKED: {
     en: 'a payment order holds the bill; to stop its payment, exclude it in the audit, or revise or void the order',
-    zh: '账单已在付款单中；如需停付，请由审核人判为不合格，或修改、作废付款单',
+    zh: '账单已在付款单中；如不应付款，请由审核人判为不合格，或修改、作废付款单',
   },
   REASON_NEEDED: {
     en: 'a reason is required unless both bills are present and match',

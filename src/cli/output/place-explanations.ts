@@ -16,7 +16,7 @@ export const PLACE_EXPLANATIONS: Words<PlaceName> = {
     en: 'done: compared; the partner pays its households itself',
     zh: '已完成：已比对，由合作方自行付款',
   },
-  SUPERSEDED: { en: 'replaced by a later push of the same bill', zh: '已被同一账单的后来推送替换' },
+  SUPERSEDED: { en: 'replaced by a later push of the same bill', zh: '已被同一账单的后来报送替换' },
   STALE: { en: 'not saved: a newer version of the bill exists', zh: '未保存：已有更新版本的账单' },
   INVALID: { en: 'refused: invalid data', zh: '拒收：数据有误' },
   LOCKED: { en: 'refused: the month is being paid', zh: '拒收：该账期正在付款' },
@@ -34,7 +34,7 @@ export const PLACE_EXPLANATIONS: Words<PlaceName> = {
     en: 'FAILED: refreshed, but the bill snapshot is out of date',
     zh: '失败：已刷新，但账单快照已过期',
   },
-  CANCELLED: { en: 'CANCELLED by an operator', zh: '已由运维取消' },
+  CANCELLED: { en: 'CANCELLED by an operator', zh: '已由运维撤销' },
   STATION_PENDING: { en: 'in progress: waiting to be saved', zh: '处理中：等待保存' },
   DIFF_PENDING: { en: 'in progress: saved, waiting to be compared', zh: '处理中：已保存，等待比对' },
   ACCOUNT_PENDING: {

@@ -4,11 +4,11 @@ import type { DeliveryState } from './delivery.ts';
 import type { EventType } from './event.ts';
 
 export const EVENT_TYPE_WORDS: Words<EventType> = {
-  'push.completed': { en: 'Push completed', zh: '推送处理完毕' },
+  'push.completed': { en: 'Push completed', zh: '报送处理完毕' },
   'bills.rejected': { en: 'Bills rejected', zh: '账单不合格' },
   'bills.paid': { en: 'Bills paid', zh: '账单已付款' },
   'bills.returned': { en: 'Payments returned', zh: '付款被退票' },
-  'bills.withdrawn': { en: 'Bills withdrawn', zh: '账单已撤回' },
+  'bills.withdrawn': { en: 'Bills withdrawn', zh: '账单已撤销' },
   'bills.reversed': { en: 'Payments reversed', zh: '付款已冲销' },
   'bills.payment_failed': { en: 'Payments failed', zh: '付款失败' },
   'bills.refunded': { en: 'Overpayments refunded', zh: '多付款已退回' },

@@ -16,20 +16,20 @@ export const DIFFERENCE_STATUS_WORDS: Words<DifferenceStatus> = {
 };
 
 export const VERIFICATION_WORDS: Words<Verification> = {
-  NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
-  VERIFIED: { en: 'Verified', zh: '已校核' },
+  NOT_VERIFIED: { en: 'Not verified', zh: '未核对' },
+  VERIFIED: { en: 'Verified', zh: '已核对' },
   UNQUALIFIED: { en: 'Unqualified', zh: '不合格' },
 };
 
 export const PAYMENT_STATUS_WORDS: Words<PaymentStatus> = {
   NOT_APPLICABLE: { en: 'Paid by the partner', zh: '合作方自行付款' },
   UNQUALIFIED: { en: 'Unqualified', zh: '不合格' },
-  NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
+  NOT_VERIFIED: { en: 'Not verified', zh: '未核对' },
   PAID: { en: 'Paid', zh: '已付' },
   PARTIALLY_PAID: { en: 'Partially paid', zh: '部分已付' },
   SETTLED: { en: 'Nothing due', zh: '无应付' },
   PRE_RENT_NOT_CHECKED: { en: 'Payable amount not checked', zh: '等待计算可付金额' },
-  PRE_RENT_FAILED: { en: 'Held for approval', zh: '暂缓，待批准' },
+  PRE_RENT_FAILED: { en: 'Held for approval', zh: '待批准' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NO_PROPOSAL: { en: 'No proposal', zh: '无拟付租金' },
   PAYABLE: { en: 'Payable', zh: '应付' },
@@ -41,9 +41,9 @@ export const RECEIVED_PART_WORDS: Words<ReceivedPart> = {
   IN_PAYMENT: { en: 'Being paid', zh: '正在付款' },
   PAYMENT_FAILED: { en: 'Payment failed', zh: '付款失败' },
   PAYABLE: { en: 'Can be paid', zh: '可以付款' },
-  NOT_VERIFIED: { en: 'Waits for verification', zh: '等待校核' },
-  UNQUALIFIED: { en: 'Unqualified', zh: '校核不合格' },
-  WITHHELD: { en: 'Deducted, frozen, held or nothing due', zh: '抵扣、冻结、暂缓或无应付' },
+  NOT_VERIFIED: { en: 'Waits for verification', zh: '等待核对' },
+  UNQUALIFIED: { en: 'Unqualified', zh: '核对不合格' },
+  WITHHELD: { en: 'Deducted, frozen, held or nothing due', zh: '抵扣、冻结、待批准或无应付' },
   NOT_DUE: { en: 'Not due', zh: '未到付款期' },
   NOT_PAID_BY_US: { en: 'Paid by the partner', zh: '合作方自行付款' },
   PROCESSING: { en: 'In progress', zh: '正在处理' },
@@ -58,7 +58,7 @@ export const LOCK_STATUS_WORDS: Words<LockStatus> = {
 export const RELEASE_REASON_WORDS: Words<LockReleaseReason> = {
   BUILD_FAILED: { en: 'submit failed', zh: '提交失败' },
   INVALID_REVISE_SESSION: { en: 'revision invalid', zh: '修改已失效' },
-  SUBMIT_CANCEL: { en: 'submit cancelled', zh: '提交已取消' },
+  SUBMIT_CANCEL: { en: 'submit cancelled', zh: '提交已撤销' },
   REVISE_FAILED: { en: 'revision failed', zh: '修改失败' },
   REVISE_REMOVED: { en: 'removed by a revision', zh: '修改时移除' },
   NOT_ON_PAYMENT_LIST: { en: 'left off the payment list', zh: '未列入付款清单' },
@@ -69,7 +69,7 @@ export const RELEASE_REASON_WORDS: Words<LockReleaseReason> = {
   PAYMENT_FAIL: { en: 'payment failed', zh: '付款失败' },
   ORDER_VOID: { en: 'order void', zh: '付款单作废' },
   RESUBMIT_REFRESH: { en: 'submitted again', zh: '重新提交' },
-  COMPENSATION_RELEASE: { en: 'released by an operator', zh: '人工释放' },
+  COMPENSATION_RELEASE: { en: 'released by an operator', zh: '人工移出' },
 };
 
 /** Which side an account belongs to. */

@@ -15,7 +15,7 @@ export const STAGE_WORDS: Words<StageName> = {
   'lock-release': { en: 'Release bill locks', zh: '释放账单占用' },
   'session-cleanup': { en: 'Clean up sessions', zh: '清理选单' },
   'bulk-action': { en: 'Bulk actions', zh: '批量操作' },
-  'mapping-import': { en: 'Import station mappings', zh: '导入电站映射' },
+  'mapping-import': { en: 'Import station mappings', zh: '导入站号对照' },
   import: { en: 'Check and import files', zh: '检查和导入文件' },
 };
 
@@ -26,7 +26,7 @@ export const TASK_STATUS_WORDS: Words<TaskStatusName> = {
   RUNNING: { en: 'Running', zh: '运行中' },
   SUCCESS: { en: 'Succeeded', zh: '成功' },
   FAILED: { en: 'Failed', zh: '失败' },
-  CANCELLED: { en: 'Cancelled', zh: '已取消' },
+  CANCELLED: { en: 'Cancelled', zh: '已撤销' },
 };
 
 export const SLOT_STATE_WORDS: Words<SlotState> = {

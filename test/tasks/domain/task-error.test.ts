@@ -57,7 +57,7 @@ describe('the texts of task errors', () => {
     const bill = { partnerBillId: '359', platformStationId: '31', billYearMonth: '2026-08' };
     const { en, zh } = shown(taskError('BILL_LOCK_CONFLICT', { ...bill, reason: 'LOCKED_BY_ORDER:3' }));
     expect(en).to.match(/cannot be reserved: LOCKED_BY_ORDER:3$/);
-    expect(zh).to.match(/不能预占：已在其他付款单中（3）$/);
+    expect(zh).to.match(/不能加入付款单：已在其他付款单中（3）$/);
     const counts = { versionId: '3', releasedCount: 12, batchCount: 2 };
     expect(shown(taskError('released', { reason: 'PAYMENT_FAIL', ...counts })).zh).to.equal(
       '付款失败，版本 3：分批释放了 12 个占用锁（2 批），没有剩余',
@@ -66,7 +66,7 @@ describe('the texts of task errors', () => {
 
   it('ENG-22 a value stays as it is, also with braces or several lines; a long one is cut between characters', () => {
     const actor = '{actor} $& \nlock 9';
-    expect(shown(taskError('SUBMIT_CANCEL', { actor })).zh).to.equal(`由 ${actor} 取消`);
+    expect(shown(taskError('SUBMIT_CANCEL', { actor })).zh).to.equal(`由 ${actor} 撤销`);
     const long = taskError('SUBMIT_CANCEL', { actor: `x${'🌞'.repeat(600)}` });
     expect(String(long.coded!.values.actor).isWellFormed()).to.equal(true);
     expect(shown(long).zh)

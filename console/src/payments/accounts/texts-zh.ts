@@ -24,9 +24,9 @@ export const paying = {
   wholeNumbers: '清单含完整账号，每次下载都会留下记录。请只交给出纳。',
   maskedNumbers: '您下载的清单只有账号后四位，不能用于付款。完整账号须由财务人员下载。',
 
-  blames: '账户有问题，暂停向该账户付款',
+  blames: '账户有问题，止付该账户',
   hold: '账户有问题',
-  holdTitle: (holder: string) => `暂停向${holder}付款？`,
+  holdTitle: (holder: string) => `止付${holder}的账户？`,
   holdAbout: (account: string) =>
-    `账户 ${account} 将不再收到付款，直到有新的收款账户获批，或由其他财务人员恢复付款。`,
+    `账户 ${account} 将不再收到付款，直到有新的收款账户获批，或由其他财务人员解除止付。`,
 };

@@ -39,7 +39,7 @@ export const overpayments = {
   atMost: (amount: string) => `最多 ${amount}`,
   offsetMonth: '抵减账期',
   offsetChoice: (month: string, amount: string) => `${month}，可抵减 ${amount}`,
-  noOffsetMonth: '该电站没有可付款的账期。请先校核下一账期的账单。',
+  noOffsetMonth: '该电站没有可付款的账期。请先核对下一账期的账单。',
   warnings: wordsIn('zh', OFFSET_WARNING_WORDS),
   settlements: '多付处理',
   settlementsAbout: '每项处理由一位财务申请、另一位财务批准，批准后才计入金额。',
@@ -55,9 +55,9 @@ export const overpayments = {
   summary: (what: string, amount: string, person: string, reason: string) =>
     `${what} ${amount}。${person} 的原因：${reason}`,
   reject: '驳回',
-  withdraw: '撤回',
+  withdraw: '撤销申请',
   rejectTitle: '不再办理此项申请？',
-  undo: '撤销',
+  undo: '撤销处理',
   undoTitle: '申请撤销此项处理？',
   undoAbout: '用于更正录错的处理。另一位财务批准后，这笔钱重新算作多付。',
 };

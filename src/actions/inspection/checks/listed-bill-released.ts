@@ -21,7 +21,7 @@ export const listedBillReleased: InvariantRule = {
   },
   looksFor: {
     en: 'Bills on a payment list that were released without a payment result, although the list was not withdrawn',
-    zh: '付款清单未撤回，其中的账单却在没有付款结果的情况下被释放',
+    zh: '付款清单未撤销，其中的账单却在没有付款结果的情况下被释放',
   },
   why: {
     en: 'The bank may pay the bill, and another order can pay it again',
@@ -29,16 +29,16 @@ export const listedBillReleased: InvariantRule = {
   },
   whatToDo: {
     en: 'Hold back other payments of this station and month, ask the bank about the reference, and report it as a software error',
-    zh: '暂停该电站该账期的其他付款，凭参考号向银行查询，并作为程序错误上报',
+    zh: '对该电站止付，凭参考号向银行查询，并作为程序错误上报',
   },
   inConsole: {
     problem: {
       en: 'A bill at the bank was released without a result',
-      zh: '已送银行的账单在没有结果时被释放',
+      zh: '已送银行的账单还没有结果就被移出付款单',
     },
     advice: {
       en: 'Hold back other payments of this station and month, ask the bank whether it has paid, and report a fault.',
-      zh: '暂缓该电站该账期的其他付款，向银行查询是否已付款，并报告系统故障。',
+      zh: '对该电站止付，向银行查询是否已付款，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listReleasedWithoutResult),

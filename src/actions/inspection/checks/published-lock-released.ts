@@ -20,7 +20,7 @@ export const publishedLockReleased: InvariantRule = {
   title: { en: 'A failed submit does not release published bills', zh: '失败的提交不会释放已发布的账单' },
   looksFor: {
     en: 'Locks of a published version that were released with the reason of a failed, cancelled or rejected submit',
-    zh: '已发布版本的占用锁，以提交失败、取消或被拒的原因释放',
+    zh: '已发布版本的占用锁，以提交失败、撤销或被拒的原因释放',
   },
   why: {
     en: 'The published version is paying the bill, and another submit can select it again',
@@ -28,13 +28,13 @@ export const publishedLockReleased: InvariantRule = {
   },
   whatToDo: {
     en: 'Hold back any later submit of this station and month, check whether it was paid twice, and report it as a software error',
-    zh: '暂停该电站该账期的后续提交，检查是否重复付款，并作为程序错误上报',
+    zh: '对该电站止付，检查是否重复付款，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前释放' },
+    problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前移出付款单' },
     advice: {
       en: 'Hold back other payments of this station and month, check for a double payment, and report a fault.',
-      zh: '暂缓该电站该账期的其他付款，检查是否重复付款，并报告系统故障。',
+      zh: '对该电站止付，检查是否重复付款，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, BILL_LOCKS, listWronglyReleasedLocks),

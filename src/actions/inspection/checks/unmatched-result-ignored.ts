@@ -15,7 +15,7 @@ export const unmatchedResultIgnored: InvariantRule = {
   shortName: { en: 'Unmatched results without effect', zh: '不符的付款结果未生效' },
   title: {
     en: 'An unmatched result holds its month until it is booked or dismissed',
-    zh: '不符的付款结果在入账或忽略前暂停该账期的付款',
+    zh: '不符的付款结果入账或忽略之前，该账期暂不能付',
   },
   looksFor: {
     en: 'Open results whose month a payment order has locked later, and booked results without a payment or failure',
@@ -27,13 +27,13 @@ export const unmatchedResultIgnored: InvariantRule = {
   },
   whatToDo: {
     en: 'Hold back payments of this station and month, compare them with the bank’s statement, and report it as a software error',
-    zh: '暂停该电站该账期的付款，查看银行流水，并作为程序错误上报',
+    zh: '对该电站止付，查看银行流水，并作为程序错误上报',
   },
   inConsole: {
     problem: { en: 'A result from the bank has had no effect', zh: '银行的付款结果未生效' },
     advice: {
       en: 'Hold back payments of this station and month, check the bank’s statement, and report a fault.',
-      zh: '暂缓该电站该账期的付款，查看银行流水，并报告系统故障。',
+      zh: '对该电站止付，查看银行流水，并报告系统故障。',
     },
   },
   find: (reader) => findInRanges(reader, UNMATCHED_RESULTS, listIgnoredResults),

@@ -180,7 +180,7 @@ async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: 
   if (sessionId !== null)
     throw refuse('REVISE_LIVE', {
       en: `Payment order ${order.orderNo} is being revised. Finish or cancel its selection first.`,
-      zh: `付款单 ${order.orderNo} 正在修改。请先完成或取消这次选单。`,
+      zh: `付款单 ${order.orderNo} 正在修改。请先完成或撤销这次选单。`,
     });
   if ((await countUnfinishedReleases(tx, [versionId], 'COMPENSATION_RELEASE')) > 0)
     throw refuse('RELEASE_UNDER_WAY', {
@@ -284,6 +284,6 @@ function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
     });
   return refuse('NOTHING_TO_PAY', {
     en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, taken out, held or not due, or have a reported result.`,
-    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、暂缓、未到付款期，或已收到付款结果。`,
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、待批准、未到付款期，或已收到付款结果。`,
   });
 }

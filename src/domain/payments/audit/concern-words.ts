@@ -11,8 +11,8 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   MAY_BE_PAID: { en: 'May have been paid before', zh: '可能已付过' },
   OUR_BILL_CHANGED: { en: 'Our bill was changed afterwards', zh: '我方账单事后被修改' },
   UNUSUAL_RENT: { en: 'Unusually high rent', zh: '租金异常偏高' },
-  VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异校核' },
-  APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '暂缓后获批准' },
+  VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异核对' },
+  APPROVED_ALTHOUGH_HELD: { en: 'Approved although held', zh: '经批准后付款' },
   TERMS_CHANGED: { en: 'Opening balance, cycle or deduction changed', zh: '期初余额、付款周期或抵扣有改动' },
   EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit', zh: '曾被审核人排除' },
   SHARED_ACCOUNT: { en: 'Shared account', zh: '多个电站共用账户' },
@@ -42,11 +42,11 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   },
   VERIFIED_DESPITE_DIFFERENCE: {
     en: 'The partner’s bill differs from ours, or we have none. Check the clerk’s reason.',
-    zh: '合作方账单与我方账单不一致，或没有我方账单。请检查校核人填写的原因。',
+    zh: '合作方账单与我方账单不一致，或没有我方账单。请检查核对人填写的原因。',
   },
   APPROVED_ALTHOUGH_HELD: {
     en: 'The bill was held or not due, and a clerk has approved it. Check the reason and the excess.',
-    zh: '账单原为暂缓或未到付款期，经财务人员批准后付款。请检查原因和超出的金额。',
+    zh: '账单原为待批准或未到付款期，经财务人员批准后付款。请检查原因和超出的金额。',
   },
   TERMS_CHANGED: {
     en: 'These decide how much may be paid, and were changed since the station’s last payment. Check them against the old ledger or the contract.',
@@ -137,11 +137,12 @@ const VALUE_WORDS: Partial<Record<ConcernCause, Readonly<Record<string, Text>>>>
 };
 
 /** For example "Opening balance: 0.00 → 500.00 (Lin: as in the old ledger)". */
-export function describeConcern(concern: Concern, language: Language): string {
+export function describeConcern(concern: Concern, language: Language, say = (word: Text) => word[language]) {
   const { cause, actor, note } = concern;
   const fact = CAUSE_WORDS[cause][language].replace(/\{(\w+)\}/g, (_, name: 'subject' | 'was' | 'now') => {
     const value = concern[name] ?? '–';
-    return VALUE_WORDS[cause]?.[value]?.[language] ?? value;
+    const word = VALUE_WORDS[cause]?.[value];
+    return word ? say(word) : value;
   });
   const said = [actor, note].filter((one) => one !== null);
   if (said.length === 0) return fact;

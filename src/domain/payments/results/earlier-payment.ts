@@ -50,7 +50,7 @@ export function faultsOfValues(given: GivenValues, nowMs: number, cycle: Payment
   if (given.amount !== null && !amount(given.amount).greaterThan(0))
     add(
       `The paid amount must be above 0, but is ${given.amount}. Leave out months that were not paid; to take a payment back, reverse it.`,
-      `已付金额必须大于 0，现为 ${given.amount}。未付款的账期请勿列入；如需撤销付款，请冲销。`,
+      `已付金额必须大于 0，现为 ${given.amount}。未付款的账期请勿列入；误录的付款请冲销。`,
     );
   if (paidTime !== null && Date.parse(paidTime) > nowMs)
     add(
@@ -154,14 +154,14 @@ export function refuseIfLocked(month: string, { lockedBy }: Pick<MonthState, 'lo
 const MAPPING_CHANGED = fault(
   'CHANGED_MEANWHILE',
   'The mapping of this station was changed after the file was checked. Upload the row again.',
-  '文件检查之后，该电站的映射已被更改。请重新上传此行。',
+  '文件检查之后，该电站的站号对照已被更改。请重新上传此行。',
 );
 
 export const withoutOurStation = (partnerStationNo: string) =>
   fault(
     'NO_PLATFORM_STATION',
     `The partner’s station ${partnerStationNo} is not mapped to one of our stations yet. Complete the mapping first.`,
-    `合作方电站 ${partnerStationNo} 尚未映射到我方电站。请先补全映射。`,
+    `合作方电站 ${partnerStationNo} 尚未关联到我方电站。请先补全站号对照。`,
   );
 
 /** Two rows may be two instalments or one payment twice. Only a person knows, so neither is recorded. */
