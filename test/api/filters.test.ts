@@ -156,6 +156,7 @@ describe('control: filters', () => {
         notSelectable: [],
         differingChosen: { bills: 0, amount: '0.00' },
         blockedChosen: 0,
+        byObstacle: [],
         known: true,
         outdated: false,
         unfinishedBills: 0,

@@ -119,7 +119,7 @@ describe('console: paying to payees', function () {
       (await ask('GET', `/payment-orders/${paymentOrderId}`)).locks.held === 0 ? true : null,
     );
     await clerk.open(`/stations/${bills[1]!.stationId}`);
-    await page.getByText(/暂时不能支付：收款账户已止付/).waitFor();
+    await page.getByText(/暂不能付：收款账户已止付/).waitFor();
     await clerk.open(`/stations/${bills[0]!.stationId}`);
     await page
       .getByText(/将在下次付款中支付/)

@@ -93,6 +93,10 @@ describe('payment: selecting bills', () => {
       nothingDue: [],
       differingChosen: { bills: 0, amount: '0.00' },
       blockedChosen: 0,
+      byObstacle: [
+        { obstacle: 'LOCKED_BY_ORDER', bills: 1, amount: '110.00' },
+        { obstacle: 'NOT_VERIFIED', bills: 1, amount: '110.00' },
+      ],
       known: true,
       outdated: false,
       unfinishedBills: 0,
@@ -167,6 +171,7 @@ describe('payment: selecting bills', () => {
       nothingDue: [],
       differingChosen: { bills: 0, amount: '0.00' },
       blockedChosen: 0,
+      byObstacle: [],
       known: true,
       outdated: false,
       unfinishedBills: 0,

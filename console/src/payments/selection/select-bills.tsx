@@ -357,11 +357,13 @@ function Reasons({
   return reasons.map(({ obstacle, bills, amount }) => (
     <div key={obstacle}>
       <BillStateTag state={stateOf(obstacle)} />{' '}
-      {payments.select.byReason(
-        obstacles[obstacle],
-        formats.count(bills),
-        amount === '0.00' ? null : formats.money(amount),
-      )}{' '}
+      <span>
+        {payments.select.byReason(
+          obstacles[obstacle],
+          formats.count(bills),
+          amount === '0.00' ? null : formats.money(amount),
+        )}
+      </span>{' '}
       <CureLink obstacle={obstacle} />
     </div>
   ));
