@@ -1,6 +1,6 @@
-/** Addresses of the console's pages, including the page for each list that the API links to. */
+/** Addresses of the console's pages. */
 import type { ImportKindName } from '../../src/domain/imports/import.ts';
-import type { ListLink, Operation } from './api/client.ts';
+import type { Operation } from './api/client.ts';
 
 /** @param month `YYYY-MM`; the page opens this month */
 export const stationPath = (stationId: string, month?: string) =>
@@ -50,17 +50,6 @@ export const newImportPath = (kind: ImportKindName | undefined, target: ImportTa
     order: target.paymentOrderId,
     account: target.account,
   });
-
-/** Most pages have the same name as the API's list that they show. These differ. */
-const PAGES: Partial<Record<ListLink['list'], string>> = {
-  'missing-stations': 'missing',
-  'partner-bills': 'bills',
-};
-
-export function listPath({ list, filter }: ListLink): string {
-  const query = new URLSearchParams(filter).toString();
-  return `/${PAGES[list] ?? list}${query === '' ? '' : `?${query}`}`;
-}
 
 /** The audit page, with everything that was done to a payment order. */
 export const orderHistoryPath = (paymentOrderId: string) =>

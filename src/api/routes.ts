@@ -21,6 +21,7 @@ import { listCompanyMonths } from './overview/company-months.ts';
 import { showDisk } from './overview/disk.ts';
 import { showErrands } from './overview/errands.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
+import { showInbox } from './overview/inbox.ts';
 import { listMissingStationsRoute } from './overview/missing-stations.ts';
 import { showRoof } from './overview/roof.ts';
 import { searchRoute } from './overview/search.ts';
@@ -68,6 +69,7 @@ const DECLARED = [
   ...IDENTITY_ROUTES,
   listAudit,
   showToday,
+  showInbox,
   showErrands,
   listCompanyMonths,
   searchRoute,

@@ -34,7 +34,12 @@ import { findDefaultMonth } from '../../src/store/ledger/default-month.ts';
 import { withNotes } from '../../src/store/lists/names.ts';
 import { listMissingStations } from '../../src/store/overview/missing-stations.ts';
 import { searchOrders, searchPushIds, searchStations } from '../../src/store/overview/search.ts';
-import { readBillsToCheck, readOpenMatters } from '../../src/store/overview/today.ts';
+import { readBillsToCheck } from '../../src/store/overview/today.ts';
+import {
+  countFailedSubmits,
+  countFailedTasks,
+  countIncompleteMappings,
+} from '../../src/store/overview/waiting.ts';
 import {
   countLivePartnerKeys,
   getPartnerKey,
@@ -632,7 +637,12 @@ describe('control: filters', () => {
       await expectCases(
         test.store,
         { difference: { status: 'PARTNER_ONLY' }, mapping: {}, session: {}, task: {} },
-        async (db) => ({ ...(await readBillsToCheck(db, '2026-10')), ...(await readOpenMatters(db)) }),
+        async (db) => ({
+          ...(await readBillsToCheck(db, '2026-10')),
+          incompleteMappings: (await countIncompleteMappings(db)).count,
+          failedSubmits: (await countFailedSubmits(db)).count,
+          failedTasks: (await countFailedTasks(db)).count,
+        }),
         [
           [{ difference: { ...mismatched, share_month: '2026-09' } }, none],
           [{ difference: mismatched }, { ...none, mismatched: { bills: 1, amount: '3.00' } }],

@@ -34,7 +34,7 @@ const LANGUAGES = [
   {
     locale: 'zh-CN',
     month: '2026-08',
-    lost: '300 张已核对的账单重新报送后需要再次核对，共 ¥36,000.00',
+    lost: '300 张已核对的账单重新报送，需要再次核对',
     comparison: '比对',
     onlyPartner: '仅合作方有',
     verifyAll: '核对仅合作方有的账单…',
@@ -52,7 +52,7 @@ const LANGUAGES = [
   {
     locale: 'en-GB',
     month: '2026-07',
-    lost: '300 verified bills pushed again, to verify once more, ¥36,000.00',
+    lost: '300 verified bills sent again, to verify once more',
     comparison: 'Comparison',
     onlyPartner: 'Only the partner',
     verifyAll: 'Verify those that only the partner has…',
@@ -140,7 +140,11 @@ describe('console: bulk actions', () => {
         await pushBills(partner, mappings, words.month);
 
         await visit.open(`/today?month=${words.month}`);
-        await page.getByRole('link', { name: words.lost }).first().click();
+        await page
+          .locator('.entry', { hasText: '¥36,000.00' })
+          .getByRole('link', { name: words.lost })
+          .first()
+          .click();
         await settle(page);
         await page.getByRole('combobox', { name: words.comparison }).click();
         await page.locator('.ant-select-item-option').filter({ hasText: words.onlyPartner }).click();

@@ -408,7 +408,11 @@ describe('console', () => {
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await open('/today');
       // The shown month, and the work without a month. Other months may be counted some seconds later (CON-14).
-      const links = page.locator('main section:nth-of-type(-n + 2) ul.links a');
+      const links = page
+        .locator('.inbox > li')
+        .filter({ hasText: /2026年10月|日起/ })
+        .locator('.entry > a')
+        .filter({ hasText: /^\d/ });
       const linkTexts = await links.allTextContents();
       expect(linkTexts.length).to.be.greaterThan(4);
       for (const linkText of linkTexts) {
@@ -438,28 +442,26 @@ describe('console', () => {
       }));
       await askControlOrThrow(url, 'POST', '/verifications', { verifications });
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
-      // The legend's entry below is "deducted, frozen, held or nothing due", and 可以付款 is "payable".
+      // The legend's entry below is "deducted or frozen", and 待付款 is "to pay".
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
-        return (await page.locator('ul.legend').getByText('抵扣、冻结、待批准或无应付').count()) > 0
-          ? true
-          : null;
+        return (await page.locator('ul.legend').getByText('抵扣或冻结').count()) > 0 ? true : null;
       });
       const cents = (text: string) => Number(/¥([\d,.]+)/.exec(text)![1]!.replace(/[,.]/g, ''));
       const parts = await page.locator('ul.legend li').allTextContents();
-      const [expected, received, missing, payable] = await page.locator('.ant-statistic').allTextContents();
+      const [expected, , toPay] = await page.locator('.ant-statistic').allTextContents();
       expect(parts.reduce((sum, part) => sum + cents(part), 0)).to.equal(cents(expected!));
-      expect(cents(received!) + cents(missing!)).to.equal(cents(expected!));
-      expect(cents(payable!)).to.equal(cents(parts.find((part) => part.startsWith('可以付款'))!));
-      const links = await page.locator('.total a').all();
+      // No other month has a verified bill to pay.
+      expect(cents(toPay!)).to.equal(cents(parts.find((part) => part.startsWith('待付款'))!));
+      const links = await page.locator('.total .ant-flex a').all();
       const bills = '/console/bills?billYearMonth=2026-10';
-      // The expected total has two links, to received and to missing bills. Each of the four other totals has one.
-      const ofExpected = [bills, '/console/missing?month=2026-10'];
+      // The expected total has two links, to received and to missing bills. Each of the three other totals has one.
       expect(await Promise.all(links.map((link) => link.getAttribute('href')))).to.deep.equal([
-        ...ofExpected,
-        ...ofExpected,
-        `${bills}&part=PAYABLE`,
-        `${bills}&part=PAID`,
+        bills,
+        '/console/missing?month=2026-10',
+        `${bills}&obstacle=PAID`,
+        '/console/bills?state=TO_PAY',
+        '/console/bills?state=BLOCKED',
       ]);
       await context.close();
     });

@@ -2,6 +2,7 @@
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import dayjs from 'dayjs';
+import { listPath } from '../../src/domain/overview/today.ts';
 
 /** The console is compiled with other settings than the tests, so its modules are loaded by a computed path. */
 const load = (name: string) => import(`../../console/src/${name}.ts`);
@@ -110,7 +111,7 @@ describe('console: addresses', () => {
   });
 
   it('CON-9 links keep their filters and months', async () => {
-    const { listPath, orderHistoryPath, stationPath } = await load('links');
+    const { orderHistoryPath, stationPath } = await load('links');
     expect(listPath({ list: 'tasks', filter: {} })).to.equal('/tasks');
     expect(listPath({ list: 'partner-bills', filter: { a: '1', b: '&' } })).to.equal('/bills?a=1&b=%26');
     expect(listPath({ list: 'missing-stations', filter: {} })).to.equal('/missing');

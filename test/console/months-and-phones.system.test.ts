@@ -151,7 +151,7 @@ describe('console: months, companies and phones', function () {
   it('CON-7 no page says that a bill with the same rent differs by ¥0.00', async () => {
     const { page, moveTo } = visit;
     await moveTo('/today');
-    await page.getByRole('link', { name: /^2 张账单与我方账单不一致$/ }).waitFor();
+    await page.locator('.entry', { hasText: /^2 张账单与我方账单不一致$/ }).waitFor();
     for (const [list, title] of Object.entries({ bills: '账单', differences: '差异' })) {
       await moveTo(`/${list}?billYearMonth=${OCTOBER}&partnerOrgId=${roofs.partner.partnerOrgId}`);
       await page.getByRole('heading', { level: 1, name: title }).waitFor();

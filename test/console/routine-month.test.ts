@@ -105,7 +105,7 @@ describe('console: a routine month', function () {
       (await get('/today')).parts.some(({ code, bills }) => code === part && bills === 2);
     await waitFor('the comparison', hasBoth('NOT_VERIFIED'));
     await toToday();
-    await follow(/2 张账单等待核对/);
+    await follow(/2 张账单：未核对/);
     await press(/2 张一致的账单/);
     await press('全部核对');
     await waitFor('the verification', hasBoth('PAYABLE'));
@@ -122,7 +122,8 @@ describe('console: a routine month', function () {
     await auditor.reload();
     for (const [at, name] of PARTNERS.entries()) {
       await toToday(auditor);
-      await sees(`${2 - at} 张付款单待您审核`, auditor);
+      const audits = auditor.getByRole('listitem').filter({ hasText: /付款单待审核.*待您处理/ });
+      await waitFor('the orders to audit', async () => (await audits.count()) === 2 - at);
       await expectAccessible(auditor);
       await follow(new RegExp(`RIPO.*${name}`), auditor);
       await sees('没有需要特别关注的账单', auditor);
@@ -138,8 +139,8 @@ describe('console: a routine month', function () {
     }
     for (const [at, name] of PARTNERS.entries()) {
       await toToday();
-      await sees('待您录入银行结果');
-      await follow(new RegExp(`RIPO.*${name}`));
+      const hasText = new RegExp(`付款单待录入银行结果.*${name}.*待您处理`);
+      await follow('导入结果', page.getByRole('listitem').filter({ hasText }));
       await importFile('合作方站号,账期,交易金额,交易状态', `S-${at},${MONTH},132.20,成功`);
     }
     await waitFor(

@@ -72,7 +72,7 @@ describe('ledger: terms for verdicts and held bills in the console', () => {
     await send({});
     await send({ billYearMonth: '2026-07', preRent: '0.00', deductionAmount: '95.00' });
     await open(`/?month=${MONTH}`);
-    await page.getByRole('link', { name: /1 张账单待批准或更正/ }).click();
+    await page.getByRole('link', { name: /1 张账单：待批准/ }).click();
     const row = page.getByRole('row').filter({ hasText: '待批准：抵扣超过预付租金' });
     await row.getByRole('button', { name: '批准抵扣' }).waitFor();
     await row.getByRole('link').first().click();

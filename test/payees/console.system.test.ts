@@ -93,7 +93,10 @@ describe('payees: console', function () {
     await expectAccessible(first.page);
 
     await second.open('/today');
-    await second.page.getByRole('link', { name: /2 个银行账户等待批准/ }).click();
+    await second.page
+      .locator('.entry', { hasText: '待您处理' })
+      .getByRole('link', { name: /2 个银行账户待批准/ })
+      .click();
     const change = row(second.page, '账户有变更');
     await inDialog(change, '显示完整账号');
     await change.getByText(cardNo(77)).waitFor();

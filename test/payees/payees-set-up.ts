@@ -28,7 +28,8 @@ export async function startPayeesWorld(options: TestStoreOptions = {}) {
 
   const post = (person: Person, path: string, body: object = {}): Promise<Answer> =>
     plane.ask('POST', path, { reason: 'checked', ...body }, sessions.get(person));
-  const get = async (path: string) => (await plane.ask('GET', path, undefined, sessions.get('viewer'))).body;
+  const get = async (path: string, person: Person = 'viewer') =>
+    (await plane.ask('GET', path, undefined, sessions.get(person))).body;
   const upload = (person: Person, kind: string, lines: readonly string[]) =>
     imports.upload(`kind=${kind}`, lines.join('\n'), sessions.get(person));
   const work = () =>

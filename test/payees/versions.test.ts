@@ -39,6 +39,21 @@ describe('payees: versions', () => {
   const openWork = async (code: string): Promise<number> =>
     (await world.get('/today')).attention.find((one: { code: string }) => one.code === code)?.count ?? 0;
 
+  it('INB-1 waiting accounts are for a clerk who has not entered all of them', async () => {
+    const lineOf = async (person: Person) =>
+      (await world.get('/inbox', person)).lines.find(
+        ({ code }: { code: string }) => code === 'ACCOUNTS_WAITING',
+      );
+    const ids = [(await enter(await newStation())).body.id];
+    expect(await lineOf('li')).to.include({ count: 1, isYours: false });
+    expect(await lineOf('wang')).to.include({ isYours: true });
+    ids.push((await enter(await newStation(), {}, 'wang')).body.id);
+    expect(await lineOf('li')).to.include({ count: 2, isYours: true });
+    await act('wang', ids[0], 'approve', { acceptedWarnings: ACCOUNT_WARNINGS });
+    await act('li', ids[1], 'approve', { acceptedWarnings: ACCOUNT_WARNINGS });
+    expect(await lineOf('li')).to.equal(undefined);
+  });
+
   it('PYE-1 a change is a new version, and the same values add none', async () => {
     const stationId = await newStation();
     const same = details();

@@ -15,8 +15,6 @@ export const reconciliation: typeof zh.reconciliation = {
   title: 'Bank reconciliation',
   about: 'Import the statement of a paying account, and compare each line with the books.',
   noAccounts: 'There is no approved paying account yet. Enter one for a project company.',
-  due: 'Months that are not reconciled',
-  allMonths: 'All months',
   account: 'Paying account',
   month: 'Month',
   state: 'State',

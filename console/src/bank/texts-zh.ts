@@ -14,8 +14,6 @@ export const reconciliation = {
   title: '银行对账',
   about: '导入付款账户的银行流水，与账上的付款逐笔比对。',
   noAccounts: '还没有已批准的付款账户。请先在项目公司下录入。',
-  due: '尚未对账的月份',
-  allMonths: '全部月份',
   account: '付款账户',
   month: '月份',
   state: '状态',

@@ -8,7 +8,6 @@ import type * as zh from './texts-zh.ts';
 
 const WORDS = codeWords('en');
 const reasonSuffix = (code: string | undefined) => (code === undefined ? '' : `: ${WORDS.reason(code)}`);
-const amountSuffix = (amount: string | null) => (amount === null ? '' : `, ${amount}`);
 
 /** How the partner's bill compares with our own bill. If they are equal, there is no text. */
 const COMPARED: Readonly<Record<string, (difference: string | undefined) => string>> = {
@@ -22,6 +21,8 @@ const COMPARED: Readonly<Record<string, (difference: string | undefined) => stri
 /** An earlier payment may have no date. */
 const paidWhen = (day: string | undefined) => (day === undefined ? 'earlier' : `on ${day}`);
 
+const ACTORS = { CLERK: 'a clerk', OPERATOR: 'an operator', ADMIN: 'an admin', PARTNER: 'the partner' };
+
 export const today: typeof zh.today = {
   title: (month) => `Rent for ${month}`,
   expected: 'Bills expected',
@@ -31,9 +32,13 @@ export const today: typeof zh.today = {
   receivedCount: (count) => `${count} received`,
   missingCount: (count) => `${count} missing`,
   whereIsIt: 'Where the money is',
-  attention: 'Needs somebody',
-  allMonths: 'All months',
-  moreMonths: (count) => `${counted(String(count), 'more month')} with open work`,
+  inbox: 'Inbox',
+  onlyYours: (count) => `Only mine (${count})`,
+  since: (day) => `since ${day}`,
+  actor: ({ actor, people, except, isYours }) =>
+    `For ${isYours ? 'you' : people.join(' and ') || (except.length > 0 ? 'another clerk' : ACTORS[actor])}`,
+  ofAllMonths: (state) => `${state}, all months`,
+  deducted: 'Deducted or frozen',
   counting: (count) => `Still counting ${counted(String(count), 'other month')}. The page updates by itself.`,
   asOfBoth: (shown, others) => `As of ${shown}; other months as of ${others} or later`,
   twelveMonths: 'Twelve months',
@@ -154,38 +159,6 @@ export const outcomes: typeof zh.outcomes = {
   NOT_SENT: (p) => `waits for ${p.partnerName}: no bill has been sent for this month`,
   NOT_DUE_YET: () => 'the month has not ended',
   NOT_EXPECTED: () => 'the station was not active in this month',
-};
-
-/** The start page's list of work that waits for a person. */
-export const attention: typeof zh.attention = {
-  PAYMENTS_FAILED: (count, amount) => `${counted(count, 'bill')} whose payment failed${amountSuffix(amount)}`,
-  MISSING_STATIONS: (count) => `${counted(count, 'station')} without a bill`,
-  PUSHES_WITH_EXCEPTIONS: (count) =>
-    `${counted(count, 'push', 'pushes')} with bills that did not get through`,
-  MAPPINGS_INCOMPLETE: (count) => `${counted(count, 'station')} without a platform station`,
-  BILLS_MISMATCHED: (count, amount) => `${counted(count, 'bill')} different from ours${amountSuffix(amount)}`,
-  BILLS_NOT_VERIFIED: (count, amount) => `${counted(count, 'bill')} to verify${amountSuffix(amount)}`,
-  VERIFICATIONS_LOST: (count, amount) =>
-    `${counted(count, 'verified bill')} pushed again, to verify once more${amountSuffix(amount)}`,
-  BILLS_PAYABLE: (count, amount) => `${counted(count, 'bill')} to pay${amountSuffix(amount)}`,
-  BILLS_OVERPAID: (count, amount) => `${counted(count, 'overpaid month')} to settle${amountSuffix(amount)}`,
-  SETTLEMENTS_PENDING: (count, amount) =>
-    `${counted(count, 'settlement')} of overpayments to approve${amountSuffix(amount)}`,
-  ACCOUNTS_HELD: (count) => `${counted(count, 'held bank account')} to change or free`,
-  ACCOUNTS_WAITING: (count) => `${counted(count, 'bank account')} to approve`,
-  BILLS_UNQUALIFIED: (count, amount) => `${counted(count, 'unqualified bill')}${amountSuffix(amount)}`,
-  BILLS_WITHOUT_PROPOSAL: (count) =>
-    `${counted(count, 'bill')} without a proposal, for the partner to send again`,
-  BILLS_HELD: (count, amount) =>
-    `${counted(count, 'bill')} held for a correction or an approval${amountSuffix(amount)}`,
-  BILLS_LACK_ACCOUNT: (count, amount) =>
-    `${counted(count, 'bill')} without an approved payee or paying account${amountSuffix(amount)}`,
-  BILLS_IN_PAYMENT: (count) => `${counted(count, 'bill')} waiting for an audit or a payment result`,
-  RESULTS_UNMATCHED: (count, amount) =>
-    `${counted(count, 'unmatched payment result')}${amountSuffix(amount)}`,
-  SUBMITS_FAILED: (count) => counted(count, 'failed payment submit'),
-  TASKS_FAILED: (count) => `${counted(count, 'failed task')}, for an operator`,
-  INSPECTION_FINDINGS: (count) => `${counted(count, 'finding')} of the inspection`,
 };
 
 export const firstSteps: typeof zh.firstSteps = {

@@ -1,8 +1,9 @@
 /** Chinese texts for the start page, the guide to the first payment, missing bills and a household’s page. */
 
 import type { ObstacleCode } from '../../../src/domain/obstacles/obstacles.ts';
+import type { InboxLine } from '../api/client.ts';
 import { codeWords } from '../texts/code-words.ts';
-import type { AttentionCode, FirstStepCode, OutcomeCode, OutcomeParameters } from '../texts/codes.ts';
+import type { FirstStepCode, OutcomeCode, OutcomeParameters } from '../texts/codes.ts';
 
 const WORDS = codeWords('zh');
 const reasonSuffix = (code: string | undefined) => (code === undefined ? '' : `：${WORDS.reason(code)}`);
@@ -17,6 +18,8 @@ const COMPARED: Readonly<Record<string, (difference: string | undefined) => stri
   PARTNER_ONLY: () => '，我方尚无可比对的账单',
 };
 
+const ACTORS = { CLERK: '财务', OPERATOR: '运维', ADMIN: '管理员', PARTNER: '合作方' };
+
 export const today = {
   title: (month: string) => `${month}的租金`,
   expected: '应到账单',
@@ -26,9 +29,13 @@ export const today = {
   receivedCount: (count: string) => `收到 ${count} 张`,
   missingCount: (count: string) => `缺报 ${count} 张`,
   whereIsIt: '钱在哪里',
-  attention: '需要有人处理',
-  allMonths: '不分账期',
-  moreMonths: (count: number) => `还有 ${count} 个账期有待办事项`,
+  inbox: '待办',
+  onlyYours: (count: number) => `只看我的（${count}）`,
+  since: (day: string) => `${day}起`,
+  actor: ({ actor, people, except, isYours }: InboxLine['details'][number]) =>
+    `待${isYours ? '您' : people.join('、') || (except.length > 0 ? '另一位' : '') + ACTORS[actor]}处理`,
+  ofAllMonths: (state: string) => `${state}（全部账期）`,
+  deducted: '抵扣或冻结',
   counting: (count: number) => `正在统计另外 ${count} 个账期，稍后自动显示。`,
   asOfBoth: (shown: string, others: string) => `截至 ${shown}；其他账期最早截至 ${others}`,
   twelveMonths: '近十二个月',
@@ -147,34 +154,6 @@ export const outcomes: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => st
   NOT_SENT: (p) => `等待${p.partnerName}：还没有报送这个账期的账单`,
   NOT_DUE_YET: () => '账期尚未结束',
   NOT_EXPECTED: () => '该账期电站未启用',
-};
-
-/** The start page's list of work that waits for a person. */
-export const attention: Readonly<Record<AttentionCode, (count: string, amount: string | null) => string>> = {
-  PAYMENTS_FAILED: (count, amount) => `${count} 张账单付款失败${amount === null ? '' : `，共 ${amount}`}`,
-  MISSING_STATIONS: (count) => `${count} 个电站缺少账单`,
-  PUSHES_WITH_EXCEPTIONS: (count) => `${count} 次报送中有账单没有通过`,
-  MAPPINGS_INCOMPLETE: (count) => `${count} 个电站缺少站号对照`,
-  BILLS_MISMATCHED: (count, amount) =>
-    `${count} 张账单与我方账单不一致${amount === null ? '' : `，相差 ${amount}`}`,
-  BILLS_NOT_VERIFIED: (count, amount) => `${count} 张账单等待核对${amount === null ? '' : `，共 ${amount}`}`,
-  VERIFICATIONS_LOST: (count, amount) =>
-    `${count} 张已核对的账单重新报送后需要再次核对${amount === null ? '' : `，共 ${amount}`}`,
-  BILLS_PAYABLE: (count, amount) => `${count} 张账单可以付款${amount === null ? '' : `，共 ${amount}`}`,
-  BILLS_OVERPAID: (count, amount) => `${count} 个账期多付，共 ${amount}，尚未处理`,
-  SETTLEMENTS_PENDING: (count, amount) => `${count} 项多付处理等待批准，共 ${amount}`,
-  ACCOUNTS_HELD: (count) => `${count} 个银行账户已止付，等待变更或解除止付`,
-  ACCOUNTS_WAITING: (count) => `${count} 个银行账户等待批准`,
-  BILLS_UNQUALIFIED: (count, amount) => `${count} 张账单核对不合格${amount === null ? '' : `，共 ${amount}`}`,
-  BILLS_WITHOUT_PROPOSAL: (count) => `${count} 张账单没有填写拟付租金，请合作方补填后重新报送`,
-  BILLS_HELD: (count, amount) => `${count} 张账单待批准或更正${amount === null ? '' : `，共 ${amount}`}`,
-  BILLS_LACK_ACCOUNT: (count, amount) => `${count} 张账单缺少已批准的收款账户或付款账户，共 ${amount}`,
-  BILLS_IN_PAYMENT: (count) => `${count} 张账单等待审核或付款结果`,
-  RESULTS_UNMATCHED: (count, amount) =>
-    `${count} 条付款结果与账面不符${amount === null ? '' : `，共 ${amount}`}`,
-  SUBMITS_FAILED: (count) => `${count} 次付款提交失败`,
-  TASKS_FAILED: (count) => `${count} 个任务失败，需要运维处理`,
-  INSPECTION_FINDINGS: (count) => `巡检有 ${count} 项发现`,
 };
 
 const STEPS: Readonly<Record<FirstStepCode, { name: string; about: string }>> = {

@@ -1,37 +1,33 @@
-/** The start page: the month's amounts, the open work of all months, each partner, and twelve months in brief. */
+/** The start page: the month's amounts, the inbox, each partner, and twelve months in brief. */
 
-import { ArrowRightOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Col, Empty, Flex, Row, Statistic, Table, Typography } from 'antd';
-import { type ReactNode, useState } from 'react';
+import { Card, Col, Flex, Row, Statistic, Table, Typography } from 'antd';
+import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { type Bills, listPath, NO_BILLS } from '../../../src/domain/overview/today.ts';
 import { showTodayOptions, type Today } from '../api/client.ts';
 import { BackupNotices } from '../backups/backup-notices.tsx';
-import { UnreconciledMonths, useUnreconciledMonths } from '../bank/unreconciled-months.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ImportButton } from '../imports/import-button.tsx';
-import { listPath, newImportPath, withQuery } from '../links.ts';
+import { BillStateTag } from '../ledger/bill-state.tsx';
+import { newImportPath, withQuery } from '../links.ts';
 import { Amount, AmountWithCount } from '../parts/amount.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { withHeadingsInCells } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
-import { StopsHint } from '../payments/audit/payment-stops.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
-import type { AttentionCode, BillPart } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { DiskNotice } from './disk-notice.tsx';
-import { ErrandsCard } from './errands.tsx';
 import { FirstStepsGuide, useFirstSteps } from './first-steps.tsx';
+import { Inbox } from './inbox.tsx';
 import { TwelveMonths } from './twelve-months.tsx';
 
 const REFRESH_MS = 30_000;
 const WHILE_COUNTING_REFRESH_MS = 3_000;
-/** The open work of further months is shown after a click. */
-const OTHER_MONTHS_SHOWN = 3;
 
 export function TodayPage() {
   const { today, shell } = useTexts();
@@ -39,6 +35,8 @@ export function TodayPage() {
   const [filters, change] = useFilters(['month']);
   const query = useQuery({
     ...showTodayOptions({ query: filters }),
+    // The user comes back from a cure, and must not find its line again.
+    refetchOnMount: 'always',
     refetchInterval: ({ state }) =>
       state.data?.uncountedMonths.length ? WHILE_COUNTING_REFRESH_MS : REFRESH_MS,
   });
@@ -57,7 +55,6 @@ export function TodayPage() {
       }
     >
       <DiskNotice />
-      <ErrandsCard />
       <BackupNotices />
       {firstSteps.data === undefined ? null : <FirstStepsGuide known={firstSteps.data} />}
       <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>
@@ -80,12 +77,14 @@ function MonthOverview({ answer }: { answer: Today }) {
     <>
       <PauseNotice />
       <Totals answer={answer} />
-      <StopsHint />
       <Row gutter={[12, 12]}>
-        <Col xs={{ span: 24, order: 2 }} xl={{ span: 16, order: 0 }}>
+        <Col xs={24} xl={10}>
+          <Inbox answer={answer} />
+        </Col>
+        <Col xs={24} xl={14}>
           <Flex vertical gap={12}>
             <Card size="small" title={today.whereIsIt}>
-              <Parts answer={answer} />
+              <States answer={answer} />
             </Card>
             <Card
               size="small"
@@ -98,164 +97,95 @@ function MonthOverview({ answer }: { answer: Today }) {
             <TwelveMonths months={answer.months} />
           </Flex>
         </Col>
-        <Col xs={24} xl={8}>
-          <Card size="small" title={today.attention} style={{ height: '100%' }}>
-            <Attention answer={answer} />
-          </Card>
-        </Col>
       </Row>
     </>
   );
 }
 
-/** The main amounts of the month, each with a link to its bills. Expected is received plus missing. */
+/** The main amounts of the month, and what is to pay and blocked in all months. Expected is received plus missing. */
 function Totals({ answer }: { answer: Today }) {
-  const { today, parts: names } = useTexts();
+  const { today, billStates } = useTexts();
   const formats = useFormats();
-  const { month, expected, received, missing } = answer;
-  const partOf = (part: BillPart) => answer.parts.find(({ code }) => code === part);
+  const { month, expected, received, missing, toPay, blocked } = answer;
   const billsPath = `/bills?billYearMonth=${month}`;
-  const missingPath = `/missing?month=${month}`;
-  const totals = [
-    { title: today.received, total: received, path: billsPath },
-    { title: today.missing, total: missing, path: missingPath },
-    { title: names.PAYABLE, total: partOf('PAYABLE'), path: `${billsPath}&part=PAYABLE` },
-    { title: today.paid, total: partOf('PAID'), path: `${billsPath}&part=PAID` },
-  ];
+  const paid = answer.parts.find(({ code }) => code === 'PAID') ?? NO_BILLS;
+  const bills = ({ bills }: Bills, path: string) => (
+    <Link to={path}>{today.bills(formats.count(bills))}</Link>
+  );
   return (
     <Flex gap={12} wrap>
       <Total title={today.expected} amount={expected.amount}>
         <Link to={billsPath}>{today.receivedCount(formats.count(received.bills))}</Link>
         <span>+</span>
-        <Link to={missingPath}>{today.missingCount(formats.count(missing.bills))}</Link>
+        <Link to={`/missing?month=${month}`}>{today.missingCount(formats.count(missing.bills))}</Link>
       </Total>
-      {totals.map(({ title, total, path }) => (
-        <Total key={title} title={title} amount={total?.amount ?? '0.00'}>
-          <Link to={path}>{today.bills(formats.count(total?.bills ?? 0))}</Link>
-        </Total>
-      ))}
+      <Total title={today.paid} amount={paid.amount}>
+        {bills(paid, `${billsPath}&obstacle=PAID`)}
+      </Total>
+      <Total title={today.ofAllMonths(billStates.TO_PAY)} amount={toPay.amount}>
+        {bills(toPay, listPath(toPay.link))}
+      </Total>
+      <Total title={today.ofAllMonths(billStates.BLOCKED)} amount={blocked.amount} reasons={blocked.reasons}>
+        {bills(blocked, listPath(blocked.link))}
+      </Total>
     </Flex>
   );
 }
 
-function Total({ title, amount, children }: { title: string; amount: string; children: ReactNode }) {
+type Reasons = Today['blocked']['reasons'];
+
+function Total(props: { title: string; amount: string; reasons?: Reasons; children: ReactNode }) {
   const formats = useFormats();
   return (
     <Card size="small" className="total" styles={{ body: { padding: '12px 18px' } }}>
-      <Statistic title={title} value={formats.money(amount)} />
-      <Flex gap={4}>{children}</Flex>
+      <Statistic title={props.title} value={formats.money(props.amount)} />
+      <Flex gap={4}>{props.children}</Flex>
+      <ReasonList reasons={props.reasons ?? []} />
     </Card>
   );
 }
 
-/**
- * Splits the expected amount into parts by the state of the bills, such as paid, payable or missing.
- * The widths of the bar are rounded; the list below has the exact amounts.
- */
-function Parts({ answer }: { answer: Today }) {
-  const { parts: names, today } = useTexts();
-  const expectedAmount = Math.max(1, Number(answer.expected.amount));
-  const parts = [
-    ...answer.parts.map((part) => ({ ...part, name: names[part.code], path: listPath(part.link!) })),
-    { ...answer.missing, code: 'MISSING', name: today.missing, path: `/missing?month=${answer.month}` },
-    // A deduction has an amount, but no bills of its own.
-  ].filter(({ bills, amount }) => bills > 0 || Number(amount) > 0);
-  if (parts.length === 0) return <Typography.Text type="secondary">{today.nothingYet}</Typography.Text>;
+function ReasonList({ reasons }: { reasons: Reasons }) {
+  const { obstacles } = useTexts();
+  return reasons.map(({ obstacle, link, ...bills }) => (
+    <div key={obstacle} className="reason">
+      <Link to={listPath(link)}>{obstacles[obstacle]}</Link>
+      <AmountWithCount {...bills} />
+    </div>
+  ));
+}
+
+/** The expected amount by the state of the bills. The widths of the bar are rounded; the list has the exact amounts. */
+function States({ answer: { states, deducted } }: { answer: Today }) {
+  const { today } = useTexts();
+  const shown = states.filter(({ bills, amount }) => bills > 0 || Number(amount) > 0);
+  if (shown.length === 0) return <Typography.Text type="secondary">{today.nothingYet}</Typography.Text>;
   return (
     <>
       <div className="stack" aria-hidden="true">
-        {parts.map(({ code, amount }) => (
-          <span
-            key={code}
-            className={code}
-            style={{ width: `${(100 * Number(amount)) / expectedAmount}%` }}
-          />
+        {shown.map(({ state, amount }) => (
+          <span key={state} className={`bill-state ${state}`} style={{ flexGrow: Number(amount) }} />
         ))}
+        {Number(deducted) > 0 ? <span style={{ flexGrow: Number(deducted) }} /> : null}
       </div>
       <ul className="legend">
-        {parts.map(({ code, name, path, bills, amount }) => (
-          <li key={code}>
-            <span className={`dot ${code}`} aria-hidden="true" />
-            <Link to={path}>{name}</Link>
-            {bills === 0 ? <Amount value={amount} /> : <AmountWithCount bills={bills} amount={amount} />}
+        {shown.map(({ state, link, reasons, ...bills }) => (
+          <li key={state}>
+            <Link to={listPath(link)}>
+              <BillStateTag state={state} />
+            </Link>
+            <AmountWithCount {...bills} />
+            <ReasonList reasons={reasons} />
           </li>
         ))}
+        {Number(deducted) > 0 ? (
+          <li>
+            {today.deducted}
+            <Amount value={deducted} />
+          </li>
+        ) : null}
       </ul>
     </>
-  );
-}
-
-/** These entries concern all months, not only the month that the page shows. */
-const OF_ALL_MONTHS: readonly AttentionCode[] = [
-  'RESULTS_UNMATCHED',
-  'BILLS_OVERPAID',
-  'SETTLEMENTS_PENDING',
-  'ACCOUNTS_HELD',
-  'ACCOUNTS_WAITING',
-  'MAPPINGS_INCOMPLETE',
-  'SUBMITS_FAILED',
-  'TASKS_FAILED',
-  'INSPECTION_FINDINGS',
-];
-
-function Attention({ answer }: { answer: Today }) {
-  const { today } = useTexts();
-  const formats = useFormats();
-  const [showsAll, setShowsAll] = useState(false);
-  const unreconciled = useUnreconciledMonths();
-  const { attention: items, otherMonths, uncountedMonths } = answer;
-  // A failed payment is never behind the click.
-  const shown = otherMonths.filter(
-    ({ attention }, at) =>
-      showsAll || at < OTHER_MONTHS_SHOWN || attention.some(({ code }) => code === 'PAYMENTS_FAILED'),
-  );
-  if (unreconciled.length + items.length + otherMonths.length + uncountedMonths.length === 0) {
-    return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={today.allDone} />;
-  }
-  const isOfMonth = ({ code }: AttentionItem) => !OF_ALL_MONTHS.includes(code);
-  return (
-    <Flex vertical gap={16}>
-      <AttentionList title={formats.month(answer.month)} items={items.filter(isOfMonth)} />
-      <AttentionList title={today.allMonths} items={items.filter((item) => !isOfMonth(item))} />
-      <UnreconciledMonths months={unreconciled} />
-      {shown.map(({ month, attention }) => (
-        <AttentionList key={month} title={formats.month(month)} items={attention} />
-      ))}
-      {shown.length === otherMonths.length ? null : (
-        <Button onClick={() => setShowsAll(true)}>
-          {today.moreMonths(otherMonths.length - shown.length)}
-        </Button>
-      )}
-      {uncountedMonths.length === 0 ? null : (
-        <span className="soft">{today.counting(uncountedMonths.length)}</span>
-      )}
-    </Flex>
-  );
-}
-
-type AttentionItem = Today['attention'][number];
-
-function AttentionList({ title, items }: { title: string; items: readonly AttentionItem[] }) {
-  const { attention } = useTexts();
-  const formats = useFormats();
-  if (items.length === 0) return null;
-  // The amount of differing bills is that of their rents, which can be equal.
-  const amountOf = (code: AttentionCode, amount: string | null) =>
-    amount === null || (code === 'BILLS_MISMATCHED' && amount === '0.00') ? null : formats.money(amount);
-  return (
-    <section>
-      <h3 className="soft heading">{title}</h3>
-      <ul className="links">
-        {items.map(({ code, count, amount, link }) => (
-          <li key={code}>
-            <Link to={listPath(link)}>
-              <span>{attention[code](formats.count(count), amountOf(code, amount))}</span>
-              <ArrowRightOutlined aria-hidden="true" />
-            </Link>
-          </li>
-        ))}
-      </ul>
-    </section>
   );
 }
 

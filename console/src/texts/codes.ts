@@ -48,8 +48,6 @@ export type BulkActionKind = BulkAction['kind'];
 export type BulkActionState = BulkAction['state'];
 export type BulkItemState = BulkActionItems['items'][number]['state'];
 export type LostVerification = NonNullable<PartnerBill['lostVerification']>;
-/** A kind of work that waits for a person, on the start page. */
-export type AttentionCode = Today['attention'][number]['code'];
 
 /** The values in an outcome's sentence. Amounts, times and months are already formatted in the user's language. */
 export type OutcomeParameters = { readonly [Name in keyof MonthOutcome['parameters']]?: string } & {

@@ -132,7 +132,7 @@ export async function readUnmatchedResults(
   db: Db,
 ): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsOnHold'>> {
   return {
-    unmatchedResults: (await sumOpenResults(db)).results,
+    unmatchedResults: (await sumOpenResults(db)).count,
     paymentsOnHold: (await findPaymentHold(db)) === null ? 0 : 1,
   };
 }

@@ -1,20 +1,14 @@
 /** What waits for the caller, and which orders wait for others (ORD-3). */
 
 import { z } from 'zod';
-import { findNextErrand } from '../../actions/payments/orders/next-errand.ts';
+import { listWaitingOrders, WAITING_ORDERS_MAX } from '../../actions/payments/orders/next-errand.ts';
 import { hasEntered } from '../../domain/payees/bank-account.ts';
 import { isErrandOf } from '../../domain/payments/orders/order-step.ts';
 import { isSamePerson } from '../../domain/users/user-name.ts';
-import {
-  listEnterersOfWaitingAccounts,
-  listRequestersOfSettlements,
-} from '../../store/overview/waiting-approvals.ts';
-import { listOrders } from '../../store/payments/session-and-order-lists.ts';
+import { listEnterersOfWaitingAccounts, listRequestersOfSettlements } from '../../store/overview/waiting.ts';
 import { id, money, namedSchema, partnerName, text } from '../fields.ts';
 import { nextErrand } from '../payments/orders/order-audit.ts';
 import { show } from '../route.ts';
-
-const ORDERS_MAX = 100;
 
 export const showErrands = show('GET /errands', {
   id: 'showErrands',
@@ -33,7 +27,7 @@ export const showErrands = show('GET /errands', {
             isYours: z.boolean(),
           }),
         )
-        .meta({ description: `The newest ${ORDERS_MAX} that wait for a person.` }),
+        .meta({ description: `The newest ${WAITING_ORDERS_MAX} that wait for a person.` }),
       hasAccounts: z.boolean().meta({ description: 'Bank accounts wait that the caller may approve.' }),
       hasSettlements: z
         .boolean()
@@ -42,21 +36,10 @@ export const showErrands = show('GET /errands', {
   ),
   async read({ store }, { operator: { name, roles } }) {
     const isClerk = roles.includes('clerk');
-    const { items } = await listOrders(
-      store,
-      { partnerOrgId: null, status: 'OPEN', stationSelection: null, steps: ['SUBMIT', 'AUDIT', 'BANK'] },
-      { beforeId: null, limit: ORDERS_MAX },
-    );
-    const orders = [];
-    for (const order of items) {
-      const next = await findNextErrand(store, order);
-      const { id, orderNo, partnerName } = order;
-      const amount = order.approvedAmount ?? order.amount;
-      if (next !== null)
-        orders.push({ id, orderNo, partnerName, amount, next, isYours: isClerk && isErrandOf(next, name) });
-    }
     return {
-      orders,
+      orders: (await listWaitingOrders(store)).map(({ id, orderNo, partnerName, amount, next }) => {
+        return { id, orderNo, partnerName, amount, next, isYours: isClerk && isErrandOf(next, name) };
+      }),
       hasAccounts:
         isClerk && (await listEnterersOfWaitingAccounts(store)).some((one) => !hasEntered(one, name)),
       hasSettlements:

@@ -1,6 +1,6 @@
 /**
- * The page "Today": a month in bills and amounts, what needs attention in all months, and twelve months in brief. The
- * answer has codes; the console has their texts.
+ * The page "Today": a month in bills and amounts, the inbox, and twelve months in brief. The console shows `states`
+ * and `inbox`; `parts`, `attention` and `otherMonths` are released fields that programs may read.
  *
  * The expected bills of the month are either missing or received. The received bills are divided into parts by their
  * state, such as paid, payable or not verified. Each part and each item that needs attention has a link: the list, with
@@ -9,32 +9,29 @@
 import { z } from 'zod';
 import { readMonths } from '../../actions/overview/read-months.ts';
 import { monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
+import { arrangeInbox, type FoundCase } from '../../domain/overview/inbox.ts';
 import {
   type CountedMonth,
   MONTHS_IN_CHART,
   type PartnerFigures,
 } from '../../domain/overview/month-counts.ts';
+import { partOf, statesOf, toPayAndBlocked } from '../../domain/overview/month-states.ts';
 import {
   ATTENTION_CODES,
   type AttentionCode,
   type Bills,
+  billsLink,
   LINKED_LISTS,
   type Link,
-  type LinkedList,
+  link,
   NO_BILLS,
   RECEIVED_PARTS,
   type ReceivedPart,
   sumOfBills,
 } from '../../domain/overview/today.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
-import type { Db } from '../../store/db.ts';
-import { listLatestResults } from '../../store/inspection/inspections.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
-import { listNamedPartners, readOpenMatters } from '../../store/overview/today.ts';
-import { countAccounts } from '../../store/payees/account-lists.ts';
-import { ALL_OVERPAYMENTS, sumOverpayments } from '../../store/payments/overpayments/overpayments.ts';
-import { sumPendingSettlements } from '../../store/payments/overpayments/settlements.ts';
-import { sumOpenResults } from '../../store/payments/results/reports.ts';
+import { listNamedPartners } from '../../store/overview/today.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
   billsAndAmount,
@@ -48,7 +45,9 @@ import {
   stageName,
   text,
 } from '../fields.ts';
+import { billState, obstacle } from '../ledger/state-fields.ts';
 import { type Answer, show } from '../route.ts';
+import { inboxLines, readCases, uncountedMonths } from './inbox.ts';
 import { monthOrLatest } from './missing-stations.ts';
 
 const listLink = namedSchema(
@@ -66,6 +65,9 @@ const attentionItem = z.strictObject({
   amount: money.nullable(),
   link: listLink,
 });
+
+const linkedBills = z.strictObject({ ...billsAndAmount.shape, link: listLink });
+const withReasons = linkedBills.extend({ reasons: z.array(linkedBills.extend({ obstacle })) });
 
 const countedAt = instant.meta({
   description: 'When the month was counted. With many stations, this is some time before the request.',
@@ -116,9 +118,7 @@ const today = namedSchema(
         description:
           'Twelve months that include `month`, newest first. Months before the first bill are left out.',
       }),
-    uncountedMonths: z.array(month).meta({
-      description: 'These months are being counted for the first time. `otherMonths` and `months` lack them.',
-    }),
+    uncountedMonths,
     partners: z.array(
       namedSchema(
         'PartnerToday',
@@ -143,6 +143,14 @@ const today = namedSchema(
       ),
     ),
     pausedStages: z.array(z.strictObject({ stage: stageName, updatedBy: text.nullable(), since: instant })),
+    states: z.array(withReasons.extend({ state: billState })).meta({
+      description:
+        'The month in all seven states; BLOCKED and DONE with reasons. NO_BILL includes bills that are not stored yet. All that was paid is in DONE.',
+    }),
+    deducted: money.meta({ description: 'The rent of the month that is in no state: deducted or frozen.' }),
+    toPay: linkedBills.meta({ description: 'What a new selection of all months would pay.' }),
+    blocked: withReasons.meta({ description: 'The blocked bills of all months.' }),
+    inbox: inboxLines,
   }),
 );
 
@@ -151,12 +159,14 @@ export const showToday = show('GET /today', {
   summary: 'Show the month in bills and amounts, and what needs attention',
   filters: { month: monthOrLatest },
   answer: today,
-  async read({ store: db }, _call, given) {
+  async read({ store: db }, { operator }, given) {
     const defaultMonth = await findDefaultMonth(db);
     const month = given.month ?? defaultMonth;
     const { shown, all, uncounted } = await readMonths(db, month, defaultMonth);
     const { received, missing, parts, partners } = shown.figures;
-    const currentMonth = shanghaiMonth(await readMonthTimeMs(db));
+    const nowMs = await readMonthTimeMs(db);
+    const currentMonth = shanghaiMonth(nowMs);
+    const cases = await readCases({ store: db, months: all, defaultMonth, nowMs });
     const latest = monthsUpTo(defaultMonth, MONTHS_IN_CHART);
     const charted = latest.includes(month) ? latest : monthsUpTo(month, MONTHS_IN_CHART);
     const stages = await listStageStates(db);
@@ -167,7 +177,7 @@ export const showToday = show('GET /today', {
       missing,
       received,
       parts: parts.map((part) => ({ ...part, link: linkOfPart(part.code, month) })),
-      attention: mostUrgentFirst([...attentionOf(shown), ...(await listAttentionWithoutMonth(db))]),
+      attention: mostUrgentFirst([...attentionOf(shown), ...attentionWithoutMonth(cases)]),
       otherMonths: all
         .filter((one) => one !== shown)
         .map((one) => ({ month: one.month, asOf: one.asOf, attention: openWorkOf(one, currentMonth) }))
@@ -182,6 +192,9 @@ export const showToday = show('GET /today', {
       pausedStages: stages.flatMap(({ stage, updatedBy, pause }) =>
         pause === null ? [] : [{ stage, updatedBy, since: pause.since }],
       ),
+      ...statesOf(shown),
+      ...toPayAndBlocked(all),
+      inbox: arrangeInbox(cases, operator),
     };
   },
 });
@@ -194,24 +207,14 @@ const NO_FIGURES: PartnerFigures = {
   pushesWithExceptions: 0,
 };
 
-function partOf({ figures }: CountedMonth, part: ReceivedPart): Bills {
-  const { bills, amount } = figures.parts.find(({ code }) => code === part) ?? NO_BILLS;
-  return { bills, amount };
-}
-
-function monthInBrief(counted: CountedMonth) {
-  const { month, asOf, figures } = counted;
+function monthInBrief({ month, asOf, figures }: CountedMonth) {
   const { received, missing, mismatched: differing } = figures;
   const expected = sumOfBills([received, missing]);
-  return { month, asOf, expected, received, differing, paid: partOf(counted, 'PAID') };
+  return { month, asOf, expected, received, differing, paid: partOf(figures, 'PAID') };
 }
 
-const link = (list: LinkedList, filter: Link['filter']): Link => ({ list, filter });
-
 const linkOfPart = (code: ReceivedPart, month: string): Link =>
-  code === 'PROCESSING'
-    ? link('pushes', { month })
-    : link('partner-bills', { billYearMonth: month, part: code });
+  code === 'PROCESSING' ? link('pushes', { month }) : billsLink(month, { part: code });
 
 type AttentionItem = Answer<typeof attentionItem>;
 
@@ -227,8 +230,7 @@ function openWorkOf(counted: CountedMonth, currentMonth: string): AttentionItem[
   return mostUrgentFirst(attentionOf(counted).filter(isOpen));
 }
 
-function attentionOf(counted: CountedMonth): AttentionItem[] {
-  const { month, figures } = counted;
+function attentionOf({ month, figures }: CountedMonth): AttentionItem[] {
   const item = (code: AttentionCode, { bills, amount }: Bills, link: Link) => ({
     code,
     count: bills,
@@ -236,11 +238,10 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
     link,
   });
   const itemOfPart = (code: AttentionCode, part: ReceivedPart) =>
-    item(code, partOf(counted, part), linkOfPart(part, month));
-  const bills = (filter: Link['filter']) => link('partner-bills', { billYearMonth: month, ...filter });
+    item(code, partOf(figures, part), linkOfPart(part, month));
   // The bills of a partner that pays by itself get no verdict, so their differences would otherwise never be shown.
   const hasBillsWithoutVerdict =
-    partOf(counted, 'NOT_VERIFIED').bills + partOf(counted, 'NOT_PAID_BY_US').bills > 0;
+    partOf(figures, 'NOT_VERIFIED').bills + partOf(figures, 'NOT_PAID_BY_US').bills > 0;
   return [
     itemOfPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
     item('MISSING_STATIONS', figures.missing, link('missing-stations', { month })),
@@ -256,69 +257,30 @@ function attentionOf(counted: CountedMonth): AttentionItem[] {
       link('differences', { billYearMonth: month, status: 'MISMATCHED' }),
     ),
     itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
-    item('VERIFICATIONS_LOST', figures.pushedAgain, bills({ lostVerification: 'PUSHED_AGAIN' })),
+    item('VERIFICATIONS_LOST', figures.pushedAgain, billsLink(month, { lostVerification: 'PUSHED_AGAIN' })),
     itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
     {
       code: 'BILLS_WITHOUT_PROPOSAL',
       count: figures.withoutProposal ?? 0,
       amount: null,
-      link: bills({ paymentStatus: 'NO_PROPOSAL' }),
+      link: billsLink(month, { paymentStatus: 'NO_PROPOSAL' }),
     },
-    item('BILLS_HELD', figures.held, bills({ paymentStatus: 'PRE_RENT_FAILED' })),
-    item('BILLS_LACK_ACCOUNT', figures.lackingAccount ?? NO_BILLS, bills({ lacksAccount: 'true' })),
+    item('BILLS_HELD', figures.held, billsLink(month, { paymentStatus: 'PRE_RENT_FAILED' })),
+    item(
+      'BILLS_LACK_ACCOUNT',
+      figures.lackingAccount ?? NO_BILLS,
+      billsLink(month, { lacksAccount: 'true' }),
+    ),
     itemOfPart('BILLS_PAYABLE', 'PAYABLE'),
     itemOfPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
   ];
 }
 
-async function listAttentionWithoutMonth(db: Db): Promise<AttentionItem[]> {
-  const { incompleteMappings, failedSubmits, failedTasks } = await readOpenMatters(db);
-  const findings = (await listLatestResults(db)).reduce((sum, result) => sum + result.findingCount, 0);
-  const overpaid = await sumOverpayments(db, ALL_OVERPAYMENTS);
-  const unmatched = await sumOpenResults(db);
-  return [
-    {
-      code: 'RESULTS_UNMATCHED',
-      count: unmatched.results,
-      amount: unmatched.amount,
-      link: link('unmatched-results', { status: 'OPEN' }),
-    },
-    {
-      code: 'BILLS_OVERPAID',
-      count: overpaid.bills,
-      amount: overpaid.amount,
-      link: link('overpayments', {}),
-    },
-    {
-      code: 'SETTLEMENTS_PENDING',
-      ...(await sumPendingSettlements(db)),
-      link: link('overpayment-settlements', { status: 'PENDING' }),
-    },
-    {
-      code: 'ACCOUNTS_HELD',
-      count: await countAccounts(db, 'HELD'),
-      amount: null,
-      link: link('bank-accounts', { status: 'HELD' }),
-    },
-    {
-      code: 'ACCOUNTS_WAITING',
-      count: await countAccounts(db, 'WAITING'),
-      amount: null,
-      link: link('bank-accounts', { status: 'WAITING' }),
-    },
-    {
-      code: 'MAPPINGS_INCOMPLETE',
-      count: incompleteMappings,
-      amount: null,
-      link: link('station-mappings', { incomplete: 'true' }),
-    },
-    {
-      code: 'SUBMITS_FAILED',
-      count: failedSubmits,
-      amount: null,
-      link: link('payment-sessions', { status: 'SUBMIT_FAILED' }),
-    },
-    { code: 'TASKS_FAILED', count: failedTasks, amount: null, link: link('tasks', { status: 'FAILED' }) },
-    { code: 'INSPECTION_FINDINGS', count: findings, amount: null, link: link('findings', {}) },
-  ];
+/** The inbox's sources without a month give these items. `mostUrgentFirst` leaves out their other codes. */
+function attentionWithoutMonth(cases: readonly FoundCase[]): AttentionItem[] {
+  return cases.flatMap(({ code, month, count, amount = null, to }) =>
+    month === undefined && typeof to !== 'string'
+      ? { code: code as AttentionCode, count, amount, link: to }
+      : [],
+  );
 }

@@ -74,6 +74,23 @@ export interface Link {
   readonly filter: Readonly<Record<string, string>>;
 }
 
+export const link = (list: LinkedList, filter: Link['filter']): Link => ({ list, filter });
+
+/** @param month null for all months */
+export const billsLink = (month: string | null, filter: Link['filter']): Link =>
+  link('partner-bills', month === null ? filter : { billYearMonth: month, ...filter });
+
+/** Most of the console's pages have the same name as the API's list that they show. These differ. */
+const PAGES: Partial<Record<LinkedList, string>> = {
+  'missing-stations': 'missing',
+  'partner-bills': 'bills',
+};
+
+export function listPath({ list, filter }: Link): string {
+  const query = new URLSearchParams(filter).toString();
+  return `/${PAGES[list] ?? list}${query === '' ? '' : `?${query}`}`;
+}
+
 export interface Bills {
   readonly bills: number;
   /** CNY. */
@@ -192,4 +209,8 @@ export function sumOfBills(all: readonly Bills[]): Bills {
     bills: all.reduce((sum, one) => sum + one.bills, 0),
     amount: moneyText(sumOf(all.map((one) => one.amount))),
   };
+}
+
+export function subtractBills(whole: Bills, part: Bills): Bills {
+  return { bills: whole.bills - part.bills, amount: moneyText(amount(whole.amount).minus(part.amount)) };
 }

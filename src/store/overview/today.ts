@@ -9,13 +9,11 @@ import type { BillGroup, Bills, LockedOrFailed } from '../../domain/overview/tod
 import { Place, placesOf } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
-import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { PaymentFailure } from '../entities/payment-result.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
-import { SelectionSessionTable } from '../entities/selection.ts';
 import { hasFailedPayment, isInOrder } from '../ledger/in-order-or-failed.ts';
 import { billedAmountOf, payableValueOf } from '../ledger/worth.ts';
 import { hasFirstObstacle, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
@@ -34,13 +32,10 @@ const pushMonth = alias(PushMonth, 'its_month');
 const openPush = alias(OpenPush);
 const push = alias(Push, 'push');
 const pushedRow = alias(PushedRow, 'sent');
-const task = alias(Task);
 const monthBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
 const lock = alias(BillLock, 'l');
-const mapping = alias(StationMappingTable, 'm');
 const partner = alias(PartnerTable, 'p');
-const session = alias(SelectionSessionTable, 's');
 const failure = alias(PaymentFailure, 'x');
 /** `picked` names the columns of a subquery. `ofStation` is for `stations` in `readUnfinishedBills`. */
 const unbilled = picked(StationMappingTable, 'unbilled');
@@ -244,21 +239,5 @@ export async function readBillsToCheck(
   return {
     pushedAgain: { bills: Number(pushedAgain.bills), amount: pushedAgain.amount ?? '0.00' },
     mismatched: { bills: Number(mismatched.bills), amount: mismatched.amount ?? '0.00' },
-  };
-}
-
-/** Things that need a person's attention and belong to no month. An incomplete mapping has no platform station. */
-export async function readOpenMatters(db: Db) {
-  const counted = await db.one(
-    sql`SELECT (SELECT COUNT(*) FROM ${mapping}
-                 WHERE ${mapping.platformStationId} IS NULL) ${AS.text('incompleteMappings')},
-               (SELECT COUNT(*) FROM ${session} WHERE ${session.status} = 'SUBMIT_FAILED') ${AS.text('failedSubmits')},
-               (SELECT COUNT(*) FROM ${task} FORCE INDEX (idx_task_failed)
-                 WHERE ${task.failed} = 1) ${AS.text('failedTasks')}`,
-  );
-  return {
-    incompleteMappings: Number(counted.incompleteMappings),
-    failedSubmits: Number(counted.failedSubmits),
-    failedTasks: Number(counted.failedTasks),
   };
 }

@@ -102,11 +102,3 @@ export function findLastHousehold(
          WHERE ${itsStation.id} = ${platformStationId}`,
   );
 }
-
-export async function countAccounts(db: Db, status: AccountStatus): Promise<number> {
-  const { versions } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('versions')} FROM ${v} FORCE INDEX (idx_bank_account_status)
-         WHERE ${v.status} = ${status}`,
-  );
-  return Number(versions);
-}

@@ -61,10 +61,10 @@ describe('console: paying to payees', function () {
     await page.getByText('是：付款清单带收款账户和付款账户').waitFor();
     await clerk.open(`/today?month=${MONTH}`);
     await page
-      .getByRole('link', { name: /张账单缺少已批准的收款账户或付款账户/ })
+      .getByRole('link', { name: /张账单：没有收款账户/ })
       .first()
       .click();
-    await page.getByRole('link', { name: '录入收款账户' }).first().click();
+    await page.getByRole('row').getByRole('link', { name: '录入收款账户' }).first().click();
     await page.getByRole('button', { name: '录入收款账户' }).waitFor();
 
     const bills = (await ask('GET', `/partner-bills?${OF_MONTH}&lacksAccount=true`)).items.slice(0, 2);

@@ -111,7 +111,10 @@ describe('overpayments in the console', () => {
     await isAccessible(page);
 
     await clerk.moveTo('/today');
-    await page.getByRole('link', { name: /1 个账期多付，共 ¥5,000\.00/ }).click();
+    await page
+      .locator('.entry', { hasText: '¥5,000.00' })
+      .getByRole('link', { name: /^1 个账期多付/ })
+      .click();
     await page.getByRole('link', { name: 'Household 0' }).click();
     await page.getByText('已付款 ¥5,132.20；多付 ¥5,000.00，尚未处理').waitFor();
     await button(page, '处理').click();
@@ -130,7 +133,7 @@ describe('overpayments in the console', () => {
     await isAccessible(page);
 
     const second = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
-    await second.page.getByRole('link', { name: /2 项多付处理等待批准/ }).click();
+    await second.page.getByRole('link', { name: /2 项多付处理待批准/ }).click();
     for (const shown of ['该账期有抵扣', '已收到退款']) {
       await second.page
         .getByRole('row')

@@ -3,6 +3,7 @@
  * to (CON-6, CON-9).
  */
 import { expect } from 'chai';
+import { LINKED_LISTS, listPath } from '../../../src/domain/overview/today.ts';
 
 interface Bills {
   readonly bills: number;
@@ -11,6 +12,10 @@ interface Bills {
 interface Link {
   readonly list: string;
   readonly filter: Readonly<Record<string, string>>;
+}
+interface Line {
+  readonly month: string | null;
+  readonly details: readonly object[];
 }
 /** Sends a GET request to the operators' API, and returns the body of the answer. */
 type Get = (
@@ -47,6 +52,20 @@ export async function expectTodayMatchesLists(get: Get, month: string): Promise<
   await expectListLength('missing', today.missing.bills, { list: 'missing-stations', filter: { month } });
   for (const { code, bills, link } of today.parts) await expectListLength(code, bills, link);
   for (const { code, count, link } of today.attention) await expectListLength(code, count, link);
+  expectSum(today.expected, [...today.states, { bills: 0, amount: today.deducted }]);
+  // The stored figures of other months may be behind their lists (CON-14).
+  const areAllCurrent =
+    today.uncountedMonths.length === 0 &&
+    today.months.every(({ asOf }: { asOf: string }) => asOf === today.asOf);
+  const ofAllMonths = areAllCurrent ? [today.blocked, { ...today.toPay, reasons: [] }] : [];
+  const lines = today.inbox.filter((line: Line) => areAllCurrent || line.month === month);
+  for (const group of [...today.states, ...ofAllMonths])
+    for (const { bills, link } of [group, ...group.reasons]) await expectListLength('state', bills, link);
+  for (const { code, count, page } of lines.flatMap((line: Line) => [line, ...line.details])) {
+    const { pathname, searchParams } = new URL(page, 'http://console');
+    const list = LINKED_LISTS.find((one) => listPath({ list: one, filter: {} }) === pathname);
+    if (list) await expectListLength(code, count, { list, filter: Object.fromEntries(searchParams) });
+  }
   for (const { partnerOrgId, received, missing, pushesWithExceptions } of today.partners) {
     const ofPartner = { month, partnerOrgId };
     const bills = { billYearMonth: month, partnerOrgId };

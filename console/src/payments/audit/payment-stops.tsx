@@ -16,7 +16,6 @@ import { roofPath } from '../../links.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { StationsField } from '../../parts/filter-fields.tsx';
-import { LinkButton } from '../../parts/link-button.tsx';
 import { Page } from '../../parts/page.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { useTexts } from '../../texts/language.ts';
@@ -101,21 +100,6 @@ function Change({ platformStationId: id, stopped }: OfStation & { readonly stopp
       {...(stopped ? words.stop : words.lift)}
       reason="required"
       run={(reason) => changePaymentStop({ path: { id }, body: { stopped, reason } })}
-    />
-  );
-}
-
-/** Today's payable amounts include stopped stations, because their rent stays owed. */
-export function StopsHint() {
-  const { stops: words } = useTexts();
-  const { data } = useQuery(listPaymentStopsOptions({ query: { limit: 1 } }));
-  if (!data?.items.length) return null;
-  return (
-    <Alert
-      type="info"
-      showIcon
-      title={words.inToday}
-      action={<LinkButton to="/payment-stops">{words.title}</LinkButton>}
     />
   );
 }

@@ -1,6 +1,6 @@
 /** English texts for the audit of an order, its steps, named approvers and payment stops. */
 import { CONCERN_ADVICE, CONCERN_WORDS } from '../../../../src/domain/payments/audit/concern-words.ts';
-import { ORDER_STEP_WORDS, type OrderErrand } from '../../../../src/domain/payments/orders/order-step.ts';
+import { ORDER_ERRAND_WORDS, ORDER_STEP_WORDS } from '../../../../src/domain/payments/orders/order-step.ts';
 import { wordsIn } from '../../../../src/domain/words.ts';
 import { counted } from '../../texts/counted.ts';
 import type * as zh from './texts-zh.ts';
@@ -32,25 +32,12 @@ export const auditing: typeof zh.auditing = {
     'Something arose after the audit, so these bills are not on the payment list. Pay what is still owed with a new order.',
 };
 
-const ERRANDS: Readonly<Record<OrderErrand, string>> = {
-  AUDIT: 'audit',
-  REVISE: 'revise or void',
-  CONFIRM_WITHDRAWAL: 'handle a withdrawn batch',
-  MAKE_LIST: 'make the payment list',
-  DOWNLOAD_FILES: 'download the bank files',
-  RECORD_RESULTS: 'record the bank’s results',
-};
+const ERRANDS = wordsIn('en', ORDER_ERRAND_WORDS);
 
 export const errands: typeof zh.errands = {
-  title: 'Waiting for you',
-  ofOthers: 'Payment orders that wait for others',
   steps: wordsIn('en', ORDER_STEP_WORDS),
-  yours: (orders, errand) =>
-    `${orders} payment ${orders === 1 ? 'order waits' : 'orders wait'} for you to ${ERRANDS[errand]}`,
   waitsFor: ({ errand, people, except }) =>
     `For ${people.join(' and ') || (except.length === 0 ? 'a clerk' : 'another clerk')} to ${ERRANDS[errand]}`,
-  accounts: 'Bank accounts wait for your approval',
-  settlements: 'Settlements of overpayments wait for your approval',
   importBills: 'Import bills',
 };
 
@@ -72,7 +59,6 @@ export const stops: typeof zh.stops = {
   title: 'Payment stops',
   about: 'These stations are not paid for now. Their rent stays owed.',
   empty: 'No station has a payment stop. To add one, open the station’s page.',
-  inToday: 'Some stations have a payment stop. Their bills count as payable here, but cannot be selected.',
   reason: 'Reason',
   by: 'Stopped by',
   notice: (person, time) => `${person} stopped this station’s payments on ${time}. Its rent stays owed.`,

@@ -2,8 +2,8 @@
 import { CONCERN_ADVICE, CONCERN_WORDS } from '../../../../src/domain/payments/audit/concern-words.ts';
 import {
   type NextErrand,
+  ORDER_ERRAND_WORDS,
   ORDER_STEP_WORDS,
-  type OrderErrand,
 } from '../../../../src/domain/payments/orders/order-step.ts';
 import { wordsIn } from '../../../../src/domain/words.ts';
 
@@ -32,24 +32,12 @@ export const auditing = {
   leftOff: '审核后出现了新情况，这些账单未列入付款清单。租金仍应支付的，请用新的付款单支付。',
 };
 
-const ERRANDS: Readonly<Record<OrderErrand, string>> = {
-  AUDIT: '审核',
-  REVISE: '修改或作废',
-  CONFIRM_WITHDRAWAL: '处理已撤销的批次',
-  MAKE_LIST: '生成付款清单',
-  DOWNLOAD_FILES: '下载银行文件',
-  RECORD_RESULTS: '录入银行结果',
-};
+const ERRANDS = wordsIn('zh', ORDER_ERRAND_WORDS);
 
 export const errands = {
-  title: '待您处理',
-  ofOthers: '等待他人处理的付款单',
   steps: wordsIn('zh', ORDER_STEP_WORDS),
-  yours: (orders: number, errand: OrderErrand) => `${orders} 张付款单待您${ERRANDS[errand]}`,
   waitsFor: ({ errand, people, except }: NextErrand) =>
     `待${people.join('、') || (except.length === 0 ? '财务' : '另一位财务')}${ERRANDS[errand]}`,
-  accounts: '有银行账户待您批准',
-  settlements: '有多付款的处理待您批准',
   importBills: '导入账单',
 };
 
@@ -71,7 +59,6 @@ export const stops = {
   title: '止付',
   about: '这些电站暂不付款，租金仍然应付。',
   empty: '没有止付的电站。如需止付，请打开电站的页面。',
-  inToday: '有电站已止付。其账单仍计入“可以付款”，但解除之前不能选择。',
   reason: '原因',
   by: '止付人',
   notice: (person: string, time: string) =>

@@ -8,7 +8,26 @@ import { findConcernFigures } from '../../../store/payments/audit/concerns.ts';
 import { listBatches } from '../../../store/payments/lists/batches.ts';
 import { findPaymentList } from '../../../store/payments/lists/sent-orders.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
-import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
+import { type ListedOrder, listOrders } from '../../../store/payments/session-and-order-lists.ts';
+
+export const WAITING_ORDERS_MAX = 100;
+
+export type WaitingOrder = ListedOrder & { readonly next: NextErrand };
+
+/** The newest orders that wait for a person. An approved order has its approved amount as `amount`. */
+export async function listWaitingOrders(db: Db): Promise<WaitingOrder[]> {
+  const { items } = await listOrders(
+    db,
+    { partnerOrgId: null, status: 'OPEN', stationSelection: null, steps: ['SUBMIT', 'AUDIT', 'BANK'] },
+    { beforeId: null, limit: WAITING_ORDERS_MAX },
+  );
+  const waiting = [];
+  for (const order of items) {
+    const next = await findNextErrand(db, order);
+    if (next !== null) waiting.push({ ...order, amount: order.approvedAmount ?? order.amount, next });
+  }
+  return waiting;
+}
 
 /** Null if the order has ended, or is being submitted. */
 export async function findNextErrand(db: Db, order: ListedOrder): Promise<NextErrand | null> {

@@ -27,6 +27,15 @@ export const ORDER_ERRANDS = [
 ] as const;
 export type OrderErrand = (typeof ORDER_ERRANDS)[number];
 
+export const ORDER_ERRAND_WORDS: Words<OrderErrand> = {
+  AUDIT: { en: 'audit', zh: '审核' },
+  REVISE: { en: 'revise or void', zh: '修改或作废' },
+  CONFIRM_WITHDRAWAL: { en: 'handle a withdrawn batch', zh: '处理已撤销的批次' },
+  MAKE_LIST: { en: 'make the payment list', zh: '生成付款清单' },
+  DOWNLOAD_FILES: { en: 'download the bank files', zh: '下载银行文件' },
+  RECORD_RESULTS: { en: 'record the bank’s results', zh: '录入银行结果' },
+};
+
 export interface NextErrand {
   readonly errand: OrderErrand;
   /** Empty: any clerk who is not in `except`. */
@@ -34,6 +43,6 @@ export interface NextErrand {
   readonly except: readonly string[];
 }
 
-export function isErrandOf({ people, except }: NextErrand, clerk: string): boolean {
+export function isErrandOf({ people, except }: Omit<NextErrand, 'errand'>, clerk: string): boolean {
   return (people.length === 0 || isAmong(people, clerk)) && !isAmong(except, clerk);
 }

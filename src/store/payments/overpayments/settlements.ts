@@ -180,10 +180,11 @@ export async function listSettlements(db: Db, filter: SettlementFilter, page: Id
   };
 }
 
-export async function sumPendingSettlements(db: Db): Promise<{ count: number; amount: string }> {
-  const { count, amount } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${settlement.amount}), 0.00) ${AS.text('amount')}
+export async function sumPendingSettlements(db: Db) {
+  const { count, amount, since } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${settlement.amount}), 0.00) ${AS.text('amount')},
+               MIN(${settlement.createTime}) ${AS.textOrNull('since')}
           FROM ${settlement} FORCE INDEX (idx_settlement_status) WHERE ${settlement.status} = 'PENDING'`,
   );
-  return { count: Number(count), amount };
+  return { count: Number(count), amount, since: instantOrNull(since) };
 }

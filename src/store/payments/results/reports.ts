@@ -179,12 +179,13 @@ export async function attachBill(
 }
 
 /** All open reports, of any month. `amount` adds up payments and returns alike. */
-export async function sumOpenResults(db: Db): Promise<{ results: number; amount: string }> {
-  const { results, amount } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('results')}, COALESCE(SUM(${report.amount}), 0.00) ${AS.text('amount')}
+export async function sumOpenResults(db: Db) {
+  const { count, amount, since } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${report.amount}), 0.00) ${AS.text('amount')},
+               MIN(${report.createTime}) ${AS.textOrNull('since')}
           FROM ${report} FORCE INDEX (idx_unmatched_status) WHERE ${report.status} = 'OPEN'`,
   );
-  return { results: Number(results), amount };
+  return { count: Number(count), amount, since: instantOrNull(since) };
 }
 
 const IS_OPEN_AND_UNKNOWN = sql`${report.status} = 'OPEN' AND ${report.namedAs} IS NOT NULL`;

@@ -1,0 +1,66 @@
+/** The inbox on Today: everything that waits for a person, oldest first (INB-1). */
+import { Card, Checkbox, Empty } from 'antd';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import type { InboxLine, Today } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
+import { Amount } from '../parts/amount.tsx';
+import { StateTag } from '../parts/state-tag.tsx';
+import { useLanguage, useTexts } from '../texts/language.ts';
+
+export function Inbox({ answer: { inbox, uncountedMonths } }: { answer: Today }) {
+  const { today } = useTexts();
+  const [onlyYours, setOnlyYours] = useState(false);
+  const yours = inbox.filter((line) => [line, ...line.details].some(({ isYours }) => isYours));
+  const lines = onlyYours ? yours : inbox;
+  return (
+    <Card
+      size="small"
+      title={today.inbox}
+      extra={
+        <Checkbox checked={onlyYours} onChange={({ target }) => setOnlyYours(target.checked)}>
+          {today.onlyYours(yours.length)}
+        </Checkbox>
+      }
+    >
+      <ul className="inbox" aria-label={today.inbox}>
+        {lines.map((line) => (
+          <li key={line.page + line.month}>
+            {[line, ...line.details].map((entry) => (
+              <Entry key={entry.page} entry={entry} line={entry === line ? undefined : line} />
+            ))}
+          </li>
+        ))}
+      </ul>
+      {uncountedMonths.length > 0 ? (
+        <p className="soft">{today.counting(uncountedMonths.length)}</p>
+      ) : lines.length === 0 ? (
+        <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={today.allDone} />
+      ) : null}
+    </Card>
+  );
+}
+
+/** @param line the line of which the entry is a detail. The entry does not repeat its month and its actor. */
+function Entry({ entry, line }: { entry: InboxLine['details'][number]; line: InboxLine | undefined }) {
+  const { today } = useTexts();
+  const { language } = useLanguage();
+  const formats = useFormats();
+  const { words, subject, amount, month, since, isYours, cure } = entry;
+  const actor = today.actor(entry);
+  return (
+    <div className={line ? 'entry detail' : 'entry'}>
+      <Link to={entry.page}>{[words, subject].flatMap((text) => text?.[language] ?? []).join(' · ')}</Link>
+      {/* Bills that differ can have the same rent. */}
+      {Number(amount) === 0 ? null : <Amount value={amount} />}
+      <div className="soft">
+        {month === null || month === line?.month ? null : <span>{formats.month(month)}</span>}
+        {since === null ? null : <span>{today.since(formats.day(since))}</span>}
+        {line && today.actor(line) === actor ? null : (
+          <StateTag tone={isYours ? 'warn' : 'neutral'}>{actor}</StateTag>
+        )}
+        {cure === null || line ? null : <Link to={cure.page}>{cure.words[language]}</Link>}
+      </div>
+    </div>
+  );
+}

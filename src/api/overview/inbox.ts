@@ -1,0 +1,66 @@
+/** The inbox. `GET /today` has the same lines, so that the console's start page counts each month once. */
+import { z } from 'zod';
+import { readMonths } from '../../actions/overview/read-months.ts';
+import { listWaitingOrders } from '../../actions/payments/orders/next-errand.ts';
+import { arrangeInbox, type FoundCase, INBOX_ACTORS } from '../../domain/overview/inbox.ts';
+import { readMonthTimeMs } from '../../store/clock.ts';
+import { findDefaultMonth } from '../../store/ledger/default-month.ts';
+import { count, instant, money, month, namedSchema, text } from '../fields.ts';
+import { show } from '../route.ts';
+import { type Known, SOURCES } from './inbox-sources.ts';
+
+const words = z.strictObject({ en: text, zh: text });
+const page = text.meta({ description: 'An address under /console.' });
+
+const entry = z.strictObject({
+  code: text.meta({ description: 'The kind of case; for bills, often an obstacle. New codes may be added.' }),
+  words,
+  subject: words.nullable(),
+  count,
+  amount: money.nullable(),
+  month: month.nullable(),
+  since: instant.nullable(),
+  actor: z.enum(INBOX_ACTORS),
+  people: z.array(text).meta({ description: 'Who may act. Empty: any such actor who is not in `except`.' }),
+  except: z.array(text),
+  isYours: z.boolean(),
+  page,
+  cure: z.strictObject({ words, page }).nullable().meta({ description: 'Null: the cure is on `page`.' }),
+});
+
+export const inboxLines = z
+  .array(
+    namedSchema(
+      'InboxLine',
+      entry.extend({
+        details: z
+          .array(entry)
+          .meta({ description: 'Other facts about the same things. They do not add up.' }),
+      }),
+    ),
+  )
+  .meta({ description: 'Everything that waits for a person, in all months, oldest first.' });
+
+export const uncountedMonths = z.array(month).meta({
+  description: 'These months are being counted for the first time. The figures of other months lack them.',
+});
+
+export const showInbox = show('GET /inbox', {
+  id: 'showInbox',
+  summary: 'Show everything that waits for a person',
+  answer: namedSchema('Inbox', z.strictObject({ lines: inboxLines, uncountedMonths })),
+  async read({ store }, { operator }) {
+    const defaultMonth = await findDefaultMonth(store);
+    const { all: months, uncounted } = await readMonths(store, defaultMonth, defaultMonth);
+    const cases = await readCases({ store, months, defaultMonth, nowMs: await readMonthTimeMs(store) });
+    return { lines: arrangeInbox(cases, operator), uncountedMonths: uncounted };
+  },
+});
+
+export async function readCases(given: Omit<Known, 'orders'>): Promise<FoundCase[]> {
+  const known = { ...given, orders: await listWaitingOrders(given.store) };
+  const cases = [];
+  for (const source of SOURCES)
+    for (const one of [await source.read(known)].flat()) cases.push({ ...source, ...one });
+  return cases;
+}

@@ -1,0 +1,71 @@
+/** Counts the rows that wait for a person, and reads who has asked for the approvals among them (INB-1, ORD-3). */
+
+import type { Enterers } from '../../domain/payees/bank-account.ts';
+import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { Task } from '../entities/engine.ts';
+import { PaymentStop } from '../entities/order-audit.ts';
+import { OverpaymentSettlement } from '../entities/overpayment.ts';
+import { StationMappingTable } from '../entities/partner.ts';
+import { SelectionSessionTable } from '../entities/selection.ts';
+import { instantOrNull } from '../instant.ts';
+import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+
+const account = alias(BankAccount, 'a');
+const mapping = alias(StationMappingTable, 'm');
+const session = alias(SelectionSessionTable, 'session');
+const settlement = alias(OverpaymentSettlement, 's');
+const stop = alias(PaymentStop, 'its_stop');
+const task = alias(Task, 'task');
+
+/** `since` is the time of the first row in the given order, so that the count needs only the index. */
+async function countRows(db: Db, rows: Statement, order: Statement, time: Statement) {
+  const { count, since } = await db.one(
+    sql`SELECT (SELECT COUNT(*) FROM ${rows}) ${AS.text('count')},
+               (SELECT ${time} FROM ${rows} ORDER BY ${order} LIMIT 1) ${AS.textOrNull('since')}`,
+  );
+  return { count: Number(count), since: instantOrNull(since) };
+}
+
+/** The time at which an account was suspended is not stored. */
+export function countAccounts(db: Db, status: 'WAITING' | 'HELD') {
+  const rows = sql`${account} FORCE INDEX (idx_bank_account_status) WHERE ${account.status} = ${status}`;
+  return countRows(db, rows, account.id, status === 'WAITING' ? account.createTime : sql`NULL`);
+}
+
+export function countIncompleteMappings(db: Db) {
+  const rows = sql`${mapping} FORCE INDEX (idx_mapping_platform) WHERE ${mapping.platformStationId} IS NULL`;
+  return countRows(db, rows, mapping.id, mapping.updateTime);
+}
+
+export function countFailedSubmits(db: Db) {
+  const rows = sql`${session} FORCE INDEX (idx_session_invalidated) WHERE ${session.status} = 'SUBMIT_FAILED'`;
+  return countRows(db, rows, session.id, session.updateTime);
+}
+
+export function countFailedTasks(db: Db) {
+  const rows = sql`${task} FORCE INDEX (idx_task_failed) WHERE ${task.failed} = 1`;
+  return countRows(db, rows, task.id, task.updateTime);
+}
+
+export function countPaymentStops(db: Db) {
+  return countRows(db, sql`${stop}`, stop.createTime, stop.createTime);
+}
+
+/** An import may bring very many, all from the same person. */
+const NEWEST_MAX = 200;
+
+export function listEnterersOfWaitingAccounts(db: Db): Promise<Enterers[]> {
+  return db.many(
+    sql`SELECT ${pick(account, 'enteredBy', 'uploadedBy')} FROM ${account} FORCE INDEX (idx_bank_account_status)
+         WHERE ${account.status} = 'WAITING' ORDER BY ${account.id} DESC LIMIT ${NEWEST_MAX}`,
+  );
+}
+
+export async function listRequestersOfSettlements(db: Db): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(settlement, 'requestedBy')} FROM ${settlement} FORCE INDEX (idx_settlement_status)
+         WHERE ${settlement.status} = 'PENDING' ORDER BY ${settlement.id} DESC LIMIT ${NEWEST_MAX}`,
+  );
+  return rows.map(({ requestedBy }) => requestedBy);
+}

@@ -1,0 +1,162 @@
+/** The inbox and Today's states, on a month with bills in every state. */
+import { expect } from 'chai';
+import { SOURCES } from '../../src/api/overview/inbox-sources.ts';
+import { OBSTACLE_CODES, OBSTACLES } from '../../src/domain/obstacles/obstacles.ts';
+import { arrangeInbox, type FoundCase } from '../../src/domain/overview/inbox.ts';
+import { sameText } from '../../src/domain/text.ts';
+import type { Engine } from '../../src/engine/engine.ts';
+import { PaymentStop } from '../../src/store/entities/order-audit.ts';
+import { insertInto } from '../../src/store/statement.ts';
+import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
+import { importsOn } from '../support/api/imports.ts';
+import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makeEngine } from '../support/engine/engine.ts';
+import type { MadeMapping } from '../support/rows/factory.ts';
+import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/rows/varied-month.ts';
+
+interface Entry {
+  readonly code: string;
+  readonly count: number;
+  readonly amount: string | null;
+}
+
+const brief = ({ code, count, amount }: Entry) => `${code} ${count} ${amount ?? ''}`.trim();
+const withDetails = (line: Entry & { readonly details: readonly Entry[] }) =>
+  [line, ...line.details].map(brief).join(' > ');
+
+describe('the inbox', () => {
+  let test: TestStore;
+  let engine: Engine;
+  let plane: ControlPlane;
+  let mappings: ReadonlyMap<string, MadeMapping>;
+  beforeEach(async () => {
+    test = await openTestStore();
+    ({ engine } = makeEngine(test.store));
+    plane = await startControlPlane({ engine });
+    mappings = await makeVariedMonth(test.store);
+  });
+  afterEach(async () => {
+    await plane.close();
+    await test.drop();
+  });
+
+  const get = async <Path extends string>(path: Path) => (await plane.ask('GET', path)).body;
+  const linesOf = async (month: string | null) =>
+    (await get('/inbox')).lines.filter((line) => line.month === month).map(withDetails);
+  const stop = (station: string) => {
+    const platformStationId = mappings.get(station)!.platformStationId!;
+    return test.store.change(
+      insertInto(PaymentStop, { platformStationId, reason: 'Heirs', stoppedBy: 'Lin' }),
+    );
+  };
+
+  it('INB-1 INB-2 each bill is in one line, and what else is known of it is a detail', async () => {
+    expect(await linesOf(MAY)).to.deep.equal([
+      'PAYMENTS_FAILED 1 14.00',
+      'BILLS_TO_PAY 2 70.00',
+      'NOT_VERIFIED 3 52.00 > BILLS_MISMATCHED 2 7.00 > VERIFICATIONS_LOST 1 16.00',
+      'UNQUALIFIED 1 18.00',
+      'MISSING_STATIONS 3 131.00 > PUSHES_WITH_EXCEPTIONS 2 71.00',
+    ]);
+    await expectTodayMatchesLists(get, MAY);
+  });
+
+  it('INB-1 the oldest line is first, and Today has the same lines in every month', async () => {
+    const { lines } = await get('/inbox');
+    expect([...new Set(lines.map(({ month }) => month))].filter(Boolean)).to.deep.equal([APRIL, MAY, JUNE]);
+    for (const month of [APRIL, JUNE])
+      expect((await get(`/today?month=${month}`)).inbox).to.deep.equal(lines);
+  });
+
+  it('INB-2 CON-6 a stop takes its bills out of "to pay", and a failed payment among them stays in sight', async () => {
+    expect((await get('/today')).toPay).to.include({ bills: 4, amount: '164.00' });
+    await stop('7/failed');
+    await stop('7/paid');
+    expect(await linesOf(null)).to.include(
+      'PAYMENT_STOPS 2 > PAYMENT_STOPPED 2 94.00 > BLOCKED_AFTER_FAILURE 1 80.00 > BLOCKED_AFTER_FAILURE 1 14.00',
+    );
+    expect((await linesOf(MAY)).join()).not.to.match(/FAIL|STOP/);
+    const { toPay, blocked } = await get('/today');
+    expect(toPay).to.include({ bills: 2, amount: '70.00' });
+    expect(blocked.reasons.map(({ obstacle, amount }) => `${obstacle} ${amount}`)).to.deep.equal([
+      'UNQUALIFIED 18.00',
+      'PRE_RENT_NOT_CHECKED 23.00',
+      'PAYMENT_STOPPED 94.00',
+    ]);
+    await expectTodayMatchesLists(get, MAY);
+  });
+
+  it('CON-6 the month is divided into the seven states and what is deducted', async () => {
+    const { states, deducted } = await get(`/today?month=${MAY}`);
+    expect(states.map(({ state, bills, amount }) => `${state} ${bills} ${amount}`)).to.deep.equal([
+      'NO_BILL 3 131.00',
+      'TO_CHECK 3 52.00',
+      'BLOCKED 2 41.00',
+      'NOT_DUE 0 0.00',
+      'TO_PAY 3 84.00',
+      'BEING_PAID 2 23.00',
+      'DONE 3 339.00',
+    ]);
+    expect(deducted).to.equal('8.00');
+  });
+
+  it('INB-1 a checked file waits until a later one replaces it, or it is imported', async () => {
+    const imports = importsOn(plane, engine);
+    const check = async () => (await imports.check('kind=stations', '电站编码,户主\nP-1,杨桂英')).id;
+    const waiting = async () =>
+      (await get('/inbox')).lines.filter(({ code }) => code === 'IMPORT_UNCONFIRMED').map(({ page }) => page);
+    await check();
+    const id = await check();
+    expect(await waiting()).to.deep.equal([`/imports/${id}`]);
+    await imports.start(id);
+    expect(await waiting()).to.deep.equal([]);
+  });
+});
+
+describe('the order and the owners of the inbox’s lines', () => {
+  const found = (code: string, fields: Partial<FoundCase> = {}): FoundCase => {
+    return { code, words: () => sameText(code), actor: 'CLERK', count: 1, to: '/', ...fields };
+  };
+  const arrange = (...cases: FoundCase[]) => arrangeInbox(cases, { name: 'Lin', roles: ['viewer', 'clerk'] });
+
+  it('INB-1 a month waits since its last day, and a case of unknown age is last', () => {
+    const lines = arrange(
+      found('unknown'),
+      found('June', { since: '2026-06-01T00:00:00.000Z' }),
+      found('none', { count: 0 }),
+      found('end of May', { month: MAY }),
+      found('middle of May', { since: '2026-05-15T00:00:00.000Z' }),
+    );
+    expect(lines.map(({ code }) => code)).to.deep.equal(['middle of May', 'end of May', 'June', 'unknown']);
+  });
+
+  it('INB-2 a detail joins the line of its month, and stands alone without one', () => {
+    const lines = arrange(
+      found('detail', { month: MAY, within: ['line'] }),
+      found('detail', { month: JUNE, within: ['line'] }),
+      found('line', { month: MAY }),
+      found('line', { month: JUNE, count: 0 }),
+    );
+    expect(lines.map(withDetails)).to.deep.equal(['line 1 > detail 1', 'detail 1']);
+  });
+
+  for (const [fields, isYours] of [
+    [{}, true],
+    [{ actor: 'OPERATOR' }, false],
+    [{ actor: 'PARTNER' }, false],
+    [{ people: ['LIN', 'Wang'] }, true],
+    [{ people: ['Wang'] }, false],
+    [{ except: ['lin'] }, false],
+  ] as const)
+    it(`INB-1 ${JSON.stringify(fields)} is ${isYours ? '' : 'not '}for the clerk Lin`, () => {
+      expect(arrange(found('case', fields))[0]).to.include({ isYours });
+    });
+
+  it('INB-1 each obstacle with an actor is a source, and details name sources that exist', () => {
+    const codes = SOURCES.map(({ code }) => code);
+    expect(new Set(codes).size).to.equal(codes.length);
+    expect(codes).to.include.members(OBSTACLE_CODES.filter((code) => OBSTACLES[code].actor !== 'NOBODY'));
+    expect(codes).to.include.members(SOURCES.flatMap(({ within = [] }) => within));
+  });
+});
