@@ -4,7 +4,7 @@ import { warnOfDisk } from '../../src/actions/messages/jobs/warn-of-disk.ts';
 import { diskSpaceOf } from '../../src/domain/disk-space.ts';
 import { listWaitingMessages } from '../../src/store/messages/messages.ts';
 import { addUser } from '../support/api/users.ts';
-import { signIn } from '../support/browser/console-world.ts';
+import { settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import { type Receiver, startReceiver } from '../support/servers/receivers.ts';
@@ -77,6 +77,31 @@ describe('a disk that fills up', function () {
     });
     freeBytes = ENOUGH;
     expect((await askControl(system.url, 'GET', '/disk')).body).to.deep.equal({ freeBytes, isLow: false });
+  });
+
+  it('INB-3 a closed warning stays closed for this user, until the free space has halved', async () => {
+    const context = await (await getBrowser()).newContext({ locale: 'zh-CN' });
+    const page = await context.newPage();
+    page.setDefaultTimeout(DEADLINE_MS);
+    const warning = page.getByText('服务器磁盘仅剩');
+    const visitAs = async (name: string) => {
+      await context.clearCookies();
+      await page.goto(`${system.url}/console/`);
+      const answers = ['disk', 'me'].map((path) => page.waitForResponse(`**/admin/api/v1/${path}`));
+      await signIn(page, name);
+      await Promise.all(answers);
+      await page.getByText('钱在哪里').waitFor();
+      await settle(page);
+      return warning.count();
+    };
+    for (const name of ['Lin', 'Wang']) await addUser(system.store, name, ['clerk']);
+    freeBytes = 2 * LOW;
+    expect(await visitAs('Lin')).to.equal(1);
+    await page.getByRole('button', { name: '关闭提示' }).click();
+    await warning.waitFor({ state: 'detached' });
+    expect([await visitAs('Lin'), await visitAs('Wang')]).to.deep.equal([0, 1]);
+    freeBytes = LOW;
+    expect(await visitAs('Lin')).to.equal(1);
   });
 
   it('RUN-51 a clerk sees the warning on Today, and later why the console does not work', async () => {

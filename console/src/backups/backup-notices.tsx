@@ -1,17 +1,17 @@
 /** Tells admins on Today how old the latest backup is, and asks them to save the generated key (BAK-6, BAK-7). */
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Flex } from 'antd';
+import { Flex } from 'antd';
 import { BACKUP_AGE_MAX_HOURS } from '../../../src/domain/backups/backup-status.ts';
 import { type BackupStatus, confirmKeySaved, showBackupStatusOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
+import { ClosableNotice } from '../parts/closable-notice.tsx';
+import { nowInShanghai } from '../shanghai-time.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 
 const REFRESH_MS = 30_000;
 const HOURS_SHOWN_MAX = 47;
-/** A path has no spaces at which a narrow screen could break it. */
-const STYLE = { overflowWrap: 'anywhere' } as const;
 
 export function BackupNotices() {
   const { data } = useQuery({
@@ -30,11 +30,10 @@ export function BackupNotices() {
 function UnsavedKey({ name, id, file }: NonNullable<BackupStatus['unsavedKey']>) {
   const { backups: words } = useTexts();
   return (
-    <Alert
+    <ClosableNotice
+      name="key"
+      cause={id}
       type="warning"
-      role="status"
-      showIcon
-      style={STYLE}
       title={
         <Flex gap={8} align="center" wrap>
           <div style={{ flex: '1 1 260px' }}>
@@ -65,12 +64,19 @@ function LatestBackup({ folder, kept, latest, failure, isOnSameDisk }: NonNullab
     return <span className="soft">{latest === null ? words.off : `${words.off} ${heading}`}</span>;
   const isFailing = failure !== null || hours >= BACKUP_AGE_MAX_HOURS;
   const unlessFailing = latest === null || isOnSameDisk ? 'warning' : 'success';
+  // While backups fail, the notice comes back each day.
+  const cause = [
+    folder,
+    isOnSameDisk,
+    latest === null,
+    failure,
+    isFailing && nowInShanghai().format('YYYY-MM-DD'),
+  ];
   return (
-    <Alert
+    <ClosableNotice
+      name="backups"
+      cause={cause.join()}
       type={isFailing ? 'error' : unlessFailing}
-      role="status"
-      showIcon
-      style={STYLE}
       title={
         <>
           <strong>{heading}</strong> {words.plan(folder, kept)}

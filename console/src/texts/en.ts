@@ -66,6 +66,7 @@ export const en: Texts = {
     failed: 'This could not be loaded',
     unavailable: 'Rooftally does not answer at the moment. Please try again soon.',
     retry: 'Try again',
+    close: 'Close the notice',
     traceId: (id) => `Quote ${id} if you report this`,
     notFound: 'There is no such page',
     notFoundHint: 'The link may have changed.',

@@ -68,6 +68,7 @@ export const zh = {
     failed: '读取失败',
     unavailable: 'Rooftally 暂时没有响应，请稍后重试。',
     retry: '重试',
+    close: '关闭提示',
     traceId: (id: string) => `报告问题时请附上编号 ${id}`,
     notFound: '没有这个页面',
     notFoundHint: '链接可能已经改变。',
