@@ -5,9 +5,8 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { countMonth } from '../../src/actions/overview/count-month.ts';
 import { addMonths } from '../../src/domain/month.ts';
-import { BILL_STATE_WORDS, BILL_STATES } from '../../src/domain/obstacles/bill-state.ts';
+import { BILL_STATE_WORDS, BILL_STATES, showsReason } from '../../src/domain/obstacles/bill-state.ts';
 import {
   OBSTACLE_CODES,
   OBSTACLES,
@@ -16,12 +15,15 @@ import {
 } from '../../src/domain/obstacles/obstacles.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import type { BodyOf } from '../support/api/answer-types.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
 import { makeCredential } from '../support/rows/factory.ts';
 import { ask, openSession, submitAll } from '../support/worlds/payments.ts';
-import { makeScene, PLANTS, type Scene } from './planted.ts';
+import { makeScene, PLANTS, type Plant, type Scene } from './planted.ts';
 
+type Today = BodyOf<'GET', '/today'>;
 type Planted = ObstacleCode | null;
+const plantOf = (code: Planted): Plant => (code === null ? {} : PLANTS[code]);
 const listOf = (code: Planted) => (code === null ? [] : [code]);
 const fieldsOf = (code: Planted) => ({ state: stateOf(code), obstacles: listOf(code) });
 const releasedReason = (code: Planted) => (code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code);
@@ -31,7 +33,7 @@ let partnerApi: PartnerApi;
 const get = <Path extends string>(path: Path) => office.get(path);
 
 /** By the file of the store that makes the reader's statement. */
-const AT_REST: Record<string, (scene: Scene, code: Planted) => Promise<void>> = {
+const AT_REST: Record<string, (scene: Scene & { before: Today }, code: Planted) => Promise<void>> = {
   async 'ledger/bills.ts'({ partnerOrgId, world }, code) {
     const path = `/partner-bills?partnerOrgId=${partnerOrgId}` as const;
     expect((await get(path)).items[0]).to.deep.include(fieldsOf(code));
@@ -59,8 +61,19 @@ const AT_REST: Record<string, (scene: Scene, code: Planted) => Promise<void>> = 
       obstacles: isTheirs ? [code] : [],
     });
   },
-  async 'overview/today.ts'({ store, month }, code) {
-    expect((await countMonth(store, month)).reasons.map(({ obstacle }) => obstacle)).to.include(code);
+  async 'overview/today.ts'({ month, before }, code) {
+    const today = await get(`/today?month=${month}`);
+    const { bills, reasons } = today.states.find(({ state }) => state === stateOf(code))!;
+    expect(bills).to.be.above(0);
+    if (showsReason(stateOf(code))) expect(reasons.map(({ obstacle }) => obstacle)).to.deep.equal([code]);
+    expect(Number(today.toPay.amount) - Number(before.toPay.amount)).to.equal(code === null ? 110 : 0);
+    expect(today.blocked.bills - before.blocked.bills).to.equal(stateOf(code) === 'BLOCKED' ? 1 : 0);
+    const entries = (await get('/inbox')).lines.flatMap((line) => [line, ...line.details]);
+    const isOpenWork = code !== null && OBSTACLES[code].actor !== 'NOBODY';
+    expect(entries.filter((entry) => entry.code === code)).to.have.length(isOpenWork ? 1 : 0);
+    expect(entries.some((entry) => entry.code === 'BILLS_TO_PAY' && entry.month === month)).to.equal(
+      code === null,
+    );
   },
   async 'payments/selection/payable-months.ts'({ partnerOrgId, month }, code) {
     expect((await get(`/partners/${partnerOrgId}/payable-months`)).months).to.deep.equal(
@@ -192,30 +205,24 @@ describe('obstacles: every reader gives the same answer', () => {
     ]);
   });
 
-  for (const [at, code] of [null, ...OBSTACLE_CODES].entries()) {
-    const {
-      pushed,
-      plant = async () => {},
-      arisesLater,
-    } = code === null ? ({ arisesLater: true } as const) : PLANTS[code];
-    const name = code ?? 'no obstacle';
-
-    it(`OBS-1 OBS-2 OBS-3 ${name}: lists, household, partner, Today, offset and selection agree`, async () => {
+  // These come first: with more stations, a request would no longer count all months itself.
+  for (const [at, code] of [null, ...OBSTACLE_CODES].entries())
+    it(`OBS-1 OBS-2 OBS-3 ${code ?? 'no obstacle'}: lists, household, partner, Today, offset and selection agree`, async () => {
       // Today adds up all partners, so each bill has a month of its own.
-      const scene = await makeScene(office, addMonths('2024-01', at), pushed);
-      await plant(scene);
+      const before = await get('/today');
+      const scene = await makeScene(office, addMonths('2024-01', at), plantOf(code).pushed);
+      await plantOf(code).plant?.(scene);
       for (const [file, read] of Object.entries(AT_REST))
-        await read(scene, code).catch((error) => {
+        await read({ ...scene, before }, code).catch((error) => {
           error.message = `${file}: ${error.message}`;
           throw error;
         });
     });
 
-    if (arisesLater)
-      for (const [file, read] of Object.entries(IN_AN_ORDER))
-        it(`OBS-1 OBS-4 ${name}, arising later: ${file}`, async () => {
-          const scene = await makeScene(office, '2026-06');
-          await read(scene, code, () => plant(scene));
-        });
-  }
+  for (const code of [null, ...OBSTACLE_CODES.filter((one) => PLANTS[one].arisesLater)])
+    for (const [file, read] of Object.entries(IN_AN_ORDER))
+      it(`OBS-1 OBS-4 ${code ?? 'no obstacle'}, arising later: ${file}`, async () => {
+        const scene = await makeScene(office, '2026-06');
+        await read(scene, code, async () => plantOf(code).plant?.(scene));
+      });
 });

@@ -123,6 +123,17 @@ describe('payment: bank files', () => {
     expect((await order.download('batchNo=1&again=true')).code).to.equal(200);
   });
 
+  it('OBS-4 the download warns of a card that was held, also after another has replaced it', async () => {
+    const order = await listOrder();
+    await office.post('Lin', `/bank-accounts/${company.payees[0]!.id}/hold`);
+    expect((await order.download()).code).to.equal('BILLS_BLOCKED');
+    await givePayees(office.world.store, [company.stations[0]!]);
+    const { code, bytes } = await order.download();
+    expect(code).to.equal('BILLS_BLOCKED');
+    expect(bytes.toString()).to.include('收款账户已更换');
+    expect((await order.download('batchNo=1&again=true')).code).to.equal(200);
+  });
+
   it('TRF-4 a template cannot bring its own account or amount, and belongs to a paying account', async () => {
     const { columns } = BANK_PRESETS.CCB;
     const constant = (at: number, text: string) => [
