@@ -179,6 +179,15 @@ describe('control: all months', () => {
     await countDueMonths(store);
     expect((await get('/today')).received.amount).to.equal('81.00');
     expect((await companyMonths())[0]).to.equal(`Hill company ${JUNE} 81.00 0.00`);
+
+    // Figures that release 0.3.0 has stored would show nothing to pay.
+    const current = withoutTimes(await get('/today'));
+    await store.change(
+      sql`UPDATE ${counts} SET ${counts.figures} = JSON_REMOVE(${counts.figures}, '$.reasons')`,
+    );
+    expect((await get('/today')).uncountedMonths).to.deep.equal([MAY, APRIL]);
+    await countDueMonths(store);
+    expect(withoutTimes(await get('/today'))).to.deep.equal(current);
   });
 
   it('CON-14 a month is counted again after a pause that grows with its size, and hourly if nothing changes', () => {

@@ -81,12 +81,12 @@ export async function withPayments<Row extends Summary>(db: Db, summaries: reado
 }
 
 /**
- * The payable bills that were blocked when the month was counted. Null unless Today shows stored figures, and the filter
+ * The payable bills that were blocked when the month, or each month, was counted. Null unless Today shows stored figures, and the filter
  * asks only for rare ones of these: a list would otherwise make the look-ups for the whole month.
  */
 export async function findCountedBlockedIds(
   db: Db,
-  month: string,
+  month: string | null,
   filter: Pick<PartnerBillFilter, 'state' | 'obstacle' | 'lacksAccount'>,
 ): Promise<readonly string[] | null> {
   const wanted: readonly (ObstacleCode | null)[] = filter.lacksAccount
@@ -94,8 +94,8 @@ export async function findCountedBlockedIds(
     : firstObstaclesOf(filter);
   if (wanted.includes(null)) return null;
   if ((await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX) return null;
-  const figures = (await listCountedMonths(db)).find((one) => one.month === month)?.figures;
-  if (figures === undefined) return null;
-  const { common } = blockedByLookUps(figures);
-  return wanted.some((code) => common.includes(code!)) ? null : (figures.rareBlockedIds ?? null);
+  const counted = (await listCountedMonths(db)).filter((one) => (month ?? one.month) === one.month);
+  const common = counted.flatMap(({ figures }) => blockedByLookUps(figures).common);
+  if (counted.length === 0 || wanted.some((code) => common.includes(code!))) return null;
+  return counted.flatMap(({ figures }) => figures.rareBlockedIds ?? []);
 }

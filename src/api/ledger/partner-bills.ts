@@ -56,7 +56,7 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
   filters: {
     ...partnerBillFilters,
     wait: filter.flag(
-      'False: in one month of a large company, blocked payable bills are searched only among those that Today has counted. Default: true.',
+      'False: in a large company, blocked payable bills are searched only among those that Today has counted. Default: true.',
     ),
   },
   item: namedSchema(
@@ -129,9 +129,8 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
     },
   },
   async read({ store }, given, page) {
-    const { wait, billYearMonth: month } = given;
     const payableIds =
-      wait === false && month !== null ? await findCountedBlockedIds(store, month, given) : null;
+      given.wait === false ? await findCountedBlockedIds(store, given.billYearMonth, given) : null;
     const { rows, next } = await listPartnerBills(
       store,
       { ...billFilter(given), payableIds },

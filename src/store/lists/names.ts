@@ -50,13 +50,6 @@ export function householdOf(
   return sql`COALESCE(${mapped.householdName}, ${ofStation}, ${pushed.householdName})`;
 }
 
-export function householdNameOf(
-  mapped: Columns<'householdName' | 'platformStationId'>,
-  pushed: Columns<'householdName'>,
-): Statement<{ readonly householdName: string | null }> {
-  return sql`${householdOf(mapped, pushed)} ${AS.textOrNull('householdName')}`;
-}
-
 export const itsHousehold = householdOf(mapping, account, station.householdName);
 /** The name that the partner has pushed, if it is neither our present name nor a former owner's (HIS-6). */
 export const itsPartnerHousehold = sql`CASE WHEN COALESCE(${account.householdName}, '') IN ('', ${itsHousehold}) THEN NULL

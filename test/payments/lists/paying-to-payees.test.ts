@@ -195,6 +195,9 @@ describe('payment: paying to payees', () => {
       await countDueMonths(store);
       await givePayees(store, [stations[1]!], { isWaiting: true });
       expect(await counts()).to.deep.equal([1, 2]);
+      const blocked = async (more: string) =>
+        (await get(`/partner-bills?partnerOrgId=${roofs.partnerOrgId}&state=BLOCKED${more}`)).items.length;
+      expect([await blocked('&wait=false'), await blocked('')], 'of all months').to.deep.equal([1, 2]);
       await replaceFirst();
       expect(await counts()).to.deep.equal([0, 1]);
     } finally {
