@@ -8,6 +8,7 @@ import { expect } from 'chai';
 import { addMonths } from '../../src/domain/month.ts';
 import { BILL_STATE_WORDS, BILL_STATES, showsReason } from '../../src/domain/obstacles/bill-state.ts';
 import {
+  isLookedUp,
   OBSTACLE_CODES,
   OBSTACLES,
   type ObstacleCode,
@@ -19,7 +20,7 @@ import type { BodyOf } from '../support/api/answer-types.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
 import { makeCredential } from '../support/rows/factory.ts';
 import { ask, openSession, submitAll } from '../support/worlds/payments.ts';
-import { makeScene, PLANTS, type Plant, type Scene } from './planted.ts';
+import { makeScene, PLANTS, type Plant, type Scene, stored } from './planted.ts';
 
 type Today = BodyOf<'GET', '/today'>;
 type Planted = ObstacleCode | null;
@@ -140,7 +141,7 @@ const IN_AN_ORDER: Record<
     await plant();
     const { code: answer, bytes } = await office.download(`${path}/bank-files?batchNo=1`);
     expect(answer !== 200).to.equal(code !== null && OBSTACLES[code].warnsDownload === true);
-    if (code !== null) expect(bytes.toString()).to.include(OBSTACLES[code].words.zh);
+    if (answer !== 200) expect(bytes.toString()).to.include(OBSTACLES[code!].words.zh);
     expect((await office.download(`${path}/bank-files?batchNo=1&again=true`)).code).to.equal(200);
   },
 };
@@ -187,7 +188,7 @@ describe('obstacles: every reader gives the same answer', () => {
   it('OBS-1 every obstacle is planted, and every statement that reads obstacles is asked', () => {
     expect(PLANTS).to.have.all.keys(OBSTACLE_CODES);
     expect(OBSTACLE_CODES.filter((code) => PLANTS[code].arisesLater)).to.deep.equal(
-      OBSTACLE_CODES.filter((code) => OBSTACLES[code].warnsDownload),
+      OBSTACLE_CODES.filter((code) => isLookedUp(code) && code !== 'MONTH_IN_OTHER_ORDER'),
     );
     expect(filesWith(/\/obstacles\/(look-ups|bill-obstacles)\.ts|obstaclesOfSnapshot/)).to.have.members(
       Object.keys({ ...AT_REST, ...IN_AN_ORDER }),
@@ -225,4 +226,13 @@ describe('obstacles: every reader gives the same answer', () => {
         const scene = await makeScene(office, '2026-06');
         await read(scene, code, async () => plantOf(code).plant?.(scene));
       });
+
+  // For example, our own bill is lowered, or the partner begins to pay by itself.
+  for (const code of OBSTACLE_CODES.filter((one) => OBSTACLES[one].when === 'status'))
+    it(`OBS-4 ${code}, arising after the list was made`, async () => {
+      const scene = await makeScene(office, '2026-06');
+      await IN_AN_ORDER['payments/lists/batches.ts']!(scene, code, () => stored(code).plant!(scene));
+      const { items } = await get(`/payment-orders?partnerOrgId=${scene.partnerOrgId}`);
+      expect((await get(`/payment-orders/${items[0]!.id}/bills`)).items[0]!.obstacles).to.deep.equal([code]);
+    });
 });

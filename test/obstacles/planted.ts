@@ -54,7 +54,7 @@ export interface Plant {
 }
 
 /** The tests of `project` prove when a bill gets these statuses. */
-const stored = (status: string): Plant => ({
+export const stored = (status: string): Plant => ({
   async plant({ store, partnerOrgId }) {
     for (const table of [PartnerBills, Differences, Snapshots])
       await store.change(

@@ -49,7 +49,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
     lackingAccount: sumOfBills(lacking.map(({ bills, payable }) => ({ bills, amount: payable }))),
     reasons: sumByReason(groups),
-    failedToPay: await readFailedPayments(db, month, 'TO_PAY'),
+    failedPayments: await readFailedPayments(db, month),
     withoutProposal: sumOfBills(groups.filter((group) => group.paymentStatus === 'NO_PROPOSAL').map(rentOf))
       .bills,
     ...(await readBillsToCheck(db, month)),

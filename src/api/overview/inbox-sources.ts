@@ -2,6 +2,7 @@
  * The sources of the inbox: each kind of case that waits for a person, with its words, who may act, and how it is read
  * (INB-1). Every view of Today reads all of them, so a source uses a month's counted figures or an index, never its bills.
  */
+
 import { listBankMonths } from '../../actions/bank/months.ts';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import type { WaitingOrder } from '../../actions/payments/orders/next-errand.ts';
@@ -9,16 +10,12 @@ import { MONTH_STATE_WORDS } from '../../domain/bank/bank-words.ts';
 import { WRITING_OUTCOMES } from '../../domain/imports/import.ts';
 import { IMPORT_KIND_WORDS } from '../../domain/imports/import-words.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
-import {
-  isLookedUp,
-  OBSTACLE_CODES,
-  OBSTACLES,
-  type ObstacleCode,
-} from '../../domain/obstacles/obstacles.ts';
+import { BILL_STATE_WORDS, showsReason } from '../../domain/obstacles/bill-state.ts';
+import { OBSTACLE_CODES, OBSTACLES, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import type { Case, Source } from '../../domain/overview/inbox.ts';
 import type { CountedMonth, MonthFigures } from '../../domain/overview/month-counts.ts';
-import { billsOfReason, partOf, sumByReason } from '../../domain/overview/month-states.ts';
-import { type Bills, billsLink, link, subtractBills } from '../../domain/overview/today.ts';
+import { billsOfReason, sumByReason } from '../../domain/overview/month-states.ts';
+import { type Bills, billsLink, link, subtractBills, sumOfBills } from '../../domain/overview/today.ts';
 import { isAmong } from '../../domain/payments/audit/approvers.ts';
 import { ORDER_ERRAND_WORDS, ORDER_ERRANDS } from '../../domain/payments/orders/order-step.ts';
 import { sameText, type Text } from '../../domain/text.ts';
@@ -84,8 +81,8 @@ export const SOURCES: readonly InboxSource[] = [
     code: 'PAYMENTS_FAILED',
     actor: 'CLERK',
     words: counted('bill', 'whose payment failed', '张账单付款失败'),
-    read: ofEachMonth(({ failedToPay }, month) =>
-      caseOf(failedToPay, billsLink(month, { state: 'TO_PAY', part: 'PAYMENT_FAILED' })),
+    read: ofEachMonth((figures, month) =>
+      caseOf(failedToPay(figures), billsLink(month, { state: 'TO_PAY', part: 'PAYMENT_FAILED' })),
     ),
   },
   {
@@ -94,7 +91,7 @@ export const SOURCES: readonly InboxSource[] = [
     words: counted('bill', 'to pay', '张账单待付款'),
     read: ofEachMonth((figures, month) =>
       caseOf(
-        subtractBills(billsOfReason(figures, null), figures.failedToPay),
+        subtractBills(billsOfReason(figures, null), failedToPay(figures)),
         billsLink(month, { state: 'TO_PAY', part: 'PAYABLE' }),
       ),
     ),
@@ -103,14 +100,19 @@ export const SOURCES: readonly InboxSource[] = [
   {
     code: 'BLOCKED_AFTER_FAILURE',
     actor: 'CLERK',
-    within: ['ACCOUNTS_HELD', ...Object.values(CAUSES), ...OBSTACLE_CODES.filter(isBlocking)],
     words: counted('blocked bill', 'whose payment failed', '张账单付款失败，且暂不能付'),
-    read: ofEachMonth((figures, month) =>
-      caseOf(
-        subtractBills(partOf(figures, 'PAYMENT_FAILED'), figures.failedToPay),
-        billsLink(month, { state: 'BLOCKED', part: 'PAYMENT_FAILED' }),
+    read: ({ months }) =>
+      months.flatMap(({ month, figures }) =>
+        figures.failedPayments.flatMap(({ obstacle, ...bills }) =>
+          obstacle === null
+            ? []
+            : {
+                ...caseOf(bills, billsLink(month, { obstacle, part: 'PAYMENT_FAILED' })),
+                month,
+                within: [obstacle],
+              },
+        ),
       ),
-    ),
   },
   {
     code: 'BILLS_MISMATCHED',
@@ -311,14 +313,17 @@ export const SOURCES: readonly InboxSource[] = [
 
 /** The bills whose first obstacle is this one, if a person can remove it. Bills in an order are in the order's line. */
 function sourceOfObstacle(obstacle: ObstacleCode): InboxSource[] {
-  const { actor, words, cure } = OBSTACLES[obstacle];
+  const { actor, state, words, cure } = OBSTACLES[obstacle];
   if (actor === 'NOBODY') return [];
   const cause = CAUSES[obstacle];
+  const { en, zh } = BILL_STATE_WORDS[state];
   return [
     {
       code: obstacle,
       actor,
-      words: counted('bill', `– ${words.en}`, `张账单：${words.zh}`),
+      words: showsReason(state)
+        ? counted('bill', `– ${words.en}`, `张账单：${words.zh}`)
+        : counted('bill', en.toLowerCase(), `张账单${zh}`),
       ...(cure?.page === undefined ? {} : { cure: { words: cure.words, page: cure.page } }),
       read:
         cause === undefined
@@ -332,9 +337,8 @@ function sourceOfObstacle(obstacle: ObstacleCode): InboxSource[] {
   ];
 }
 
-/** Whether the obstacle can block a payable bill, and has a source. */
-function isBlocking(obstacle: ObstacleCode): boolean {
-  return isLookedUp(obstacle) && OBSTACLES[obstacle].actor !== 'NOBODY';
+function failedToPay({ failedPayments }: MonthFigures): Bills {
+  return sumOfBills(failedPayments.filter((one) => one.obstacle === null));
 }
 
 function caseOfOrder({ id, orderNo, partnerName, amount, next, ...order }: WaitingOrder): Case {
@@ -342,7 +346,7 @@ function caseOfOrder({ id, orderNo, partnerName, amount, next, ...order }: Waiti
   const isResults = next.errand === 'RECORD_RESULTS';
   return {
     count: 1,
-    amount,
+    amount: order.listedAmount ?? amount,
     since: isoInstant(order.createTime),
     subject: subjectOf(orderNo, partnerName),
     people: next.people,

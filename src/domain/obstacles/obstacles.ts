@@ -33,13 +33,14 @@ export interface Cure {
   readonly tab?: 'months' | 'payees';
 }
 
+const STATUS = { when: 'status', warnsDownload: true } as const;
 const BLOCKS = { state: 'BLOCKED', actor: 'CLERK', warnsDownload: true } as const;
 const ACCOUNT = { ...BLOCKS, when: 'accounts', allowsOffset: true } as const;
 const REVIEW = { en: 'Review', zh: '去批准' };
 const CHANGE_OR_FREE = { en: 'Change or free', zh: '变更或解除止付' };
 
 const TABLE = {
-  PAID: { when: 'status', state: 'DONE', actor: 'NOBODY', words: { en: 'Paid', zh: '已付' } },
+  PAID: { ...STATUS, state: 'DONE', actor: 'NOBODY', words: { en: 'Paid', zh: '已付' } },
   LOCKED_BY_ORDER: {
     when: 'inOrder',
     state: 'BEING_PAID',
@@ -47,32 +48,32 @@ const TABLE = {
     words: { en: 'In another payment order', zh: '已在其他付款单中' },
   },
   SETTLED: {
-    when: 'status',
+    ...STATUS,
     state: 'DONE',
     actor: 'NOBODY',
     words: { en: 'Nothing to pay', zh: '无应付金额' },
   },
   NOT_APPLICABLE: {
-    when: 'status',
+    ...STATUS,
     state: 'DONE',
     actor: 'NOBODY',
     words: { en: 'The partner pays this itself', zh: '合作方自行付款' },
   },
   NOT_VERIFIED: {
-    when: 'status',
+    ...STATUS,
     state: 'TO_CHECK',
     actor: 'CLERK',
     words: { en: 'Not verified', zh: '未核对' },
     cure: { words: { en: 'Verify', zh: '去核对' } },
   },
   UNQUALIFIED: {
-    when: 'status',
+    ...STATUS,
     state: 'BLOCKED',
     actor: 'PARTNER',
     words: { en: 'Unqualified', zh: '核对不合格' },
   },
   NO_PROPOSAL: {
-    when: 'status',
+    ...STATUS,
     state: 'BLOCKED',
     actor: 'PARTNER',
     words: { en: 'The partner has proposed no amount', zh: '合作方未填写拟付租金' },
@@ -84,13 +85,13 @@ const TABLE = {
     words: { en: 'Waits for the check of its payable amount', zh: '等待计算可付金额' },
   },
   PRE_RENT_FAILED: {
-    when: 'status',
+    ...STATUS,
     state: 'BLOCKED',
     actor: 'CLERK',
     words: { en: 'Held for approval', zh: '待批准' },
     cure: { words: REVIEW },
   },
-  NOT_DUE: { when: 'status', state: 'NOT_DUE', actor: 'NOBODY', words: { en: 'Not due', zh: '未到付款期' } },
+  NOT_DUE: { ...STATUS, state: 'NOT_DUE', actor: 'NOBODY', words: { en: 'Not due', zh: '未到付款期' } },
   MONTH_IN_OTHER_ORDER: {
     when: 'inOrderOfOther',
     state: 'BLOCKED',

@@ -41,8 +41,8 @@ export interface MonthFigures {
   readonly withoutProposal: number;
   /** Each stored bill once, under its first obstacle. Figures of release 0.3.0 lack this, and are counted again. */
   readonly reasons: readonly BillsOfReason[];
-  /** The bills without an obstacle whose last payment failed. */
-  readonly failedToPay: Bills;
+  /** Those of them that are payable and in no order, and whose last payment failed. */
+  readonly failedPayments: readonly BillsOfReason[];
   /** The bills of `blockedByLookUps(figures).rare`. Only stored figures have them. */
   readonly rareBlockedIds?: readonly string[];
   /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */

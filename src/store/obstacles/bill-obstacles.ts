@@ -8,7 +8,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { isInOrder } from '../ledger/in-order-or-failed.ts';
 import { IS_TERM_IN_USE } from '../payments/selection/account-gaps.ts';
 import { alias, type Columns, type Statement, sql } from '../statement.ts';
-import { lookUpObstacles } from './look-ups.ts';
+import { columnsOf, lookUpObstacles } from './look-ups.ts';
 
 const bill = alias(PartnerBill, 'obstacle_bill');
 const account = alias(PartnerAccount, 'obstacle_account');
@@ -47,6 +47,15 @@ function lookUpForBill(of: ListedBill): Statement {
     STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
        ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
     WHERE ${bill.id} = ${of.id} AND ${mapping.platformStationId} IS NOT NULL), 'MONTH_NOT_MAPPED')`;
+}
+
+/** The obstacles of an order's bill, apart from its lock. The look-ups are made whatever its status, because the order still pays it. */
+export function obstaclesInOrder(
+  of: Columns<'partnerOrgId' | 'platformStationId' | 'billYearMonth' | 'partnerBillId'>,
+): Statement {
+  const status = sql`(SELECT ${bill.paymentStatus} FROM ${bill} FORCE INDEX (PRIMARY)
+    WHERE ${bill.id} = ${of.partnerBillId} AND ${bill.paymentStatus} NOT IN (${PAYABLE_STATUSES}))`;
+  return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of))}, ''))`;
 }
 
 /**

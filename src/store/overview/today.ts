@@ -3,9 +3,9 @@
  * amount. `domain/today.ts` combines them.
  */
 
-import type { ObstacleCode } from '../../domain/obstacles/obstacles.ts';
-import type { MonthFigures } from '../../domain/overview/month-counts.ts';
-import type { BillGroup, Bills, LockedOrFailed } from '../../domain/overview/today.ts';
+import { type ObstacleCode, readObstacles } from '../../domain/obstacles/obstacles.ts';
+import type { BillsOfReason, MonthFigures } from '../../domain/overview/month-counts.ts';
+import { type BillGroup, type Bills, type LockedOrFailed, sumOfBills } from '../../domain/overview/today.ts';
 import { Place, placesOf } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -143,20 +143,26 @@ export async function listBillIds(
 export async function readLockedOrFailed(db: Db, month: string): Promise<LockedOrFailed> {
   return {
     inPayment: await readInPayment(db, month),
-    paymentFailed: await readFailedPayments(db, month, 'ALL'),
+    paymentFailed: sumOfBills(await readFailedPayments(db, month)),
   };
 }
 
-export async function readFailedPayments(db: Db, month: string, which: 'ALL' | 'TO_PAY'): Promise<Bills> {
-  const { bills, amount } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
+/** By their first obstacle. */
+export async function readFailedPayments(db: Db, month: string): Promise<BillsOfReason[]> {
+  const rows = await db.many(
+    sql`SELECT SUBSTRING_INDEX(${obstaclesOfBill(monthBill, 'UP_TO_ORDER')}, ',', 1) ${AS.text('first')},
+               COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.text('amount')}
             FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure} FORCE INDEX (idx_payment_failure_month)
                     WHERE ${failure.billYearMonth} = ${month}) failed_bills
             STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${failedBills.partnerBillId}
-           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)}
-             AND ${which === 'ALL' ? sql`NOT ${isInOrder(monthBill.id)}` : hasFirstObstacle(monthBill, [null])}`,
+           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isInOrder(monthBill.id)}
+           GROUP BY 1 ORDER BY 1`,
   );
-  return { bills: Number(bills), amount: amount ?? '0.00' };
+  return rows.map(({ first, bills, amount }) => ({
+    obstacle: readObstacles(first)[0] ?? null,
+    bills: Number(bills),
+    amount,
+  }));
 }
 
 async function readInPayment(db: Db, month: string): Promise<Bills> {

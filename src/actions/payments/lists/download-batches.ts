@@ -90,7 +90,7 @@ async function warnOfWrongPayment(tx: Transaction, batches: readonly Batch[]): P
       tx,
       bills.map((bill) => bill.orderBillId),
     );
-    for (const { orderBillId, obstacles, platformStationNo } of bills) {
+    for (const { orderBillId, obstacles, platformStationNo } of bills.filter((bill) => !bill.isAnswered)) {
       const reasons = obstacles.filter((code) => OBSTACLES[code].warnsDownload);
       for (const reason of [...reasons, changes.get(orderBillId) ?? []].flat())
         stationsByReason.set(reason, (stationsByReason.get(reason) ?? new Set()).add(platformStationNo));

@@ -6,13 +6,18 @@ import type { Db } from '../../../store/db.ts';
 import { listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
 import { findConcernFigures } from '../../../store/payments/audit/concerns.ts';
 import { listBatches } from '../../../store/payments/lists/batches.ts';
+import { listCompaniesOfList, sumCompanies } from '../../../store/payments/lists/payment-list-lines.ts';
 import { findPaymentList } from '../../../store/payments/lists/sent-orders.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
 import { type ListedOrder, listOrders } from '../../../store/payments/session-and-order-lists.ts';
 
 export const WAITING_ORDERS_MAX = 100;
 
-export type WaitingOrder = ListedOrder & { readonly next: NextErrand };
+export type WaitingOrder = ListedOrder & {
+  readonly next: NextErrand;
+  /** The sum of its payment list. Bills that were left off are open work elsewhere. */
+  readonly listedAmount: string | null;
+};
 
 /** The newest orders that wait for a person. An approved order has its approved amount as `amount`. */
 export async function listWaitingOrders(db: Db): Promise<WaitingOrder[]> {
@@ -24,7 +29,12 @@ export async function listWaitingOrders(db: Db): Promise<WaitingOrder[]> {
   const waiting = [];
   for (const order of items) {
     const next = await findNextErrand(db, order);
-    if (next !== null) waiting.push({ ...order, amount: order.approvedAmount ?? order.amount, next });
+    if (next === null) continue;
+    const isListed = next.errand === 'DOWNLOAD_FILES' || next.errand === 'RECORD_RESULTS';
+    const listedAmount = isListed
+      ? sumCompanies(await listCompaniesOfList(db, order.publishedId!)).amount
+      : null;
+    waiting.push({ ...order, amount: order.approvedAmount ?? order.amount, next, listedAmount });
   }
   return waiting;
 }

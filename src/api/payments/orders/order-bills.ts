@@ -63,7 +63,7 @@ const orderBill = namedSchema(
     paidAmount: money,
     obstacles: z
       .array(obstacle)
-      .meta({ description: 'What has arisen for the bill while this order has it.' }),
+      .meta({ description: 'The obstacles that have arisen while this order has the bill.' }),
   }),
 );
 

@@ -1,4 +1,5 @@
 /** Statements on batches and their transfers (TRF-1 to TRF-6). Every write needs the row of the order. */
+
 import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import type { OpenTransfer } from '../../../domain/payments/lists/batch-rows.ts';
 import type { Db } from '../../db.ts';
@@ -7,7 +8,7 @@ import { OrderBill } from '../../entities/payment.ts';
 import { PaymentBatch, PaymentTransfer } from '../../entities/payment-batch.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
-import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
+import { obstaclesInOrder } from '../../obstacles/bill-obstacles.ts';
 import { openNumber } from '../../payees/account-numbers.ts';
 import type { SecretKey } from '../../secret-box.ts';
 import {
@@ -114,7 +115,7 @@ export async function listBillsOfBatch(db: Db, key: BatchKey) {
     sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo')},
                (SELECT COUNT(${report.bookedEventId}) FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
                  WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
-               ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill))} ${AS.text('obstacles')}
+               ${obstaclesInOrder(bill)} ${AS.text('obstacles')}
           FROM ${transfer} FORCE INDEX (PRIMARY)
           STRAIGHT_JOIN ${line} FORCE INDEX (idx_list_line_transfer) ON ${line.transferReference} = ${transfer.reference}
           STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId}

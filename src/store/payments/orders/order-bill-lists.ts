@@ -17,7 +17,7 @@ import {
   stationNamesWith,
 } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
-import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
+import { obstaclesInOrder } from '../../obstacles/bill-obstacles.ts';
 import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql, where } from '../../statement.ts';
 import { referenceOf } from '../lists/payment-list-lines.ts';
 import { paidFor } from '../results/payment-facts.ts';
@@ -57,7 +57,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgI
   (SELECT MAX(${payment.paidTime}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
       AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
-  ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill))} ${AS.text('obstacles')},
+  ${obstaclesInOrder(bill)} ${AS.text('obstacles')},
   ${paidFor(bill)} ${AS.text('paidAmount')}`;
 
 export interface OrderBillFilter {
