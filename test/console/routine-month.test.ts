@@ -105,7 +105,7 @@ describe('console: a routine month', function () {
       (await get('/today')).parts.some(({ code, bills }) => code === part && bills === 2);
     await waitFor('the comparison', hasBoth('NOT_VERIFIED'));
     await toToday();
-    await follow(/2 张账单：未核对/);
+    await follow(/2 张账单待核对/);
     await press(/2 张一致的账单/);
     await press('全部核对');
     await waitFor('the verification', hasBoth('PAYABLE'));

@@ -29,6 +29,7 @@ const listOf = (code: Planted) => (code === null ? [] : [code]);
 const fieldsOf = (code: Planted) => ({ state: stateOf(code), obstacles: listOf(code) });
 const releasedReason = (code: Planted) => (code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code);
 
+let scenes = 0;
 let office: Treasury;
 let partnerApi: PartnerApi;
 const get = <Path extends string>(path: Path) => office.get(path);
@@ -128,6 +129,11 @@ const IN_AN_ORDER: Record<
     expect((await get(`${path}/bills`)).items[0]!.obstacles).to.deep.equal(listOf(code));
     const [listed] = (await get(`/partner-bills?partnerOrgId=${scene.partnerOrgId}`)).items;
     expect(listed).to.deep.include({ state: 'BEING_PAID', obstacles: ['LOCKED_BY_ORDER', ...listOf(code)] });
+    const { inbox } = await get(`/today?month=${scene.month}`);
+    const urgent = inbox.filter((line) => line.code === 'BLOCKED_IN_ORDER' && line.month === scene.month);
+    expect(urgent.map(({ amount }) => amount)).to.deep.equal(code === null ? [] : ['110.00']);
+    for (const { page } of urgent)
+      expect((await get(`/partner-bills?${page.split('?')[1]}`)).items).to.deep.equal([listed]);
   },
   async 'payments/lists/payment-list-lines.ts'(scene, code, plant) {
     const { makeList } = await approveOrder(scene);
@@ -223,7 +229,7 @@ describe('obstacles: every reader gives the same answer', () => {
   for (const code of [null, ...OBSTACLE_CODES.filter((one) => PLANTS[one].arisesLater)])
     for (const [file, read] of Object.entries(IN_AN_ORDER))
       it(`OBS-1 OBS-4 ${code ?? 'no obstacle'}, arising later: ${file}`, async () => {
-        const scene = await makeScene(office, '2026-06');
+        const scene = await makeScene(office, addMonths('2020-01', scenes++));
         await read(scene, code, async () => plantOf(code).plant?.(scene));
       });
 

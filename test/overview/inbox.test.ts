@@ -1,4 +1,5 @@
 /** The inbox and Today's states, on a month with bills in every state. */
+
 import { expect } from 'chai';
 import { SOURCES } from '../../src/api/overview/inbox-sources.ts';
 import { OBSTACLE_CODES, OBSTACLES } from '../../src/domain/obstacles/obstacles.ts';
@@ -6,11 +7,12 @@ import { arrangeInbox, type FoundCase } from '../../src/domain/overview/inbox.ts
 import { sameText } from '../../src/domain/text.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { PaymentStop } from '../../src/store/entities/order-audit.ts';
-import { insertInto } from '../../src/store/statement.ts';
+import { insertInto, sql } from '../../src/store/statement.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { expectTodayMatchesLists } from '../support/checks/today.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { Differences } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import type { MadeMapping } from '../support/rows/factory.ts';
 import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/rows/varied-month.ts';
@@ -60,6 +62,17 @@ describe('the inbox', () => {
       'MISSING_STATIONS 3 131.00 > PUSHES_WITH_EXCEPTIONS 2 71.00',
     ]);
     await expectTodayMatchesLists(get, MAY);
+  });
+
+  it('INB-2 a differing bill that has its verdict is no detail of the bills to verify', async () => {
+    const { store } = test;
+    const judge = (verdict: string) =>
+      store.change(
+        sql`UPDATE ${Differences} SET ${Differences.partnerQueryStatus} = ${verdict} WHERE ${Differences.diffRent} = 3`,
+      );
+    await judge('VERIFIED');
+    expect((await linesOf(MAY)).join()).to.include('BILLS_MISMATCHED 1 4.00');
+    await judge('NOT_VERIFIED');
   });
 
   it('INB-1 the oldest line is first, and Today has the same lines in every month', async () => {

@@ -205,7 +205,7 @@ export function BillsPage() {
                 {takesVerdict(bill) ? (
                   <VerdictButton
                     bills={[bill]}
-                    label={verifying.one}
+                    label={bill.state === 'TO_CHECK' ? verifying.one : verifying.again}
                     button={{ type: 'link', size: 'small' }}
                   />
                 ) : null}

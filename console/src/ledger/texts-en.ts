@@ -74,6 +74,7 @@ export const bills: typeof zh.bills = {
 
 export const verifying: typeof zh.verifying = {
   one: 'Verify',
+  again: 'Verify again',
   matching: (count) => `Verify the ${count} that ${count === '1' ? 'matches' : 'match'}…`,
   counting: 'Counting the bills that wait for a verdict.',
   allMatching: 'Verify those that match…',

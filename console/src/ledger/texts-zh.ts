@@ -69,6 +69,7 @@ export const bills = {
 
 export const verifying = {
   one: '核对',
+  again: '重新核对',
   matching: (count: string) => `核对 ${count} 张一致的账单…`,
   counting: '正在统计等待核对的账单。',
   allMatching: '核对一致的账单…',

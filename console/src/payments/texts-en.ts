@@ -26,7 +26,6 @@ export const orders: typeof zh.orders = {
   reversed: 'Reversed',
   returned: 'The payment came back',
   step: 'Step',
-  waits: 'To be paid',
   leftOrder: 'Left the order',
   notAllPaid: 'Not all paid',
   paidShares: { NOTHING: 'Nothing paid', PART: 'Paid in part', ALL: 'Paid in full' },

@@ -23,7 +23,6 @@ export const orders = {
   reversed: '已冲销',
   returned: '已退票',
   step: '环节',
-  waits: '待付款',
   leftOrder: '已移出付款单',
   notAllPaid: '未全部付清',
   paidShares: { NOTHING: '未付', PART: '部分已付', ALL: '全部付清' },

@@ -62,7 +62,6 @@ const billCount = (count: string) => counted(count, 'bill');
 
 export const mappingForms: typeof zh.mappingForms = {
   stationNo: 'Partner’s station number',
-  stationNoHint: 'Exactly as `partnerStationNo` in the pushes',
   stationId: 'Partner’s station id',
   stationIdHint: 'Optional',
   platformStation: 'Platform station',

@@ -56,7 +56,6 @@ export const ownStations = {
 
 export const mappingForms = {
   stationNo: '合作方站号',
-  stationNoHint: '与报送中的 partnerStationNo 完全一致',
   stationId: '合作方电站编号',
   stationIdHint: '可不填',
   platformStation: '我方电站',

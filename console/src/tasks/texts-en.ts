@@ -94,5 +94,4 @@ export const taskActions: typeof zh.taskActions = {
   retriesAt: (time) => `Retried at ${time}`,
   attempts: (count, max) => `${count} of ${max} attempts`,
   oneTask: (code) => `Task ${code}`,
-  allTasks: 'Show all tasks',
 };

@@ -92,5 +92,4 @@ export const taskActions = {
   retriesAt: (time: string) => `${time}自动重试`,
   attempts: (count: number, max: number) => `已尝试 ${count} 次，最多 ${max} 次`,
   oneTask: (code: string) => `任务 ${code}`,
-  allTasks: '显示全部任务',
 };

@@ -3,7 +3,6 @@
 import {
   DIFFERENCE_STATUS_WORDS,
   LOCK_STATUS_WORDS,
-  RECEIVED_PART_WORDS,
   RELEASE_REASON_WORDS,
   VERIFICATION_WORDS,
 } from '../../../src/domain/ledger/bill-words.ts';
@@ -88,6 +87,5 @@ export function codeWords(language: Language) {
     obstacles: wordsIn(language, OBSTACLE_WORDS),
     paymentBases: wordsIn(language, PAYMENT_BASIS_WORDS),
     paymentCycles: wordsIn(language, PAYMENT_CYCLE_WORDS),
-    parts: wordsIn(language, RECEIVED_PART_WORDS),
   };
 }

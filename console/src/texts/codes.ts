@@ -6,7 +6,6 @@ import type {
   Actor as ApiActor,
   DifferenceStatus as ApiDifferenceStatus,
   LockStatus as ApiLockStatus,
-  PaymentStatus as ApiPaymentStatus,
   PushState as ApiPushState,
   Verification as ApiVerification,
   BulkAction,
@@ -19,7 +18,6 @@ import type {
   PaymentSession,
   PaymentSessionDetail,
   PushRow,
-  Today,
 } from '../api/client.ts';
 
 export type { ReasonAgainstPayment } from '../api/client.ts';
@@ -31,7 +29,6 @@ export type DifferenceStatus = ApiDifferenceStatus;
 export type LockStatus = ApiLockStatus;
 export type OrderState = PaymentOrderDetail['orderState'];
 export type OrderStatus = PaymentOrderDetail['orderStatus'];
-export type PaymentStatus = ApiPaymentStatus;
 export type PushState = ApiPushState;
 export type SessionStatus = PaymentSession['status'];
 export type TaskStatus = ListedTask['status'];
@@ -39,10 +36,6 @@ export type Verification = ApiVerification;
 /** The state of one month of a station. Each code has a sentence. */
 export type OutcomeCode = MonthOutcome['code'];
 export type Place = PushRow['place'];
-/** The parts by which the list of bills can be filtered. */
-export type BillPart = Exclude<ReceivedPart, 'PROCESSING'>;
-/** A part of a month's received amount, such as PAYABLE or PAID. */
-export type ReceivedPart = Today['parts'][number]['code'];
 export type FirstStepCode = FirstSteps['steps'][number]['code'];
 export type BulkActionKind = BulkAction['kind'];
 export type BulkActionState = BulkAction['state'];

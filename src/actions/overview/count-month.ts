@@ -48,7 +48,11 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
     lackingAccount: sumOfBills(lacking.map(({ bills, payable }) => ({ bills, amount: payable }))),
-    reasons: sumByReason(groups),
+    reasons: sumByReason(groups, 0),
+    arisenInOrders: sumByReason(
+      groups.filter(({ obstacles }) => obstacles.startsWith('LOCKED_BY_ORDER,')),
+      1,
+    ),
     failedPayments: await readFailedPayments(db, month),
     withoutProposal: sumOfBills(groups.filter((group) => group.paymentStatus === 'NO_PROPOSAL').map(rentOf))
       .bills,
@@ -59,10 +63,11 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
 
 const rentOf = ({ bills, rent }: BillGroup): Bills => ({ bills, amount: rent });
 
-function sumByReason(groups: readonly ObstacleGroup[]): BillsOfReason[] {
-  const byFirst = Map.groupBy(groups, (group) => readObstacles(group.obstacles)[0] ?? null);
+/** @param position of the obstacle that counts, among those of a bill */
+function sumByReason(groups: readonly ObstacleGroup[], position: number): BillsOfReason[] {
+  const byObstacle = Map.groupBy(groups, (group) => readObstacles(group.obstacles)[position] ?? null);
   return [null, ...OBSTACLE_CODES].flatMap((obstacle) => {
-    const some = byFirst.get(obstacle) ?? [];
+    const some = byObstacle.get(obstacle) ?? [];
     const amounts = some.map(({ bills, paid, rest }) => ({
       bills,
       amount: obstacle === 'PAID' ? paid : rest,

@@ -92,7 +92,7 @@ export async function findCountedBlockedIds(
   const wanted: readonly (ObstacleCode | null)[] = filter.lacksAccount
     ? ACCOUNT_GAPS
     : firstObstaclesOf(filter);
-  if (wanted.includes(null)) return null;
+  if (wanted.includes(null) || filter.state === 'BEING_PAID') return null;
   if ((await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX) return null;
   const counted = (await listCountedMonths(db)).filter((one) => (month ?? one.month) === one.month);
   const common = counted.flatMap(({ figures }) => blockedByLookUps(figures).common);

@@ -45,7 +45,10 @@ export const partnerBillFilters = {
   ),
   lacksAccount: filter.flag('True: only bills that have an `accountGap`.'),
   state: filter.oneOf(BILL_STATES, 'Only bills in this state. For NO_BILL, see GET /missing-stations.'),
-  obstacle: filter.oneOf(OBSTACLE_CODES, 'Only bills whose first obstacle is this one.'),
+  obstacle: filter.oneOf(
+    OBSTACLE_CODES,
+    'Only bills whose first obstacle is this one; with BEING_PAID, the first after the lock.',
+  ),
 };
 
 type GivenMonths = Readonly<Record<'billYearMonth' | 'monthFrom' | 'monthTo', string | null>>;

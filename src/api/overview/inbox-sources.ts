@@ -78,6 +78,16 @@ export const SOURCES: readonly InboxSource[] = [
     },
   },
   {
+    code: 'BLOCKED_IN_ORDER',
+    actor: 'CLERK',
+    words: counted('bill', 'in an order must not be paid now', '张账单已在付款单中，但现在不应付款'),
+    read: ofEachReason('arisenInOrders', (obstacle, month) =>
+      OBSTACLES[obstacle].warnsDownload
+        ? { subject: OBSTACLES[obstacle].words, to: billsLink(month, { state: 'BEING_PAID', obstacle }) }
+        : null,
+    ),
+  },
+  {
     code: 'PAYMENTS_FAILED',
     actor: 'CLERK',
     words: counted('bill', 'whose payment failed', '张账单付款失败'),
@@ -92,7 +102,7 @@ export const SOURCES: readonly InboxSource[] = [
     read: ofEachMonth((figures, month) =>
       caseOf(
         subtractBills(billsOfReason(figures, null), failedToPay(figures)),
-        billsLink(month, { state: 'TO_PAY', part: 'PAYABLE' }),
+        billsLink(month, { state: 'TO_PAY', ...(failedToPay(figures).bills > 0 && { part: 'PAYABLE' }) }),
       ),
     ),
   },
@@ -101,18 +111,10 @@ export const SOURCES: readonly InboxSource[] = [
     code: 'BLOCKED_AFTER_FAILURE',
     actor: 'CLERK',
     words: counted('blocked bill', 'whose payment failed', '张账单付款失败，且暂不能付'),
-    read: ({ months }) =>
-      months.flatMap(({ month, figures }) =>
-        figures.failedPayments.flatMap(({ obstacle, ...bills }) =>
-          obstacle === null
-            ? []
-            : {
-                ...caseOf(bills, billsLink(month, { obstacle, part: 'PAYMENT_FAILED' })),
-                month,
-                within: [obstacle],
-              },
-        ),
-      ),
+    read: ofEachReason('failedPayments', (obstacle, month) => ({
+      within: [obstacle],
+      to: billsLink(month, { obstacle, part: 'PAYMENT_FAILED' }),
+    })),
   },
   {
     code: 'BILLS_MISMATCHED',
@@ -123,8 +125,8 @@ export const SOURCES: readonly InboxSource[] = [
       const has = (obstacle: ObstacleCode) => billsOfReason(figures, obstacle).bills > 0;
       // The bills of a partner that pays by itself get no verdict, so their differences wait only in the latest month.
       const isOpen = has('NOT_VERIFIED') || (has('NOT_APPLICABLE') && month === defaultMonth);
-      const to = link('differences', { billYearMonth: month, status: 'MISMATCHED' });
-      return isOpen ? caseOf(figures.mismatched, to) : [];
+      const to = billsLink(month, { comparison: 'MISMATCHED', verification: 'NOT_VERIFIED' });
+      return isOpen ? caseOf(figures.mismatchedToCheck, to) : [];
     }),
   },
   {
@@ -150,14 +152,21 @@ export const SOURCES: readonly InboxSource[] = [
   },
   {
     code: 'PUSHES_WITH_EXCEPTIONS',
-    actor: 'PARTNER',
+    // The push's page says for each row who must mend it.
+    actor: 'CLERK',
     within: ['MISSING_STATIONS'],
     words: counted('push', 'with bills that did not get through', '次报送中有账单没有通过', 'pushes'),
-    read: ofEachMonth(({ pushesWithExceptions: count, failed: { amount } }, month) => ({
-      count,
-      amount,
-      to: link('pushes', { month, needsAttention: 'true' }),
-    })),
+    read({ months }) {
+      // A push counts in all its months. Its failed rows say which is meant, unless their month could not be read.
+      const all = months.filter(({ figures }) => figures.pushesWithExceptions > 0);
+      const meant = all.filter(({ figures }) => figures.failed.bills > 0);
+      return (meant.length > 0 ? meant : all.slice(0, 1)).map(({ month, figures }) => ({
+        month,
+        count: figures.pushesWithExceptions,
+        amount: figures.failed.amount,
+        to: link('pushes', { month, needsAttention: 'true' }),
+      }));
+    },
   },
   ...ORDER_ERRANDS.map((errand): InboxSource => {
     const { en, zh } = ORDER_ERRAND_WORDS[errand];
@@ -363,6 +372,20 @@ function ofEachMonth(read: (figures: MonthFigures, month: string, known: Known) 
   return (known: Known): Case[] =>
     known.months.flatMap(({ figures, month }) =>
       [read(figures, month, known)].flat().map((one) => ({ ...one, month })),
+    );
+}
+
+/** A case for each month and obstacle of these figures, unless `describe` gives null. */
+function ofEachReason(
+  name: 'failedPayments' | 'arisenInOrders',
+  describe: (obstacle: ObstacleCode, month: string) => Omit<Case, 'count'> | null,
+) {
+  return ({ months }: Known): Case[] =>
+    months.flatMap(({ month, figures }) =>
+      figures[name].flatMap(({ obstacle, bills: count, amount }) => {
+        const described = obstacle && describe(obstacle, month);
+        return described ? { ...described, month, count, amount } : [];
+      }),
     );
 }
 

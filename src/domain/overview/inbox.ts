@@ -49,7 +49,10 @@ export function arrangeInbox(found: readonly FoundCase[], reader: Reader) {
     .sort(([one], [other]) => startOf(one).localeCompare(startOf(other)))
     .map(([line, all]) => ({
       ...entryOf(line, reader),
-      details: all.filter((one) => one !== line).map((one) => entryOf(one, reader)),
+      // Nobody may act on a detail who may not act on its cause.
+      details: all
+        .filter((one) => one !== line)
+        .map((one) => entryOf({ except: line.except ?? [], ...one }, reader)),
     }));
 }
 

@@ -43,10 +43,14 @@ export interface MonthFigures {
   readonly reasons: readonly BillsOfReason[];
   /** Those of them that are payable and in no order, and whose last payment failed. */
   readonly failedPayments: readonly BillsOfReason[];
+  /** The bills in an order that have another obstacle too, by the first such. */
+  readonly arisenInOrders: readonly BillsOfReason[];
   /** The bills of `blockedByLookUps(figures).rare`. Only stored figures have them. */
   readonly rareBlockedIds?: readonly string[];
   /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
   readonly mismatched: Bills;
+  /** Those of them without a verdict. */
+  readonly mismatchedToCheck: Bills;
   /** Unpaid bills that were pushed again after they had been verified. */
   readonly pushedAgain: Bills;
   /** The key is the partner's id. A partner without any figure is left out. */

@@ -13,7 +13,7 @@ import { BILL_DETAILS, type PreviousValues } from '../../domain/ledger/push-chan
 import { type ComparisonFilter, statusesOf } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import type { BillState } from '../../domain/obstacles/bill-state.ts';
-import { firstObstaclesOf, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
+import type { ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import { type BillPart, billsOfPart } from '../../domain/overview/today.ts';
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
@@ -30,7 +30,7 @@ import {
   mappedStationId,
   notesOf,
 } from '../lists/names.ts';
-import { hasFirstObstacle, lacksAccount, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
+import { isInState, lacksAccount, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import {
   AS,
   alias,
@@ -248,7 +248,7 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
     filter.lacksAccount === true ? lacksAccount(partnerBill) : null,
-    filter.state || filter.obstacle ? hasFirstObstacle(partnerBill, firstObstaclesOf(filter)) : null,
+    filter.state || filter.obstacle ? isInState(partnerBill, filter) : null,
   ];
 }
 

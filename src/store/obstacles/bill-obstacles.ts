@@ -1,7 +1,7 @@
 /** All obstacles of a bill, as one SQL expression that `readObstacles` reads, and the filters by them (OBS-1). */
 
 import { PAYABLE_STATUSES, PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
-import { isLookedUp, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
+import { firstObstaclesOf, isLookedUp, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import { ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -17,7 +17,7 @@ const mapping = alias(StationMappingTable, 'obstacle_mapping');
 /** The lists' index has these columns, so the rows of bills that are not payable stay unread. */
 type ListedBill = Columns<'id' | 'paymentStatus'>;
 
-/** `ALL`: also what has arisen for a bill since an order has locked it. Sums and filters need not look that up. */
+/** `ALL`: also what has arisen for a bill since an order has locked it. A search need not look that up. */
 export type Extent = 'ALL' | 'UP_TO_ORDER';
 
 /** Puts the three kinds of conditions together. Most stored bills are paid, and need no look-up at all. */
@@ -56,6 +56,14 @@ export function obstaclesInOrder(
   const status = sql`(SELECT ${bill.paymentStatus} FROM ${bill} FORCE INDEX (PRIMARY)
     WHERE ${bill.id} = ${of.partnerBillId} AND ${bill.paymentStatus} NOT IN (${PAYABLE_STATUSES}))`;
   return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of))}, ''))`;
+}
+
+/** The filters `state` and `obstacle`. Together with BEING_PAID, `obstacle` is the first one after the order's lock. */
+export function isInState(of: ListedBill, filter: Parameters<typeof firstObstaclesOf>[0]): Statement {
+  const wanted = firstObstaclesOf(filter);
+  if (wanted.length > 0 || filter.state !== 'BEING_PAID') return hasFirstObstacle(of, wanted);
+  return sql`(${hasFirstObstacle(of, ['LOCKED_BY_ORDER'])}
+    AND SUBSTRING_INDEX(${obstaclesOfBill(of, 'ALL')}, ',', 2) = ${`LOCKED_BY_ORDER,${filter.obstacle}`})`;
 }
 
 /**

@@ -115,7 +115,7 @@ export async function listBillGroups(
 ): Promise<ObstacleGroup[]> {
   const rows = await db.many(
     sql`SELECT ${pick(monthBill, 'partnerOrgId', 'paymentStatus')},
-               ${by === 'STATUS' ? '' : obstaclesOfBill(monthBill, 'UP_TO_ORDER')} ${AS.text('obstacles')},
+               ${by === 'STATUS' ? '' : obstaclesOfBill(monthBill, 'ALL')} ${AS.text('obstacles')},
                COUNT(*) ${AS.text('bills')}, SUM(${BILLED}) ${AS.text('rent')},
                SUM(GREATEST(0, ${monthBill.paidAmount} - ${BILLED})) ${AS.text('paidBeyondRent')},
                SUM(GREATEST(0, ${payableValueOf(monthBill)} - ${monthBill.paidAmount})) ${AS.text('rest')},
@@ -230,9 +230,12 @@ export async function readUnfinishedBills(
 export async function readBillsToCheck(
   db: Db,
   month: string,
-): Promise<Pick<MonthFigures, 'mismatched' | 'pushedAgain'>> {
+): Promise<Pick<MonthFigures, 'mismatched' | 'mismatchedToCheck' | 'pushedAgain'>> {
+  const isToCheck = sql`${difference.partnerQueryStatus} = 'NOT_VERIFIED'`;
   const mismatched = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')}
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')},
+               SUM(${isToCheck}) ${AS.textOrNull('toCheck')},
+               SUM(IF(${isToCheck}, ${difference.rentDifference}, NULL)) ${AS.textOrNull('amountToCheck')}
             FROM ${difference} FORCE INDEX (idx_difference_list)
            WHERE ${difference.shareMonth} = ${month} AND ${difference.status} = 'MISMATCHED'`,
   );
@@ -245,5 +248,6 @@ export async function readBillsToCheck(
   return {
     pushedAgain: { bills: Number(pushedAgain.bills), amount: pushedAgain.amount ?? '0.00' },
     mismatched: { bills: Number(mismatched.bills), amount: mismatched.amount ?? '0.00' },
+    mismatchedToCheck: { bills: Number(mismatched.toCheck), amount: mismatched.amountToCheck ?? '0.00' },
   };
 }

@@ -142,6 +142,7 @@ async function makeStation(store: Store, station: string, bills: readonly Bill[]
       project_company_id: 1,
       status: diff === 0 ? 'MATCHED' : 'MISMATCHED',
       diff_rent: diff,
+      partner_query_status: figures.partner_query_status,
     });
     if (lock !== undefined) await makeBillLock(store, where, { lock_status: lock, partner_bill_id: billId });
     for (const [at, result] of results.entries())

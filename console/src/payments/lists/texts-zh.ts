@@ -54,7 +54,7 @@ export const batches = {
   needsOther: '须由其他人移出账单',
   download: '下载银行文件',
   downloadAll: '下载全部（ZIP）',
-  blockedTitle: '文件中有现已暂不能付的账单',
+  blockedTitle: '文件中有账单现在不应付款',
   againTitle: '可能重复付款',
   again: '仍要下载',
   hasResults: '已有账单录入了结果或已移出。银行文件仍包含全部原有转账，提交过的文件请勿再次提交银行。',

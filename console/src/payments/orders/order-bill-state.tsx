@@ -26,7 +26,7 @@ export function OrderBillState({ bill }: { bill: PaymentOrderBill }) {
 }
 
 function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string | null] | null {
-  const { orders: words, releaseReason } = useTexts();
+  const { orders: words, releaseReason, billStates } = useTexts();
   const formats = useFormats();
   const { paymentResult, paidTime, lockStatus, releaseReason: why, failureReason } = bill;
   if (paymentResult === 'PAID') {
@@ -38,5 +38,9 @@ function useStateOf(bill: PaymentOrderBill): [Tone, name: string, detail: string
   if (paymentResult === 'FAILED') return ['bad', wasPaid ? words.returned : words.failed, failureReason];
   if (wasPaid) return ['neutral', words.reversed, null];
   if (lockStatus === null) return null;
-  return ['neutral', lockStatus === 'RELEASED' ? words.leftOrder : words.waits, why && releaseReason(why)];
+  return [
+    'neutral',
+    lockStatus === 'RELEASED' ? words.leftOrder : billStates.BEING_PAID,
+    why && releaseReason(why),
+  ];
 }
