@@ -629,6 +629,7 @@ describe('control: filters', () => {
       const mismatched = { status: 'MISMATCHED', diff_rent: -3 } satisfies Columns<typeof Differences>;
       const none = {
         mismatched: { bills: 0, amount: '0.00' },
+        mismatchedToCheck: { bills: 0, amount: '0.00' },
         pushedAgain: { bills: 0, amount: '0.00' },
         incompleteMappings: 0,
         failedSubmits: 0,

@@ -45,7 +45,7 @@ import {
 import { bookedCompanyIdOf } from '../stations/periods.ts';
 import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
 import { DIFFERENCE_AMOUNTS, hasComparison, joinBillOf } from './difference-of-bill.ts';
-import { holderColumns, joinHolder } from './holders.ts';
+import { holderColumns, holderHas, joinHolder } from './holders.ts';
 import { hasFailedPayment, isInOrder } from './in-order-or-failed.ts';
 import { verdictMarkColumns } from './verdict-marks.ts';
 import { STATE_HASH } from './verifications.ts';
@@ -160,7 +160,7 @@ export const PARTNER_BILLS = {
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)}, ${verdictMarkColumns(partnerBill)},
            ${DETAILS}, ${companyColumnsIn(partnerBill.billYearMonth)},
            ${mappedStationColumn}, ${stationNamesIn(partnerBill.billYearMonth)}, ${noteOfPartnerBill.columns}, ${holderColumns},
-           ${obstaclesOfBill(partnerBill, 'ALL')} ${AS.text('obstacles')},
+           ${obstaclesOfBill(partnerBill, 'ALL', { inOrder: holderHas(partnerBill.id) })} ${AS.text('obstacles')},
            (${partnerBill.currentPayable} > 0 AND ${hasFailedPayment(partnerBill.id)}) ${AS.numeric('paymentFailed')}
       FROM ${partnerBill}
       STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (PRIMARY) ON ${partnerAccount.id} = ${partnerBill.customerAccountId}

@@ -44,6 +44,9 @@ export function joinHolder(platformStationId: Statement, month: Statement): Stat
     LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}`;
 }
 
+/** Whether the joined order has the month with this bill, and not with that of another partner. */
+export const holderHas = (billId: Statement): Statement => sql`(${lock.partnerBillId} <=> ${billId})`;
+
 /** Replaces `holderColumns` with `heldBy`, which is null if no order holds the month. */
 export function withHolder<Row extends HolderColumns>({
   holderId,

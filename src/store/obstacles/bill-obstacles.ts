@@ -31,8 +31,16 @@ export function obstaclesFrom(
     ELSE ${own} END`;
 }
 
-export function obstaclesOfBill(of: ListedBill, extent: Extent, lookedUp = lookUpForBill(of)): Statement {
-  return obstaclesFrom({ status: of.paymentStatus, inOrder: isInOrder(of.id), lookedUp }, extent);
+/** @param known conditions that the statement has at hand, or does not need */
+export function obstaclesOfBill(
+  of: ListedBill,
+  extent: Extent,
+  known: Partial<Record<'inOrder' | 'lookedUp', Statement>> = {},
+): Statement {
+  return obstaclesFrom(
+    { status: of.paymentStatus, inOrder: isInOrder(of.id), lookedUp: lookUpForBill(of), ...known },
+    extent,
+  );
 }
 
 function lookUpForBill(of: ListedBill): Statement {
@@ -78,7 +86,7 @@ export function hasFirstObstacle(of: ListedBill, wanted: readonly (ObstacleCode 
       wanted.some((code) => code === status || (code === 'LOCKED_BY_ORDER' && status !== 'PAID')) ||
       (looksUp && PAYABLE_STATUSES.includes(status)),
   );
-  const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? lookUpForBill(of) : sql`NULL`);
+  const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? {} : { lookedUp: sql`NULL` });
   return sql`(${of.paymentStatus} IN (${statuses})
     AND SUBSTRING_INDEX(${found}, ',', 1) IN (${wanted.map((code) => code ?? '')}))`;
 }

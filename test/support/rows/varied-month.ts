@@ -143,6 +143,8 @@ async function makeStation(store: Store, station: string, bills: readonly Bill[]
       status: diff === 0 ? 'MATCHED' : 'MISMATCHED',
       diff_rent: diff,
       partner_query_status: figures.partner_query_status,
+      partner_bill_id: billId,
+      accept_no: pushed.accept_no,
     });
     if (lock !== undefined) await makeBillLock(store, where, { lock_status: lock, partner_bill_id: billId });
     for (const [at, result] of results.entries())

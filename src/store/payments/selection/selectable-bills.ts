@@ -39,8 +39,9 @@ const companyMapping = alias(StationMappingTable, 'company_mapping');
 
 /** A snapshot's verification and pre-rent check can be newer than its status, and then count instead. */
 export const STATUS_OF_SNAPSHOT = sql`CASE
-  WHEN ${snapshot.paymentStatus} NOT IN (${PAYABLE_STATUSES}) THEN ${snapshot.paymentStatus}
+  WHEN ${snapshot.paymentStatus} IN ('PAID', 'NOT_APPLICABLE') THEN ${snapshot.paymentStatus}
   WHEN NOT (${snapshot.partnerQueryStatus} <=> 'VERIFIED') THEN COALESCE(${snapshot.partnerQueryStatus}, 'NOT_VERIFIED')
+  WHEN ${snapshot.paymentStatus} NOT IN (${PAYABLE_STATUSES}) THEN ${snapshot.paymentStatus}
   WHEN ${snapshot.deductionAmount} <= 0 OR ${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') THEN ${snapshot.paymentStatus}
   WHEN ${snapshot.preRentCheckResult} IS NULL THEN 'PRE_RENT_NOT_CHECKED' ELSE 'PRE_RENT_FAILED' END`;
 
