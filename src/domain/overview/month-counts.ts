@@ -8,7 +8,7 @@ import { isLookedUp, OBSTACLES, type ObstacleCode } from '../obstacles/obstacles
 import type { Bills, ReceivedPart } from './today.ts';
 
 /** A request counts the month that it shows if there are at most this many stations. */
-export const STATIONS_IN_REQUEST_MAX = 10_000;
+export const STATIONS_IN_REQUEST_MAX = 5_000;
 /** A request also counts all other months if stations × months is at most this. */
 export const STATION_MONTHS_IN_REQUEST_MAX = 1_000;
 export const MONTHS_IN_CHART = 12;
