@@ -627,6 +627,7 @@ describe('control: filters', () => {
 
     it('CON-9 open matters count only mismatches of the month, incomplete mappings, and failed submits and tasks', async () => {
       const mismatched = { status: 'MISMATCHED', diff_rent: -3 } satisfies Columns<typeof Differences>;
+      const one = { bills: 1, amount: '3.00' };
       const none = {
         mismatched: { bills: 0, amount: '0.00' },
         mismatchedToCheck: { bills: 0, amount: '0.00' },
@@ -646,7 +647,8 @@ describe('control: filters', () => {
         }),
         [
           [{ difference: { ...mismatched, share_month: '2026-09' } }, none],
-          [{ difference: mismatched }, { ...none, mismatched: { bills: 1, amount: '3.00' } }],
+          [{ difference: mismatched }, { ...none, mismatched: one, mismatchedToCheck: one }],
+          [{ difference: { ...mismatched, partner_query_status: 'VERIFIED' } }, { ...none, mismatched: one }],
           [
             { bill: { lost_verification: 'PUSHED_AGAIN' } },
             { ...none, pushedAgain: { bills: 1, amount: '10.00' } },

@@ -105,10 +105,13 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
     (): MonthReads => ({ steps: new Map(), pages: new Map(), rareWork: new Map() }),
   );
   let reads = all[0]!;
-  const count = async (kind: keyof MonthReads, name: string, work: () => Promise<unknown>) => {
+  const count = async (kind: keyof MonthReads, name: string, work: () => Promise<unknown>): Promise<void> => {
     const before = await countRowsRead(store);
     await work();
-    reads[kind].set(name, ((await countRowsRead(store)) - before - rowsOfCounting) / roofs);
+    const after = await countRowsRead(store);
+    // The server's sum is sometimes too high for a moment, and then falls. Such a measurement says nothing.
+    if (kind === 'pages' && after < before) return count(kind, name, work);
+    reads[kind].set(name, (after - before - rowsOfCounting) / roofs);
   };
   // The counter is the whole server's, so a job's rows would be charged to a page or rule.
   const pauseJobs = async () => {

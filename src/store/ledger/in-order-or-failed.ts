@@ -31,7 +31,7 @@ export function isInOrder(billId: Statement): Statement {
 /** A month of a station is in at most one order: with this bill, or with that of another partner (DEC-12). */
 export function isMonthInOrder(
   { station, month, bill }: Omit<BillColumns, 'partner'>,
-  withBill: 'THIS' | 'OTHER',
+  withBill: 'THIS' | 'OTHER' | 'ANY',
   except: OwnLocks | null = null,
 ): Statement {
   const isOwn =
@@ -40,7 +40,7 @@ export function isMonthInOrder(
       : sql`(${l.paymentOrderId} = ${except.paymentOrderId} AND ${l.dataVersion} = ${except.dataVersion})`;
   return sql`(SELECT COUNT(*) > 0 FROM ${l} FORCE INDEX (idx_bill_lock_station)
     WHERE ${l.platformStationId} = ${station} AND ${l.billYearMonth} = ${month} AND ${isLive(l)}
-      AND (${l.partnerBillId} <=> ${bill}) = ${withBill === 'THIS' ? 1 : 0} AND NOT ${isOwn})`;
+      AND (${l.partnerBillId} <=> ${bill}) IN (${{ THIS: [1], OTHER: [0], ANY: [0, 1] }[withBill]}) AND NOT ${isOwn})`;
 }
 
 /**

@@ -11,6 +11,7 @@ import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
 import { AS, type Columns, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
+import { isActiveIn } from '../stations/mapped-months.ts';
 import { numberOf } from '../stations/number-changes.ts';
 import { companyIdOf, formerNameOf, isFormerName } from '../stations/periods.ts';
 
@@ -76,6 +77,11 @@ export function itsCompanyIn(
     id,
     name: sql`IF(${id} = ${mapping.projectCompanyId}, ${mapping.projectCompanyName}, ${formerName})`,
   };
+}
+
+/** Whether the mapping lacks this month (NUM-7). */
+export function isOutsideItsMapping(month: Statement): Statement {
+  return sql`(${isActiveIn(mapping, month)} IS FALSE)`;
 }
 
 /** With the partner's number of this month (NUM-4). */

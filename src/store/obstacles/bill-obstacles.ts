@@ -8,7 +8,8 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { isInOrder } from '../ledger/in-order-or-failed.ts';
 import { IS_TERM_IN_USE } from '../payments/selection/account-gaps.ts';
 import { alias, type Columns, type Statement, sql } from '../statement.ts';
-import { columnsOf, lookUpObstacles } from './look-ups.ts';
+import { isActiveIn } from '../stations/mapped-months.ts';
+import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from './look-ups.ts';
 
 const bill = alias(PartnerBill, 'obstacle_bill');
 const account = alias(PartnerAccount, 'obstacle_account');
@@ -44,12 +45,15 @@ export function obstaclesOfBill(
 }
 
 function lookUpForBill(of: ListedBill): Statement {
-  const found = lookUpObstacles({
-    partner: bill.partnerOrgId,
-    station: mapping.platformStationId,
-    month: bill.billYearMonth,
-    bill: bill.id,
-  });
+  const found = lookUpObstacles(
+    {
+      partner: bill.partnerOrgId,
+      station: mapping.platformStationId,
+      month: bill.billYearMonth,
+      bill: bill.id,
+    },
+    { outsideMapping: sql`NOT ${isActiveIn(mapping, bill.billYearMonth)}` },
+  );
   return sql`COALESCE((SELECT ${found} FROM ${bill} FORCE INDEX (PRIMARY)
     STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${bill.customerAccountId}
     STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
@@ -60,10 +64,11 @@ function lookUpForBill(of: ListedBill): Statement {
 /** The obstacles of an order's bill, apart from its lock. The look-ups are made whatever its status, because the order still pays it. */
 export function obstaclesInOrder(
   of: Columns<'partnerOrgId' | 'platformStationId' | 'billYearMonth' | 'partnerBillId'>,
+  known: Parameters<typeof lookUpObstacles>[1] = {},
 ): Statement {
   const status = sql`(SELECT ${bill.paymentStatus} FROM ${bill} FORCE INDEX (PRIMARY)
     WHERE ${bill.id} = ${of.partnerBillId} AND ${bill.paymentStatus} NOT IN (${PAYABLE_STATUSES}))`;
-  return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of))}, ''))`;
+  return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of), { ...LOCKS_CHECKED, ...known })}, ''))`;
 }
 
 /** The filters `state` and `obstacle`. Together with BEING_PAID, `obstacle` is the first one after the order's lock. */

@@ -24,11 +24,21 @@ const CODES_BY_LOOK_UP = Map.groupBy(
   (code) => OBSTACLES[code].when as LookUpName,
 );
 
-/** The codes that the look-ups find for a bill, in the table's order and with commas between them; '' for none. */
-export function lookUpObstacles(bill: BillColumns): Statement {
-  const found = [...CODES_BY_LOOK_UP].map(([name, codes]) =>
-    codes.length === 1 ? sql`IF(${LOOK_UPS[name](bill)}, ${codes[0]!}, NULL)` : LOOK_UPS[name](bill),
-  );
+/** For a caller that itself refuses a month which any other order has. */
+export const LOCKS_CHECKED = { inOrderOfOther: sql`FALSE` };
+
+/**
+ * The codes that the look-ups find for a bill, in the table's order and with commas between them; '' for none.
+ * @param known the answers that the statement has at hand
+ */
+export function lookUpObstacles(
+  bill: BillColumns,
+  known: Partial<Record<LookUpName, Statement>> = {},
+): Statement {
+  const found = [...CODES_BY_LOOK_UP].map(([name, codes]) => {
+    const answer = known[name] ?? LOOK_UPS[name](bill);
+    return codes.length === 1 ? sql`IF(${answer}, ${codes[0]!}, NULL)` : answer;
+  });
   return sql`CONCAT_WS(',', ${joined(found, ', ')})`;
 }
 

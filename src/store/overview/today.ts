@@ -231,7 +231,7 @@ export async function readBillsToCheck(
   db: Db,
   month: string,
 ): Promise<Pick<MonthFigures, 'mismatched' | 'mismatchedToCheck' | 'pushedAgain'>> {
-  const isToCheck = sql`${difference.partnerQueryStatus} = 'NOT_VERIFIED'`;
+  const isToCheck = sql`COALESCE(${difference.partnerQueryStatus}, 'NOT_VERIFIED') = 'NOT_VERIFIED'`;
   const mismatched = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')},
                SUM(${isToCheck}) ${AS.textOrNull('toCheck')},

@@ -7,8 +7,14 @@ import { PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
-import { ITS_COMPANY, itsHousehold, itsStationNumbersIn, joinByPlatformStation } from '../../lists/names.ts';
-import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
+import {
+  ITS_COMPANY,
+  isOutsideItsMapping,
+  itsHousehold,
+  itsStationNumbersIn,
+  joinByPlatformStation,
+} from '../../lists/names.ts';
+import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import {
   AS,
   alias,
@@ -62,7 +68,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
   ${pick(bill, 'partnerBillId')}, ${pick(keptNames, 'payeeId', 'payingAccountId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
   (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK})
-  ${AS.numeric('isAsOrdered')}, ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill))} ${AS.text('obstacles')},
+  ${AS.numeric('isAsOrdered')}, ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill), { ...LOCKS_CHECKED, outsideMapping: isOutsideItsMapping(bill.billYearMonth) })} ${AS.text('obstacles')},
   (SELECT ${STATUS_OF_SNAPSHOT} FROM ${snapshot} FORCE INDEX (uk_bill_snapshot)
     WHERE ${snapshot.partnerOrgId} = ${bill.partnerOrgId} AND ${snapshot.platformStationId} = ${bill.platformStationId}
       AND ${snapshot.billYearMonth} = ${bill.billYearMonth} AND ${snapshot.partnerBillId} = ${bill.partnerBillId})

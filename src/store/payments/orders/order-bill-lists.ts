@@ -10,6 +10,7 @@ import { OrderBillNames, PaymentListLine } from '../../entities/payment-list.ts'
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import {
+  isOutsideItsMapping,
   itsBasisChanges,
   itsCycleMonth,
   itsHousehold,
@@ -57,7 +58,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgI
   (SELECT MAX(${payment.paidTime}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
       AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
-  ${obstaclesInOrder(bill)} ${AS.text('obstacles')},
+  ${obstaclesInOrder(bill, { outsideMapping: isOutsideItsMapping(bill.billYearMonth) })} ${AS.text('obstacles')},
   ${paidFor(bill)} ${AS.text('paidAmount')}`;
 
 export interface OrderBillFilter {

@@ -12,7 +12,7 @@ import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
 import { forgetCarriedBooks } from '../../ledger/carried-books.ts';
-import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
+import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import {
   AS,
   alias,
@@ -76,7 +76,7 @@ const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMo
   ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
   ${pick(difference, 'preRentCheckResult')}, ${billLock.id.as('lockId')},
   ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
-  ${lookUpObstacles(columnsOf(partnerBill.partnerOrgId, selected))} ${AS.text('obstacles')}`;
+  ${lookUpObstacles(columnsOf(partnerBill.partnerOrgId, selected), LOCKS_CHECKED)} ${AS.text('obstacles')}`;
 
 export async function listReservableBills(
   db: Db,

@@ -58,8 +58,13 @@ export function paidToOthers(columns: Omit<BillColumns, 'bill'>): Statement {
      STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
        ON ${payment.partnerBillId} = ${paidBill.partnerBillId} AND ${payment.orderBillId} = ${paidBill.id}
     WHERE ${paidBill.platformStationId} = ${columns.station} AND ${paidBill.billYearMonth} = ${columns.month}
-      AND ${paidBill.partnerOrgId} <> ${columns.partner}), 0) + ${paidEarlier(columns, '<>')}
-    + ${sumOfEntries('paidChange', columns, '<>')})`;
+      AND ${paidBill.partnerOrgId} <> ${columns.partner}), 0)
+    + ${unlessEmpty(earlier, paidEarlier(columns, '<>'))} + ${unlessEmpty(entry, sumOfEntries('paidChange', columns, '<>'))})`;
+}
+
+/** The first subquery runs once, and saves a look-up for each bill in a company that has no such rows. */
+function unlessEmpty(table: Statement, sum: Statement): Statement {
+  return sql`IF((SELECT 1 FROM ${table} LIMIT 1) IS NULL, 0, ${sum})`;
 }
 
 /** The amount by which refunds and offsets have changed the paid amount of this partner's month. */

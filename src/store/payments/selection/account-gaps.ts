@@ -44,7 +44,7 @@ export function gapOfAccounts(place: BillPlace): Statement {
 
 /** An `AccountGap`, or null. For a partner without the term, no account is read. */
 export function accountGapOf(place: BillPlace): Statement {
-  return sql`IF(${paysToPayees(place.partner)}, ${gapOfAccounts(place)}, NULL)`;
+  return sql`IF(${IS_TERM_IN_USE} AND ${paysToPayees(place.partner)}, ${gapOfAccounts(place)}, NULL)`;
 }
 
 /** MySQL runs this once, so it saves all look-ups in a company that does not use the term. */

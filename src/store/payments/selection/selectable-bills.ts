@@ -10,7 +10,7 @@ import { StationMappingTable } from '../../entities/partner.ts';
 import { wanted, wantedStations } from '../../ledger/bill-page.ts';
 import { isMonthInOrder, type OwnLocks } from '../../ledger/in-order-or-failed.ts';
 import { type Extent, obstaclesFrom } from '../../obstacles/bill-obstacles.ts';
-import { columnsOf, lookUpObstacles } from '../../obstacles/look-ups.ts';
+import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from '../../obstacles/look-ups.ts';
 import { alias, type Statement, sql } from '../../statement.ts';
 import { bookedCompanyIdOf } from '../../stations/periods.ts';
 
@@ -55,8 +55,10 @@ export function obstaclesOfSnapshot(
 }
 
 /** A bill is selectable if it has no obstacle. `IS TRUE` turns NULL into false. */
-export function isSelectable(session: SelectingSession): Statement {
-  return sql`((${snapshot.partnerBillId} IS NOT NULL AND ${obstaclesOfSnapshot(session, 'UP_TO_ORDER')} = '') IS TRUE)`;
+export function isSelectable({ partnerOrgId, ownLocks }: SelectingSession): Statement {
+  const bill = columnsOf(sql`${partnerOrgId}`, snapshot);
+  return sql`((${snapshot.partnerBillId} IS NOT NULL AND ${STATUS_OF_SNAPSHOT} IN (${PAYABLE_STATUSES})
+    AND NOT ${isMonthInOrder(bill, 'ANY', ownLocks)} AND ${lookUpObstacles(bill, LOCKS_CHECKED)} = '') IS TRUE)`;
 }
 
 /** The condition that the snapshot's month belongs to one of the session's project companies (PAY-19). */
