@@ -1,3 +1,5 @@
+/** Counts the figures of one month from its stations, bills and pushes. The time grows with the number of stations. */
+
 import { OBSTACLE_CODES, readObstacles } from '../../domain/obstacles/obstacles.ts';
 import type { BillsOfReason, MonthFigures, PartnerFigures } from '../../domain/overview/month-counts.ts';
 import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
@@ -9,7 +11,7 @@ import {
   readBillsToCheck,
   readExpected,
   readFailedPayments,
-  readLockedOrFailed,
+  readInPayment,
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
 import { countPushes } from '../../store/pushes/push-lists.ts';
@@ -39,11 +41,16 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     ...groups.map(({ partnerOrgId }) => partnerOrgId),
     ...[missing, processing, underWay, failed, pushes].flatMap((map) => [...map.keys()]),
   ]);
+  const failedPayments = await readFailedPayments(db, month);
+  const lockedOrFailed = {
+    inPayment: await readInPayment(db, month),
+    paymentFailed: sumOfBills(failedPayments),
+  };
   const lacking = groups.filter((group) => accountGapIn(readObstacles(group.obstacles)) !== null);
   return {
     received: sumOfBills([...groups.map(rentOf), ...processing.values()]),
     missing: sumOfBills([...missing.values()]),
-    parts: partsOf(groups, await readLockedOrFailed(db, month), sumOfBills([...processing.values()])),
+    parts: partsOf(groups, lockedOrFailed, sumOfBills([...processing.values()])),
     failed: sumOfBills([...failed.values()]),
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
@@ -53,7 +60,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
       groups.filter(({ obstacles }) => obstacles.startsWith('LOCKED_BY_ORDER,')),
       1,
     ),
-    failedPayments: await readFailedPayments(db, month),
+    failedPayments,
     withoutProposal: sumOfBills(groups.filter((group) => group.paymentStatus === 'NO_PROPOSAL').map(rentOf))
       .bills,
     ...(await readBillsToCheck(db, month)),

@@ -165,7 +165,7 @@ export async function readFailedPayments(db: Db, month: string): Promise<BillsOf
   }));
 }
 
-async function readInPayment(db: Db, month: string): Promise<Bills> {
+export async function readInPayment(db: Db, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
             FROM ${lock} FORCE INDEX (idx_bill_lock_list)
