@@ -40,7 +40,6 @@ export type FirstStepCode = FirstSteps['steps'][number]['code'];
 export type BulkActionKind = BulkAction['kind'];
 export type BulkActionState = BulkAction['state'];
 export type BulkItemState = BulkActionItems['items'][number]['state'];
-export type LostVerification = NonNullable<PartnerBill['lostVerification']>;
 
 /** The values in an outcome's sentence. Amounts, times and months are already formatted in the user's language. */
 export type OutcomeParameters = { readonly [Name in keyof MonthOutcome['parameters']]?: string } & {

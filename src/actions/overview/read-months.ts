@@ -81,8 +81,8 @@ export async function withPayments<Row extends Summary>(db: Db, summaries: reado
 }
 
 /**
- * The payable bills that were blocked when the month, or each month, was counted. Null unless Today shows stored figures, and the filter
- * asks only for rare ones of these: a list would otherwise make the look-ups for the whole month.
+ * The payable bills that were blocked when the month, or each month, was counted. Null unless Today shows stored
+ * figures, and the filter asks only for rare ones: a list would otherwise make the look-ups for the whole month.
  */
 export async function findCountedBlockedIds(
   db: Db,

@@ -38,7 +38,7 @@ import { sumPendingSettlements } from '../../store/payments/overpayments/settlem
 import { sumOpenResults } from '../../store/payments/results/reports.ts';
 import type { Store } from '../../store/transaction.ts';
 
-/** What is read once for all sources. */
+/** The data that all sources share. It is read once. */
 export interface Known {
   readonly store: Store;
   readonly months: readonly CountedMonth[];

@@ -17,7 +17,7 @@ export interface Source {
   readonly cure?: { readonly words: Text; readonly page: string };
 }
 
-/** What a source has found. It may override the source's fields. With a count of zero, it is left out. */
+/** One finding of a source. It may override the source's fields. With a count of zero, it is left out. */
 export interface Case extends Partial<Pick<Source, 'actor' | 'within' | 'cure'>> {
   readonly count: number;
   readonly amount?: string | null;
@@ -49,7 +49,7 @@ export function arrangeInbox(found: readonly FoundCase[], reader: Reader) {
     .sort(([one], [other]) => startOf(one).localeCompare(startOf(other)))
     .map(([line, all]) => ({
       ...entryOf(line, reader),
-      // Nobody may act on a detail who may not act on its cause.
+      // The people who are excluded from a line are excluded from its details too.
       details: all
         .filter((one) => one !== line)
         .map((one) => entryOf({ except: line.except ?? [], ...one }, reader)),

@@ -31,7 +31,7 @@ export function toPayAndBlocked(months: readonly CountedMonth[]) {
 
 /** All seven states, and the rent that is in none of them, because it is deducted or frozen. */
 export function statesOf({ month, figures }: CountedMonth) {
-  // What was paid for a bill counts as paid, also if the bill has a rest in another state.
+  // The paid part of a bill counts as paid, also if the bill has a rest in another state.
   const paid = { ...billsOfReason(figures, 'PAID'), amount: partOf(figures, 'PAID').amount };
   const all = [null, ...OBSTACLE_CODES]
     .map((obstacle) => ({ obstacle, ...(obstacle === 'PAID' ? paid : billsOfReason(figures, obstacle)) }))
