@@ -46,7 +46,7 @@ describe('bank: facts about reports', () => {
   }
   async function withdraw({ path }: { path: string }, more = {}) {
     const code = codeOf(await office.post('Lin', `${path}/batches/1/withdraw`, more));
-    if (code === 200) await office.post('Wang', `${path}/batches/1/release`);
+    if (code === 200) await office.post('Wang', `${path}/batches/1/release`, more);
     await books.work();
     return code;
   }
@@ -261,6 +261,19 @@ describe('bank: facts about reports', () => {
     expect(ofList.body.detail).to.include('110.00').and.include(PAY_DAY);
     expect(await withdraw(order, { despiteStatement: true })).to.equal(200);
     expect(await placesOfStatement()).to.deep.equal(['OPEN']);
+  });
+
+  it('TRF-6 a statement that arrives after the withdrawal refuses the release, until the second person insists', async () => {
+    const { order, first } = await books.send(JANUARY);
+    const change = async (who: 'Lin' | 'Wang', action: string, more = {}) =>
+      codeOf(await office.post(who, `${order.path}/batches/1/${action}`, more));
+    expect(await change('Lin', 'withdraw')).to.equal(200);
+    await books.statement([debitOf(first)]);
+
+    expect(await change('Wang', 'release')).to.equal('STATEMENT_SHOWS_PAID');
+    expect((await office.get(`${order.path}/batches`)).batches[0].releasedBy).to.equal(null);
+    expect(await change('Wang', 'release', { despiteStatement: true })).to.equal(200);
+    await books.work();
   });
 
   it('TRF-6 LST-4 INB-1 a stopped import of results waits in the inbox, and its payments refuse a withdrawal', async () => {

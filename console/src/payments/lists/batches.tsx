@@ -19,7 +19,7 @@ import { BankTemplateButton } from './bank-template.tsx';
 import { DownloadBankFiles } from './download-bank-files.tsx';
 import { WithdrawButton } from './withdraw-button.tsx';
 
-const CHANGES = { rewrite: rewriteBatch, release: releaseBatch };
+const NOT_PAID = { withdraw: withdrawBatch, release: releaseBatch };
 
 export function Batches({ order, batches }: { order: PaymentOrderDetail; batches: readonly PaymentBatch[] }) {
   const { batches: words, paymentList, filters } = useTexts();
@@ -85,16 +85,13 @@ function Actions({ order, batch }: { order: PaymentOrderDetail; batch: PaymentBa
   const { batchNo, withdrawnBy, releasedBy, hasTemplate } = batch;
   const hasOpenBills = order.locks.held > 0;
   const path = { id: order.id, batchNo: String(batchNo) };
-  const buttonOf = (change: keyof typeof CHANGES) => (
-    <ActionButton
-      {...words[change]}
-      role="clerk"
-      title={`${words.batchNo(batchNo)} · ${words[change].label}`}
-      reason="required"
-      danger
-      button={{ size: 'small' }}
-      run={(reason) => CHANGES[change]({ path, body: { reason } })}
-    />
+  const propsOf = (change: 'rewrite' | keyof typeof NOT_PAID) => ({
+    ...words[change],
+    title: `${words.batchNo(batchNo)} · ${words[change].label}`,
+    button: { size: 'small' } as const,
+  });
+  const buttonOf = (change: keyof typeof NOT_PAID) => (
+    <WithdrawButton {...propsOf(change)} withdraw={(body) => NOT_PAID[change]({ path, body })} />
   );
   if (releasedBy !== null) return words.released(releasedBy);
   if (withdrawnBy !== null)
@@ -109,15 +106,16 @@ function Actions({ order, batch }: { order: PaymentOrderDetail; batch: PaymentBa
         disabled={!hasTemplate}
       />
       <BankTemplateButton account={batch.payingAccount} isNext={!hasTemplate} />
-      {hasOpenBills && batch.hasNewerTemplate ? buttonOf('rewrite') : null}
-      {hasOpenBills ? (
-        <WithdrawButton
-          {...words.withdraw}
-          title={`${words.batchNo(batchNo)} · ${words.withdraw.label}`}
-          button={{ size: 'small' }}
-          withdraw={(body) => withdrawBatch({ path, body })}
+      {hasOpenBills && batch.hasNewerTemplate ? (
+        <ActionButton
+          {...propsOf('rewrite')}
+          role="clerk"
+          reason="required"
+          danger
+          run={(reason) => rewriteBatch({ path, body: { reason } })}
         />
       ) : null}
+      {hasOpenBills ? buttonOf('withdraw') : null}
     </Flex>
   );
 }

@@ -64,7 +64,7 @@ export function withdrawBatch(store: Store, change: BatchChange): Promise<void> 
   });
 }
 
-/** @throws RefusedError `SENT_TO_BANK`, `SECOND_PERSON_REQUIRED` */
+/** @throws RefusedError `SENT_TO_BANK`, `SECOND_PERSON_REQUIRED`, `STATEMENT_SHOWS_PAID`, `RESULTS_UNFINISHED` */
 export function releaseBatch(store: Store, change: BatchChange): Promise<void> {
   const { actor } = change;
   return store.transaction('release batch', async (tx) => {
@@ -76,9 +76,10 @@ export function releaseBatch(store: Store, change: BatchChange): Promise<void> {
       });
     requireSecondPerson('WITHDRAWAL', [batch.withdrawnBy], { name: actor });
     if (batch.releasedBy !== null) return;
+    const { paymentOrderVersionId } = batch;
+    if (!change.despiteStatement) await requireNotShownAsPaid(tx, paymentOrderVersionId, batch.batchNo);
     await markReleasedIfWithdrawn(tx, batch, actor);
     const open = (await listBillsOfBatch(tx, batch)).filter(({ isAnswered }) => !isAnswered);
-    const { paymentOrderVersionId } = batch;
     await acceptReleaseOfBills(
       tx,
       { paymentOrderVersionId, lockReleaseReason: 'NOT_ON_PAYMENT_LIST', actor },

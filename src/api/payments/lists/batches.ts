@@ -231,7 +231,8 @@ async function zipOf(
 }
 
 export const despiteStatement = z.boolean().optional().meta({
-  description: 'True: a withdrawal is not refused with STATEMENT_SHOWS_PAID or RESULTS_UNFINISHED.',
+  description:
+    'True: a withdrawal or release is not refused with STATEMENT_SHOWS_PAID or RESULTS_UNFINISHED.',
 });
 
 function changeRoute(
