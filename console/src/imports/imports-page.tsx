@@ -3,6 +3,7 @@ import { UploadOutlined } from '@ant-design/icons';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { IMPORT_KINDS } from '../../../src/domain/imports/import.ts';
+import { isBrokenOff } from '../../../src/domain/imports/import-state.ts';
 import { type Import, listImportsInfiniteOptions } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -22,9 +23,6 @@ import { WaitingFiles } from './import-button.tsx';
 import { STATE_TONES } from './preview.ts';
 
 const REFRESH_MS = 5_000;
-
-/** Its totals are those of the check, and not what was written. */
-const isBrokenOff = ({ state }: Import) => state === 'STOPPED' || state === 'FAILED';
 
 export function ImportsPage() {
   const { imports: words, filters: labels, undo } = useTexts();

@@ -2,7 +2,7 @@
 
 import { DownloadOutlined } from '@ant-design/icons';
 import { Alert, Button, Card, Flex, Progress, Spin } from 'antd';
-import { checkTaskOf, runTaskOf } from '../../../src/domain/imports/import-state.ts';
+import { checkTaskOf, isBrokenOff, runTaskOf } from '../../../src/domain/imports/import-state.ts';
 import { HOLD_CARDS } from '../../../src/domain/payments/results/blamed-account.ts';
 import { type Import, type ImportKind, startImport } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
@@ -65,7 +65,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
             </LinkButton>
           )}
           {hasRole ? <ResumeButton one={one} /> : null}
-          {state === 'STOPPED' || state === 'FAILED' ? (
+          {isBrokenOff(one) ? (
             <LinkButton to={withQuery('/tasks', { code: taskOf(one).taskCode })}>{words.seeTasks}</LinkButton>
           ) : null}
           {rows.REFUSED === 0 || one.fileBytes === null ? null : (
@@ -160,7 +160,7 @@ function Verdict({ one }: { one: Import }) {
         title={undo.stopped(formats.count(one.progress.done), formats.count(one.progress.total))}
       />
     );
-  if (state === 'STOPPED' || state === 'FAILED')
+  if (isBrokenOff(one))
     return <Alert type="error" showIcon title={state === 'FAILED' ? words.failed : words.stopped} />;
   if (state === 'REFUSED') {
     const needsHeadings =

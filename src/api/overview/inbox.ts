@@ -6,11 +6,12 @@ import { listWaitingOrders } from '../../actions/payments/orders/next-errand.ts'
 import { shanghaiMonth } from '../../domain/month.ts';
 import { arrangeInbox, type FoundCase, INBOX_ACTORS } from '../../domain/overview/inbox.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
+import { listImports } from '../../store/imports/import-lists.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
 import { sumOpenWork } from '../../store/owed/part-sums.ts';
 import { count, instant, money, month, namedSchema, text } from '../fields.ts';
 import { show } from '../route.ts';
-import type { Known } from './inbox/source.ts';
+import { type Known, NEWEST } from './inbox/source.ts';
 import { SOURCES } from './inbox/sources.ts';
 
 const words = z.strictObject({ en: text, zh: text });
@@ -62,9 +63,10 @@ export const showInbox = show('GET /inbox', {
   },
 });
 
-export async function readCases(given: Omit<Known, 'orders' | 'openWork'>): Promise<FoundCase[]> {
+export async function readCases(given: Omit<Known, 'orders' | 'openWork' | 'imports'>): Promise<FoundCase[]> {
   const openWork = await sumOpenWork(given.store, shanghaiMonth(given.nowMs));
-  const known = { ...given, openWork, orders: await listWaitingOrders(given.store) };
+  const { items: imports } = await listImports(given.store, { kind: null, partnerOrgId: null }, NEWEST);
+  const known = { ...given, openWork, imports, orders: await listWaitingOrders(given.store) };
   const cases = [];
   for (const source of SOURCES)
     for (const one of [await source.read(known)].flat()) cases.push({ ...source, ...one });

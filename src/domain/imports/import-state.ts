@@ -11,6 +11,11 @@ export const CHECKED_STATES = ['CHECKED', 'RUNNING', 'STOPPED', 'DONE', 'FAILED'
 export const IMPORT_STATES = ['CHECKING', 'REFUSED', ...CHECKED_STATES] as const;
 export type ImportState = (typeof IMPORT_STATES)[number];
 
+/** The check or the writing has ended early, and goes on only if a person resumes or retries it. */
+export function isBrokenOff({ state }: { readonly state: ImportState }): boolean {
+  return state === 'STOPPED' || state === 'FAILED';
+}
+
 export interface ImportTask {
   readonly stage: 'import' | 'mapping-import';
   readonly taskCode: string;

@@ -1,11 +1,12 @@
 /** The inbox's sources about imports, mappings, tasks, the inspection and callbacks. */
 import { KINDS } from '../../../actions/imports/kinds.ts';
 import { WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
+import { isBrokenOff } from '../../../domain/imports/import-state.ts';
 import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
 import { link } from '../../../domain/overview/today.ts';
 import { sameText } from '../../../domain/text.ts';
 import { listCallbacks } from '../../../store/events/callbacks.ts';
-import { listImports, type ShownImport } from '../../../store/imports/import-lists.ts';
+import type { ShownImport } from '../../../store/imports/import-lists.ts';
 import { listLatestResults } from '../../../store/inspection/inspections.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { countFailedTasks, countIncompleteMappings } from '../../../store/overview/waiting.ts';
@@ -15,10 +16,9 @@ import { counted, type InboxSource, NEWEST, subjectOf } from './source.ts';
 const IMPORT_WAITS_MS = 7 * 24 * 3_600_000;
 
 function importsThat(isWaiting: (one: ShownImport) => boolean): InboxSource['read'] {
-  return async ({ store, nowMs }) => {
-    const { items } = await listImports(store, { kind: null, partnerOrgId: null }, NEWEST);
+  return ({ imports, nowMs }) => {
     // A later upload for the same purpose replaces a file that was only checked.
-    const uploads = Map.groupBy(items, (one) => `${one.kind} ${one.partnerOrgId} ${one.paymentOrderId}`);
+    const uploads = Map.groupBy(imports, (one) => `${one.kind} ${one.partnerOrgId} ${one.paymentOrderId}`);
     return [...uploads.values()]
       .flatMap((same) => same.filter((one, at) => (at === 0 || one.startTime !== null) && isWaiting(one)))
       .flatMap(({ id, kind, fileName, createTime }) => {
@@ -46,9 +46,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     code: 'IMPORT_UNFINISHED',
     actor: 'CLERK',
     words: () => ({ en: 'Import that is not finished', zh: '导入未完成' }),
-    read: importsThat(
-      ({ state, startTime }) => startTime !== null && (state === 'STOPPED' || state === 'FAILED'),
-    ),
+    read: importsThat((one) => one.startTime !== null && isBrokenOff(one)),
   },
   {
     code: 'MAPPINGS_INCOMPLETE',

@@ -6,6 +6,7 @@ import type { CountedMonth } from '../../../domain/overview/month-counts.ts';
 import type { Bills } from '../../../domain/overview/today.ts';
 import { isAmong } from '../../../domain/payments/audit/approvers.ts';
 import { sameText, type Text } from '../../../domain/text.ts';
+import type { ShownImport } from '../../../store/imports/import-lists.ts';
 import type { OpenWork } from '../../../store/owed/part-sums.ts';
 import type { Store } from '../../../store/transaction.ts';
 
@@ -17,6 +18,7 @@ export interface Known {
   readonly orders: readonly WaitingOrder[];
   readonly bankMonths: Awaited<ReturnType<typeof listBankMonths>>;
   readonly openWork: readonly OpenWork[];
+  readonly imports: readonly ShownImport[];
   readonly nowMs: number;
 }
 
