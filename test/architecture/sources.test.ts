@@ -116,8 +116,13 @@ describe('architecture: source files', () => {
     expect(sets.filter((codes, index) => sets.indexOf(codes) !== index)).to.deep.equal([]);
   });
 
-  it('no SQL is used that MariaDB does not have: the JSON arrows, and a name for inserted rows', () => {
-    expect(filesThatSay(/->>?\s*'\$|\bAS \w+\s+ON DUPLICATE/, PRODUCTION)).to.deep.equal([]);
+  // Only `npm run test:deploy` runs on MariaDB.
+  it('no statement uses syntax that MariaDB 10.11.7 lacks', () => {
+    const lacked =
+      /FOR SHARE|FOR UPDATE OF|LATERAL|MEMBER OF|->>|->\s*'\$|\bAS \w+\s+ON DUPLICATE|@@server_uid/;
+    const files = list([...PRODUCTION, '{examples,bench}/**/*.ts']);
+    expect(files).to.include('src/store/text-in-sql.ts');
+    expect(files.filter((file) => lacked.test(withoutComments(file)))).to.deep.equal([]);
   });
 
   it('no file only re-exports others, and none is a collection of unrelated functions', () => {

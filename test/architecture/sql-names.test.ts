@@ -45,18 +45,6 @@ describe('architecture: names in SQL text', () => {
     expect(uncheckedRows(parse('db.many<Bill>(ALL); row<Bill>(other);'))).to.have.length(1);
     expect(findAll(uncheckedRows)).to.deep.equal([]);
   });
-
-  // Only `npm run test:deploy` runs on these servers.
-  it('no statement uses syntax that MariaDB 10.11.7 lacks', () => {
-    const findUnportable = (nodes: ts.Node[]) =>
-      nodes
-        .filter(ts.isTemplateLiteral)
-        .flatMap(
-          (node) => /FOR SHARE|FOR UPDATE OF|LATERAL|MEMBER OF|->>|@@server_uid/.exec(node.getText()) ?? [],
-        );
-    expect(findUnportable(parse('sql`SELECT 1 FOR SHARE`'))).to.deep.equal(['FOR SHARE']);
-    expect(findAll(findUnportable)).to.deep.equal([]);
-  });
 });
 
 function parse(text: string): ts.Node[] {
