@@ -27,6 +27,13 @@ describe('console: the wrong month', function () {
   });
   after(() => world?.stop());
 
+  async function visitAsClerk() {
+    const visit = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
+    visit.page.setDefaultTimeout(WAIT_MS);
+    const press = (name: string) => visit.page.getByRole('button', { name, exact: true }).last().click();
+    return { ...visit, press };
+  }
+
   const untilBills = (...expected: string[]) =>
     until(expected.join(), WAIT_MS, async () => {
       const { items } = await askControlOrThrow(
@@ -41,9 +48,7 @@ describe('console: the wrong month', function () {
     });
 
   it('IMP-13 UND-1 UND-5 the preview warns and needs a reason, the undo restores the paid bills, and a single bill is withdrawn', async () => {
-    const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
-    page.setDefaultTimeout(WAIT_MS);
-    const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
+    const { page, context, open, browserErrors, press } = await visitAsClerk();
     const sees = (text: string | RegExp) => page.getByText(text).first().waitFor();
     const giveReason = (reason: string) => page.getByRole('textbox', { name: /原因/ }).fill(reason);
     const expectAccessible = async () => {
@@ -99,9 +104,7 @@ describe('console: the wrong month', function () {
   });
 
   it('UND-6 a stopped import does not look complete in the list of files, and leads to its own task', async () => {
-    const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
-    page.setDefaultTimeout(WAIT_MS);
-    const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
+    const { page, context, open, browserErrors, press } = await visitAsClerk();
     const steerStage = (action: string) =>
       askControlOrThrow(world.system.url, 'POST', `/stages/import/${action}`, {});
     await open(`/imports/new?kind=own-bills&partner=${PARTNER}`);
