@@ -271,7 +271,7 @@ describe('bank: facts about reports', () => {
     await books.statement([debitOf(first)]);
 
     expect(await change('Wang', 'release')).to.equal('STATEMENT_SHOWS_PAID');
-    expect((await office.get(`${order.path}/batches`)).batches[0].releasedBy).to.equal(null);
+    expect((await office.get(`${order.path}/batches`)).batches[0]!.releasedBy).to.equal(null);
     expect(await change('Wang', 'release', { despiteStatement: true })).to.equal(200);
     await books.work();
   });
