@@ -1,6 +1,6 @@
 /** The output of `rooftally import`. */
 import type { RowOutcome } from '../../domain/imports/import.ts';
-import type { ImportState } from '../../domain/imports/import-state.ts';
+import { type ImportState, isBrokenOff } from '../../domain/imports/import-state.ts';
 import { IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import { CONSEQUENCE_WORDS, type Outlook } from '../../domain/imports/outlook.ts';
 import type { Text } from '../../domain/text.ts';
@@ -163,7 +163,7 @@ export function resultLines(report: ImportReport): string[] {
           })
         : say({ en: 'There is nothing to import.', zh: '没有需要导入的行。' }),
     );
-  if (state === 'STOPPED' || state === 'FAILED')
+  if (isBrokenOff({ state }))
     lines.push(
       say({
         en: `${pendingRows} rows are not imported yet. An operator can resume the task: rooftally tasks list`,
