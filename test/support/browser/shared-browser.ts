@@ -2,9 +2,9 @@
 import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { type Browser, chromium } from 'playwright-core';
+import { type Browser, chromium, type Page } from 'playwright-core';
 import { waitForLock } from '../../../src/stack/folder-lock.ts';
-import { atEndOfRun } from '../run/stack.ts';
+import { atEndOfRun, witnesses } from '../run/stack.ts';
 import { findBrowser } from './find-browser.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
@@ -46,5 +46,14 @@ async function launch(): Promise<Browser> {
     args: [`--host-resolver-rules=MAP ${HOST_NAME} 127.0.0.1`],
   });
   atEndOfRun(() => launched.close());
+  witnesses.push(async () => {
+    const pages = launched.contexts().flatMap((context) => context.pages());
+    return (await Promise.all(pages.map(describePage))).join('\n');
+  });
   return launched;
+}
+
+async function describePage(page: Page): Promise<string> {
+  const text = await page.textContent('main', { timeout: 5_000 }).catch(() => '(no content, or no answer)');
+  return `${page.url()}: ${text?.replaceAll(/\s+/g, ' ').slice(0, 600)}`;
 }

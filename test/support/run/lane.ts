@@ -6,12 +6,12 @@ import { on } from 'node:events';
 import { inspect } from 'node:util';
 import Mocha from 'mocha';
 import options from '../../../.mocharc.json' with { type: 'json' };
-import { mochaGlobalTeardown, shared, startServersIfWanted } from './stack.ts';
+import { mochaGlobalTeardown, shared, startServersIfWanted, witnesses } from './stack.ts';
 
 interface FileResult {
   passed: number;
   failed: number;
-  /** The title of the first failure, and the beginning of its message. */
+  /** The title of the first failure, the beginning of its message, its lines in the file, and the open pages. */
   firstFailure?: string;
   /** Loading the file, and its hooks. */
   setUpS: number;
@@ -32,6 +32,7 @@ await mochaGlobalTeardown();
 
 async function runFile(file: string): Promise<FileResult> {
   const result: FileResult = { passed: 0, failed: 0, setUpS: 0, testsS: 0 };
+  let seen: Promise<string[]> | undefined;
   // The base reporter prints nothing.
   const mocha = new Mocha({ ...options, reporter: Mocha.reporters.Base }).addFile(file);
   const loadingS = await secondsOf(() => mocha.loadFilesAsync());
@@ -47,18 +48,22 @@ async function runFile(file: string): Promise<FileResult> {
           })
           .on('fail', (failed, error) => {
             result.failed++;
-            result.firstFailure ??= `${failed.title}: ${summaryOf(error)}`;
+            result.firstFailure ??= `${failed.title}: ${summaryOf(file, error)}`;
+            seen ??= Promise.all(witnesses.map((describe) => describe()));
             printFailure(file, failed, error);
           });
       }),
   );
   mocha.dispose();
+  if (seen !== undefined) result.firstFailure = [result.firstFailure, ...(await seen)].join('\n');
   return { ...result, setUpS: loadingS + runningS - result.testsS };
 }
 
 /** The message of an assertion shortens lists, and the end of the output may be all that a CI keeps. */
-function summaryOf(error: Error & { actual?: unknown }): string {
-  return [error, ...(typeof error.actual === 'string' ? [error.actual] : [])].join('\n').slice(0, 2_000);
+function summaryOf(file: string, error: Error & { actual?: unknown }): string {
+  const message = [error, ...(typeof error.actual === 'string' ? [error.actual] : [])].join('\n');
+  const frames = error.stack?.split('\n').filter((line) => line.includes(file)) ?? [];
+  return [message.slice(0, 2_000), ...frames].join('\n');
 }
 
 async function secondsOf(work: () => Promise<unknown>): Promise<number> {

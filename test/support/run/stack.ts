@@ -23,6 +23,9 @@ export const shared: { isWanted: boolean; stack: Stack | null; folder: string | 
   folder: null,
 };
 
+/** Each describes what a failed test has left open. A lane adds this to the failure. */
+export const witnesses: (() => Promise<string>)[] = [];
+
 const cleanups: (() => Promise<void>)[] = [];
 
 /** For something that several test files share. The cleanup runs after the last test, before the servers stop. */
