@@ -1,6 +1,7 @@
 /** Paying everything that is due. Each bill of `makePayableRoofs` has 110.00 to pay. */
 
 import { expect } from 'chai';
+import { previewDue } from '../../../src/actions/payments/selection/pay-due.ts';
 import {
   ask,
   FEBRUARY,
@@ -50,6 +51,15 @@ describe('payment: everything that is due', () => {
     expect(await ordersOf(roofs)).to.deep.equal(['AUDIT 330.00']);
     expect(await preview(roofs)).to.deep.include({ bills: 0, leftOut: shown.leftOut });
     expect((await pay(roofs, shown)).body.code).to.equal('DUE_CHANGED');
+  });
+
+  it('PAY-22 a month that takes several statements has the same preview and fingerprint', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 5, months: [JANUARY, FEBRUARY] });
+    await verify(world, roofs.bills.slice(0, 3), 'UNQUALIFIED');
+    const whole = await previewDue(world.store, roofs.partnerOrgId);
+    expect(whole).to.deep.include({ bills: 7, amount: '770.00' });
+    for (const bills of [1, 2, 5])
+      expect(await previewDue(world.store, roofs.partnerOrgId, bills)).to.deep.equal(whole);
   });
 
   it('PAY-23 other bills with the same sum are refused', async () => {

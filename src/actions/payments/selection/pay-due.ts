@@ -6,6 +6,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { compareIds } from '../../../domain/ids.ts';
 import { OBSTACLE_CODES, readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
@@ -29,14 +30,17 @@ import { refuse } from '../refusals.ts';
 import { openSession } from './open-session.ts';
 import { selectBills } from './select-bills.ts';
 
-export async function previewDue(db: Db, partnerOrgId: string) {
+export async function previewDue(db: Db, partnerOrgId: string, billsPerStatement?: number) {
   const partner = await findPartner(db, partnerOrgId);
   if (partner === null) throw noSuchPartner(partnerOrgId);
   // A submit that ends while the bills are read has changed them, so the submits are read first.
   const submittingOrderIds = await listOrdersBeingSubmitted(db, partnerOrgId);
-  const groups = await sumUnpaidBills(db, partnerOrgId);
+  const groups = await sumUnpaidBills(db, partnerOrgId, billsPerStatement);
   const due = groups.filter(({ obstacles }) => obstacles === '');
-  const byCompany = Map.groupBy(due, ({ companyId }) => companyId);
+  const byCompany = Map.groupBy(
+    due.toSorted((a, b) => compareIds(a.companyId ?? '0', b.companyId ?? '0')),
+    ({ companyId }) => companyId,
+  );
   const known = await listPayingCompanies(
     db,
     [...byCompany.keys()].flatMap((id) => id ?? []),
@@ -58,8 +62,11 @@ export async function previewDue(db: Db, partnerOrgId: string) {
       ? []
       : { obstacle, ...addUp(some.map(({ bills, rest }) => ({ bills, amount: rest }))) };
   });
+  const checksums = [...byCompany.values()].map((own) =>
+    String(own.reduce((total, { checksum }) => total + BigInt(checksum), 0n)),
+  );
   const fingerprint = createHash('sha256')
-    .update(JSON.stringify([due, companies]))
+    .update(JSON.stringify([checksums, companies]))
     .digest('hex');
   const months = [...new Set(due.map(({ month }) => month))];
   return { ...addUp(due), months, companies, leftOut, submittingOrderIds, fingerprint };

@@ -11,7 +11,7 @@ import { SelectionSessionTable } from '../../entities/selection.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { obstaclesOfBill } from '../../obstacles/bill-obstacles.ts';
 import { payingAccountIdOf } from '../../payees/in-force.ts';
-import { AS, alias, outerAlias, pick, sql } from '../../statement.ts';
+import { AS, alias, outerAlias, pick, picked, sql } from '../../statement.ts';
 import { companyIdOf } from '../../stations/periods.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -22,6 +22,11 @@ const order = alias(PaymentOrderTable, 'o');
 const paying = outerAlias(BankAccount, 'paying');
 const session = alias(SelectionSessionTable, 's');
 
+const unpaidBill = picked(PartnerBill, 'numbered');
+
+/** A statement that is silent for a minute loses its connection. */
+const BILLS_PER_STATEMENT = 10_000;
+
 const UNPAID = PAYMENT_STATUSES.filter((status) => !FINAL_STATUSES.includes(status));
 
 const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} FROM ${account} FORCE INDEX (PRIMARY)
@@ -29,20 +34,29 @@ const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} 
      ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
   WHERE ${account.id} = ${bill.customerAccountId})`;
 
-/** By month, obstacles and company. `checksum` differs if other bills or amounts make up the same sum. */
-export async function sumUnpaidBills(db: Db, partnerOrgId: string) {
+/**
+ * By month, obstacles and company; a large month has several sums for each.
+ * `checksum` can be added up too, and differs if other bills or amounts make up the same sum.
+ */
+export async function sumUnpaidBills(db: Db, partnerOrgId: string, billsPerStatement = BILLS_PER_STATEMENT) {
   const unpaid = sql`FROM ${bill} FORCE INDEX (idx_partner_bill_status)
     WHERE ${bill.paymentStatus} IN (${UNPAID}) AND ${bill.partnerOrgId} = ${partnerOrgId}`;
-  const months = await db.many(sql`SELECT DISTINCT ${bill.billYearMonth.as('month')} ${unpaid} ORDER BY 1`);
+  const firstBills = await db.many(
+    sql`SELECT ${unpaidBill.billYearMonth.as('month')}, ${pick(unpaidBill, 'id')}
+          FROM (SELECT ${pick(bill, 'billYearMonth', 'id')},
+                       ROW_NUMBER() OVER (PARTITION BY ${bill.billYearMonth} ORDER BY ${bill.id}) place ${unpaid}) numbered
+         WHERE MOD(place - 1, ${billsPerStatement}) = 0 ORDER BY 1, 2`,
+  );
   const groups = [];
-  // A statement that is silent for a minute loses its connection, so each month has its own.
-  for (const { month } of months) {
+  for (const [at, { month, id }] of firstBills.entries()) {
+    const next = firstBills[at + 1];
+    const beforeNext = next?.month === month ? sql`${bill.id} < ${next.id}` : sql`TRUE`;
     const rows = await db.many(
       sql`SELECT ${obstaclesOfBill(bill, 'UP_TO_ORDER')} ${AS.text('obstacles')}, ${COMPANY_OF_BILL} ${AS.textOrNull('companyId')},
                  COUNT(*) ${AS.text('bills')}, SUM(${bill.currentPayable}) ${AS.text('amount')},
                  SUM(GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})) ${AS.text('rest')},
                  SUM(CRC32(SHA2(CONCAT(${bill.id}, ' ', ${bill.currentPayable}), 256))) ${AS.text('checksum')}
-          ${unpaid} AND ${bill.billYearMonth} = ${month} GROUP BY 1, 2 ORDER BY 1, 2`,
+          ${unpaid} AND ${bill.billYearMonth} = ${month} AND ${bill.id} >= ${id} AND ${beforeNext} GROUP BY 1, 2`,
     );
     groups.push(...rows.map((row) => ({ month, ...row })));
   }
