@@ -176,7 +176,8 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
     const old = await start(checkout, 'api');
     const [oldWorker, oldScheduler] = [await start(checkout, 'worker'), await start(checkout, 'scheduler')];
     const server = { api: old.api, store, call: async () => {} } as unknown as BenchServer;
-    await setUpCompany(server, ROOFS.length, UNWATCHED, { caps: {} });
+    const withoutAccounts = { ...UNWATCHED, background: async () => {} };
+    await setUpCompany(server, ROOFS.length, withoutAccounts, { caps: {} });
     const { key } = await old.api.post<{ key: string }>(`/partners/${PARTNER}/credentials`, {});
     for (const month of [paid, duringMigration, withoutMarks]) await importOurs(old.api, month);
     await importFile(old.api, `kind=bills&partner=${PARTNER}`, billsFile(ROOFS, paid, 'RENT'));
