@@ -60,9 +60,7 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
     kind?.role ?? (isOperator ? 'operator' : 'clerk'),
     kind === undefined ? words.importFile : words.kinds[kind.name].action,
   );
-  const dropArea = (
-    <FileDrop kind={kind} subject={subject} limits={kinds} onList={() => change({ kind: null })} />
-  );
+  const dropArea = <FileDrop kind={kind} limits={kinds} onList={() => change({ kind: null })} />;
   return (
     <>
       <PauseNotice partnerOrgId={subject.partner} stages={['import']} />
@@ -109,14 +107,18 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
 
 interface FileDropProps {
   readonly kind: ImportKind | undefined;
-  readonly subject: Subject;
   readonly limits: ImportKinds;
   /** The files have gone to the list. */
   readonly onList: () => void;
 }
 
+/** From the address, because a busy browser draws a choice later, and a file may arrive before that. */
+function readSubject(): Subject {
+  return Object.fromEntries([...new URLSearchParams(location.search)].filter(([, value]) => value !== ''));
+}
+
 /** A single file of a named kind and subject needs no recognition, and opens its own page. */
-function FileDrop({ kind, subject: { partner, order, account }, limits, onList }: FileDropProps) {
+function FileDrop({ kind, limits, onList }: FileDropProps) {
   const { imports: words } = useTexts();
   const formats = useFormats();
   const navigate = useNavigate();
@@ -128,6 +130,7 @@ function FileDrop({ kind, subject: { partner, order, account }, limits, onList }
   const upload = useSingleMutation({
     mutationFn: async ({ file, kind: { name, needs } }: { file: File; kind: ImportKind }) => {
       if (file.size > limits.bytesMax) throw new Error(tooLarge);
+      const { partner, order, account } = readSubject();
       const subject = needs === 'order' ? { order } : needs === 'account' ? { account } : { partner };
       const query = { kind: name, fileName: file.name, ...subject };
       return (await uploadImport({ query, body: file, throwOnError: true })).data;
@@ -135,6 +138,7 @@ function FileDrop({ kind, subject: { partner, order, account }, limits, onList }
   });
   const send = (chosen: FileList | null) => {
     const files = [...(chosen ?? [])];
+    const { partner } = readSubject();
     const named = files.length === 1 ? kind : undefined;
     if (named !== undefined && (named.needs !== 'partner' || partner !== undefined))
       return upload.mutate(
