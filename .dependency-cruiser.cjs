@@ -24,7 +24,8 @@ const parts = {
   config: '^config/',
   main: '^src/main\\.ts$',
   bench: '^bench/',
-  demo: '^examples/(demo|store)/',
+  demo: '^examples/(demo|store|generator)/',
+  errands: '^examples/errands/',
 };
 
 /** Single files that a part may import without the rest of their folder. */
@@ -60,8 +61,9 @@ const mayImport = {
   main: server,
   cli: [...server, 'stack'],
   // The commands that only a clone of the repository has; `src/cli/program.ts` loads them.
-  bench: [...server, 'stack', 'cli'],
-  demo: [...server, 'stack', 'cli'],
+  bench: [...server, 'stack', 'cli', 'errands'],
+  demo: [...server, 'stack', 'cli', 'errands'],
+  errands: server,
 };
 
 /** The actions of a subject use those of another one only along these edges. */

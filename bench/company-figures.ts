@@ -1,8 +1,8 @@
 /** Measurements that only `--json` has, after a company's last month: the inspection by day, and a partner's polls. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { confirmImport } from '../examples/errands/errands.ts';
 import type { Company } from './company.ts';
 import { monthAt } from './company-files.ts';
-import { confirmImport } from './errands.ts';
 import { checkBills } from './month.ts';
 import type { Changed } from './rare-work.ts';
 

@@ -2,6 +2,7 @@
  * The files of an invented company, as CSV. Four of its five project companies have a partner that is paid by rent, and
  * one has a partner that is paid by proposals. All months have the same amounts, differences and failures.
  */
+import type { Transfer } from '../examples/errands/errands.ts';
 import { amount, moneyText, sumOf } from '../src/domain/money.ts';
 import { addMonths } from '../src/domain/month.ts';
 import { passesLuhn } from '../src/domain/payees/account-checks.ts';
@@ -15,9 +16,6 @@ export type Basis = (typeof PARTNERS)[number]['paymentBasis'];
 const PROJECT_COMPANIES = 5;
 /** In each project company, one of so many bills differs from ours, and the transfer of another one fails once. */
 const ONE_IN = 50;
-
-/** A line of a bank file. */
-export type Transfer = Readonly<Record<'账号' | '户名' | '金额' | '摘要', string>>;
 
 /** @param index from 0 */
 export function monthAt(index: number): string {

@@ -1,12 +1,12 @@
 /** Sets up a company: partners, stations, payees, and paying accounts with their bank templates. */
 
+import type { AdminClient } from '../examples/errands/client.ts';
+import { approvePayees, importFile } from '../examples/errands/errands.ts';
+import { until, untilIdle } from '../examples/errands/wait.ts';
 import { BANK_PRESETS } from '../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../src/store/owed/stale-stations.ts';
-import type { AdminClient } from './client.ts';
 import { type Basis, monthAt, PARTNERS, payeesFile, roofsOf, stationsFile } from './company-files.ts';
-import { approvePayees, importFile } from './errands.ts';
 import type { BenchServer } from './server.ts';
-import { until, untilIdle } from './wait.ts';
 
 /** Nine o'clock in Shanghai. */
 export const morningOf = (day: string): string => `${day}T01:00:00Z`;

@@ -7,6 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { runActors } from '../actors/run.ts';
+import { until } from '../examples/errands/wait.ts';
 import { Waker } from '../queues/wake.ts';
 import { NO_PUSH } from '../src/domain/ids.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
@@ -18,7 +19,6 @@ import { Task } from '../src/store/entities/engine.ts';
 import { alias, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { silentObserver } from '../src/telemetry/metrics/observer.ts';
-import { until } from './wait.ts';
 
 const t = alias(Task);
 

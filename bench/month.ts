@@ -2,10 +2,26 @@
  * A company's month. The bills are paid on the second day of the next month, and the bank's statements are signed off
  * when that month has ended. The benchmark and `test/growth/` run these steps, and measure each in their own way.
  */
+
+import { expectState } from '../examples/errands/client.ts';
+import {
+  approve,
+  checkFile,
+  confirmImport,
+  downloadBankFiles,
+  importFile,
+  importStatement,
+  makePaymentList,
+  select,
+  signOff,
+  submit,
+  type Transfer,
+  verify,
+} from '../examples/errands/errands.ts';
+import { untilIdle, untilPushesCompleted } from '../examples/errands/wait.ts';
 import { amount } from '../src/domain/money.ts';
 import { PartnerBill } from '../src/store/entities/income.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
-import { expectState } from './client.ts';
 import { type Company, morningOf, type Partner, stepsOf, UNWATCHED, type Watcher } from './company.ts';
 import {
   billsFile,
@@ -18,23 +34,8 @@ import {
   rentOfAll,
   resultsFile,
   statementFile,
-  type Transfer,
 } from './company-files.ts';
-import {
-  approve,
-  checkFile,
-  confirmImport,
-  downloadBankFiles,
-  importFile,
-  importStatement,
-  makePaymentList,
-  select,
-  signOff,
-  submit,
-  verify,
-} from './errands.ts';
 import { type Subjects, showPages } from './pages.ts';
-import { untilIdle, untilPushesCompleted } from './wait.ts';
 
 const bill = alias(PartnerBill);
 

@@ -3,6 +3,7 @@
  * alternate. Each station already has a year of the partner's bills, and five years of ours.
  */
 import { randomUUID } from 'node:crypto';
+import { until, untilIdle, untilPushesCompleted } from '../examples/errands/wait.ts';
 import { TaskStatus } from '../src/domain/tasks/task-status.ts';
 import { Task } from '../src/store/entities/engine.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
@@ -10,7 +11,6 @@ import { type Cost, measureCost } from './cost.ts';
 import { type BenchPartner, billsOf, type PushedBills, type PushKind, pushBodyOf } from './push-data.ts';
 import { withBillTable, writeBillsOnly } from './references.ts';
 import type { BenchServer } from './server.ts';
-import { until, untilIdle, untilPushesCompleted } from './wait.ts';
 
 const task = alias(Task);
 

@@ -1,12 +1,12 @@
 /** The measured process: by default a server with all roles. It tells its parent its address, and then answers its calls. */
 import { readConfig } from '../config/config.ts';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
+import { takeOverClocks } from '../examples/errands/calendar.ts';
 import type { Engine } from '../src/engine/engine.ts';
 import type { SchedulerJob } from '../src/engine/scheduler/scheduler.ts';
 import { type Role, startRooftally } from '../src/main.ts';
 import { openStore } from '../src/store/open-store.ts';
 import type { Store } from '../src/store/transaction.ts';
-import { takeOverClocks } from './calendar.ts';
 import { type Changed, inspectByDay, listRareWork, type RareWork, verify } from './rare-work.ts';
 import { writeShare } from './references.ts';
 import { simulateCore, takeOneTurnAtATime } from './simulation.ts';

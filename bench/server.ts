@@ -3,10 +3,10 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
+import { AdminClient } from '../examples/errands/client.ts';
 import { closeStore, openStore } from '../src/store/open-store.ts';
 import { identifier, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
-import { AdminClient } from './client.ts';
 import type { ProcessOptions, ServerCalls } from './server-process.ts';
 
 /** Enough for the connections of the plain upserts. */

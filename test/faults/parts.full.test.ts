@@ -4,9 +4,9 @@
  */
 
 import { expect } from 'chai';
-import { AdminClient } from '../../bench/client.ts';
-import { approve, importFile, submit } from '../../bench/errands.ts';
-import { untilIdle } from '../../bench/wait.ts';
+import { AdminClient } from '../../examples/errands/client.ts';
+import { approve, importFile, submit } from '../../examples/errands/errands.ts';
+import { untilIdle } from '../../examples/errands/wait.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';

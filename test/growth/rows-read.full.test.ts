@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import { setUpCompany, UNWATCHED, type Watcher } from '../../bench/company.ts';
 import { closeMonth, payMonth } from '../../bench/month.ts';
 import { GET_ROUTES, LEFT_OUT } from '../../bench/pages.ts';
-import { untilIdle } from '../../bench/wait.ts';
+import { untilIdle } from '../../examples/errands/wait.ts';
 import { entities } from '../../src/store/entities/all.ts';
 import { PaymentHold } from '../../src/store/entities/installation.ts';
 import { sql, tableName } from '../../src/store/statement.ts';

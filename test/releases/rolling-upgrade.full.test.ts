@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { createConnection } from 'mysql2/promise';
-import { AdminClient } from '../../bench/client.ts';
 import { setUpCompany, UNWATCHED } from '../../bench/company.ts';
 import {
   billsFile,
@@ -17,10 +16,18 @@ import {
   rentOfAll,
   resultsFile,
 } from '../../bench/company-files.ts';
-import { approve, downloadBankFiles, importFile, select, submit, verify } from '../../bench/errands.ts';
 import type { BenchServer } from '../../bench/server.ts';
-import { untilPushesCompleted } from '../../bench/wait.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
+import { AdminClient } from '../../examples/errands/client.ts';
+import {
+  approve,
+  downloadBankFiles,
+  importFile,
+  select,
+  submit,
+  verify,
+} from '../../examples/errands/errands.ts';
+import { untilPushesCompleted } from '../../examples/errands/wait.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { amount, moneyText } from '../../src/domain/money.ts';
 import { dayOf } from '../../src/domain/month.ts';

@@ -1,5 +1,5 @@
 /**
- * Moves the clocks of the measured process and of its database sessions together, so that nights and months pass in
+ * Moves the clocks of this process and of its database sessions together, so that nights and months pass in
  * an instant. Timers are not moved.
  */
 import mysql from 'mysql2';

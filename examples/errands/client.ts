@@ -1,7 +1,7 @@
-/** Sends the benchmark's requests to the operators' API. Every answer that is not a success is an error. */
+/** Sends the requests of the benchmark and of the demo's clerks to the operators' API. Every answer that is not a success is an error. */
 
 import { randomUUID } from 'node:crypto';
-import type { StageName } from '../src/domain/tasks/stage.ts';
+import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { POLL_MS, until } from './wait.ts';
 
 type Method = 'GET' | 'POST' | 'PUT';
@@ -22,7 +22,10 @@ export class AdminClient {
   async asNewClerk(name: string): Promise<AdminClient> {
     const password = randomUUID();
     await this.post('/users', { name, password, roles: ['admin', 'clerk'] });
-    const origin = this.#url;
+    return AdminClient.signIn(this.#url, name, password);
+  }
+
+  static async signIn(origin: string, name: string, password: string): Promise<AdminClient> {
     const { headers } = await fetch(`${origin}/admin/login`, {
       method: 'POST',
       redirect: 'manual',

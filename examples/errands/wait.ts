@@ -1,9 +1,9 @@
 /** Functions that wait for a state. Their statements read a few rows, so that the measured system is hardly affected. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Db } from '../src/store/db.ts';
-import { StageSlot, Task } from '../src/store/entities/engine.ts';
-import { DiffHandover, OpenPush } from '../src/store/entities/push.ts';
-import { AS, alias, pick, sql } from '../src/store/statement.ts';
+import type { Db } from '../../src/store/db.ts';
+import { StageSlot, Task } from '../../src/store/entities/engine.ts';
+import { DiffHandover, OpenPush } from '../../src/store/entities/push.ts';
+import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 
 const task = alias(Task);
 const slot = alias(StageSlot);

@@ -1,11 +1,16 @@
 /** A clerk's errands through the operators' API. Each waits for its end, and throws if it is refused. */
 import { CFB } from '@e965/xlsx';
 import { parse } from 'csv-parse/sync';
-import type { ImportView } from '../src/api/imports/import-view.ts';
-import { daysOf } from '../src/domain/month.ts';
+import type { ImportView } from '../../src/api/imports/import-view.ts';
+import { daysOf } from '../../src/domain/month.ts';
 import { type AdminClient, expectState } from './client.ts';
-import type { Transfer } from './company-files.ts';
 import { POLL_MS, until } from './wait.ts';
+
+/** A line of a bank file in the layout of CCB. */
+export type Transfer = Readonly<Record<'账号' | '户名' | '金额' | '摘要', string>>;
+
+/** For the audit: "the month's routine". */
+const reason = '每月例行';
 
 export async function importFile(api: AdminClient, query: string, file: string): Promise<ImportView> {
   return confirmImport(api, await checkFile(api, query, file));
@@ -20,8 +25,14 @@ export async function checkFile(api: AdminClient, query: string, file: string): 
   return id;
 }
 
+/** @param answers the body of `POST /imports/{id}/checks` */
+export async function checkAgain(api: AdminClient, id: string, answers: object): Promise<void> {
+  await api.post(`/imports/${id}/checks`, answers);
+  await untilImport(api, id, 'CHECKED');
+}
+
 export async function confirmImport(api: AdminClient, id: string): Promise<ImportView> {
-  await api.post(`/imports/${id}/start`, { reason: 'Benchmark' });
+  await api.post(`/imports/${id}/start`, { reason });
   return untilImport(api, id, 'DONE');
 }
 
@@ -50,7 +61,7 @@ export async function verify(
   while (preview.nextCursor !== null) preview = await takeStep({ cursor: preview.nextCursor });
   api.previewMs += performance.now() - startedMs;
   const { id } = preview;
-  await api.post(`/bulk-verifications/${id}/start`, { reason: 'Benchmark' });
+  await api.post(`/bulk-verifications/${id}/start`, { reason });
   const shown = await api.poll<{ state: string }>(`/bulk-actions/${id}`, ({ state }) => state === 'RUNNING');
   expectState('The verification', shown.state, 'DONE', shown);
   return id;
@@ -128,8 +139,7 @@ export async function importStatement(
   file: string,
 ): Promise<void> {
   const id = await checkFile(api, `kind=bank-lines&account=${account}`, file);
-  await api.post(`/imports/${id}/checks`, { bankStatement: { account, ...daysOf(month) } });
-  await untilImport(api, id, 'CHECKED');
+  await checkAgain(api, id, { bankStatement: { account, ...daysOf(month) } });
   await confirmImport(api, id);
 }
 
