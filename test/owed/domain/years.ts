@@ -220,11 +220,14 @@ export class Life {
     return true;
   }
 
-  /** Besides the month's rent, a person can waive a refund that has turned out to be another owner's debt. */
+  /** Besides the month's rent, a person can waive a refund or an offset that has turned out to be for another owner's debt. */
   #waive(person: number, month: number, yuan: number): void {
     const truth = this.#truth.get(month);
     const rent = truth === undefined ? this.#opening : truth.rent - truth.deduction;
-    const left = Math.max(0, rent - (this.#waived.get(`${person} ${month}`) ?? 0));
+    const [waived, offset] = [this.#waived, this.#offsetFirst].map(
+      (sums) => sums.get(`${person} ${month}`) ?? 0,
+    );
+    const left = Math.max(0, rent - waived! - offset!);
     const ofRefund = Math.min(Math.max(0, yuan - left), this.#refunds.get(person) ?? 0);
     add(this.#refunds, person, -ofRefund);
     add(this.#gifts, person, -ofRefund);
