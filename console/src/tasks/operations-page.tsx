@@ -138,7 +138,13 @@ function Stages({ workload }: { workload: Workload }) {
         columns={[
           {
             title: words.stage,
-            render: (_, { stage }) => <Link to={`/tasks?stage=${stage}`}>{stageName(stage)}</Link>,
+            // Bull Board's menu, the metrics and the commands have only the code.
+            render: (_, { stage }) => (
+              <>
+                <Link to={`/tasks?stage=${stage}`}>{stageName(stage)}</Link>{' '}
+                <span className="soft">{stage}</span>
+              </>
+            ),
           },
           {
             title: words.state,

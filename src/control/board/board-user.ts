@@ -3,10 +3,12 @@
  * pass the request on to our queue adapter, but the adapter needs the user's name for the audit.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { Language } from '../../domain/text.ts';
 
 export interface BoardUser {
   /** The name that the audit records. */
   readonly operator: string;
+  readonly language: Language;
 }
 
 const boardUsers = new AsyncLocalStorage<BoardUser>();

@@ -16,6 +16,7 @@ import { findSignedIn } from '../../api/access/signed-in.ts';
 import { ROUTED_STAGES } from '../../api/refusals.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { textOf } from '../../errors/error-text.ts';
+import { languageOf } from '../../http/language.ts';
 import type { Db } from '../../store/db.ts';
 import { BOARD_PATH, loginAddress } from '../sign-in/next-page.ts';
 import { runAsBoardUser } from './board-user.ts';
@@ -62,7 +63,7 @@ export function boardRouter({ engine, wakeQueues = [], keys, authenticate }: Boa
     const { name, roles } = getOperator(request);
     const board = roles.includes('operator') ? operatorBoard : readOnlyBoard;
     // Bull Board does not pass the request to `TaskQueue`, which needs the user's name for the audit.
-    runAsBoardUser({ operator: name }, () => board(request, response, next));
+    runAsBoardUser({ operator: name, language: languageOf(request) }, () => board(request, response, next));
   });
   return router;
 }

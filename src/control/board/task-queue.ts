@@ -8,6 +8,7 @@ import type { JobCounts, JobStatus, QueueJob, Status } from '@bull-board/api/typ
 import { runTasksAs } from '../../actions/tasks/run-tasks.ts';
 import { ID_PATTERN } from '../../domain/ids.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
+import { STAGE_WORDS } from '../../domain/tasks/task-words.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
@@ -65,6 +66,11 @@ export class TaskQueue extends BaseAdapter {
 
   getName(): string {
     return this.#stage;
+  }
+
+  /** As in the console. */
+  override getDisplayName(): string {
+    return STAGE_WORDS[this.#stage][currentBoardUser().language];
   }
 
   /** `latest` is Bull Board's tab for all states together. */
