@@ -166,7 +166,14 @@ function Preview({ action }: { action: BulkAction }) {
         title={isEmpty ? words.nothingToDo : words.nothingYet}
         action={<Link to={sourcePagePath(action)}>{words.chosenFrom}</Link>}
       />
-      {side === undefined ? null : <Alert type="info" showIcon title={verifying.choices[side]} />}
+      {side === undefined ? null : (
+        <Alert
+          type="info"
+          showIcon
+          title={verifying.choices[side]}
+          description={side === 'PLATFORM' ? verifying.reasonIsShown : undefined}
+        />
+      )}
       {differing.items === 0 || side !== undefined ? null : (
         <Alert
           type="warning"

@@ -115,6 +115,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
             <span>{words.paidSoFar(formats.money(only.paidAmount))}</span>
           ) : null}
           {verdict === 'PLATFORM' ? <span className="soft">{words.ourAmountAbout}</span> : null}
+          {verdict === 'PLATFORM' ? <strong>{words.reasonIsShown}</strong> : null}
           {shown.some((bill) => bill.paymentBasis === 'PROPOSAL' && !isPlain(bill)) ? (
             <span className="soft">{words.oursCounts}</span>
           ) : null}

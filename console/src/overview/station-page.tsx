@@ -7,7 +7,7 @@
  */
 
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Card, Flex, Segmented, Tabs } from 'antd';
+import { Alert, Card, Segmented, Tabs } from 'antd';
 import { useLocation, useNavigate, useParams } from 'react-router';
 import { isBillMonth } from '../../../src/domain/month.ts';
 import { type Roof, type StationMonths, showRoofOptions, showStationMonthsOptions } from '../api/client.ts';
@@ -89,14 +89,10 @@ function Parts({ answer }: { answer: StationMonths }) {
   const { stationId, platformStationId } = station;
   const isMapped = platformStationId !== null;
   const roof = useQuery({ ...showRoofOptions({ path: { id: platformStationId ?? '' } }), enabled: isMapped });
-  const months = (
-    <Flex vertical gap={14}>
-      {isMapped ? <StationAccounts platformStationId={platformStationId} /> : null}
-      <Months answer={answer} roof={roof.data} />
-    </Flex>
-  );
+  const months = <Months answer={answer} roof={roof.data} />;
   return (
     <>
+      {isMapped ? <StationAccounts platformStationId={platformStationId} /> : null}
       <Card size="small" title={words.periods}>
         {isMapped ? (
           <Loaded query={roof}>{({ periods }) => <Periods periods={periods} />}</Loaded>

@@ -60,13 +60,15 @@ function Account({
   const owes = balance.startsWith('-') ? words.ownerOwes : words.weOwe;
   return (
     <Flex vertical gap={4}>
-      <Flex gap="4px 16px" align="center" wrap>
-        <strong>{householdName ?? words.unnamed}</strong>
-        <span>{balance === '0.00' ? even : owes(formats.money(balance.replace('-', '')))}</span>
+      <Flex gap="4px 32px" align="center" wrap className="account-head">
+        <strong className="lead">{householdName ?? words.unnamed}</strong>
+        <strong className="lead">
+          {balance === '0.00' ? even : owes(formats.money(balance.replace('-', '')))}
+        </strong>
         {lastPayment === null ? null : (
-          <span className="soft">
+          <span>
             {words.lastPayment(formats.money(lastPayment.amount))}{' '}
-            {lastPayment.time && formats.time(lastPayment.time)}
+            <span className="soft">{lastPayment.time && formats.day(lastPayment.time)}</span>
           </span>
         )}
         {options.length === 0 ? null : (

@@ -115,6 +115,14 @@ const passbook = z.strictObject({
   deduction: money,
   frozen: money,
   partnerReason: text.nullable().meta({ description: 'The field `reason` of the partner’s bill.' }),
+  billedDays: z
+    .strictObject({ days: count, of: count })
+    .nullable()
+    .meta({ description: 'Set if our bill is from a rent plan that has only a part of the month.' }),
+  ourAmount: z
+    .strictObject({ billed: money, reason: text.nullable() })
+    .nullable()
+    .meta({ description: 'Set if a verdict pays our amount: the partner’s rent, and the verdict’s reason.' }),
   dueMonth: month,
   entries: z.array(passbookEntry).meta({ description: 'They divide the rent less its deduction.' }),
 });

@@ -21,6 +21,7 @@ import {
 import { type PassbookSources, passbookOf } from '../../domain/overview/passbook.ts';
 import { placeName } from '../../domain/pushes/place.ts';
 import { refusalForClerks } from '../../domain/pushes/pushed-field-words.ts';
+import { brokenMonthOf } from '../../domain/rent-plans/rent-plan.ts';
 import { isActive } from '../../domain/stations/mapping-period.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import type { Language } from '../../domain/text.ts';
@@ -200,7 +201,14 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
     paymentBasis,
     ...history,
     outcome: outcomeOf(facts),
-    passbook: passbook && { ...passbook, partnerReason: bill?.reason ?? null },
+    passbook: passbook && {
+      ...passbook,
+      partnerReason: bill?.reason ?? null,
+      billedDays: platformBill?.fromPlan === 1 ? brokenMonthOf(context.plan?.rows ?? [], month) : null,
+      ourAmount: bill?.ourAmounts
+        ? { billed: bill.rent, reason: records.reasonsForOurAmount.get(bill.id) ?? null }
+        : null,
+    },
     transferred: transferredOf(facts),
     partnerBill:
       bill === null

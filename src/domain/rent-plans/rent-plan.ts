@@ -113,6 +113,13 @@ export function rentOfMonth(rows: readonly PlanRow[], month: string): string | n
   return moneyText(sum.dividedBy(12 * parts[0]!.monthDays));
 }
 
+/** Null unless the lease has some days of the month, but not all. */
+export function brokenMonthOf(rows: readonly PlanRow[], month: string): { days: number; of: number } | null {
+  const parts = partsOf(rows, month);
+  const days = parts.reduce((sum, part) => sum + part.days, 0);
+  return days > 0 && days < parts[0]!.monthDays ? { days, of: parts[0]!.monthDays } : null;
+}
+
 /** Such as "62 块 × 35 元 ÷ 12 = 180.83". Null if no row has a day in the month. */
 export function calculationOf(rows: readonly PlanRow[], month: string): Text | null {
   const rent = rentOfMonth(rows, month);

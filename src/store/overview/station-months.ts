@@ -12,6 +12,7 @@ import { readObstacles } from '../../domain/obstacles/obstacles.ts';
 import type { Db } from '../db.ts';
 import { StationNote } from '../entities/console.ts';
 import { IncomeDifference } from '../entities/difference.ts';
+import { OperationAudit } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
@@ -34,6 +35,7 @@ import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
+import { memberText } from '../text-in-sql.ts';
 import { listRefundsAndOffsets } from './transfers.ts';
 
 /** If there are more pushes, only the newest are shown. */
@@ -54,6 +56,8 @@ const pushedRow = alias(PushedRow, 'r');
 const rowPlace = alias(PushedRowPlace, 'w');
 const push = alias(Push, 'push');
 const note = alias(StationNote, 'n');
+
+const audit = alias(OperationAudit, 'verdict_audit');
 
 export type ShownStation = NonNullable<Awaited<ReturnType<typeof findStation>>>;
 
@@ -103,6 +107,10 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
   return {
     partnerBills,
     ...ours,
+    reasonsForOurAmount: await readReasonsForOurAmount(
+      db,
+      partnerBills.flatMap(({ id, ourAmounts }) => (ourAmounts ? id : [])),
+    ),
     payments: await listPayments(db, billIds),
     failedPayments: await listFailedPayments(db, billIds),
     pushes: await listPushesOf(db, station, months),
@@ -113,6 +121,20 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
     ),
     lastMonth: await findLastMonth(db, station),
   };
+}
+
+/** By bill: the reason of the last verdict that has chosen our amount. Only the audit has it. */
+async function readReasonsForOurAmount(
+  db: Db,
+  billIds: readonly string[],
+): Promise<Map<string, string | null>> {
+  if (billIds.length === 0) return new Map();
+  const rows = await db.many(
+    sql`SELECT ${pick(audit, 'target', 'reason')} FROM ${audit} FORCE INDEX (idx_audit_target)
+         WHERE ${audit.target} IN (${billIds}) AND ${audit.action} = 'BILL_VERIFICATION'
+           AND ${memberText(audit.afterState, 'chosenSide')} = 'PLATFORM' ORDER BY ${audit.id}`,
+  );
+  return new Map(rows.map(({ target, reason }) => [target, reason]));
 }
 
 export async function readObstaclesOfBills(db: Db, partnerBillIds: readonly string[]) {

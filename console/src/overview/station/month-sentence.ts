@@ -64,12 +64,11 @@ export function useMonthSentence(platformStationId: string | null, month: Statio
     });
   };
   const sentenceOf = (isForClerk: boolean) => {
-    // The reason of a rejection is internal (EVT-9).
+    // The reason of a rejection is internal (EVT-9), and so are an order's number and clerk.
     const { reason: _internal, ...withoutReason } = values;
+    const plain = { NOT_SENT: words.notSent, IN_PAYMENT: words.beingPaid(values.amount) }[code as string];
     const own =
-      !isForClerk && code === 'NOT_SENT'
-        ? words.notSent
-        : outcomeWith(isForClerk || code !== 'UNQUALIFIED' ? values : withoutReason);
+      (!isForClerk && plain) || outcomeWith(isForClerk || code !== 'UNQUALIFIED' ? values : withoutReason);
     const clauses = [
       ...entries.filter((entry) => !isInOutcome(entry)).map((entry) => clauseOf(entry, isForClerk)),
       ...(tellsOutcome ? [own + (entries.some(isInOutcome) && code !== 'BILL_NOT_DUE' ? due : '')] : []),
@@ -90,12 +89,33 @@ export function useMonthSentence(platformStationId: string | null, month: Statio
   // A frozen amount that has been paid since explains nothing.
   const frozen = entries.some(({ kind }) => kind === 'FROZEN') ? money(passbook!.frozen) : null;
   const isLess = deduction !== null || frozen !== null;
+  const { billedDays = null, ourAmount = null } = passbook ?? {};
+  const isCut = ourAmount !== null && Number(ourAmount.billed) > Number(passbook!.rent);
+  const ourRent = month.platformBill?.rent;
+  const isBelowOurs =
+    proposal === undefined &&
+    month.verification?.status === 'VERIFIED' &&
+    Number(ourRent) > Number(passbook?.rent);
+  const whyRent = [
+    billedDays && words.brokenMonth(billedDays.days, billedDays.of),
+    isCut && words.ourAmount(money(ourAmount.billed), ourAmount.reason),
+    isBelowOurs && words.theirAmount(money(ourRent!)),
+  ]
+    .filter(Boolean)
+    .join(words.separator);
   const whyLess =
-    !isOpening && (isLess || entries.length > 1)
-      ? words.whyLess(money(passbook!.rent), deduction, frozen, isLess ? passbook!.partnerReason : null)
+    !isOpening && (isLess || whyRent !== '' || entries.length > 1)
+      ? words.whyLess(
+          money(passbook!.rent),
+          whyRent,
+          deduction,
+          frozen,
+          isLess ? passbook!.partnerReason : null,
+        )
       : '';
   return {
     forClerk: sentenceOf(true),
+    whyRent,
     forHousehold: whyLess + sentenceOf(false),
     ofBill: tellsOutcome || isDone ? null : outcomeWith(values),
     tellsOutcome,

@@ -81,6 +81,7 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
             {sentence.tellsOutcome ? tag : <RentTag entries={month.passbook!.entries} />}
             <span className="sentence">{sentence.forClerk}</span>
           </div>
+          {sentence.whyRent === '' ? null : <div className="soft own-line sentence">{sentence.whyRent}</div>}
           {month.passbook?.partnerReason ? (
             <div className="soft own-line">{rentWords.partnerSays(month.passbook.partnerReason)}</div>
           ) : null}
