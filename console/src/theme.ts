@@ -6,9 +6,6 @@ import { type ThemeConfig, theme } from 'antd';
 
 export type Mode = 'light' | 'dark';
 
-const FONT =
-  'system-ui, -apple-system, "Segoe UI", "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "WenQuanYi Micro Hei", sans-serif';
-
 interface Palette {
   readonly accent: string;
   readonly accentText: string;
@@ -101,7 +98,8 @@ export function themeFor(mode: Mode): ThemeConfig {
       colorBorderSecondary: colour.line,
       ...(matchMedia('(prefers-reduced-motion: reduce)').matches ? NO_MOTION : {}),
       borderRadius: 8,
-      fontFamily: FONT,
+      // base.css chooses the fonts by the language.
+      fontFamily: 'var(--font)',
       fontSize: 14,
       fontWeightStrong: 500,
     },
@@ -112,7 +110,7 @@ export function themeFor(mode: Mode): ThemeConfig {
       Table: {
         headerColor: colour.textSoft,
         headerSplitColor: 'transparent',
-        cellPaddingBlockSM: 10,
+        cellPaddingBlockSM: 6,
         // The tick marks a selected row. The default colour is too dark for the row's texts.
         rowSelectedBg: 'transparent',
         rowSelectedHoverBg: 'transparent',

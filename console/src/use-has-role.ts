@@ -10,3 +10,8 @@ export function useMe() {
 export function useHasRole(role: UserRole): boolean {
   return useMe()?.roles.includes(role) ?? false;
 }
+
+/** Keys, callbacks, limits and internal ids are shown only to these people. */
+export function useRunsSystem(): boolean {
+  return useMe()?.roles.some((role) => role === 'operator' || role === 'admin') ?? false;
+}

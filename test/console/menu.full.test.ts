@@ -70,6 +70,10 @@ describe('console: the menu', function () {
     for (const entry of await menuOf(all).getByRole('listitem').getByRole('link').all()) {
       await entry.click();
       await entry.and(all.locator('[aria-current]')).waitFor();
+      await settle(all);
+      // This company has never had an earlier payment, a decision or a callback.
+      if (['Payments', 'What we owe', 'Partners', 'History'].includes((await entry.textContent())!))
+        await viewsOf(all).getByRole('button', { name: 'More…' }).click();
       for (const link of [entry, ...(await viewsOf(all).getByRole('link').all())])
         reached.push(/^\/console\/([^?]*)/.exec((await link.getAttribute('href'))!)![1]!);
     }

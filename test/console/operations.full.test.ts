@@ -62,7 +62,7 @@ const LANGUAGES = [
     resume: 'Resume',
     reason: /^Reason/,
     paused: /is paused since/,
-    through: /^(Done|Everything got through)/,
+    through: /^(Done|All bills were processed)/,
     waits: 'This push is accepted and stored. It continues by itself after the pause.',
     missing: 'Please give a reason.',
     inspect: 'Inspect now',

@@ -415,6 +415,7 @@ describe('console: partners', () => {
     };
     try {
       await open('/partners');
+      await page.getByRole('button', { name: 'More…' }).click();
       await page.getByRole('link', { name: 'Callbacks' }).click();
       await page.getByText('There is no callback yet.').waitFor();
       await act('New callback', async () => {

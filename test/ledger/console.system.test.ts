@@ -81,12 +81,9 @@ describe('ledger: verifying in the console', () => {
     expect(await countBills('verification=VERIFIED')).to.equal(4);
 
     await clerk.open(`/bills?${ofMonth}`);
-    await page
-      .getByRole('alert')
-      .filter({ hasText: '3 张账单有差异，等待核对，共 ¥5,363.00' })
-      .getByRole('button')
-      .click();
+    await page.getByRole('alert').filter({ hasText: '3 张账单有差异，等待核对' }).getByRole('button').click();
     await rowOf(page, 6).waitFor({ state: 'detached' });
+    await page.locator('.totals').filter({ hasText: '3 条合计租金 ¥5,363.00' }).waitFor();
     await rowOf(page, 0).getByRole('button', { name: '核对', exact: true }).click();
     for (const text of ['¥5,120.00', '¥5,000.00', '补发去年租金', '0.35', '租金: 120.00 → 5120.00'])
       await dialog.getByText(text, { exact: true }).waitFor();

@@ -172,7 +172,7 @@ function Subject({ operation, onShowHistory }: { operation: Operation; onShowHis
     <Flex
       vertical
       align="flex-start"
-      style={{ maxWidth: 280, whiteSpace: 'normal', wordBreak: 'break-word' }}
+      style={{ minWidth: 130, maxWidth: 280, whiteSpace: 'normal', wordBreak: 'break-word' }}
     >
       {path === null ? name : <Link to={path}>{name}</Link>}
       <Button type="link" size="small" className="quiet" onClick={onShowHistory}>

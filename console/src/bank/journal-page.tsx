@@ -19,7 +19,7 @@ import { ExportButtons } from '../parts/export-buttons.tsx';
 import { MonthField, SearchField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../parts/record-table.tsx';
 import { nowInShanghai } from '../shanghai-time.ts';
 import { statementPath } from '../statements/scope.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
@@ -64,6 +64,8 @@ export function JournalPage() {
       </div>
       <Loaded query={totals}>{(answer) => <Comparison totals={answer} scope={scope} />}</Loaded>
       <Tabs
+        size="small"
+        tabBarStyle={{ margin: '-8px 0 0' }}
         activeKey={only ?? view}
         onChange={(key) => change({ view: key, only: null })}
         items={[
@@ -123,7 +125,7 @@ function Days({ filters }: { filters: Within }) {
         { title: words.day, dataIndex: 'day' },
         { title: words.company, dataIndex: 'projectCompanyName' },
         { title: words.count, align: 'right', dataIndex: 'lineCount' },
-        { title: words.amount, align: 'right', render: (_, one) => <Amount value={one.amount} /> },
+        amountColumn(words.amount, (one) => one.amount),
       ]}
     />
   );
@@ -148,7 +150,7 @@ function Holders({ filters }: { filters: Within }) {
           ),
         },
         { title: words.count, align: 'right', dataIndex: 'lineCount' },
-        { title: words.amount, align: 'right', render: (_, one) => <Amount value={one.amount} /> },
+        amountColumn(words.amount, (one) => one.amount),
       ]}
     />
   );

@@ -17,7 +17,7 @@ import { PAGED } from '../api/paged.ts';
 import { orderPath, reconciliationPath, reportsPath, roofPath, unmatchedResultsPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -91,7 +91,7 @@ export function BankLinesTable({ filters, onChoose }: LinesProps<ListBankLinesDa
       rowSelection={useChoice(onChoose)}
       columns={[
         { title: words.day, dataIndex: 'day', className: 'figure' },
-        { title: words.amount, align: 'right', render: (_, one) => <Amount value={one.amount} /> },
+        amountColumn(words.amount, (one) => one.amount),
         { title: words.counterparty, render: (_, one) => twoLines(one.counterparty, one.counterAccountNo) },
         { title: words.remark, render: (_, one) => twoLines(one.remark, one.serialNo) },
         {

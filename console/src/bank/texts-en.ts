@@ -40,7 +40,7 @@ export const reconciliation: typeof zh.reconciliation = {
   signOffAll: 'Sign off all',
   signOffSome: (count) => `Sign off (${count})`,
   signedAll: 'The months are signed off',
-  nothingToSign: 'No month waits for its sign-off.',
+  nothingToSign: 'No month is waiting for a sign-off.',
   withoutOpenItems: 'These have no open items.',
   leftOut: 'These are left out:',
   balance: (amount) => `Balance: ${amount}.`,

@@ -1,6 +1,6 @@
 /** The partners' bills, each with its one state. */
 
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Button, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
 import { showsReason } from '../../../src/domain/obstacles/bill-state.ts';
@@ -9,6 +9,7 @@ import {
   type ListPartnerBillsData,
   listPartnerBillsInfiniteOptions,
   type PartnerBill,
+  showPartnerBillTotalsOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -20,7 +21,7 @@ import { LinkButton } from '../parts/link-button.tsx';
 import { WithRole } from '../parts/missing-roles.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { RecordTable, Totals } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
@@ -72,6 +73,7 @@ export function BillsPage() {
     ...PAGED,
   });
   const totals = useUndecidedBills(listFilters);
+  const sums = useQuery({ ...showPartnerBillTotalsOptions({ query: listFilters }), staleTime: 0 }).data;
   const isClerk = useHasRole('clerk');
   const [tickedIds, setTickedIds] = useState<readonly string[]>([]);
   const rows = query.data?.pages.flatMap(({ items }) => items) ?? [];
@@ -154,6 +156,20 @@ export function BillsPage() {
         label={words.title}
         emptyText={words.empty}
         rowKey="id"
+        totals={
+          sums ? (
+            <Totals
+              count={sums.bills}
+              isAll={sums.isComplete}
+              sums={(['rent', 'unpaid', 'paid'] as const).map((name) => ({
+                name: words[name],
+                amount: sums[name],
+              }))}
+            />
+          ) : (
+            <div className="totals">…</div>
+          )
+        }
         expandable={{
           expandedRowRender: (bill) => <BillFacts bill={bill} />,
           columnTitle: verifying.details,

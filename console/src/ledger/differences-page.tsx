@@ -6,13 +6,12 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { billPath } from '../links.ts';
-import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { HolderText } from '../payments/locks/holder-text.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
@@ -83,16 +82,8 @@ export function DifferencesPage() {
           { title: words.station, render: (_, row) => <StationCell {...row} month={row.billYearMonth} /> },
           { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
           { title: words.month, dataIndex: 'billYearMonth' },
-          {
-            title: words.partnerRent,
-            align: 'right',
-            render: (_, row) => <Amount value={row.status === 'PLATFORM_ONLY' ? null : row.partnerRent} />,
-          },
-          {
-            title: words.ourRent,
-            align: 'right',
-            render: (_, row) => <Amount value={row.status === 'PARTNER_ONLY' ? null : row.platformRent} />,
-          },
+          amountColumn(words.partnerRent, (row) => (row.status === 'PLATFORM_ONLY' ? null : row.partnerRent)),
+          amountColumn(words.ourRent, (row) => (row.status === 'PARTNER_ONLY' ? null : row.platformRent)),
           {
             title: words.difference,
             align: 'right',

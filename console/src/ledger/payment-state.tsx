@@ -27,9 +27,16 @@ export function PaymentState({ bill }: { bill: PartnerBill }) {
   const [stopped] = stoppedBillsOf([bill]);
   // Such a bill does not wait for an approval (AMT-10).
   const crossesPeriods = bill.state === 'BLOCKED' && stopped?.check.crossesPeriods;
+  // "Nothing to pay" would say that its rent is not owed.
+  const isPostponed =
+    bill.obstacles[0] === 'SETTLED' &&
+    bill.paymentBasis === 'PROPOSAL' &&
+    bill.preRent === '0.00' &&
+    bill.rent !== '0.00';
   return (
     <>
-      <StateAndReasons {...bill} obstacles={crossesPeriods ? [] : bill.obstacles} />
+      <StateAndReasons {...bill} obstacles={crossesPeriods || isPostponed ? [] : bill.obstacles} />
+      {isPostponed ? <div className="soft">{proposals.inOtherBill}</div> : null}
       {crossesPeriods ? <div className="soft">{proposals.untilDivided}</div> : null}
       {bill.heldBy === null ? null : <HolderText heldBy={bill.heldBy} />}
       {bill.paymentFailed && bill.heldBy === null ? <div className="soft">{orders.failed}</div> : null}

@@ -37,7 +37,7 @@ export const differences: typeof zh.differences = {
 
 export const bills: typeof zh.bills = {
   title: 'Bills',
-  about: 'The partners’ bills, and how far each has come.',
+  about: 'The partners’ bills, and the state of each.',
   empty: 'No bill fits these filters.',
   station: 'Station',
   month: 'Month',
@@ -50,6 +50,7 @@ export const bills: typeof zh.bills = {
   blockedLate:
     'With many stations, a blocked bill joins this list when Today has counted it. The export is always complete.',
   payable: 'Payable',
+  unpaid: 'Unpaid',
   paid: 'Paid',
   notes: 'Notes',
 };
@@ -73,11 +74,10 @@ export const verifying: typeof zh.verifying = {
     MISMATCHED: 'Different',
     PARTNER_ONLY: 'Only the partner',
   },
-  differing: (count, amount) => `${counted(count, 'bill')} with a difference to decide, ${amount}`,
+  differing: (count) => `${counted(count, 'bill')} with a difference to decide`,
   differingHint:
     'Decide them one by one, select several, or take our amount for all. If we have no bills of our own, filter by “Only the partner” to verify them in bulk.',
-  rejected: (count, amount) =>
-    `${counted(count, 'matching bill')} rejected before, to decide separately, ${amount}`,
+  rejected: (count) => `${counted(count, 'matching bill')} rejected before, to decide separately`,
   rejectedHint: 'They are marked in the column “Verification”. A bulk verification leaves them out.',
   show: 'Show',
   oneTitle: (household, month) => `Verify the bill of ${household} for ${month}`,
@@ -93,6 +93,7 @@ export const verifying: typeof zh.verifying = {
     `${amount} is paid. If the bill is then worth more, the rest is payable; if less, it is overpaid.`,
   ourAmountAbout:
     'Our rent is paid. The deduction and the frozen amount are ours if our bill states them, and otherwise the partner’s. Our amount also holds if the partner sends the month again.',
+  reasonIsShown: 'The household may read your reason: it becomes part of the sentence that clerks copy.',
   oursCounts: 'This partner proposes its payments, so our rent counts anyway. A proposal above it is held.',
   askedAgain: 'Paid, and the amounts have changed since',
   enteredByUs: 'Entered by us',
@@ -133,6 +134,7 @@ export const deductions: typeof zh.deductions = {
 export const proposals: typeof zh.proposals = {
   proposal: 'Proposal',
   none: 'None',
+  inOtherBill: 'Rent is paid with another bill',
   paidAsProposed: 'Deduction and frozen amount are not taken off the proposal.',
   onlyRentCompared: 'This bill came before the upgrade, so only its rent is compared with ours.',
   notTakenOff: 'The partner’s other amounts, which are not taken off the proposal:',

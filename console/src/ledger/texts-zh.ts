@@ -46,6 +46,7 @@ export const bills = {
   ofLink: '按链接筛选',
   blockedLate: '电站较多时，暂不能付的账单经“今日”统计后才会列入本列表；导出的文件始终完整。',
   payable: '应付',
+  unpaid: '未付',
   paid: '已付',
   notes: '备注',
 };
@@ -69,10 +70,10 @@ export const verifying = {
     MISMATCHED: '不一致',
     PARTNER_ONLY: '仅合作方有',
   },
-  differing: (count: string, amount: string) => `${count} 张账单有差异，等待核对，共 ${amount}`,
+  differing: (count: string) => `${count} 张账单有差异，等待核对`,
   differingHint:
     '请逐张核对、勾选后一起核对，或全部按我方金额。我方没有账单的，可按“仅合作方有”筛选后批量核对。',
-  rejected: (count: string, amount: string) => `${count} 张一致的账单曾不合格，需要单独核对，共 ${amount}`,
+  rejected: (count: string) => `${count} 张一致的账单曾不合格，需要单独核对`,
   rejectedHint: '这些账单在“核对”一栏有标记，批量核对不会处理它们。',
   show: '查看',
   oneTitle: (household: string, month: string) => `核对 ${household} ${month}的账单`,
@@ -87,6 +88,7 @@ export const verifying = {
   paidSoFar: (amount: string) => `已付 ${amount}。核定金额更高则补付差额，更低则记为多付。`,
   ourAmountAbout:
     '按我方租金付款。抵扣和冻结金额，我方账单填了的按我方，没填的按合作方。合作方重发该账期后，仍按我方金额。',
+  reasonIsShown: '农户可能看到您填写的原因：它会写入复制给农户的那句话。',
   oursCounts: '该合作方按拟付租金付款，本就以我方租金为准；拟付超出的账单会待批准。',
   askedAgain: '已付款，之后金额有变',
   enteredByUs: '我方补录',
@@ -126,6 +128,7 @@ export const deductions = {
 export const proposals = {
   proposal: '拟付租金',
   none: '未填写',
+  inOtherBill: '租金随其他账单支付',
   paidAsProposed: '抵扣和冻结金额不从拟付租金中扣除。',
   onlyRentCompared: '该账单在系统升级前报送，只有租金与我方比对。',
   notTakenOff: '合作方另填的金额，不从拟付租金中扣除：',

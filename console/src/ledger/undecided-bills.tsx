@@ -74,7 +74,7 @@ export function UndecidedNotice({
         key={comparison}
         type="warning"
         showIcon
-        title={title(formats.count(sum.bills), formats.money(sum.amount))}
+        title={title(formats.count(sum.bills))}
         description={choice.comparison === comparison ? hint : undefined}
         action={
           choice.comparison === undefined ? (

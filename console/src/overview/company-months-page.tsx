@@ -43,6 +43,7 @@ export function CompanyMonthsPage() {
   const amountColumn = (title: string, amountOf: (row: CompanyMonth) => string, list: string, more = {}) => ({
     title,
     align: 'right' as const,
+    total: amountOf,
     render: (_: unknown, row: CompanyMonth) => (
       <Link to={pathOf(list, row, more)}>
         <Amount value={amountOf(row)} />

@@ -10,11 +10,10 @@ import { useFormats } from '../formats.ts';
 import { BillFilters, useBillFilters } from '../ledger/bill-filters.tsx';
 import { BillStateTag } from '../ledger/bill-state.tsx';
 import { pushPath } from '../links.ts';
-import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -62,11 +61,7 @@ export function MissingPage() {
             dataIndex: 'lastMonth',
             render: (last: string | null) => (last === null ? missing.never : formats.month(last)),
           },
-          {
-            title: missing.expected,
-            align: 'right',
-            render: (_, station) => <Amount value={station.expectedAmount} />,
-          },
+          amountColumn(missing.expected, (station) => station.expectedAmount),
           {
             title: missing.notes,
             render: (_, station) => <NoteCell {...station} month={month ?? ''} />,

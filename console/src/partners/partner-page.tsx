@@ -14,7 +14,7 @@ import { PushStateTag } from '../pushes/push-state-tag.tsx';
 import { PauseButton } from '../tasks/pause-button.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
+import { useHasRole, useRunsSystem } from '../use-has-role.ts';
 import { Keys } from './keys.tsx';
 import { Terms } from './terms.tsx';
 
@@ -22,6 +22,7 @@ export function PartnerPage() {
   const { partners: words } = useTexts();
   const { partnerOrgId = '' } = useParams();
   const isAdmin = useHasRole('admin');
+  const runsSystem = useRunsSystem();
   const query = useQuery(showPartnerOptions({ path: { partnerOrgId } }));
   const partner = query.data;
   return (
@@ -44,7 +45,7 @@ export function PartnerPage() {
             <Figures partner={loaded} />
             <Terms partner={loaded} />
             <ApproversCard partnerOrgId={partnerOrgId} />
-            <Keys partner={loaded} />
+            {runsSystem ? <Keys partner={loaded} /> : null}
           </>
         )}
       </Loaded>

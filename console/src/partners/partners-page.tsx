@@ -14,11 +14,13 @@ import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useRunsSystem } from '../use-has-role.ts';
 import { CreatePartner } from './create-partner.tsx';
 
 export function PartnersPage() {
   const { partners: words } = useTexts();
   const formats = useFormats();
+  const runsSystem = useRunsSystem();
   const [filters, change] = useFilters(['paused']);
   const [search, setSearch] = useState('');
   const listFilters = {
@@ -83,6 +85,7 @@ export function PartnersPage() {
           },
           {
             title: words.keys,
+            hidden: !runsSystem,
             align: 'right',
             render: (_, { liveKeyCount }) =>
               liveKeyCount === 0 ? (

@@ -19,7 +19,7 @@ import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
-import { useMe } from '../use-has-role.ts';
+import { useRunsSystem } from '../use-has-role.ts';
 import { AllowanceField, isAllowance } from './allowance-field.tsx';
 import { ChangeBasis } from './change-basis.tsx';
 import { ChangePayeeTerm } from './change-payee-term.tsx';
@@ -35,7 +35,7 @@ export function Terms({ partner }: PartnerProps) {
   const { partners: words, paymentTerms, paymentBases, paymentCycles, paying } = useTexts();
   const formats = useFormats();
   const { paymentBasis, paymentBasisFrom, paymentCycle } = partner;
-  const runsSystem = useMe()?.roles.some((role) => role === 'operator' || role === 'admin');
+  const runsSystem = useRunsSystem();
   const since = paymentBasisFrom === null ? '' : paymentTerms.since(formats.month(paymentBasisFrom));
   return (
     <Card title={words.terms} size="small">
@@ -87,7 +87,9 @@ export function Terms({ partner }: PartnerProps) {
             action={<ChangeCaps partner={partner} />}
           />
         ) : null}
-        <Term name={words.versions} value={partner.versioned ? words.versionsNeeded : words.versionsNone} />
+        {runsSystem ? (
+          <Term name={words.versions} value={partner.versioned ? words.versionsNeeded : words.versionsNone} />
+        ) : null}
         <Term name={words.since} value={formats.day(partner.createTime)} />
       </dl>
     </Card>

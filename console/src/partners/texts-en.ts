@@ -146,7 +146,7 @@ export const paymentTerms: typeof zh.paymentTerms = {
   allowance: 'Rounding allowance',
   changeAllowance: 'Change allowance',
   allowanceAbout:
-    'An owner may be paid this much more or less than earned, in all. That holds no bill, and is no open work.',
+    'An owner may be paid this much more or less than earned, in all. Such a difference blocks no bill, and needs no decision.',
   allowanceEffect: 'All stations of this partner are checked again. Bills can become payable, or be held.',
   allowanceWrong: (max) => `Enter an amount from 0 to ${max}, such as 1.00`,
   basisExamples: {

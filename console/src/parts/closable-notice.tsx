@@ -1,12 +1,20 @@
 /** A notice that a user can close. The browser remembers this for the user until the notice's cause changes (INB-3). */
 import { Alert, type AlertProps } from 'antd';
+import type { ReactNode } from 'react';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 
 /** A path has no spaces at which a narrow screen could break it. */
-const STYLE = { overflowWrap: 'anywhere' } as const;
+const STYLE = { overflowWrap: 'anywhere', alignItems: 'baseline', paddingBlock: 5 } as const;
 
-export function ClosableNotice({ name, cause, ...alert }: AlertProps & { name: string; cause: string }) {
+interface NoticeProps extends Pick<AlertProps, 'type' | 'title'> {
+  readonly name: string;
+  readonly cause: string;
+  /** Paths, variables and buttons. They are shown when the title is clicked. */
+  readonly children?: ReactNode;
+}
+
+export function ClosableNotice({ name, cause, title, children, ...alert }: NoticeProps) {
   const { states } = useTexts();
   const me = useMe();
   const key = `rooftally.closed.${name}.${me?.name}`;
@@ -16,5 +24,15 @@ export function ClosableNotice({ name, cause, ...alert }: AlertProps & { name: s
     'aria-label': states.close,
     onClose: () => localStorage.setItem(key, cause),
   };
-  return <Alert key={cause} role="status" showIcon style={STYLE} closable={closable} {...alert} />;
+  const content = children ? (
+    <details>
+      <summary>{title}</summary>
+      {children}
+    </details>
+  ) : (
+    title
+  );
+  return (
+    <Alert title={content} key={cause} role="status" showIcon style={STYLE} closable={closable} {...alert} />
+  );
 }

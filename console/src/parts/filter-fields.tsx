@@ -31,7 +31,7 @@ export function MonthField({ value, onChange, label }: FieldProps & { readonly l
       placeholder={label ?? filters.month}
       value={value === undefined ? null : dayjs(`${value}-01`)}
       onChange={(chosen) => onChange(chosen?.format('YYYY-MM') ?? null)}
-      style={{ width: 150 }}
+      style={{ width: 120 }}
     />
   );
 }
@@ -77,7 +77,8 @@ export function PartnerField({ value, onChange }: FieldProps) {
         label: name,
         searched: `${name} ${orgCode} ${partnerOrgId}`,
       }))}
-      style={{ width: 240 }}
+      style={{ width: 210 }}
+      popupMatchSelectWidth={false}
     />
   );
 }
@@ -96,7 +97,8 @@ export function ChoiceField({ value, onChange, label, choices }: ChoiceProps) {
       value={value ?? null}
       onChange={(next) => onChange(next ?? null)}
       options={Object.entries(choices).map(([key, text]) => ({ value: key, label: text }))}
-      style={{ width: 170 }}
+      style={{ width: 130 }}
+      popupMatchSelectWidth={false}
     />
   );
 }

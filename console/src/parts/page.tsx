@@ -1,6 +1,7 @@
 /** The frame of a page: its title (also in the browser's tab), a text below it, buttons, and missing roles. */
 import { Flex, Typography } from 'antd';
 import { type ReactNode, useEffect } from 'react';
+import { useHasRole } from '../use-has-role.ts';
 import { MissingRoles } from './missing-roles.tsx';
 
 interface PageProps {
@@ -13,28 +14,34 @@ interface PageProps {
 }
 
 export function Page({ title, about, actions, children }: PageProps) {
+  // A clerk lacks only rare buttons, and need not read about them first on every page.
+  const isClerk = useHasRole('clerk');
   useEffect(() => {
     document.title = `${title} · Rooftally`;
   }, [title]);
   return (
     <MissingRoles>
       {(notice) => (
-        <Flex vertical gap={14} style={{ maxWidth: 1320, margin: '0 auto' }}>
-          <Flex justify="space-between" align="flex-start" gap={16} wrap>
-            <div>
-              <Typography.Title level={1} style={{ fontSize: 22, fontWeight: 500, margin: 0 }}>
+        <Flex vertical gap={12} style={{ maxWidth: 1320, margin: '0 auto' }}>
+          <Flex justify="space-between" align="flex-start" gap="8px 16px" wrap>
+            <Flex align="baseline" gap="0 14px" wrap style={{ flex: '1 1 320px' }}>
+              <Typography.Title
+                level={1}
+                style={{ fontSize: 22, fontWeight: 500, lineHeight: '32px', margin: 0 }}
+              >
                 {title}
               </Typography.Title>
               {about === undefined ? null : <Typography.Text type="secondary">{about}</Typography.Text>}
-            </div>
+            </Flex>
             {actions === undefined ? null : (
               <Flex gap={8} wrap>
                 {actions}
               </Flex>
             )}
           </Flex>
-          {notice}
+          {isClerk ? null : notice}
           {children}
+          {isClerk ? notice : null}
         </Flex>
       )}
     </MissingRoles>

@@ -1,7 +1,9 @@
 import { Button, Empty, Flex, Skeleton, Table, type TableProps, Typography } from 'antd';
 import type { HTMLAttributes, ReactNode } from 'react';
+import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
+import { Amount } from './amount.tsx';
 import { LoadingFailed } from './loaded.tsx';
 
 interface Pages<Item> {
@@ -17,8 +19,10 @@ export interface ListQuery<Item>
   fetchNextPage(): unknown;
 }
 
-interface RecordTableProps<Item>
-  extends Pick<TableProps<Item>, 'columns' | 'expandable' | 'rowKey' | 'rowSelection'> {
+interface RecordTableProps<Item> extends Pick<TableProps<Item>, 'expandable' | 'rowKey' | 'rowSelection'> {
+  readonly columns: (Columns<Item>[number] & { readonly total?: (item: Item) => string | null })[];
+  /** The totals of the whole list. Without them, the columns with `total` are added up for the loaded rows. */
+  readonly totals?: ReactNode;
   readonly query: ListQuery<Item>;
   /** Shown instead of the rows when there are none. */
   readonly emptyText: string;
@@ -28,17 +32,23 @@ interface RecordTableProps<Item>
 }
 
 export function RecordTable<Item extends object>(props: RecordTableProps<Item>) {
-  const { query, emptyText, label, actions, columns = [], ...table } = props;
+  const { query, emptyText, label, actions, columns, totals, ...table } = props;
   const { states } = useTexts();
   const formats = useFormats();
   if (query.isError && query.data === undefined) {
     return <LoadingFailed error={query.error} retry={() => query.refetch()} />;
   }
   const items = query.data?.pages.flatMap((page) => page.items) ?? [];
+  const sums = columns.flatMap(({ title, total, hidden }) =>
+    total === undefined || hidden ? [] : { name: String(title), amount: moneyText(sumOf(items.map(total))) },
+  );
+  const ownTotals = sums.length > 0 && <Totals count={items.length} isAll={!query.hasNextPage} sums={sums} />;
+  const shownTotals = items.length > 0 && (totals ?? ownTotals);
   return (
-    <Flex vertical gap={12}>
-      {actions === undefined ? null : (
-        <Flex gap={8} justify="end" wrap>
+    <Flex vertical gap={8}>
+      {actions === undefined && !shownTotals ? null : (
+        <Flex gap={8} justify="end" align="center" wrap>
+          {shownTotals}
           {actions}
         </Flex>
       )}
@@ -74,6 +84,37 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
       )}
     </Flex>
   );
+}
+
+interface TotalsProps {
+  /** Null: the number of rows is not known. */
+  readonly count: number | null;
+  /** False: the list has more rows than were added up. */
+  readonly isAll: boolean;
+  readonly sums: readonly { readonly name: string; readonly amount: string }[];
+}
+
+export function Totals({ count, isAll, sums }: TotalsProps) {
+  const { states } = useTexts();
+  const formats = useFormats();
+  return (
+    <div className="totals">
+      <span className="soft">
+        {count === null ? states.total : states.totals(formats.count(count), isAll)}
+      </span>
+      {sums.map(({ name, amount }) => (
+        <span key={name}>
+          <span className="soft">{name}</span> <Amount value={amount} strong />
+        </span>
+      ))}
+    </div>
+  );
+}
+
+/** A column of amounts that has a total. */
+export function amountColumn<Item>(title: string, total: (item: Item) => string | null, strong = false) {
+  const render = (_: unknown, item: Item) => <Amount value={total(item)} strong={strong} />;
+  return { title, align: 'right' as const, total, render };
 }
 
 type Columns<Item> = NonNullable<TableProps<Item>['columns']>;

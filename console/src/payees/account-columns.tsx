@@ -98,10 +98,12 @@ function HistoryCell({ account }: { account: BankAccount }) {
   const { enteredBy, createTime, importId, decidedBy, decidedTime, heldBy } = account;
   return (
     <div className="soft">
-      <div>{words.entered(enteredBy, formats.time(createTime))}</div>
+      <div>
+        {words.entered(enteredBy, formats.time(createTime))}{' '}
+        {importId === null ? null : <Link to={importPath(importId)}>{words.fromImport}</Link>}
+      </div>
       {decidedBy === null ? null : <div>{words.decided(decidedBy, formats.time(decidedTime!))}</div>}
       {heldBy === null ? null : <div>{words.heldBy(heldBy)}</div>}
-      {importId === null ? null : <Link to={importPath(importId)}>{words.fromImport}</Link>}
     </div>
   );
 }

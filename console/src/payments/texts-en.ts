@@ -8,8 +8,7 @@ const WORDS = codeWords('en');
 
 export const orders: typeof zh.orders = {
   title: 'Payment orders',
-  about:
-    'Bills that are paid together, newest first. Numbers are skipped after a restart or restore of the database, so that no bank gets a number twice.',
+  about: 'Bills that are paid together, newest first. Their numbers may have gaps.',
   empty: 'No payment order fits these filters.',
   order: 'Payment order',
   creator: 'Responsible',
@@ -97,7 +96,7 @@ export const payments: typeof zh.payments = {
     toVerify: 'Show bills to verify',
     toMissing: 'Show missing stations',
     otherMonths: 'Choose other months',
-    emptyOthers: 'No bill is kept from being paid.',
+    emptyOthers: 'No bill is blocked.',
     emptySelected: 'No bills selected yet.',
     why: 'Reason',
     byReason: (reason, count, amount) =>
@@ -113,7 +112,7 @@ export const payments: typeof zh.payments = {
   },
   submit: {
     label: 'Submit for payment',
-    runningAbout: 'You can leave this page. The submit continues.',
+    runningAbout: 'You can leave this page. The work continues.',
     cancel: 'Cancel the submit',
     cancelTitle: 'Cancel this submit?',
     cancelAbout: 'No payment order is created, and the bills can be selected again.',
@@ -121,7 +120,7 @@ export const payments: typeof zh.payments = {
     discardTitle: 'Discard this revision?',
     discardAbout: 'The payment order stays as it is.',
     discarded: 'The revision was discarded. The payment order stays as it is',
-    failed: 'The submit failed. Nothing was paid',
+    failed: 'The order could not be submitted. Nothing was paid',
     failedBill: (household, month, reason) => `${household} ${month}: ${reason}`,
     failedNext: 'Remove the bills that cannot be paid, then submit again.',
     again: 'Submit again',

@@ -7,7 +7,7 @@ const WORDS = codeWords('zh');
 
 export const orders = {
   title: '付款单',
-  about: '一起付款的账单，最新的在前。单号可能不连续：数据库重启或恢复后会跳号，以免银行收到重复的单号。',
+  about: '一起付款的账单，最新的在前。单号可能不连续。',
   empty: '没有符合条件的付款单。',
   order: '付款单',
   creator: '负责人',

@@ -13,7 +13,8 @@ import {
   UploadOutlined,
   WalletOutlined,
 } from '@ant-design/icons';
-import { type ReactNode, useEffect, useRef } from 'react';
+import { Button } from 'antd';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link, NavLink, useLocation } from 'react-router';
 import type { UserRole } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
@@ -21,7 +22,8 @@ import { BILL_FILTERS } from '../ledger/bill-filters.tsx';
 import { withQuery } from '../links.ts';
 import { useTexts } from '../texts/language.ts';
 import type { Texts } from '../texts/zh.ts';
-import { useMe } from '../use-has-role.ts';
+import { useMe, useRunsSystem } from '../use-has-role.ts';
+import { useUnusedViews } from './unused-views.ts';
 
 interface Entry {
   readonly name: keyof Texts['shell'];
@@ -195,15 +197,28 @@ export function Views() {
   const { pathname } = useLocation();
   const entry = useCurrentEntry();
   const [kept] = useFilters(entry?.keeps ?? []);
-  const views = Object.entries(entry?.views(texts) ?? {});
+  const [allOf, setAllOf] = useState<Entry>();
+  const showsAll = allOf === entry;
+  const runsSystem = useRunsSystem();
+  const views = Object.entries(entry?.views(texts) ?? {}).filter(
+    ([address]) => address !== '/callbacks' || runsSystem,
+  );
+  const unused = useUnusedViews(views.map(([address]) => address)).filter((address) => address !== pathname);
   if (views.length < 2 || !views.some(([address]) => pathOf(address) === pathname)) return null;
   return (
     <nav className="views" aria-label={texts.shell.views}>
-      {views.map(([address, name]) => (
-        <NavLink key={address} end to={withQuery(address, kept)}>
-          {name}
-        </NavLink>
-      ))}
+      {views
+        .filter(([address]) => showsAll || !unused.includes(address))
+        .map(([address, name]) => (
+          <NavLink key={address} end to={withQuery(address, kept)}>
+            {name}
+          </NavLink>
+        ))}
+      {showsAll || unused.length === 0 ? null : (
+        <Button type="text" size="small" onClick={() => setAllOf(entry)}>
+          {texts.shell.moreViews}
+        </Button>
+      )}
     </nav>
   );
 }

@@ -9,12 +9,11 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 import { SCOPE, ScopeFields, statementPath } from './scope.tsx';
@@ -68,11 +67,9 @@ export function StatementBillsPage() {
           { title: labels.month, dataIndex: 'billYearMonth' },
           { title: labels.partner, dataIndex: 'partnerName', responsive: ['md'] },
           { title: words.company, dataIndex: 'projectCompanyName', responsive: ['md'] },
-          ...(figure === undefined ? FIGURES : [figure]).map((name) => ({
-            title: words.figures[name],
-            align: 'right' as const,
-            render: (_: unknown, bill: StatementBill) => <Amount value={bill[name]} />,
-          })),
+          ...(figure === undefined ? FIGURES : [figure]).map((name) =>
+            amountColumn(words.figures[name], (bill: StatementBill) => bill[name]),
+          ),
         ]}
       />
     </Page>

@@ -12,7 +12,7 @@ export function CompanyFilter({ value, onChange }: FieldProps) {
       {...useCompanySearch(value === undefined ? [] : [value])}
       value={value ?? null}
       onChange={(next) => onChange(next ?? null)}
-      style={{ width: 200 }}
+      style={{ width: 180 }}
     />
   );
 }

@@ -189,8 +189,9 @@ function Household({ station }: { station: OwnStation }) {
   return (
     <div>
       <Link to={roofPath(platformStationId)}>{name ?? platformStationNo}</Link>
-      <div className="soft">{name === null ? null : platformStationNo}</div>
-      <div className="soft">{platformStationName}</div>
+      <div className="soft">
+        {name === null ? null : platformStationNo} {platformStationName}
+      </div>
     </div>
   );
 }

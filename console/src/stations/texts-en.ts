@@ -75,7 +75,7 @@ export const mappingForms: typeof zh.mappingForms = {
   to: 'Last month',
   noEnd: 'No end',
   cycle: 'Payment cycle',
-  ofMapping: (cycle) => `This mapping’s payment cycle: ${cycle}`,
+  ofMapping: (cycle) => `This station’s payment cycle: ${cycle}`,
   cycles: wordsIn('en', PAYMENT_CYCLE_WORDS),
   partnersCycle: PARTNERS_CYCLE_WORD.en,
   openingBalance: 'Opening balance',
@@ -132,7 +132,7 @@ export const mappingForms: typeof zh.mappingForms = {
     'Stored, but without a platform station there was nothing to compare with. You can retry now.',
   retry: 'Retry these bills',
   retried: (bills) => `${billCount(bills)} ${bills === '1' ? 'is' : 'are'} being processed again.`,
-  retryFailed: 'The bills did not get through. The station’s page shows the reason.',
+  retryFailed: 'The bills could not be processed. The station’s page shows the reason.',
   stillRunning: 'This still runs. Look again in a moment.',
   pushAgain: (bills, amount) =>
     `${billCount(bills)} (${amount}) ${bills === '1' ? 'was' : 'were'} refused because the station was not registered. Ask the partner to push again.`,

@@ -69,7 +69,7 @@ export const mappingForms = {
   to: '失效月份',
   noEnd: '无截止',
   cycle: '付款周期',
-  ofMapping: (cycle: string) => `该站号对照的付款周期：${cycle}`,
+  ofMapping: (cycle: string) => `该电站的付款周期：${cycle}`,
   cycles: wordsIn('zh', PAYMENT_CYCLE_WORDS),
   partnersCycle: PARTNERS_CYCLE_WORD.zh,
   openingBalance: '期初余额',

@@ -29,6 +29,7 @@ import * as stations from '../stations/texts-en.ts';
 import * as tasks from '../tasks/texts-en.ts';
 import * as users from '../users/texts-en.ts';
 import { codeWords } from './code-words.ts';
+import { counted } from './counted.ts';
 import type { Texts } from './zh.ts';
 
 export const en: Texts = {
@@ -46,6 +47,7 @@ export const en: Texts = {
     operations: 'Operations',
     users: 'Users',
     views: 'Related pages',
+    moreViews: 'More…',
     allBills: 'All bills',
     allHouseholds: 'All households',
     waitingAccounts: 'Accounts to approve',
@@ -74,6 +76,9 @@ export const en: Texts = {
     brokenHint: 'Reload it. If it happens again, tell the people who run the system.',
     reload: 'Reload',
     shown: (count, all) => (all ? `${count} in total` : `${count} shown`),
+    total: 'Total',
+    totals: (count, isAll) =>
+      isAll ? `Total of ${counted(count, 'row')}` : `Total of the first ${count} rows`,
     more: 'Show more',
     asOf: (time) => `As of ${time}`,
   },

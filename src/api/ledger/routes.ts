@@ -2,6 +2,7 @@
 
 import { listLockReleasesRoute, listLocksRoute, releaseLocksRoute } from '../payments/locks/bill-locks.ts';
 import { fullRefreshRoute, listAccountsRoute } from './accounts.ts';
+import { billTotalsRoute } from './bill-totals.ts';
 import { listDifferencesRoute } from './differences.ts';
 import { listHouseholdAccountsRoute } from './household-accounts.ts';
 import { listPartnerBillsRoute, verificationTotalsRoute, verifyBillsRoute } from './partner-bills.ts';
@@ -25,6 +26,7 @@ export const LEDGER_ROUTES = [
   listLockReleasesRoute,
   releaseLocksRoute,
   fullRefreshRoute,
+  billTotalsRoute,
   verificationTotalsRoute,
   verifyBillsRoute,
   showPreRentCheckRoute,

@@ -24,6 +24,10 @@ export function payableValueOf(bill: ValuedColumns): Statement {
   return sql`GREATEST(LEAST(${asked}, COALESCE(${bill.cutTo}, ${asked})), COALESCE(${bill.raisedTo}, 0))`;
 }
 
+export function unpaidOf(bill: ValuedColumns): Statement {
+  return sql`GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})`;
+}
+
 /** The amount that the chosen side asks for: the worth without a raise or cut. */
 export function askedAmountOf(bill: ValuedColumns): Statement {
   const withheld = sql`COALESCE(${countedOf(bill, 'deduction')}, 0) + COALESCE(${countedOf(bill, 'freeze')}, 0)`;

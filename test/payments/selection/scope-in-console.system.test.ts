@@ -136,7 +136,7 @@ describe('payment: the scope of a selection in the console', () => {
     await page.waitForURL(`**/owner-balances?partnerOrgId=${partnerOrgId}&unasked=true`);
     await page.getByText('No owner fits these filters.').waitFor();
     await page
-      .getByRole('group', { name: 'We owe in all' })
+      .getByRole('group', { name: 'Total owed' })
       .getByRole('link', { name: '¥660.00' })
       .first()
       .click();

@@ -4,8 +4,10 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Card } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import type { Due } from '../../../../src/domain/owed/balances.ts';
 import { bridgeOf } from '../../../../src/domain/owed/bridge.ts';
-import { showOwnerBalanceSumsOptions } from '../../api/client.ts';
+import type { OwedReason } from '../../../../src/domain/owed/owed-words.ts';
+import { type OwnerBalanceSums, showOwnerBalanceSumsOptions } from '../../api/client.ts';
 import { type FilterValues, useFilters } from '../../filters.ts';
 import { withQuery } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
@@ -36,6 +38,19 @@ export function useSums() {
     ...showOwnerBalanceSumsOptions({ query: scope }),
     refetchInterval: ({ state }) => (state.data?.isBehind ? REFRESH_MS : false),
   });
+}
+
+export const DUE_FIELDS = { NOW: 'dueNow', NEXT_MONTH: 'dueNextMonth', LATER: 'dueLater' } as const;
+
+/** The figure that stands for the whole list, if the list has one filter. */
+export function sumOfFilter(sums: OwnerBalanceSums | undefined, filters: OwnerFilters): string | undefined {
+  if (sums === undefined || OF_LIST.filter((name) => filters[name] !== undefined).length !== 1)
+    return undefined;
+  const { reason, due, age, direction } = filters;
+  if (reason !== undefined) return sums.byReason[reason as OwedReason];
+  if (due !== undefined) return sums[DUE_FIELDS[due as Due]];
+  if (direction !== undefined) return direction === 'WE_OWE' ? sums.owed : sums.ownersOwe;
+  return filters.unasked === 'true' ? sums.unasked : sums.byAge.find((one) => one.age === age)?.amount;
 }
 
 /** The link keeps the scope and drops other filters, so that the listed owners add up to the amount. */

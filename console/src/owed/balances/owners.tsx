@@ -12,12 +12,12 @@ import { useFormats } from '../../formats.ts';
 import { roofPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
-import { RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn, RecordTable, Totals } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
 import { DecideButton } from '../decide-dialog.tsx';
-import { OF_LIST, type OwnerFilters, REFRESH_MS } from './figures.tsx';
+import { OF_LIST, type OwnerFilters, REFRESH_MS, sumOfFilter, useSums } from './figures.tsx';
 
 const keyOf = ({ platformStationId, ownerId }: OwnerBalance) => `${platformStationId}.${ownerId}`;
 const numberOf = (one: OwnerBalance) =>
@@ -77,6 +77,7 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
   const ticked = (query.data?.pages.flatMap(({ items }) => items) ?? []).filter((one) =>
     tickedKeys.includes(keyOf(one)),
   );
+  const total = sumOfFilter(useSums().data, filters);
   const reasons = [...new Set(ticked.flatMap(reasonsOf))];
   return (
     <RecordTable<OwnerBalance>
@@ -84,6 +85,11 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
       label={words.owners}
       emptyText={words.empty}
       rowKey={keyOf}
+      totals={
+        query.hasNextPage && total ? (
+          <Totals count={null} isAll sums={[{ name: words.amount, amount: total }]} />
+        ) : undefined
+      }
       {...(isClerk && {
         actions: (
           <>
@@ -120,7 +126,7 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
         },
         { title: labels.partner, dataIndex: 'partnerName' },
         { title: words.balance, align: 'right', render: (_, one) => <Amount value={one.balance} /> },
-        { title: words.amount, align: 'right', render: (_, one) => <Amount value={one.amount} strong /> },
+        amountColumn(words.amount, (one) => one.amount, true),
         {
           title: words.oldestMonth,
           render: (_, one) => (

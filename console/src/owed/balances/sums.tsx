@@ -8,10 +8,9 @@ import type { OwnerBalanceSums } from '../../api/client.ts';
 import { withHeadingsInCells } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
-import { FillingNotice, Line, type OwnerFilters, OwnersLink } from './figures.tsx';
+import { DUE_FIELDS, FillingNotice, Line, type OwnerFilters, OwnersLink } from './figures.tsx';
 import { PartnerTextButton } from './partner-text.tsx';
 
-const DUE_FIELDS = { NOW: 'dueNow', NEXT_MONTH: 'dueNextMonth', LATER: 'dueLater' } as const;
 const GROUPS_AT_ONCE = 5;
 
 export function Sums({ sums }: { sums: OwnerBalanceSums }) {

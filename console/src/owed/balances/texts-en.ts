@@ -10,7 +10,7 @@ export const ownerBalances: typeof zh.ownerBalances = {
   filling:
     'The accounts are being calculated after the upgrade. Until then, the sums and the list are incomplete, and decisions wait.',
   behind: 'Adding the latest changes…',
-  owed: 'We owe in all',
+  owed: 'Total owed',
   byReason: 'By reason',
   byAge: 'Due rent by age',
   apart: 'Not in this sum',

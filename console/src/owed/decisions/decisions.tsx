@@ -18,7 +18,7 @@ import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
 import { Page } from '../../parts/page.tsx';
-import { RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { SettlementActions, useKindText } from '../../payments/overpayments/settlements.tsx';
@@ -99,7 +99,7 @@ export function Decisions({ filters }: { filters: DecisionFilters }) {
       columns={[
         { title: common.household, render: (_, one) => <StationCell {...one} partnerStationNo={null} /> },
         { title: words.kind, render: (_, one) => <Content row={one} /> },
-        { title: words.amount, align: 'right', render: (_, one) => <Amount value={one.amount} /> },
+        amountColumn(words.amount, (one) => one.amount),
         {
           title: common.requestedBy,
           render: (_, one) => (

@@ -15,7 +15,7 @@ export const auditing: typeof zh.auditing = {
     theseBills: 'Show these bills',
     submittedBy: (people) => `Submitted by ${people}`,
     waiting: (orders) =>
-      orders === 0 ? 'No order waits for its audit.' : `Orders still to audit: ${orders}`,
+      orders === 0 ? 'No order is waiting for an audit.' : `Orders still to audit: ${orders}`,
     toToday: 'Back to Today',
   },
   concerns: 'Concerns',

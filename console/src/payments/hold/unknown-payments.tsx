@@ -12,10 +12,9 @@ import {
 import { PAGED } from '../../api/paged.ts';
 import { roofPath, unmatchedResultsPath } from '../../links.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
-import { RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
 import { useTexts } from '../../texts/language.ts';
 
 const REFUSALS_SHOWN = 5;
@@ -77,7 +76,7 @@ export function UnknownPayments() {
               </>
             ),
           },
-          { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+          amountColumn(words.amount, ({ amount }) => amount),
           {
             title: words.months,
             render: (_, { platformStationId: id, months }) =>

@@ -93,7 +93,7 @@ export const dueFiles: typeof zh.dueFiles = {
     'Afterwards these orders cannot be revised or voided, unless another person states that the bank has not paid.',
   download: (amount) => `Download (${amount})`,
   close: 'Close',
-  none: 'No file waits for its download.',
+  none: 'There are no files to download.',
   leftOut: 'These are not in the ZIP:',
   byList: 'This order has no payees’ accounts, so the treasury pays from its list.',
   leftOff: (order, approved, listed) =>

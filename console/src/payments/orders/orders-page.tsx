@@ -7,13 +7,12 @@ import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
-import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Page } from '../../parts/page.tsx';
-import { RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { CompanyFilter } from '../../stations/company-filter.tsx';
 import { PartnerCell } from '../../stations/partner-cell.tsx';
@@ -54,6 +53,8 @@ function StepCell({ order }: { order: PaymentOrder }) {
 function monthsInBrief(months: readonly string[]): string {
   return months.length > 2 ? `${months[0]} … ${months.at(-1)}` : months.join(', ');
 }
+
+const amountOf = (order: PaymentOrder) => order.approvedAmount ?? order.amount;
 
 const COMPANIES_NAMED = 2;
 
@@ -143,15 +144,10 @@ export function OrdersPage() {
           { title: labels.month, render: (_, order) => monthsInBrief(order.months) },
           { title: words.bills, align: 'right', render: (_, order) => order.billCount ?? '–' },
           {
-            title: words.amount,
-            align: 'right',
-            render: (_, order) => <Amount value={order.approvedAmount ?? order.amount} />,
+            ...amountColumn(words.amount, amountOf),
+            total: (order) => (order.step === 'VOID' ? null : amountOf(order)),
           },
-          {
-            title: payments.order.paid,
-            align: 'right',
-            render: (_, order) => <Amount value={order.paidAmount} />,
-          },
+          amountColumn(payments.order.paid, (order) => order.paidAmount),
           { title: words.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
         ]}
       />

@@ -4,13 +4,12 @@ import { type EarlierPayment, listEarlierPaymentsInfiniteOptions } from '../../a
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
-import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Page } from '../../parts/page.tsx';
-import { RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { EarlierPaymentState, ReverseButton } from './earlier-payment.tsx';
@@ -62,7 +61,7 @@ export function EarlierPaymentsPage() {
           },
           { title: labels.partner, dataIndex: 'partnerName' },
           { title: labels.month, dataIndex: 'billYearMonth' },
-          { title: words.amount, align: 'right', render: (_, { amount }) => <Amount value={amount} /> },
+          amountColumn(words.amount, ({ amount }) => amount),
           {
             title: words.paidTime,
             render: (_, { paidTime }) => (paidTime === null ? '–' : formats.day(paidTime)),

@@ -22,8 +22,10 @@ export function Reported({
       <div className="marks">
         {resultOutcomes[outcome]} {bankReason}
       </div>
-      {resultTime === null ? null : <div className="soft">{formats.time(resultTime)}</div>}
-      {serialNo === null ? null : <div className="soft marks">{words.serialNo(serialNo)}</div>}
+      <div className="soft">
+        {resultTime && formats.time(resultTime)}{' '}
+        {serialNo && <span title={words.serialNo(serialNo)}>{serialNo}</span>}
+      </div>
     </>
   );
 }

@@ -126,13 +126,14 @@ export function ReportsPage() {
             render: (_, { paymentOrderId, orderNo, partnerName }) => (
               <>
                 {paymentOrderId === null ? '–' : <Link to={orderPath(paymentOrderId)}>{orderNo}</Link>}
-                <div className="soft marks">{partnerName}</div>
+                <div className="soft">{partnerName}</div>
               </>
             ),
           },
           { title: words.reported, render: (_, report) => <Reported report={report} /> },
           {
             title: words.amount,
+            total: ({ amount }) => amount,
             align: 'right',
             render: (_, { amount, wholeAmount }) => (
               <>
@@ -170,7 +171,7 @@ function Household({ report }: { report: PaymentReport }) {
   return (
     <>
       {billYearMonth === null ? (namedAs ?? '–') : <StationCell {...report} month={billYearMonth} />}
-      {holder === null ? null : (
+      {holder === null || (status === 'BOOKED' && holder === report.householdName) ? null : (
         <div className="soft marks">
           {words.holder(holder)} {accountLastFour && maskedAccount(accountLastFour)}
         </div>
@@ -194,10 +195,10 @@ function Source({ report: { id, source, fileRow, receivedFrom, createTime } }: {
   const formats = useFormats();
   return (
     <>
-      {words.report(id)}
-      <div className="soft">
+      {words.report(id)}{' '}
+      <span className="soft">
         {source && reportSources[source]} {fileRow && source !== 'BANK' && words.fileRow(fileRow)}
-      </div>
+      </span>
       <div className="soft">{unmatched.received(receivedFrom, formats.time(createTime))}</div>
     </>
   );
@@ -213,7 +214,7 @@ function Status({ report }: { report: PaymentReport }) {
   const formats = useFormats();
   const { status, mismatch, repeatOfId, decidedBy, decidedTime, decisionReason } = report;
   return (
-    <div className="marks">
+    <Flex gap="0 6px" align="center" wrap className="marks">
       <ReportTag status={status} />
       {status === 'REPEAT' && repeatOfId !== null ? <div>{words.repeats(repeatOfId)}</div> : null}
       {mismatch === null ? null : (
@@ -229,6 +230,6 @@ function Status({ report }: { report: PaymentReport }) {
         {report.orderBillId === null ? <ChangeReport report={report} /> : <DecideTransfer report={report} />}
         {status === 'OPEN' && isAssignable(report) ? <AssignReport report={report} /> : null}
       </Flex>
-    </div>
+    </Flex>
   );
 }

@@ -1,0 +1,35 @@
+/** The totals of the list of partners' bills (CON-9). */
+import { z } from 'zod';
+import { findCountedBlockedIds } from '../../actions/overview/read-months.ts';
+import { sumBills } from '../../store/ledger/bill-totals.ts';
+import { listPartnerBillIds } from '../../store/ledger/bills.ts';
+import { count, money, namedSchema } from '../fields.ts';
+import { requireStationList } from '../refusals.ts';
+import { show } from '../route.ts';
+import { billFilter, partnerBillFilters } from './bill-filter.ts';
+
+/** More would make the page wait. */
+const SUMMED_BILLS_MAX = 5_000;
+
+export const billTotalsRoute = show('GET /partner-bill-totals', {
+  id: 'showPartnerBillTotals',
+  summary: `Add up the bills that GET /partner-bills lists with wait=false; at most the first ${SUMMED_BILLS_MAX}`,
+  filters: partnerBillFilters,
+  answer: namedSchema(
+    'PartnerBillTotals',
+    z.strictObject({
+      bills: count,
+      isComplete: z.boolean().meta({ description: 'False: the list has more bills than were added up.' }),
+      rent: money.meta({ description: 'As the partner has billed it.' }),
+      unpaid: money.meta({ description: 'What the bills ask us to pay and is not paid, in any state.' }),
+      paid: money,
+    }),
+  ),
+  async read({ store }, _call, given) {
+    if (given.stationSelection !== null) await requireStationList(store, given.stationSelection);
+    const payableIds = await findCountedBlockedIds(store, given.billYearMonth, given);
+    const page = { after: null, limit: SUMMED_BILLS_MAX };
+    const { ids, next } = await listPartnerBillIds(store, { ...billFilter(given), payableIds }, page);
+    return { bills: ids.length, isComplete: next === null, ...(await sumBills(store, ids)) };
+  },
+});
