@@ -72,8 +72,10 @@ describe('backups: a bad day', function () {
     page.setDefaultTimeout(START_DEADLINE_MS);
     await page.goto(started.url);
     await signIn(page, 'the admin');
-    for (const text of ['不到 1 小时前', '同一块磁盘', secretKeyFile(dataFolder)])
-      await page.getByText(text).waitFor();
+    await page.getByText(secretKeyFile(dataFolder)).waitFor({ state: 'attached' });
+    expect(await page.getByText(secretKeyFile(dataFolder)).isVisible()).to.equal(false);
+    for (const notice of ['不到 1 小时前', '请将加密密钥另存一份']) await page.getByText(notice).click();
+    for (const text of ['同一块磁盘', secretKeyFile(dataFolder)]) await page.getByText(text).waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await page.getByRole('button', { name: '我已另存密钥' }).click();

@@ -10,6 +10,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { openAllSteps } from '../support/browser/follow-figures.ts';
 import { openFromMenu } from '../support/browser/menu.ts';
 import { Mappings } from '../support/database/tables.ts';
 import {
@@ -143,8 +144,9 @@ describe('console: bulk actions', () => {
         await pushBills(partner, mappings, words.month);
 
         await visit.open(`/today?month=${words.month}`);
+        await openAllSteps(page);
         await page
-          .locator('.entry', { hasText: '¥36,000.00' })
+          .locator('.entry', { hasText: words.lost })
           .getByRole('link', { name: words.lost })
           .first()
           .click();

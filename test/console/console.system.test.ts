@@ -4,6 +4,7 @@
  * The expected names, ids and figures follow from the files in `examples/`. `open` and `moveTo` both show a page of
  * the console, but `moveTo` may do so without loading it anew. `settle` waits until the page has loaded its data.
  */
+
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import readXlsx from 'read-excel-file/node';
@@ -17,6 +18,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { expectFiguresEqualTheirPages, openAllSteps } from '../support/browser/follow-figures.ts';
 import { offerExport, openFromMenu } from '../support/browser/menu.ts';
 import { noteFigure } from '../support/run/figures.ts';
 import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
@@ -26,9 +28,6 @@ import { askControlOrThrow, until } from '../support/system/rooftally.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const PAGES_TIMEOUT_MS = 180_000;
 const RENT_ANSWER_MAX_MS = 10_000;
-const PAGE_SIZE = 50;
-/** A step of Today folds its later lines. */
-const UNFOLD_STEPS_SCRIPT = `for (const one of document.querySelectorAll('.month-steps details')) one.open = true`;
 
 const MAIN_PAGES = ['/today', '/bills', '/pay', '/owner-decisions'];
 const FURTHER_PAGES = [
@@ -91,7 +90,7 @@ const LANGUAGES = [
     rent: '徐长河, September 2026: ¥130.76 received; waits for our verification.',
     staleWord: 'Older than what is there',
     stale: /4 bills.*¥655\.45.*older than what is there/,
-    exceptions: /26 bills did not get through, ¥4,316\.36 in total/,
+    exceptions: /26 bills with errors, ¥4,316\.36 in total/,
     whyNot: ['no platform station mapped', 'snapshot task was cancelled', 'sent twice', 'not registered'],
     locked:
       /cannot be pushed again now: payment order EXAMPLE-860101 \(example\) has held this bill since \d+ \w+ \d+/,
@@ -252,7 +251,7 @@ describe('console', () => {
         const push = `/pushes/${world.pushIds.get('HEGUANG main')}`;
         for (const path of ['/today', push, '/missing', '/stations/33#2026-04', '/partners/860101']) {
           await moveTo(path);
-          await page.evaluate(UNFOLD_STEPS_SCRIPT);
+          if (path === '/today') await openAllSteps(page);
           expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), path).to.equal(0);
           expect(await page.evaluate(FIND_COVERED_SCRIPT), path).to.deep.equal([]);
         }
@@ -419,66 +418,24 @@ describe('console', () => {
       }
     });
 
-    it('CON-9 each number of items that need attention leads to a list with as many rows', async function () {
+    it('CON-9 INB-2 a cause of twelve months is one line, and each figure of October equals its page', async function () {
       this.timeout(PAGES_TIMEOUT_MS);
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
-      await open('/today');
-      // The shown month, and the work without a month. Other months may be counted some seconds later (CON-14).
-      const links = page
-        .locator('.inbox > li, .month-steps .line')
-        .filter({ hasText: /2026年10月|日起/, visible: true })
-        .locator('.entry > a')
-        .filter({ hasText: /^\d/ });
-      const unfold = async () => {
-        await page.locator('.month-steps').waitFor();
-        await page.evaluate(UNFOLD_STEPS_SCRIPT);
-      };
-      await unfold();
-      const linkTexts = await links.allTextContents();
-      expect(linkTexts.length).to.be.greaterThan(4);
-      for (const linkText of linkTexts) {
-        await links.filter({ hasText: linkText }).click();
-        const count = Number(/^[\d,]+/.exec(linkText)![0].replace(',', ''));
-        // A list says "50 shown" if it has more pages, and otherwise "… in total".
-        const shown = count > PAGE_SIZE ? `已显示 ${PAGE_SIZE} 条` : `共 ${count} 条`;
-        await page.getByText(shown, { exact: true }).waitFor();
-        await page.goBack();
-        await unfold();
-      }
-      await context.close();
-    });
-
-    it('CON-6 CON-9 the parts of the month add up to what was expected, deductions included; each total leads to its bills', async () => {
-      const { url } = world.system;
-      const october = 'billYearMonth=2026-10&partnerOrgId=860101';
-      const { items } = await askControlOrThrow(
-        url,
-        'GET',
-        `/differences?${october}&status=MATCHED&limit=200`,
-      );
-      const verifications = items.map(({ partnerBillId, acceptNo }) => ({
-        partnerBillId,
-        acceptNo,
-        partnerQueryStatus: 'VERIFIED',
-        reason: null,
-      }));
-      await askControlOrThrow(url, 'POST', '/verifications', { verifications });
-      const { page, context, open } = await world.visit({ locale: 'zh-CN' });
-      // The legend's entry below is "deducted or frozen", and 待付款 is "to pay".
-      await until('verified bills to be payable', 30_000, async () => {
-        await open('/today');
-        return (await page.locator('ul.legend').getByText('抵扣或冻结').count()) > 0 ? true : null;
+      // Other months are counted some seconds later (CON-14).
+      await until('all months to be counted', 60_000, async () => {
+        const { uncountedMonths } = await askControlOrThrow(world.system.url, 'GET', '/today');
+        return uncountedMonths.length === 0 || null;
       });
-      const cents = (text: string) => Number(/¥([\d,.]+)/.exec(text)![1]!.replace(/[,.]/g, ''));
-      const parts = await page.locator('ul.legend li').allTextContents();
-      const expected = await page.locator('.expected').textContent();
-      const toPay = await page
-        .getByRole('listitem', { name: '付款单', exact: true })
-        .locator('.head')
-        .textContent();
-      expect(parts.reduce((sum, part) => sum + cents(part), 0)).to.equal(cents(expected!));
-      // No other month has a verified bill to pay.
-      expect(cents(toPay!)).to.equal(cents(parts.find((part) => part.startsWith('待付款'))!));
+      await open('/today');
+      expect(await page.getByText('次报送中有账单没有通过').count()).to.equal(1);
+      await page
+        .getByRole('listitem', { name: '核对', exact: true })
+        .getByText(/^1,\d{3} 张账单待核对$/)
+        .waitFor();
+      const figures = await expectFiguresEqualTheirPages(page, ({ href }) =>
+        /2026-10|needsAttention/.test(href),
+      );
+      expect(figures.length).to.be.greaterThan(10);
       await context.close();
     });
 

@@ -167,7 +167,7 @@ describe('console: requests and texts', () => {
     expect([en.today.bills('1'), en.today.bills('0'), en.today.pushes('1,001')]).to.deep.equal([
       '1 bill',
       '0 bills',
-      '1,001 pushes',
+      '1,001 pushes with errors',
     ]);
     const seconds = [59, 60, 7_199, 7_200];
     expect(seconds.map(en.operations.duration)).to.deep.equal(['59 s', '1 min', '119 min', '2 h']);

@@ -1,4 +1,5 @@
 /** All months on the start page, project companies, the words of a paid month, lists on a phone, and the manual. */
+
 import { expect } from 'chai';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
@@ -8,6 +9,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { openAllSteps } from '../support/browser/follow-figures.ts';
 import { ProjectCompanies } from '../support/database/tables.ts';
 import { insertRow } from '../support/rows/factory.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -140,9 +142,11 @@ describe('console: months, companies and phones', function () {
       return otherMonths[0]?.attention.some(({ code }) => code === 'PAYMENTS_FAILED') || null;
     });
     await open('/today');
-    await page.getByRole('heading', { level: 1, name: '2026年10月' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: '今日' }).waitFor();
+    await page.getByText('2026年10月的账单').waitFor();
+    await openAllSteps(page);
     await page.getByRole('img', { name: '柱状图' }).waitFor();
-    await page.getByRole('row', { name: /2026年9月.*¥240\.00 \(2\).*¥110\.00 \(1\)/ }).waitFor();
+    await page.getByRole('row', { name: /2026年9月.*¥240\.00 \(2\).*¥110\.00/ }).waitFor();
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await page.getByRole('link', { name: '1 张账单付款失败' }).click();
     await page.getByText('共 1 条').waitFor();
@@ -151,6 +155,7 @@ describe('console: months, companies and phones', function () {
   it('CON-7 no page says that a bill with the same rent differs by ¥0.00', async () => {
     const { page, moveTo } = visit;
     await moveTo('/today');
+    await openAllSteps(page);
     await page.locator('.entry', { hasText: /^2 张账单与我方账单不一致$/ }).waitFor();
     for (const [list, title] of Object.entries({ bills: '账单', differences: '差异' })) {
       await moveTo(`/${list}?billYearMonth=${OCTOBER}&partnerOrgId=${roofs.partner.partnerOrgId}`);

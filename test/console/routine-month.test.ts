@@ -124,8 +124,7 @@ describe('console: a routine month', function () {
     await waitFor('both audits', async () => (await get('/payment-orders?step=AUDIT')).items.length === 2);
 
     await auditor.reload();
-    const audits = auditor.getByRole('list', { name: '每月步骤' }).getByText('待您处理');
-    await waitFor('the orders to audit', async () => (await audits.count()) >= 2);
+    await sees('2 张付款单 · 待您处理', auditor);
     await expectAccessible(auditor);
     await follow('去审核', auditor);
     for (const name of PARTNERS) {

@@ -12,7 +12,7 @@ import { type ControlPlane, startControlPlane } from '../support/api/control-pla
 import { importsOn } from '../support/api/imports.ts';
 import { expectTodayMatchesLists } from '../support/checks/today.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
-import { Differences } from '../support/database/tables.ts';
+import { Differences, PartnerBills } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
 import type { MadeMapping } from '../support/rows/factory.ts';
 import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/rows/varied-month.ts';
@@ -59,7 +59,8 @@ describe('the inbox', () => {
       'BILLS_TO_PAY 2 70.00',
       'NOT_VERIFIED 3 52.00 > BILLS_MISMATCHED 2 7.00 > VERIFICATIONS_LOST 1 16.00',
       'UNQUALIFIED 1 18.00',
-      'MISSING_STATIONS 3 131.00 > PUSHES_WITH_EXCEPTIONS 2 71.00',
+      'MISSING_STATIONS 3 131.00',
+      'PUSHES_WITH_EXCEPTIONS 2 71.00',
     ]);
     await expectTodayMatchesLists(get, MAY);
   });
@@ -73,6 +74,48 @@ describe('the inbox', () => {
     await judge('VERIFIED');
     expect((await linesOf(MAY)).join()).to.include('BILLS_MISMATCHED 1 4.00');
     await judge('NOT_VERIFIED');
+  });
+
+  it('INB-2 differing bills that are more than the bills to verify have a line of their own', async () => {
+    await test.store.change(
+      sql`UPDATE ${PartnerBills} SET ${PartnerBills.paymentStatus} = 'PAID' WHERE ${PartnerBills.rent} IN (15, 21)`,
+    );
+    expect(await linesOf(MAY)).to.include.members([
+      'NOT_VERIFIED 1 16.00 > VERIFICATIONS_LOST 1 16.00',
+      'BILLS_MISMATCHED 2 7.00',
+    ]);
+  });
+
+  it('INB-2 the lines of one cause in several months have a sum', async () => {
+    const { causes } = await get('/today');
+    expect(causes.map(({ words }) => words.en)).to.have.members([
+      '4 bills to check',
+      '33 bills not received',
+      '2 bills whose payment failed',
+    ]);
+    expect(causes.map(brief)).to.include('PAYMENTS_FAILED 2 94.00');
+  });
+
+  it('CON-9 the totals of a list of bills are those of the line and of the month that lead to it', async () => {
+    const { inbox, months } = await get('/today');
+    const lines = inbox.filter(({ page }) => page.startsWith('/bills?'));
+    expect(lines.length).to.be.greaterThan(3);
+    for (const { page, count, amount } of lines)
+      expect(await get(`/partner-bill-totals?${page.split('?')[1]}`), page).to.include({
+        bills: count,
+        unpaid: amount,
+        isComplete: true,
+      });
+    for (const { month, billed, paid } of months)
+      expect(await get(`/partner-bill-totals?billYearMonth=${month}`), month).to.include({
+        bills: billed.bills,
+        rent: billed.amount,
+        paid: paid.amount,
+      });
+  });
+
+  it('DEM-2 outside the demo, no files are offered', async () => {
+    expect(await get('/demo')).to.deep.equal({ offers: null });
   });
 
   it('INB-1 the oldest line is first, and Today has the same lines in every month', async () => {

@@ -102,6 +102,18 @@ describe('the steps of the month', function () {
     expect(await openSteps()).to.deep.equal(['ORDER 220.00 next', 'AUDIT 660.00', 'RESULTS 440.00']);
   });
 
+  it('INB-4 a rejected order waits in the step of the order', async () => {
+    const { orderId, versionId: paymentOrderVersionId } = await submitAll(office.world, first.company.roofs);
+    await first.company.settle();
+    await ask(office.world, `/payment-orders/${orderId}/audit-results`, {
+      paymentOrderVersionId,
+      eventId: 'no',
+      result: 'REJECTED',
+    });
+    await first.company.settle();
+    expect(await openSteps()).to.deep.equal(['ORDER 1320.00 next']);
+  });
+
   it('INB-4 one click previews the matching bills of all partners and months, unless the terms verify them', async () => {
     const push = (months: string[], partner = {}) =>
       makePayableRoofs(office.world, { months, partner, verified: false });

@@ -1,6 +1,5 @@
 /** Tells admins on Today how old the latest backup is, and asks them to save the generated key (BAK-6, BAK-7). */
 import { useQuery } from '@tanstack/react-query';
-import { Flex } from 'antd';
 import { BACKUP_AGE_MAX_HOURS } from '../../../src/domain/backups/backup-status.ts';
 import { type BackupStatus, confirmKeySaved, showBackupStatusOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
@@ -30,27 +29,17 @@ export function BackupNotices() {
 function UnsavedKey({ name, id, file }: NonNullable<BackupStatus['unsavedKey']>) {
   const { backups: words } = useTexts();
   return (
-    <ClosableNotice
-      name="key"
-      cause={id}
-      type="warning"
-      title={
-        <Flex gap={8} align="center" wrap>
-          <div style={{ flex: '1 1 260px' }}>
-            <strong>{words.saveKey}</strong>
-            <div>{words.whyKey(file)}</div>
-          </div>
-          <ActionButton
-            role="admin"
-            label={words.keySaved}
-            title={words.saveKey}
-            about={words.confirmKey(name)}
-            reason="none"
-            run={() => confirmKeySaved({ body: { keyId: id } })}
-          />
-        </Flex>
-      }
-    />
+    <ClosableNotice name="key" cause={id} type="warning" title={words.saveKey}>
+      <p>{words.whyKey(file)}</p>
+      <ActionButton
+        role="admin"
+        label={words.keySaved}
+        title={words.saveKey}
+        about={words.confirmKey(name)}
+        reason="none"
+        run={() => confirmKeySaved({ body: { keyId: id } })}
+      />
+    </ClosableNotice>
   );
 }
 
@@ -61,7 +50,12 @@ function LatestBackup({ folder, kept, latest, failure, isOnSameDisk }: NonNullab
   const age = hours > HOURS_SHOWN_MAX ? words.daysAgo(Math.floor(hours / 24)) : words.hoursAgo(hours);
   const heading = latest === null ? words.none : words.latest(formats.time(latest.time), age);
   if (kept === 0)
-    return <span className="soft">{latest === null ? words.off : `${words.off} ${heading}`}</span>;
+    return (
+      <details className="soft">
+        <summary>{latest === null ? words.off : `${words.off} ${heading}`}</summary>
+        ROOFTALLY_BACKUPS_KEPT=0
+      </details>
+    );
   const isFailing = failure !== null || hours >= BACKUP_AGE_MAX_HOURS;
   const unlessFailing = latest === null || isOnSameDisk ? 'warning' : 'success';
   // While backups fail, the notice comes back each day.
@@ -77,13 +71,13 @@ function LatestBackup({ folder, kept, latest, failure, isOnSameDisk }: NonNullab
       name="backups"
       cause={cause.join()}
       type={isFailing ? 'error' : unlessFailing}
-      title={
-        <>
-          <strong>{heading}</strong> {words.plan(folder, kept)}
-          {failure === null ? null : <div>{failure}</div>}
-          {isOnSameDisk ? <div>{words.sameDisk}</div> : null}
-        </>
-      }
-    />
+      title={[heading, failure === null ? isOnSameDisk && words.onSameDisk : words.failed]
+        .filter(Boolean)
+        .join(' · ')}
+    >
+      <div>{words.plan(folder, kept)}</div>
+      {failure === null ? null : <div>{failure}</div>}
+      {isOnSameDisk ? <div>{words.sameDisk}</div> : null}
+    </ClosableNotice>
   );
 }

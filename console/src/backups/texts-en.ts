@@ -8,7 +8,9 @@ export const backups: typeof zh.backups = {
   none: 'There is no backup yet',
   plan: (folder, kept) =>
     `A backup goes to ${folder} each day, and the last ${kept === 1 ? 'one is' : `${kept} are`} kept.`,
-  off: 'Automatic backups are off (ROOFTALLY_BACKUPS_KEPT=0).',
+  off: 'Automatic backups are off.',
+  onSameDisk: 'Keep a copy in another place',
+  failed: 'The last attempt failed',
   sameDisk:
     'The backups are on the same disk as the data, and would be lost with it. Set ROOFTALLY_BACKUP_DIR to a folder on another disk, or copy them elsewhere regularly.',
   saveKey: 'Save the encryption key in another place',

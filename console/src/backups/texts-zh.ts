@@ -6,7 +6,9 @@ export const backups = {
   daysAgo: (days: number) => `${days} 天前`,
   none: '还没有备份',
   plan: (folder: string, kept: number) => `每天备份到 ${folder}，保留 ${kept} 份。`,
-  off: '自动备份已关闭（ROOFTALLY_BACKUPS_KEPT=0）。',
+  off: '自动备份已关闭。',
+  onSameDisk: '备份需要另存一处',
+  failed: '上次备份失败',
   sameDisk:
     '备份与数据在同一块磁盘上，磁盘损坏时会一起丢失。请将 ROOFTALLY_BACKUP_DIR 设为另一块磁盘上的目录，或定期把备份复制到别处。',
   saveKey: '请将加密密钥另存一份',

@@ -11,7 +11,7 @@ import { addFiles, useDrop } from './drop/dropped-files.ts';
 
 interface Props extends ImportTarget {
   readonly kind?: ImportKindName;
-  readonly type?: 'primary' | 'default';
+  readonly type?: 'primary' | 'default' | 'link';
   readonly size?: 'small' | 'middle';
   /** The label. */
   readonly children?: ReactNode;

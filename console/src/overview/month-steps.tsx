@@ -1,10 +1,9 @@
 /** The steps of the month on Today: what waits in each, for whom, and its button (INB-4). */
 
-import { CheckOutlined } from '@ant-design/icons';
-import { Card } from 'antd';
-import { Link } from 'react-router';
+import { CheckOutlined, RightOutlined } from '@ant-design/icons';
+import { Button, Card } from 'antd';
+import { useState } from 'react';
 import { STEP_OF_LINE } from '../../../src/domain/overview/steps.ts';
-import { listPath } from '../../../src/domain/overview/today.ts';
 import type { InboxLine, Today } from '../api/client.ts';
 import { SignOffAll } from '../bank/sign-off-all.tsx';
 import { PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
@@ -12,12 +11,9 @@ import { useFormats } from '../formats.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
-import { StateTag } from '../parts/state-tag.tsx';
 import { DownloadDueFiles } from '../payments/lists/download-due-files.tsx';
-import { useTexts } from '../texts/language.ts';
-import { Line } from './inbox.tsx';
-
-const LINES_SHOWN = 3;
+import { useLanguage, useTexts } from '../texts/language.ts';
+import { byCause, isOrderOfStep, Lines } from './inbox.tsx';
 
 interface StepProps {
   readonly one: Today['steps'][number];
@@ -26,9 +22,8 @@ interface StepProps {
   readonly isComparing: boolean;
 }
 
-export function MonthSteps({ answer: { steps, inbox, partners, isWorking, blocked } }: { answer: Today }) {
+export function MonthSteps({ answer: { steps, inbox, causes, partners, isWorking } }: { answer: Today }) {
   const { monthSteps: words } = useTexts();
-  const formats = useFormats();
   const isComparing = isWorking && partners.some(({ underWay }) => underWay.bills > 0);
   return (
     <Card
@@ -38,49 +33,77 @@ export function MonthSteps({ answer: { steps, inbox, partners, isWorking, blocke
     >
       <ol className="month-steps" aria-label={words.title}>
         {steps.map((one, index) => {
-          const { step, state, amount, isNext, awaitedMonths } = one;
-          const lines = inbox.filter(({ code }) => STEP_OF_LINE[code] === step);
-          const awaited = awaitedMonths.filter((month) => !lines.some((line) => line.month === month));
-          const shown = lines.map((line) => <Line key={line.page + line.month} line={line} />);
-          return (
-            <li key={step} aria-label={words.names[step]} aria-current={isNext ? 'step' : undefined}>
-              <span className={state === 'DONE' ? 'mark done' : 'mark'} aria-hidden>
-                {state === 'DONE' ? <CheckOutlined /> : index + 1}
-              </span>
-              <div className="head">
-                <strong>{words.names[step]}</strong>
-                {amount === null ? null : <Amount value={amount} strong={state === 'OPEN'} />}
-                {isNext ? <StateTag tone="good">{words.next}</StateTag> : null}
-                {state === 'DONE' || state === 'IDLE' ? (
-                  <span className="soft">{words.states[state]}</span>
-                ) : null}
-              </div>
-              <div className="action">
-                <StepButton one={one} lines={lines} isComparing={isComparing} />
-              </div>
-              <div className="lines">
-                {shown.slice(0, LINES_SHOWN)}
-                {shown.length > LINES_SHOWN ? (
-                  <details>
-                    <summary>{words.more(shown.length - LINES_SHOWN)}</summary>
-                    {shown.slice(LINES_SHOWN)}
-                  </details>
-                ) : null}
-                {step === 'ORDER' && blocked.bills > 0 ? (
-                  <Link to={listPath(blocked.link)}>{words.blocked(formats.money(blocked.amount))}</Link>
-                ) : null}
-                {awaited.map((month) => (
-                  <div key={month} className="soft">
-                    {(step === 'BILLS' ? words.noBills : words.noStatements)(formats.month(month))}
-                  </div>
-                ))}
-              </div>
-            </li>
-          );
+          const lines = inbox.filter(({ code }) => STEP_OF_LINE[code] === one.step);
+          return <Step key={one.step} no={index + 1} {...{ one, lines, causes, isComparing }} />;
         })}
       </ol>
     </Card>
   );
+}
+
+/** One line with its sum and its button. Its lines are shown on request. */
+function Step({ no, causes, ...props }: StepProps & Pick<Today, 'causes'> & { readonly no: number }) {
+  const { monthSteps: words } = useTexts();
+  const [isShown, setShown] = useState(false);
+  const { one, lines } = props;
+  const { step, state, amount, isNext } = one;
+  const name = words.names[step];
+  const summary = useSummary(props, causes);
+  return (
+    <li aria-label={name} aria-current={isNext ? 'step' : undefined} className={state.toLowerCase()}>
+      <div className="head">
+        <span className={state === 'DONE' ? 'mark done' : 'mark'} aria-hidden>
+          {state === 'DONE' ? <CheckOutlined /> : no}
+        </span>
+        <strong className="step-name">{name}</strong>
+        {lines.length === 0 ? (
+          <span className="summary">{summary}</span>
+        ) : (
+          <Button
+            type="text"
+            className="summary"
+            title={words.details(name)}
+            aria-expanded={isShown}
+            onClick={() => setShown(!isShown)}
+          >
+            <RightOutlined aria-hidden rotate={isShown ? 90 : 0} />
+            <span>{summary}</span>
+          </Button>
+        )}
+        {state === 'OPEN' && Number(amount) > 0 ? <Amount value={amount} strong /> : null}
+        <div className="action">
+          <StepButton {...props} />
+        </div>
+      </div>
+      {isShown && lines.length > 0 ? (
+        <Lines lines={lines} causes={causes} label={words.details(name)} isOpen />
+      ) : null}
+    </li>
+  );
+}
+
+function useSummary(
+  { one: { step, state, awaitedMonths }, lines }: StepProps,
+  causes: Today['causes'],
+): string {
+  const { language, texts } = useLanguage();
+  const { monthSteps: words, today } = texts;
+  const formats = useFormats();
+  if (state === 'DONE' || state === 'IDLE') return words.states[state];
+  const orders = lines.filter(isOrderOfStep);
+  const nextOrder = orders.find(({ isYours }) => isYours) ?? orders[0];
+  const others = byCause(
+    lines.filter((line) => !isOrderOfStep(line)),
+    causes,
+  );
+  const awaited = awaitedMonths.filter((month) => !lines.some((line) => line.month === month));
+  return [
+    ...(nextOrder === undefined ? [] : [words.orders(orders.length), today.actor(nextOrder)]),
+    ...others
+      .flatMap(({ head, own }) => (own.length > 1 ? [head] : [head, ...own[0]!.details]))
+      .map((entry) => entry.words[language]),
+    ...awaited.map((month) => (step === 'BILLS' ? words.noBills : words.noStatements)(formats.month(month))),
+  ].join(' · ');
 }
 
 function StepButton({ one: { step, state, isNext, readyMonths }, lines, isComparing }: StepProps) {
@@ -90,12 +113,20 @@ function StepButton({ one: { step, state, isNext, readyMonths }, lines, isCompar
   const type =
     isNext && (step === 'BILLS' || !isOpen || lines.some(({ isYours }) => isYours)) ? 'primary' : 'default';
   const upload = <ImportButton type={type}>{label}</ImportButton>;
-  if (step === 'BILLS') return upload;
+  // Bills may come at any time, but a finished step does not call for a click.
+  if (step === 'BILLS')
+    return state === 'DONE' && !isNext ? <ImportButton type="link">{label}</ImportButton> : upload;
   // The dialog stays open for its last message, also when its step is done.
   if (step === 'BANK') return <DownloadDueFiles label={label} type={type} isHidden={!isOpen} />;
   if (step === 'RECONCILE' && readyMonths.length > 0) return <SignOffAll type={type} />;
   if (!isOpen && state !== 'AWAITED') return null;
   if (step === 'RESULTS' || step === 'RECONCILE') return upload;
+  if (step === 'ORDER' && lines.every(({ code }) => code === 'ORDER_REVISE'))
+    return (
+      <LinkButton type={type} to={lines[0]!.page}>
+        {words.toOrder}
+      </LinkButton>
+    );
   if (step !== 'CHECK')
     return (
       <LinkButton type={type} to={step === 'ORDER' ? '/pay' : '/payment-audit'}>

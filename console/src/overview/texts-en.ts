@@ -26,34 +26,62 @@ const paidWhen = (day: string | null | undefined) => (day == null ? 'earlier' : 
 const ACTORS = { CLERK: 'a clerk', OPERATOR: 'an operator', ADMIN: 'an admin', PARTNER: 'the partner' };
 
 export const today: typeof zh.today = {
-  title: (month) => `Rent for ${month}`,
-  expected: 'Bills expected',
-  received: 'Bills received',
+  billsOf: (month) => `Bills for ${month}`,
+  billed: 'Rent billed',
   missing: 'Missing',
   paid: 'Paid',
-  whereIsIt: 'Where the money is',
   inbox: 'Inbox',
   onlyYours: (count) => `Only mine (${count})`,
-  oldest: (month) => `oldest: ${month}`,
+  oldest: (month) => `due since ${month}`,
   since: (day) => `since ${day}`,
   actor: ({ actor, people, except, isYours }) =>
     `For ${isYours ? 'you' : people.join(' and ') || (except.length > 0 ? 'another clerk' : ACTORS[actor])}`,
-  deducted: 'Deducted or frozen',
+  months: (first, last) => `${first} to ${last}`,
   counting: (count) => `Still counting ${counted(String(count), 'other month')}. The page updates by itself.`,
   asOfBoth: (shown, others) => `As of ${shown}; other months as of ${others} or later`,
   twelveMonths: 'Twelve months',
-  chart:
-    'Bar chart of the expected, received, paid and differing amounts of each month. The table below has the figures.',
-  differing: 'Differing',
-  pushes: (count) => counted(count, 'push', 'pushes'),
+  chart: 'Bar chart of each month’s billed rent and paid amount. The table below has the figures.',
+  paidTogether: 'A bill that proposes a whole quarter pays more than its own month’s rent.',
+  differing: 'Different from ours',
+  pushes: (count) => `${counted(count, 'push', 'pushes')} with errors`,
   allDone: 'Nothing else needs attention.',
-  partners: 'Partners',
-  underWay: 'In progress',
-  failed: 'Not through',
+  underWay: (count) => `${counted(count, 'bill')} in progress`,
   paused: 'Paused',
-  nothingYet: 'There are no bills for this month yet.',
   noPartners: 'There are no partners yet.',
   bills: (count) => counted(count, 'bill'),
+};
+
+export const moneyNow: typeof zh.moneyNow = {
+  title: 'Key figures',
+  due: { name: 'Owed and due', about: 'Rent that owners should have by now' },
+  toPay: { name: 'To pay now', about: 'Verified and ready for an order' },
+  atBank: { name: 'At the bank', about: 'Including orders not yet sent' },
+  paid: 'Paid this month',
+  paidIn: (month) => `${month}, by the bank’s date`,
+  whereIsIt: 'Where the money is',
+  byOurBooks: 'Rent by our books. The steps count what bills ask for.',
+  nothingOwed: 'We owe no rent at the moment.',
+};
+
+export const demoGuide: typeof zh.demoGuide = {
+  title: 'Demo',
+  advice: (other) => ({
+    bills: 'A partner has sent its bills as a file. Import it first.',
+    check: 'Under Check, verify the matching bills. Then decide on any that differ.',
+    sale: 'A house was sold. Open it in the inbox and approve it, so that the buyer gets the rent.',
+    order: 'Click Pay what is due. The transfer that failed is paid again with the others.',
+    revise: 'An order was rejected. Open it under the step Order, void it, and pay again.',
+    inbox: 'The steps are done, but something still waits in the inbox.',
+    otherClerk: `A second person must audit. Sign out at the top right, and sign in as ${other} with the same password.`,
+    audit: 'Click Audit orders, and check what your colleague has submitted.',
+    files: 'Click Get bank files. The pretend bank pays them as soon as you have downloaded them.',
+    bank: 'The pretend bank has sent its results and account statements.',
+    signOff: 'The books agree with the bank’s statements. Click Sign off all.',
+    done: 'The month is finished. Look at the reconciliation under Bank, or search for a household.',
+  }),
+  save: (no) => `Save file ${no ?? ''}`,
+  importBills: 'Import the partner’s file',
+  importAnswer: 'Import the bank’s answer',
 };
 
 export const monthSteps: typeof zh.monthSteps = {
@@ -76,15 +104,15 @@ export const monthSteps: typeof zh.monthSteps = {
     RESULTS: 'Import results',
     RECONCILE: 'Import statements',
   },
-  states: { DONE: 'Done', IDLE: 'Nothing waits' },
-  next: 'Next',
-  differences: 'See the rest',
+  states: { DONE: 'Done', IDLE: 'Nothing to do' },
+  orders: (count) => counted(String(count), 'order'),
+  differences: 'Review differences',
+  toOrder: 'Open the order',
   working: 'Working…',
   comparing: 'Comparing…',
-  more: (count) => `${count} more`,
-  blocked: (amount) => `${amount} more is blocked`,
-  noBills: (month) => `No bills for ${month} have come yet.`,
-  noStatements: (month) => `Payments were made in ${month}. That month’s statements are missing.`,
+  details: (step) => `Details of the step ${step}`,
+  noBills: (month) => `No bills for ${month} yet`,
+  noStatements: (month) => `No statements for ${month} yet`,
 };
 
 export const missing: typeof zh.missing = {
@@ -180,11 +208,16 @@ export const passbook: typeof zh.passbook = {
   separator: '; ',
   due: (month) => ` (due from ${month})`,
   notSent: 'the rent is not settled yet, because we are still waiting for this month’s bill',
+  beingPaid: (amount) => `${amount} is being paid`,
   noRent: 'this month has no rent',
   ownBill: 'This month’s bill',
   partnerSays: (reason) => `The partner’s reason: ${reason}`,
-  whyLess: (rent, deduction, frozen, reason) =>
-    `rent ${rent}${deduction ? `, deduction ${deduction}` : ''}${frozen ? `, frozen ${frozen}` : ''}${reason ? ` (the partner’s reason: ${reason})` : ''}; `,
+  brokenMonth: (days, of) => `the lease covers ${days} of the month’s ${of} days`,
+  ourAmount: (billed, reason) =>
+    `the partner billed ${billed}, and we pay our own amount${reason ? `: ${reason}` : ''}`,
+  theirAmount: (ours) => `our own bill says ${ours}, and we pay the partner’s amount`,
+  whyLess: (rent, why, deduction, frozen, reason) =>
+    `rent ${rent}${why ? ` (${why})` : ''}${deduction ? `, deduction ${deduction}` : ''}${frozen ? `, frozen ${frozen}` : ''}${reason ? ` (the partner’s reason: ${reason})` : ''}; `,
   beginsIn: (month) => `The station’s rent begins in ${month}.`,
 };
 

@@ -23,33 +23,62 @@ const COMPARED: Readonly<Record<string, (difference: string | undefined) => stri
 const ACTORS = { CLERK: '财务', OPERATOR: '运维', ADMIN: '管理员', PARTNER: '合作方' };
 
 export const today = {
-  title: (month: string) => `${month}的租金`,
-  expected: '应到账单',
-  received: '收到账单',
+  billsOf: (month: string) => `${month}的账单`,
+  billed: '账单租金',
   missing: '缺报',
-  paid: '已付款',
-  whereIsIt: '钱在哪里',
+  paid: '已付',
   inbox: '待办',
   onlyYours: (count: number) => `只看我的（${count}）`,
-  oldest: (month: string) => `最早：${month}`,
+  oldest: (month: string) => `最早${month}到期`,
   since: (day: string) => `${day}起`,
   actor: ({ actor, people, except, isYours }: InboxLine['details'][number]) =>
     `待${isYours ? '您' : people.join('、') || (except.length > 0 ? '另一位' : '') + ACTORS[actor]}处理`,
-  deducted: '抵扣或冻结',
+  months: (first: string, last: string) => `${first}至${last}`,
   counting: (count: number) => `正在统计另外 ${count} 个账期，稍后自动显示。`,
   asOfBoth: (shown: string, others: string) => `截至 ${shown}；其他账期最早截至 ${others}`,
   twelveMonths: '近十二个月',
-  chart: '各账期应到、收到、已付和不一致金额的柱状图。数字见下表。',
-  differing: '不一致',
-  pushes: (count: string) => `${count} 次报送`,
+  chart: '各账期账单租金和已付金额的柱状图。数字见下表。',
+  paidTogether: '按季度拟付的账单会一次支付多个月的租金，所以已付可能大于该账期的租金。',
+  differing: '与我方不一致',
+  pushes: (count: string) => `${count} 次报送有账单未通过`,
   allDone: '没有其他需要处理的事。',
-  partners: '合作方',
-  underWay: '处理中',
-  failed: '未通过',
+  underWay: (count: string) => `${count} 张账单处理中`,
   paused: '已暂停',
-  nothingYet: '这个账期还没有账单。',
   noPartners: '还没有合作方。',
   bills: (count: string) => `${count} 张账单`,
+};
+
+export const moneyNow = {
+  title: '资金概况',
+  due: { name: '到期应付', about: '已到付款期、户主尚未收到的租金' },
+  toPay: { name: '现在可付', about: '已核对，可以提交付款单' },
+  atBank: { name: '银行在途', about: '付款中，含尚未送银行的付款单' },
+  paid: '本月已付',
+  paidIn: (month: string) => `${month}，按银行日期`,
+  whereIsIt: '钱在哪里',
+  byOurBooks: '按我方账面统计的户主租金；各步骤显示的是账单要求支付的金额。',
+  nothingOwed: '目前没有应付的租金。',
+};
+
+export const demoGuide = {
+  title: '演示',
+  advice: (other: string) => ({
+    bills: '有合作方把账单做成文件发来了。请先导入。',
+    check: '在“核对”一步，先核对一致的账单，再处理有差异的账单。',
+    sale: '有一处房屋已经卖出。请在“待办”中打开它并批准，租金才会付给新户主。',
+    order: '点击“去付款”。上次付款失败的那一笔也会一起重付。',
+    revise: '有付款单未通过审核。请在“付款单”一步中打开它，作废后重新付款。',
+    inbox: '各步骤已完成，但“待办”中还有事项。',
+    otherClerk: `付款单须由另一人审核。请点右上角退出，再用 ${other} 和同一个密码登录。`,
+    audit: '点击“去审核”，审核同事提交的付款单。',
+    files: '点击“下载银行文件”。文件一经下载，模拟银行就会付款。',
+    bank: '模拟银行发来了付款结果和银行流水。',
+    signOff: '账面与银行流水已经对上。点击“全部确认对账”。',
+    done: '本月的工作已全部完成。可以再看看“银行”里的对账结果，或搜索一位农户。',
+  }),
+  save: (no: number | null) => `保存文件${no ?? ''}`,
+  importBills: '导入这份账单',
+  importAnswer: '导入银行的答复',
 };
 
 export const monthSteps = {
@@ -73,14 +102,14 @@ export const monthSteps = {
     RECONCILE: '导入银行流水',
   },
   states: { DONE: '已完成', IDLE: '暂无' },
-  next: '下一步',
-  differences: '查看其余账单',
+  orders: (count: number) => `${count} 张付款单`,
+  differences: '处理差异',
+  toOrder: '查看付款单',
   working: '正在处理，自动刷新…',
   comparing: '正在比对…',
-  more: (count: number) => `另外 ${count} 项`,
-  blocked: (amount: string) => `另有 ${amount} 暂不能付`,
-  noBills: (month: string) => `还没有${month}的账单。`,
-  noStatements: (month: string) => `${month}有付款，还缺该月的银行流水。`,
+  details: (step: string) => `“${step}”的明细`,
+  noBills: (month: string) => `还没有${month}的账单`,
+  noStatements: (month: string) => `还缺${month}的银行流水`,
 };
 
 export const missing = {
@@ -190,8 +219,19 @@ export const passbook = {
   noRent: '本账期没有租金',
   ownBill: '本账期的账单',
   partnerSays: (reason: string) => `合作方说明：${reason}`,
-  whyLess: (rent: string, deduction: string | null, frozen: string | null, reason: string | null) =>
-    `租金 ${rent}${deduction ? `，抵扣 ${deduction}` : ''}${frozen ? `，冻结 ${frozen}` : ''}${reason ? `（合作方说明：${reason}）` : ''}；`,
+  brokenMonth: (days: number, of: number) => `本月 ${of} 天中，租期只有 ${days} 天`,
+  ourAmount: (billed: string, reason: string | null) =>
+    `合作方账单为 ${billed}，经核对按我方金额支付${textSuffix(reason ?? undefined)}`,
+  theirAmount: (ours: string) => `我方账单为 ${ours}，经核对按合作方金额支付`,
+  beingPaid: (amount: string | undefined) => `正在付款 ${amount}`,
+  whyLess: (
+    rent: string,
+    why: string,
+    deduction: string | null,
+    frozen: string | null,
+    reason: string | null,
+  ) =>
+    `租金 ${rent}${why ? `（${why}）` : ''}${deduction ? `，抵扣 ${deduction}` : ''}${frozen ? `，冻结 ${frozen}` : ''}${reason ? `（合作方说明：${reason}）` : ''}；`,
   beginsIn: (month: string) => `该电站从${month}起才有租金。`,
 };
 

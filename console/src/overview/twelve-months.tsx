@@ -1,66 +1,49 @@
-/** Twelve months as a chart and a table: expected, received, differing and paid. The chart only repeats the table. */
+/** Twelve months as a chart and a table: the billed rent, the differing bills, and what was paid. The chart only repeats the table. */
 import { Card, Flex, Table } from 'antd';
 import { Link } from 'react-router';
 import type { Today } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { billsPath, withQuery } from '../links.ts';
-import { AmountWithCount } from '../parts/amount.tsx';
+import { Amount } from '../parts/amount.tsx';
 import { withHeadingsInCells } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
+import { BillsLink } from './partner-bills.tsx';
 
 type Month = Today['months'][number];
 
-/** In the order of drawing. `width` is the share of a month's space. */
-const SERIES = [
-  { name: 'expected', width: 0.7 },
-  { name: 'received', width: 0.7 },
-  { name: 'paid', width: 0.42 },
-  { name: 'differing', width: 0.14 },
-] as const;
+const SERIES = ['billed', 'paid'] as const;
+/** The share of a month's space. */
+const BAR_WIDTH = 0.3;
 
 /** In pixels. Horizontal positions are percentages, so the texts keep their size in any window. */
-const BARS_HEIGHT = 130;
+const BARS_HEIGHT = 96;
 const TOP = 18;
-const LABELS_HEIGHT = 20;
-const PLACES = 12;
+const LABELS_HEIGHT = 28;
+/** A few months do not fill the width. */
+const PLACES_MIN = 6;
 
 export function TwelveMonths({ months }: { months: readonly Month[] }) {
   const { today, filters } = useTexts();
   const formats = useFormats();
-  if (months.every(({ expected }) => expected.bills === 0)) return null;
-  const column = (name: (typeof SERIES)[number]['name'], pathOf: (month: string) => string) => ({
-    title: today[name],
-    align: 'right' as const,
-    render: (_: unknown, one: Month) => (
-      <Link to={pathOf(one.month)}>
-        {name === 'differing' && one[name].bills > 0 && one[name].amount === '0.00' ? (
-          today.bills(formats.count(one[name].bills))
-        ) : (
-          <AmountWithCount {...one[name]} />
-        )}
-      </Link>
-    ),
-  });
+  if (months.every(({ billed }) => billed.bills === 0)) return null;
   return (
-    <Card size="small" title={today.twelveMonths}>
+    <Card
+      size="small"
+      title={today.twelveMonths}
+      extra={
+        <Flex gap={16} className="soft" aria-hidden="true">
+          {SERIES.map((name) => (
+            <Flex key={name} gap={6} align="center">
+              <svg width={10} height={10} aria-hidden="true">
+                <rect className={`series-${name}`} width={10} height={10} rx={2} />
+              </svg>
+              {today[name]}
+            </Flex>
+          ))}
+        </Flex>
+      }
+    >
       <Chart months={months.toReversed()} />
-      <Flex
-        gap={16}
-        justify="center"
-        wrap
-        className="soft"
-        aria-hidden="true"
-        style={{ margin: '4px 0 8px' }}
-      >
-        {SERIES.map(({ name }) => (
-          <Flex key={name} gap={6} align="center">
-            <svg width={12} height={12} aria-hidden="true">
-              <rect className={`series-${name}`} x={0.5} y={0.5} width={11} height={11} />
-            </svg>
-            {today[name]}
-          </Flex>
-        ))}
-      </Flex>
       <div className="wide records">
         <Table<Month>
           size="small"
@@ -76,18 +59,41 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
               ),
             },
             {
-              title: today.expected,
+              title: today.billed,
               align: 'right',
-              render: (_, { expected }) => <AmountWithCount {...expected} />,
+              render: (_, { month, billed }) => (
+                <BillsLink {...billed} to={billsPath({ billYearMonth: month })} />
+              ),
             },
-            column('received', (billYearMonth) => billsPath({ billYearMonth })),
-            column('differing', (billYearMonth) =>
-              withQuery('/differences', { billYearMonth, status: 'MISMATCHED' }),
-            ),
-            column('paid', (billYearMonth) => billsPath({ billYearMonth, obstacle: 'PAID' })),
+            {
+              title: today.differing,
+              align: 'right',
+              render: (_, { month, differing: { bills } }) =>
+                bills === 0 ? (
+                  '–'
+                ) : (
+                  <Link to={withQuery('/differences', { billYearMonth: month, status: 'MISMATCHED' })}>
+                    {today.bills(formats.count(bills))}
+                  </Link>
+                ),
+            },
+            {
+              title: today.paid,
+              align: 'right',
+              render: (_, { month, paid }) => (
+                <Link to={billsPath({ billYearMonth: month })}>
+                  <Amount value={paid.amount} />
+                </Link>
+              ),
+            },
           ])}
         />
       </div>
+      {months.some(({ billed, paid }) => Number(paid.amount) > Number(billed.amount)) ? (
+        <div className="soft" style={{ marginTop: 8 }}>
+          {today.paidTogether}
+        </div>
+      ) : null}
     </Card>
   );
 }
@@ -96,10 +102,10 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
 function Chart({ months }: { months: readonly Month[] }) {
   const { today } = useTexts();
   const formats = useFormats();
-  const amounts = months.flatMap((one) => SERIES.map(({ name }) => one[name].amount));
+  const amounts = months.flatMap((one) => SERIES.map((name) => one[name].amount));
   const highest = amounts.reduce((most, one) => (Number(one) > Number(most) ? one : most), '1.00');
   const bottom = TOP + BARS_HEIGHT;
-  const percent = (places: number) => `${(100 * places) / PLACES}%`;
+  const percent = (places: number) => `${(100 * places) / Math.max(PLACES_MIN, months.length)}%`;
   return (
     <svg className="chart" height={bottom + LABELS_HEIGHT} role="img" aria-label={today.chart}>
       <text y={TOP - 6}>{formats.money(highest)}</text>
@@ -108,13 +114,8 @@ function Chart({ months }: { months: readonly Month[] }) {
       ))}
       {months.map((one, at) => (
         <g key={one.month}>
-          <title>
-            {[
-              formats.month(one.month),
-              ...SERIES.map(({ name }) => `${today[name]} ${formats.money(one[name].amount)}`),
-            ].join('\n')}
-          </title>
-          {SERIES.map(({ name, width }) => {
+          <title>{formats.month(one.month)}</title>
+          {SERIES.map((name, place) => {
             const share = Number(one[name].amount) / Number(highest);
             // A small amount stays visible.
             const height = share > 0 ? Math.max(2, BARS_HEIGHT * share) : 0;
@@ -122,10 +123,11 @@ function Chart({ months }: { months: readonly Month[] }) {
               <rect
                 key={name}
                 className={`series-${name}`}
-                x={percent(at + 0.5 - width / 2)}
-                width={percent(width)}
+                x={percent(at + 0.5 + (place - 1) * BAR_WIDTH)}
+                width={percent(BAR_WIDTH * 0.92)}
                 y={bottom - height}
                 height={height}
+                rx={2}
               />
             );
           })}

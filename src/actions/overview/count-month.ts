@@ -15,10 +15,7 @@ import {
   readInPayment,
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
-import { countPushes } from '../../store/pushes/push-lists.ts';
-
-/** Null turns a filter off. */
-const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
+import { ANY_PUSH, countPushes } from '../../store/pushes/push-lists.ts';
 
 export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
   // The stored bills, by partner, payment status and obstacles.
@@ -29,6 +26,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
   const { underWay, failed } = await readUnfinishedBills(db, month);
   const pushes = await countPushes(db, { ...ANY_PUSH, month, needsAttention: true });
   const figuresOf = (id: string): PartnerFigures => ({
+    billed: billedOf(groups.filter(({ partnerOrgId }) => partnerOrgId === id)),
     received: sumOfBills([
       ...groups.filter(({ partnerOrgId }) => partnerOrgId === id).map(rentOf),
       processing.get(id) ?? NO_BILLS,
@@ -49,6 +47,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
   };
   const lacking = groups.filter((group) => accountGapIn(readObstacles(group.obstacles)) !== null);
   return {
+    billed: billedOf(groups),
     received: sumOfBills([...groups.map(rentOf), ...processing.values()]),
     missing: sumOfBills([...missing.values()]),
     parts: partsOf(groups, lockedOrFailed, sumOfBills([...processing.values()])),
@@ -73,6 +72,9 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
 }
 
 const rentOf = ({ bills, rent }: BillGroup): Bills => ({ bills, amount: rent });
+
+const billedOf = (groups: readonly ObstacleGroup[]): Bills =>
+  sumOfBills(groups.map(({ bills, billed }) => ({ bills, amount: billed })));
 
 /** @param position of the obstacle that counts, among those of a bill */
 function sumByReason(groups: readonly ObstacleGroup[], position: number): BillsOfReason[] {

@@ -46,6 +46,10 @@ export const inboxLines = z
   )
   .meta({ description: 'Everything that waits for a person, in all months, oldest first.' });
 
+export const inboxCauses = z
+  .array(entry.pick({ code: true, words: true, count: true, amount: true }))
+  .meta({ description: 'For each code that has several lines with a month in `inbox`: their sum.' });
+
 export const uncountedMonths = z.array(month).meta({
   description: 'These months are being counted for the first time. The figures of other months lack them.',
 });

@@ -1,6 +1,6 @@
 /**
  * The page "Today": a month in bills and amounts, the inbox, and twelve months in brief. The console shows `steps`,
- * `states` and `inbox`; `parts`, `attention` and `otherMonths` are released fields that programs may read.
+ * `inbox`, `causes` and `billed`; `states`, `parts`, `attention` and `otherMonths` are released fields for programs.
  *
  * The expected bills of the month are either missing or received. The received bills are divided into parts by their
  * state, such as paid, payable or not verified. Each part and each item that needs attention has a link: the list, with
@@ -10,7 +10,7 @@ import { z } from 'zod';
 import { listBankMonths } from '../../actions/bank/months.ts';
 import { readMonths } from '../../actions/overview/read-months.ts';
 import { addMonths, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
-import { arrangeInbox, type FoundCase } from '../../domain/overview/inbox.ts';
+import { arrangeInbox, type FoundCase, sumCauses } from '../../domain/overview/inbox.ts';
 import {
   type CountedMonth,
   MONTHS_IN_CHART,
@@ -50,7 +50,7 @@ import {
 } from '../fields.ts';
 import { billState, obstacle } from '../ledger/state-fields.ts';
 import { type Answer, show } from '../route.ts';
-import { inboxLines, readCases, uncountedMonths } from './inbox.ts';
+import { inboxCauses, inboxLines, readCases, uncountedMonths } from './inbox.ts';
 import { monthOrLatest } from './missing-stations.ts';
 
 const listLink = namedSchema(
@@ -74,6 +74,10 @@ const withReasons = linkedBills.extend({ reasons: z.array(linkedBills.extend({ o
 
 const countedAt = instant.meta({
   description: 'When the month was counted. With many stations, this is some time before the request.',
+});
+
+const billed = billsAndAmount.meta({
+  description: 'The stored bills with the rent that they state, whatever is proposed, decided or paid.',
 });
 
 const today = namedSchema(
@@ -109,6 +113,7 @@ const today = namedSchema(
         z.strictObject({
           month,
           asOf: countedAt,
+          billed,
           expected: billsAndAmount,
           received: billsAndAmount,
           differing: billsAndAmount.meta({
@@ -130,6 +135,7 @@ const today = namedSchema(
           /** `unwrap` removes the null: these partners always exist. */
           partnerName: partnerName.unwrap(),
           paused: z.boolean(),
+          billed,
           expected: billsAndAmount,
           received: billsAndAmount,
           missing: billsAndAmount,
@@ -154,6 +160,7 @@ const today = namedSchema(
     toPay: linkedBills.meta({ description: 'What a new selection of all months would pay.' }),
     blocked: withReasons.meta({ description: 'The blocked bills of all months.' }),
     inbox: inboxLines,
+    causes: inboxCauses,
     steps: z.array(
       z.strictObject({
         step: z.enum(MONTH_STEPS),
@@ -219,6 +226,7 @@ export const showToday = show('GET /today', {
       ...statesOf(shown),
       ...toPayAndBlocked(all),
       inbox,
+      causes: sumCauses(cases, inbox),
       steps: stepsOf({
         lines: inbox,
         shown,
@@ -232,6 +240,7 @@ export const showToday = show('GET /today', {
 });
 
 const NO_FIGURES: PartnerFigures = {
+  billed: NO_BILLS,
   received: NO_BILLS,
   missing: NO_BILLS,
   underWay: NO_BILLS,
@@ -240,9 +249,9 @@ const NO_FIGURES: PartnerFigures = {
 };
 
 function monthInBrief({ month, asOf, figures }: CountedMonth) {
-  const { received, missing, mismatched: differing } = figures;
+  const { billed, received, missing, mismatched: differing } = figures;
   const expected = sumOfBills([received, missing]);
-  return { month, asOf, expected, received, differing, paid: partOf(figures, 'PAID') };
+  return { month, asOf, billed, expected, received, differing, paid: partOf(figures, 'PAID') };
 }
 
 const linkOfPart = (code: ReceivedPart, month: string): Link =>

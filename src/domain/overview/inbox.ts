@@ -1,4 +1,5 @@
 /** The one list of everything that waits for a person: each case once, oldest first (INB-1, INB-2). */
+import { moneyText, sumOf } from '../money.ts';
 import { daysOf } from '../month.ts';
 import { isErrandOf } from '../payments/orders/order-step.ts';
 import type { Text } from '../text.ts';
@@ -11,7 +12,7 @@ export interface Source {
   readonly code: string;
   readonly words: (count: number) => Text;
   readonly actor: (typeof INBOX_ACTORS)[number];
-  /** Codes of sources that count the same things. A case is a detail of the first that has a line for its month. */
+  /** Codes of sources that count the same things. A case is a detail of the first that has one line for its month. */
   readonly within?: readonly string[];
   /** Only if the cure is not on the page that shows the case. */
   readonly cure?: { readonly words: Text; readonly page: string };
@@ -42,7 +43,9 @@ interface Reader {
 export function arrangeInbox(found: readonly FoundCase[], reader: Reader) {
   const cases = found.filter(({ count }) => count > 0);
   const parentOf = ({ within = [], month }: FoundCase) =>
-    within.flatMap((code) => cases.filter((one) => one.code === code && (one.month ?? month) === month))[0];
+    within
+      .map((code) => cases.filter((one) => one.code === code && (one.month ?? month) === month))
+      .find(({ length }) => length === 1)?.[0];
   // A detail has no details of its own.
   const lineOf = (one: FoundCase): FoundCase => (parentOf(one) ? lineOf(parentOf(one)!) : one);
   return [...Map.groupBy(cases, lineOf)]
@@ -54,6 +57,19 @@ export function arrangeInbox(found: readonly FoundCase[], reader: Reader) {
         .filter((one) => one !== line)
         .map((one) => entryOf({ except: line.except ?? [], ...one }, reader)),
     }));
+}
+
+/** One cause is one line for people, however many months it has (INB-2). */
+export function sumCauses(found: readonly FoundCase[], lines: ReturnType<typeof arrangeInbox>) {
+  const ofMonths = lines.filter(({ month }) => month !== null);
+  return [...Map.groupBy(ofMonths, ({ code }) => code)]
+    .filter(([, own]) => own.length > 1)
+    .map(([code, own]) => {
+      const count = own.reduce((sum, line) => sum + line.count, 0);
+      const amounts = own.flatMap(({ amount }) => amount ?? []);
+      const words = found.find((one) => one.code === code)!.words(count);
+      return { code, words, count, amount: amounts.length === 0 ? null : moneyText(sumOf(amounts)) };
+    });
 }
 
 /** The work of a month begins at its end. A case of unknown age comes last. */

@@ -14,6 +14,7 @@ export const STATION_MONTHS_IN_REQUEST_MAX = 1_000;
 export const MONTHS_IN_CHART = 12;
 
 export interface PartnerFigures {
+  readonly billed: Bills;
   readonly received: Bills;
   readonly missing: Bills;
   readonly underWay: Bills;
@@ -27,6 +28,8 @@ export interface BillsOfReason extends Bills {
 }
 
 export interface MonthFigures {
+  /** The stored bills with the rent that they state. Figures of release 0.4.0 lack this, and are counted again. */
+  readonly billed: Bills;
   readonly received: Bills;
   readonly missing: Bills;
   readonly parts: readonly (Bills & { readonly code: ReceivedPart })[];

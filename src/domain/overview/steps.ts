@@ -16,6 +16,7 @@ export const STEP_OF_LINE: Readonly<Partial<Record<string, MonthStep>>> = {
   NOT_VERIFIED: 'CHECK',
   BILLS_TO_PAY: 'ORDER',
   PAYMENTS_FAILED: 'ORDER',
+  ORDER_REVISE: 'ORDER',
   ORDER_AUDIT: 'AUDIT',
   ORDER_MAKE_LIST: 'BANK',
   ORDER_DOWNLOAD_FILES: 'BANK',

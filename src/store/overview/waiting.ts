@@ -72,6 +72,12 @@ export function countPaymentStops(db: Db) {
   return countRows(db, sql`${stop}`, stop.createTime, stop.createTime);
 }
 
+export async function countStopsAt(db: Db, stationIds: readonly string[]): Promise<number> {
+  if (stationIds.length === 0) return 0;
+  return (await db.many(sql`SELECT 1 FROM ${stop} WHERE ${stop.platformStationId} IN (${stationIds})`))
+    .length;
+}
+
 /** An import may bring very many, all from the same person. */
 const NEWEST_MAX = 200;
 

@@ -31,6 +31,8 @@ export interface AnyPushFilter {
   readonly stationSelection: string | null;
 }
 
+export const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
+
 const push = alias(Push, 'p');
 const open = outerAlias(OpenPush, 'open_one');
 const completion = outerAlias(PushCompletion, 'last_completion');

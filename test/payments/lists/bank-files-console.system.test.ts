@@ -1,4 +1,5 @@
 /** A quarter is paid with the bank's own template and result file, and reconciled: in Chinese, in a real browser, from an empty database. */
+
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
@@ -14,6 +15,7 @@ import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
+import { openAllSteps } from '../../support/browser/follow-figures.ts';
 import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
 import { ProjectCompanies } from '../../support/database/tables.ts';
 import { insertRow, makeMapping } from '../../support/rows/factory.ts';
@@ -191,6 +193,7 @@ describe('console: bank files', function () {
     await button('确认导入').click();
     await link('查看银行对账').waitFor();
     await page.goto('/console/today');
+    await openAllSteps(page);
     await link(/待确认$/).click();
     await page.getByText('银行已退票，账上未登记').waitFor();
     await settle(page);

@@ -1,4 +1,5 @@
 /** A clerk records a return, reverses a payment, and decides the bank's reports in the console. */
+
 import { expect } from 'chai';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
@@ -8,6 +9,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../../support/browser/console-world.ts';
+import { openAllSteps } from '../../support/browser/follow-figures.ts';
 import { askControlOrThrow, until } from '../../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -127,6 +129,7 @@ describe('console: returns and unmatched results', function () {
     await page.getByText('2 行与账面不符，已保留').waitFor();
 
     await open('/today');
+    await openAllSteps(page);
     await page.getByRole('link', { name: /2 条付款结果与账面不符/ }).click();
     for (const [at, label] of ['入账（1）', '忽略（1）'].entries()) {
       await page.getByRole('row', { name: bills[at]!.partnerStationNo! }).getByRole('checkbox').click();

@@ -6,6 +6,7 @@ import type { Case } from '../../../domain/overview/inbox.ts';
 import type { MonthFigures } from '../../../domain/overview/month-counts.ts';
 import { billsOfReason, sumByReason } from '../../../domain/overview/month-states.ts';
 import { type Bills, billsLink, link, subtractBills, sumOfBills } from '../../../domain/overview/today.ts';
+import { ANY_PUSH, countPushes } from '../../../store/pushes/push-lists.ts';
 import { caseOf, counted, type InboxSource, type Known } from './source.ts';
 
 /** The bills with these obstacles are a detail of the source that shows their cause. */
@@ -62,13 +63,15 @@ export const BILL_SOURCES: readonly InboxSource[] = [
     code: 'BILLS_MISMATCHED',
     actor: 'CLERK',
     within: ['NOT_VERIFIED'],
-    words: counted('bill', 'different from ours', '张账单与我方账单不一致'),
+    words: counted('bill', 'with a difference', '张账单与我方账单不一致'),
     read: ofEachMonth((figures, month, { defaultMonth }) => {
       const has = (obstacle: ObstacleCode) => billsOfReason(figures, obstacle).bills > 0;
       // The bills of a partner that pays by itself get no verdict, so their differences wait only in the latest month.
       const isOpen = has('NOT_VERIFIED') || (has('NOT_APPLICABLE') && month === defaultMonth);
       const to = billsLink(month, { comparison: 'MISMATCHED', verification: 'NOT_VERIFIED' });
-      return isOpen ? caseOf(figures.mismatchedToCheck, to) : [];
+      // Paid bills may differ too, and a detail must not exceed its line.
+      const isMore = figures.mismatchedToCheck.bills > billsOfReason(figures, 'NOT_VERIFIED').bills;
+      return isOpen ? { ...caseOf(figures.mismatchedToCheck, to), ...(isMore && { within: [] }) } : [];
     }),
   },
   {
@@ -87,7 +90,7 @@ export const BILL_SOURCES: readonly InboxSource[] = [
   {
     code: 'MISSING_STATIONS',
     actor: 'PARTNER',
-    words: counted('station', 'without a bill', '个电站未收到账单'),
+    words: counted('bill', 'not received', '张账单未收到'),
     read: ofEachMonth(({ missing }, month, { nowMs }) =>
       month < shanghaiMonth(nowMs) ? caseOf(missing, link('missing-stations', { month })) : [],
     ),
@@ -96,18 +99,27 @@ export const BILL_SOURCES: readonly InboxSource[] = [
     code: 'PUSHES_WITH_EXCEPTIONS',
     // The push's page says for each row who must mend it.
     actor: 'CLERK',
-    within: ['MISSING_STATIONS'],
-    words: counted('push', 'with bills that did not get through', '次报送中有账单没有通过', 'pushes'),
-    read({ months }) {
-      // A push counts in all its months. Its failed rows say which is meant, unless their month could not be read.
-      const all = months.filter(({ figures }) => figures.pushesWithExceptions > 0);
-      const meant = all.filter(({ figures }) => figures.failed.bills > 0);
-      return (meant.length > 0 ? meant : all.slice(0, 1)).map(({ month, figures }) => ({
-        month,
-        count: figures.pushesWithExceptions,
-        amount: figures.failed.amount,
-        to: link('pushes', { month, needsAttention: 'true' }),
-      }));
+    words: counted('push', 'with refused or failed bills', '次报送中有账单没有通过', 'pushes'),
+    async read({ store, months }) {
+      const having = months.filter(({ figures }) => figures.pushesWithExceptions > 0);
+      if (having.length === 0) return [];
+      if (having.length === 1) {
+        const { month, figures } = having[0]!;
+        return {
+          month,
+          count: figures.pushesWithExceptions,
+          amount: figures.failed.amount,
+          to: link('pushes', { month, needsAttention: 'true' }),
+        };
+      }
+      // A push counts in each of its months, so their counts cannot be added up.
+      const pushes = await countPushes(store, { ...ANY_PUSH, month: null, needsAttention: true });
+      const count = [...pushes.values()].reduce((sum, one) => sum + one, 0);
+      return {
+        count,
+        amount: sumOfBills(having.map(({ figures }) => figures.failed)).amount,
+        to: '/pushes?needsAttention=true',
+      };
     },
   },
 ];

@@ -4,12 +4,14 @@ import { MONTH_STATE_WORDS } from '../../../domain/bank/bank-words.ts';
 import type { Case } from '../../../domain/overview/inbox.ts';
 import { link } from '../../../domain/overview/today.ts';
 import { ORDER_ERRAND_WORDS, ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
+import { listWaitingEvents } from '../../../store/household-events/household-events.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import {
   countAccounts,
   countFailedSubmits,
   countPaymentStops,
+  countStopsAt,
   listEnterersOfWaitingAccounts,
   listRequestersOfSettlements,
 } from '../../../store/overview/waiting.ts';
@@ -110,7 +112,19 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
     code: 'PAYMENT_STOPS',
     actor: 'CLERK',
     words: counted('station', 'with a payment stop', '个电站已止付'),
-    read: async ({ store }) => ({ ...(await countPaymentStops(store)), to: '/payment-stops' }),
+    async read({ store }) {
+      const stops = await countPaymentStops(store);
+      const events = stops.count === 0 ? [] : await listWaitingEvents(store);
+      const ofEvents = await countStopsAt(
+        store,
+        events.map(({ platformStationId }) => platformStationId),
+      );
+      return {
+        ...stops,
+        within: ofEvents === stops.count ? ['HOUSEHOLD_EVENT_WAITING'] : [],
+        to: '/payment-stops',
+      };
+    },
   },
   {
     code: 'MONTHS_UNRECONCILED',

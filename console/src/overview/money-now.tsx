@@ -1,0 +1,132 @@
+/**
+ * The four figures of Today, and the owed rent by its reason. They come from the same requests as the pages behind
+ * them, so they cannot differ from these (CON-9).
+ */
+import { useQuery } from '@tanstack/react-query';
+import { Card, Skeleton } from 'antd';
+import { useEffect } from 'react';
+import { Link } from 'react-router';
+import { REASONS_OF_RENT } from '../../../src/domain/owed/owed-words.ts';
+import { showJournalTotalsOptions, showOwnerBalanceSumsOptions } from '../api/client.ts';
+import { useFormats } from '../formats.ts';
+import { withQuery } from '../links.ts';
+import { FillingNotice, type OwnerFilters } from '../owed/balances/figures.tsx';
+import { Amount } from '../parts/amount.tsx';
+import { Loaded, LoadingFailed } from '../parts/loaded.tsx';
+import { useTexts } from '../texts/language.ts';
+
+const REFRESH_MS = 60_000;
+const WHILE_BEHIND_REFRESH_MS = 3_000;
+
+const ownersPath = (filters: OwnerFilters) => withQuery('/owner-balances', filters);
+
+function useOwedSums() {
+  return useQuery({
+    ...showOwnerBalanceSumsOptions({ query: {} }),
+    refetchOnMount: 'always',
+    refetchInterval: ({ state }) => (state.data?.isBehind ? WHILE_BEHIND_REFRESH_MS : REFRESH_MS),
+  });
+}
+
+/** @param version changes when the steps do, which are asked more often */
+export function FourFigures({ version }: { version: string }) {
+  const { moneyNow: words, ownerBalances } = useTexts();
+  const formats = useFormats();
+  const owed = useOwedSums();
+  const journal = useQuery({
+    ...showJournalTotalsOptions({ query: {} }),
+    refetchOnMount: 'always',
+    refetchInterval: ({ state }) => (state.data?.isComplete === false ? WHILE_BEHIND_REFRESH_MS : REFRESH_MS),
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new version asks again
+  useEffect(() => {
+    for (const { refetch } of [owed, journal]) void refetch({ cancelRefetch: false });
+  }, [version]);
+  const failed = [owed, journal].find(({ data, isError }) => isError && data === undefined);
+  if (failed) return <LoadingFailed error={failed.error} retry={() => failed.refetch()} />;
+  const sums = owed.data;
+  const ofReason = (reason: 'TO_PAY' | 'IN_ORDER') => ({
+    amount: sums && (sums.byReason[reason] ?? '0.00'),
+    to: ownersPath({ reason }),
+    isBehind: sums?.isBehind,
+  });
+  const figures = [
+    { ...words.due, amount: sums?.dueNow, to: ownersPath({ due: 'NOW' }), isBehind: sums?.isBehind },
+    { ...words.toPay, ...ofReason('TO_PAY') },
+    { ...words.atBank, ...ofReason('IN_ORDER') },
+    {
+      name: words.paid,
+      about: journal.data && words.paidIn(formats.month(journal.data.month)),
+      amount: journal.data?.byBankDay,
+      to: '/bank/journal',
+      isBehind: journal.data?.isComplete === false,
+    },
+  ];
+  return (
+    <>
+      <FillingNotice isFilling={sums?.isFilling ?? false} />
+      <ul className="four-figures" aria-label={words.title}>
+        {figures.map(({ name, about, amount, to, isBehind }) => (
+          <li key={name}>
+            <Link to={to}>
+              {name}
+              {amount === undefined ? <Skeleton.Input active /> : <Amount value={amount} />}
+              <span className="soft">{isBehind ? ownerBalances.behind : about}</span>
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** The widths of the bar are rounded; the list has the exact amounts. */
+export function OwedByReason() {
+  const { moneyNow: words, ownerBalances } = useTexts();
+  const query = useOwedSums();
+  const owed = query.data?.owed;
+  return (
+    <Card
+      size="small"
+      title={words.whereIsIt}
+      extra={
+        owed && (
+          <Link to={ownersPath({ direction: 'WE_OWE' })} className="owed">
+            {ownerBalances.owed} <Amount value={owed} />
+          </Link>
+        )
+      }
+    >
+      <Loaded query={query}>
+        {({ byReason }) => {
+          const reasons = REASONS_OF_RENT.filter((reason) => Number(byReason[reason]) > 0);
+          if (reasons.length === 0) return <span className="soft">{words.nothingOwed}</span>;
+          return (
+            <>
+              <div className="stack" aria-hidden="true">
+                {reasons.map((reason) => (
+                  <span
+                    key={reason}
+                    className={`bill-state ${reason}`}
+                    style={{ flexGrow: Number(byReason[reason]) }}
+                  />
+                ))}
+              </div>
+              <ul className="legend">
+                {reasons.map((reason) => (
+                  <li key={reason} className={`bill-state ${reason}`}>
+                    <Link to={ownersPath({ reason })}>{ownerBalances.reasons[reason]}</Link>
+                    <Amount value={byReason[reason]!} />
+                  </li>
+                ))}
+              </ul>
+              <div className="soft" style={{ marginTop: 8 }}>
+                {words.byOurBooks}
+              </div>
+            </>
+          );
+        }}
+      </Loaded>
+    </Card>
+  );
+}
