@@ -30,8 +30,8 @@ const COMMANDS = {
   ],
 };
 
-/** Before these commands the web console is built, if it has changed. `start` builds it itself. */
-const WITH_CONSOLE = ['demo', 'screenshots'];
+/** Before these commands the web console is built, if it has changed. `start` and `demo` build it themselves. */
+const WITH_CONSOLE = ['screenshots'];
 
 async function main([name = '', ...args]) {
   if (!isAtLeast(process.versions.node, BOOTSTRAP_NODE_MIN)) return fail(tooOldSentence(BOOTSTRAP_NODE_MIN));
@@ -59,6 +59,9 @@ async function main([name = '', ...args]) {
     ]);
     if (code !== 0) return code;
   }
+  // The demo loads the server twice, and at each start. The cache halves that time.
+  if (name === 'demo' && !process.env.NODE_COMPILE_CACHE)
+    process.env.NODE_COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
   const [script, ...fixedArgs] = command;
   return launch(node, [
     ...LOW_MEMORY_ARGS,

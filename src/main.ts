@@ -49,6 +49,7 @@ import { removeOldRows } from './actions/retention/jobs/remove-old-rows.ts';
 import { requireKeysOfData } from './actions/secrets/key-samples.ts';
 import { closeStatementMonths } from './actions/statements/jobs/close-statement-months.ts';
 import { forgetWrongPasswords } from './actions/users/jobs/forget-wrong-passwords.ts';
+import type { Services } from './api/route.ts';
 import type { Mount } from './control/app.ts';
 import { createOpsApp } from './control/ops-app.ts';
 import type { BackupReporter } from './domain/backups/backup-status.ts';
@@ -76,7 +77,7 @@ import { metricsHandler } from './telemetry/metrics/scrape.ts';
 
 export type Role = 'api' | 'worker' | 'scheduler';
 
-export interface StartOptions {
+export interface StartOptions extends Pick<Services, 'readDemoOffers'> {
   readonly config: Config;
   readonly roles: readonly Role[];
   /** The stages that the role `worker` runs. Default: all. */
@@ -144,6 +145,7 @@ async function start(
     isStandalone = false,
     folderIdentity,
     backups,
+    readDemoOffers,
   }: StartOptions,
   cleanups: Cleanup[],
 ): Promise<Running> {
@@ -160,7 +162,7 @@ async function start(
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   const actors = roles.includes('worker') ? startWorkers(config, stages, parts, work) : null;
   if (roles.includes('scheduler')) startSchedulerRole({ config, chooseJobs }, parts, log, work);
-  const served = { ...parts, backups, wakePath: wakePathOf(parts, actors) };
+  const served = { ...parts, backups, readDemoOffers, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
   const { server, ...links } = await startHttp({ config, roles, isStandalone }, served, log, cleanups);
   const metricsAddress = metricsServer?.url ?? server.url;
@@ -218,7 +220,7 @@ interface Parts {
   readonly readDisk?: DiskReader | undefined;
 }
 
-interface ServedParts extends Parts, Pick<StartOptions, 'backups'> {
+interface ServedParts extends Parts, Pick<StartOptions, 'backups' | 'readDemoOffers'> {
   readonly wakePath: Pingable;
 }
 

@@ -1,10 +1,15 @@
-/** `rooftally demo`: runs all of Rooftally on this machine, with an example in which every kind of failure occurs. */
+/** `rooftally demo`: runs all of Rooftally on this machine, with a company in good order, or with the cluster's story of failures. */
 import { Command } from 'commander';
+import { givenServers } from '../../config/local-config.ts';
+import { buildConsole } from '../../src/cli/build-console.ts';
+import { findDemoState } from '../../src/cli/client/running-demo.ts';
 import { untilInterrupted } from '../../src/cli/interruption.ts';
 import { LiveLines } from '../../src/cli/output/live-lines.ts';
 import { say as inLanguage, type Say } from '../../src/cli/output/say.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { Failure } from '../../src/errors/errors.ts';
+import { COMPANY_SCENE, OtherDataError } from './company/company-scene.ts';
+import { companyInvitation } from './company/invitation.ts';
 import type { DemoContext } from './demo-context.ts';
 import { findPages, invitation } from './invitation.ts';
 import { clearLeftovers } from './payment-leftovers.ts';
@@ -14,10 +19,11 @@ import { runQuarterlyPartner } from './quarterly-partner.ts';
 import { runInspection } from './run-inspection.ts';
 import { observedOf, resumeStages, tellStory } from './story.ts';
 import { verdict } from './verdict.ts';
-import { bringUpWorld } from './world.ts';
+import { bringUpWorld, CLUSTER_SCENE, type WorldOptions } from './world.ts';
 
 interface DemoOptions {
   readonly once?: boolean;
+  readonly cluster?: boolean;
   readonly fresh?: boolean;
 }
 
@@ -32,10 +38,17 @@ export function demoCommand(): Command {
       }),
     )
     .option(
+      '--cluster',
+      inLanguage({
+        en: 'instead of the company, show the cluster: pauses, failed stages and released locks',
+        zh: '不演示公司，改为演示集群：暂停、失败的环节和账单占用的释放',
+      }),
+    )
+    .option(
       '--once',
       inLanguage({
-        en: 'exit when the example is complete; exit code 0 if all results are as expected',
-        zh: '示例完成后退出；结果全部符合预期时退出码为 0',
+        en: 'like --cluster, but exit at the end; exit code 0 if all results are as expected',
+        zh: '同 --cluster，但示例完成后退出；结果全部符合预期时退出码为 0',
       }),
     )
     .option(
@@ -52,9 +65,24 @@ async function demo(options: DemoOptions): Promise<number> {
   // interrupted.
   const interrupted = untilInterrupted();
   const say: Say = (line) => console.log(typeof line === 'string' ? line : inLanguage(line));
-  const world = await Promise.race([bringUpWorld({ fresh: options.fresh === true, say }), interrupted]);
-  // Interrupted during the start: the servers that were already started end with this process.
-  if (typeof world === 'string') process.exit(INTERRUPTED_EXIT_CODE);
+  const fresh = options.fresh === true;
+  requireNoDemo();
+  // The build needs no server, so it runs during their download and start.
+  const built = options.once ? null : buildConsole();
+  const unlessInterrupted = async <Started>(start: Promise<Started>): Promise<Started> => {
+    const started = await Promise.race([Promise.all([start, built]), interrupted]);
+    // The servers that were already started end with this process.
+    return typeof started === 'string' ? process.exit(INTERRUPTED_EXIT_CODE) : started[0];
+  };
+  const company =
+    options.once || options.cluster ? null : await unlessInterrupted(bringUpCompany({ fresh, say }));
+  if (company !== null) {
+    for (const line of ['', ...companyInvitation(company)]) say(line);
+    await interrupted;
+    await company.stop();
+    return 0;
+  }
+  const world = await unlessInterrupted(bringUpWorld(CLUSTER_SCENE, { fresh, say }));
   try {
     const context: DemoContext = { world, lines: new LiveLines(process.stdout), say };
     const faults = await Promise.race([runAndCheck(context), interrupted]);
@@ -69,6 +97,30 @@ async function demo(options: DemoOptions): Promise<number> {
     return 0;
   } finally {
     await world.stop();
+  }
+}
+
+/** Both scenes write the same files for the second terminal. */
+function requireNoDemo(): void {
+  const other = givenServers().databaseUrl === undefined ? findDemoState() : null;
+  if (other === null) return;
+  throw new Failure('DEMO_IS_RUNNING', {
+    en: `A demo is running already at ${other.url} (process ${other.pid}). Stop it first.`,
+    zh: `已有演示在 ${other.url} 运行（进程 ${other.pid}）。请先停止它。`,
+  });
+}
+
+/** @returns null if a given database has the cluster's scene from an earlier run */
+async function bringUpCompany(options: WorldOptions) {
+  try {
+    return await bringUpWorld(COMPANY_SCENE, options);
+  } catch (error) {
+    if (!(error instanceof OtherDataError)) throw error;
+    // The first start was interrupted.
+    if (givenServers().databaseUrl === undefined)
+      return bringUpWorld(COMPANY_SCENE, { ...options, fresh: true });
+    if (error.isOfCluster) return null;
+    throw error;
   }
 }
 

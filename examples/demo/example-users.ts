@@ -47,14 +47,18 @@ export const EXAMPLE_USERS: readonly ExampleUser[] = [
 export async function prepareExampleUsers(store: Store): Promise<string> {
   const password = `demo-${randomBytes(6).toString('hex')}`;
   const passwordHash = await hashPassword(password);
-  for (const { name, roles } of EXAMPLE_USERS) {
-    const nameKey = userNameKey(name);
-    const user = await findUserByName(store, nameKey);
-    if (user === null) await insertUser(store, { name, nameKey, passwordHash, roles: completeRoles(roles) });
+  for (const { name } of EXAMPLE_USERS) {
+    const user = await findUserByName(store, userNameKey(name));
+    if (user === null) await addExampleUser(store, name, passwordHash);
     else
       await store.transaction('prepare data', async (tx) => {
         (await tx.lock(ConsoleUser, user.id))?.changePassword(passwordHash);
       });
   }
   return password;
+}
+
+export async function addExampleUser(store: Store, name: string, passwordHash: string): Promise<void> {
+  const roles = completeRoles(EXAMPLE_USERS.find((one) => one.name === name)!.roles);
+  await insertUser(store, { name, nameKey: userNameKey(name), passwordHash, roles });
 }

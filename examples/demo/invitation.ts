@@ -67,8 +67,8 @@ export function invitation(
     `    -H "Idempotency-Key: try-$(date +%s)" -H 'Content-Type: application/json' --data @${EXAMPLE_PUSH}`,
     '',
     say({
-      en: 'Press Ctrl-C to stop. The data is kept. To delete it and start again: npx rooftally demo --fresh',
-      zh: `按 Ctrl-C 停止。数据会保留；npx rooftally demo --fresh 可重新开始。`,
+      en: 'Press Ctrl-C to stop. The data is kept. To delete it and start again: npx rooftally demo --cluster --fresh',
+      zh: `按 Ctrl-C 停止。数据会保留；npx rooftally demo --cluster --fresh 可重新开始。`,
     }),
   ];
 }

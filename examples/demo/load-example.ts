@@ -41,8 +41,7 @@ export interface LoadedExample {
 export async function loadExample(store: Store): Promise<LoadedExample> {
   const partners = readSeeds<PartnerSeed>('partners');
   const locks = readSeeds<BillLockSeed>('bill-locks');
-  // The submit of the locks is written last. Without it, the steps before it are done or repeated.
-  const isLoaded = await hasExampleSubmit(store, locks[0]!);
+  const isLoaded = await hasExample(store);
   if (!isLoaded) await loadCompany(store, partners);
   await store.transaction('prepare data', async (tx) => {
     if (!isLoaded)
@@ -51,6 +50,11 @@ export async function loadExample(store: Store): Promise<LoadedExample> {
     for (const lock of locks) await reserveExampleLock(tx, lock);
   });
   return { partners, stationCount: countRows('stations'), platformBillCount: countRows('own-bills') };
+}
+
+/** The submit of the locks is written last. Without it, the steps before it are done or repeated. */
+export function hasExample(store: Store): Promise<boolean> {
+  return hasExampleSubmit(store, readSeeds<BillLockSeed>('bill-locks')[0]!);
 }
 
 async function loadCompany(store: Store, partners: readonly PartnerSeed[]): Promise<void> {

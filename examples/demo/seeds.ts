@@ -5,7 +5,7 @@ import type { NewPartner } from '../../src/actions/partners/create-partner.ts';
 
 export const EXAMPLES_FOLDER = join(import.meta.dirname, '..');
 
-export interface PartnerSeed extends Pick<NewPartner, 'paymentBasis' | 'paymentCycle'> {
+export interface PartnerSeed extends Pick<NewPartner, 'paymentBasis' | 'paymentCycle' | 'paysToPayees'> {
   readonly partnerOrgId: string;
   readonly orgCode: string;
   readonly name: string;

@@ -1,17 +1,23 @@
 /** The demo's environment: servers, schema, example data, and all roles in this process. `stop` ends all of it. */
 
 import { randomBytes } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import type { Config } from '../../config/config.ts';
-import { givenSecretKeys, givenServers, readLocalConfig } from '../../config/local-config.ts';
+import {
+  givenSecretKeys,
+  givenServers,
+  type LocalSettings,
+  readLocalConfig,
+} from '../../config/local-config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
 import { withFolderSecretKey } from '../../src/cli/data-folder.ts';
 import { requireUsableFolder } from '../../src/cli/folder-owner.ts';
 import { STACK_FOLDER } from '../../src/cli/folders.ts';
 import type { Say } from '../../src/cli/output/say.ts';
-import { startRooftally } from '../../src/main.ts';
+import { type StartOptions, startRooftally } from '../../src/main.ts';
 import { type Stack, startStack } from '../../src/stack/embedded-stack.ts';
 import { claimInstallation } from '../../src/store/installation/claim-installation.ts';
 import { closeStore, migrate, openStore } from '../../src/store/open-store.ts';
@@ -19,9 +25,45 @@ import type { Store } from '../../src/store/transaction.ts';
 import { prepareExampleUsers } from './example-users.ts';
 import { readExpectation } from './expectation.ts';
 import { type LoadedExample, loadExample } from './load-example.ts';
-import { removeDemoState, writeDemoState } from './state-file.ts';
+import { EXAMPLES_FOLDER, type PartnerSeed } from './seeds.ts';
+import { type BillsToPush, removeDemoState, writeDemoState } from './state-file.ts';
 
-export interface World {
+interface Loaded {
+  readonly partners: readonly Pick<PartnerSeed, 'orgCode' | 'demoKey'>[];
+}
+
+/** The data of a demo. */
+export interface Scene<Example extends Loaded> {
+  /** Distinguishes its embedded servers from those of the other scene. */
+  readonly instance?: string;
+  readonly readOffers?: StartOptions['readDemoOffers'];
+  /** Runs before the migrations. @param servers the settings for another process */
+  begin?(store: Store, servers: LocalSettings['overrides'], say: Say): Promise<void>;
+  /** Fills the database, unless an earlier run has done so. */
+  load(store: Store, say: Say): Promise<Example>;
+  listBillsToPush(store: Store): Promise<BillsToPush[]>;
+}
+
+export const CLUSTER_SCENE: Scene<LoadedExample> = {
+  async load(store, say) {
+    const example = await loadExample(store);
+    say({
+      en: `example data: ${example.stationCount} stations, ${example.platformBillCount} of our own bills`,
+      zh: `示例数据：${example.stationCount} 个电站，${example.platformBillCount} 张我方账单`,
+    });
+    return example;
+  },
+  listBillsToPush: async () =>
+    readExpectation()
+      .pushes.slice(0, 2)
+      .map(({ orgCode, file: name }) => ({
+        orgCode,
+        name,
+        text: readFileSync(join(EXAMPLES_FOLDER, 'pushes', name), 'utf8'),
+      })),
+};
+
+export interface World<Example = LoadedExample> {
   readonly url: string;
   readonly adminToken: string;
   /** Password of all example users. */
@@ -29,7 +71,7 @@ export interface World {
   /** A client of the operators' API. */
   readonly admin: ApiClient;
   readonly store: Store;
-  readonly example: LoadedExample;
+  readonly example: Example;
   stop(): Promise<void>;
 }
 
@@ -43,27 +85,32 @@ const STORE_POOL_MAX = 4;
 const DEFAULT_PORT = 8080;
 
 /** If a step fails, the steps before it are undone. */
-export async function bringUpWorld(options: WorldOptions): Promise<World> {
+export async function bringUpWorld<Example extends Loaded>(
+  scene: Scene<Example>,
+  options: WorldOptions,
+): Promise<World<Example>> {
   const undo: (() => Promise<void>)[] = [];
   const stop = async () => {
     for (const step of undo.splice(0).reverse()) await step();
   };
   try {
-    return { ...(await buildWorld(options, undo)), stop };
+    return { ...(await buildWorld(scene, options, undo)), stop };
   } catch (error) {
     await stop();
     throw error;
   }
 }
 
-async function buildWorld(
+async function buildWorld<Example extends Loaded>(
+  scene: Scene<Example>,
   { fresh, say }: WorldOptions,
   undo: (() => Promise<void>)[],
-): Promise<Omit<World, 'stop'>> {
+): Promise<Omit<World<Example>, 'stop'>> {
   requireUsableFolder(STACK_FOLDER);
   const stack = await startStack({
     ...givenServers(),
     purpose: 'demo',
+    ...(scene.instance === undefined ? {} : { instance: scene.instance }),
     fresh,
     root: STACK_FOLDER,
     log: (en, zh = en) => say({ en, zh }),
@@ -73,9 +120,12 @@ async function buildWorld(
     en: `${stack.databaseVersion} and ${stack.redisVersion} are running`,
     zh: `${stack.databaseVersion} 和 ${stack.redisVersion} 已启动`,
   });
-  const config = await demoConfig(stack);
+  const servers = settingsOf(stack);
+  const config = await demoConfig(servers);
   const store = await openStore(mikroOrmOptions({ ...config, poolMax: STORE_POOL_MAX }));
   undo.push(() => closeStore(store));
+  store.secretKeys = config.signing.secretKeys;
+  await scene.begin?.(store, servers, say);
   const migrations = await migrate(store);
   if (migrations.length > 0)
     say({
@@ -84,13 +134,13 @@ async function buildWorld(
     });
   // Gives an empty database its installation number. Throws if the database has data and another number.
   await claimInstallation(store, config.installation);
-  const example = await loadExample(store);
-  say({
-    en: `example data: ${example.stationCount} stations, ${example.platformBillCount} of our own bills`,
-    zh: `示例数据：${example.stationCount} 个电站，${example.platformBillCount} 张我方账单`,
-  });
+  const example = await scene.load(store, say);
   const userPassword = await prepareExampleUsers(store);
-  const running = await startRooftally({ config, roles: ['api', 'worker', 'scheduler'] });
+  const running = await startRooftally({
+    config,
+    roles: ['api', 'worker', 'scheduler'],
+    readDemoOffers: scene.readOffers,
+  });
   undo.push(() => running.stop());
   const world = {
     url: running.address,
@@ -99,16 +149,20 @@ async function buildWorld(
     store,
     example,
   };
-  writeState({ ...world, databaseUrl: config.databaseUrl });
+  writeState({ ...world, databaseUrl: config.databaseUrl }, await scene.listBillsToPush(store));
   undo.push(async () => removeDemoState());
   return { ...world, admin: new ApiClient(world.url, world.adminToken) };
 }
 
-/** Defaults for the demo: few log messages, a free port, and a new admin token. Environment variables override them. */
-async function demoConfig(stack: Stack): Promise<Config> {
+function settingsOf({ databaseUrl, redisUrl }: Stack): LocalSettings['overrides'] {
   // The key of the account numbers stays when `--fresh` empties the servers, because a given database keeps its data.
   mkdirSync(STACK_FOLDER, { recursive: true });
   const keys = withFolderSecretKey(STACK_FOLDER, givenSecretKeys());
+  return { DATABASE_URL: databaseUrl, REDIS_URL: redisUrl, ROOFTALLY_SECRET_KEYS: keys };
+}
+
+/** Defaults for the demo: few log messages, a free port, and a new admin token. Environment variables override them. */
+async function demoConfig(servers: LocalSettings['overrides']): Promise<Config> {
   return readLocalConfig({
     defaults: {
       ROOFTALLY_LOG_LEVEL: 'warn',
@@ -117,7 +171,7 @@ async function demoConfig(stack: Stack): Promise<Config> {
       ROOFTALLY_PORT: (await isFree(DEFAULT_PORT)) ? String(DEFAULT_PORT) : '0',
       ROOFTALLY_ADMIN_TOKEN: `demo-admin-${randomBytes(9).toString('base64url')}`,
     },
-    overrides: { DATABASE_URL: stack.databaseUrl, REDIS_URL: stack.redisUrl, ROOFTALLY_SECRET_KEYS: keys },
+    overrides: servers,
   });
 }
 
@@ -132,15 +186,21 @@ function isFree(port: number): Promise<boolean> {
 
 /** Writes address and keys into a file, so that commands in a second terminal can find this demo. */
 function writeState(
-  world: Pick<World, 'url' | 'adminToken' | 'userPassword' | 'example'> & { readonly databaseUrl: string },
+  world: Pick<World<Loaded>, 'url' | 'adminToken' | 'userPassword' | 'example'> & {
+    readonly databaseUrl: string;
+  },
+  bills: readonly BillsToPush[],
 ): void {
-  writeDemoState({
-    pid: process.pid,
-    url: world.url,
-    databaseUrl: world.databaseUrl,
-    adminToken: world.adminToken,
-    userPassword: world.userPassword,
-    partners: world.example.partners.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),
-    files: Object.fromEntries(readExpectation().pushes.map(({ file, orgCode }) => [file, orgCode])),
-  });
+  writeDemoState(
+    {
+      pid: process.pid,
+      url: world.url,
+      databaseUrl: world.databaseUrl,
+      adminToken: world.adminToken,
+      userPassword: world.userPassword,
+      partners: world.example.partners.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),
+      files: Object.fromEntries(readExpectation().pushes.map(({ file, orgCode }) => [file, orgCode])),
+    },
+    bills,
+  );
 }

@@ -74,12 +74,17 @@ interface Selection {
 }
 
 /** @returns the id of the selection */
-export async function select(api: AdminClient, partnerOrgId: string, month: string): Promise<string> {
+export async function select(
+  api: AdminClient,
+  partnerOrgId: string,
+  month: string,
+  creatorUserId = 'clerk',
+): Promise<string> {
   const months = [month];
   const { id } = await api.post<Selection>('/payment-sessions', {
     partnerOrgId,
     months,
-    creatorUserId: 'clerk',
+    creatorUserId,
   });
   await api.poll<Selection>(`/payment-sessions/${id}`, ({ missingSnapshots }) => missingSnapshots > 0);
   await api.post(`/payment-sessions/${id}/bills`, { months });

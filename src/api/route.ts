@@ -25,6 +25,7 @@ import type { Request, RequestHandler, Response } from 'express';
 import { z } from 'zod';
 import type { Inspector } from '../actions/inspection/inspect-by-hand.ts';
 import type { BackupReporter } from '../domain/backups/backup-status.ts';
+import type { DemoOffers } from '../domain/overview/demo.ts';
 import type { Language } from '../domain/text.ts';
 import type { CompanyLogin } from '../domain/users/company-login.ts';
 import type { UserRole } from '../domain/users/user-role.ts';
@@ -33,6 +34,7 @@ import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { setLanguage } from '../http/language.ts';
 import type { Answer, DeepReadonly, ParameterNames } from '../http/route-parts.ts';
 import type { SecretKey } from '../store/secret-box.ts';
+import type { Store } from '../store/transaction.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { getOperator } from './access/authenticate.ts';
 import type { SessionKeys } from './access/session.ts';
@@ -59,6 +61,8 @@ export interface Services {
   readonly runWaitMaxMs?: number | undefined;
   /** Only `rooftally start` makes backups. */
   readonly backups?: BackupReporter | undefined;
+  /** Only the demo has it. */
+  readonly readDemoOffers?: ((store: Store) => Promise<DemoOffers>) | undefined;
   /** If undefined, the API has no list of leases. */
   readonly leases?: Pick<LeaseOptions, 'redis' | 'prefix'>;
   /** If undefined, nobody can start an inspection, and findings are not shown. */

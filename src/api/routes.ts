@@ -20,6 +20,7 @@ import { UNDO_ROUTES } from './imports/undo.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
 import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
+import { showDemo } from './overview/demo.ts';
 import { showDisk } from './overview/disk.ts';
 import { showErrands } from './overview/errands.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
@@ -110,6 +111,7 @@ const DECLARED = [
   ...PAYMENT_STOP_ROUTES,
   showFirstSteps,
   showDisk,
+  showDemo,
   checkResultFile,
   importResultFile,
   ...UNMATCHED_RESULT_ROUTES,

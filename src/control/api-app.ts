@@ -13,6 +13,7 @@ import { inspect } from '../actions/inspection/inspect.ts';
 import type { Monitoring } from '../actions/monitoring/monitoring.ts';
 import { canBeEmergencyAdmin } from '../actions/users/identities.ts';
 import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
+import type { Services } from '../api/route.ts';
 import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
@@ -24,7 +25,7 @@ import { createControlRouter } from './router.ts';
 import { CONSOLE_PATH, consoleRouter } from './serve-console.ts';
 import { findFirstAccountPath } from './sign-in/first-account.ts';
 
-export interface ApiDependencies {
+export interface ApiDependencies extends Pick<Services, 'readDemoOffers'> {
   readonly log: Logger;
   readonly store: Store;
   readonly redis: Redis;
@@ -85,7 +86,7 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
 
 function mountOperatorsApi(
   config: Config,
-  { engine, redis, waker, readDisk, backups, log }: ApiDependencies,
+  { engine, redis, waker, readDisk, backups, readDemoOffers, log }: ApiDependencies,
   consoleSecret: ConsoleSecret,
 ): Mount {
   const handler = createControlRouter({
@@ -101,6 +102,7 @@ function mountOperatorsApi(
     leases: { redis, prefix: config.redisPrefix },
     readDisk,
     backups,
+    readDemoOffers,
     wakeQueues: waker.queues,
     inspection: {
       rules,

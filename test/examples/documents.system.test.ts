@@ -14,6 +14,7 @@ import { expect } from 'chai';
 import { readExpectation } from '../../examples/demo/expectation.ts';
 import { type LoadedExample, loadExample } from '../../examples/demo/load-example.ts';
 import { writeDemoState } from '../../examples/demo/state-file.ts';
+import { CLUSTER_SCENE } from '../../examples/demo/world.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { areWorkersBusy } from '../../src/store/owed/stale-stations.ts';
 import { LOOPBACK } from '../events/receiver.ts';
@@ -70,7 +71,7 @@ describe('the examples in the documents', () => {
       partners: example.partners.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),
       files: Object.fromEntries(readExpectation().pushes.map(({ file, orgCode }) => [file, orgCode])),
     };
-    writeDemoState(state, join(project, '.stack/demo'));
+    writeDemoState(state, await CLUSTER_SCENE.listBillsToPush(system.store), join(project, '.stack/demo'));
     const admin = signedInAs(ADMIN_TOKEN, await addUser(system.store, 'sun', ['admin']));
     const created = await fetch(`${system.url}/admin/api/v1/program-tokens`, {
       method: 'POST',

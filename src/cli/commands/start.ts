@@ -1,14 +1,6 @@
-/**
- * `rooftally start`: runs all of Rooftally for a company on this machine, until Ctrl-C (RUN-11). MySQL and Redis are
- * the embedded ones, unless DATABASE_URL and REDIS_URL name others. The terminal shows only what a person needs; the
- * log goes to a file in the data folder.
- */
-
-import { execFile } from 'node:child_process';
-import { existsSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { Command } from 'commander';
 import { type Config, readBackupConfig } from '../../../config/config.ts';
 import { givenSecretKeys, givenServers, readLocalConfig } from '../../../config/local-config.ts';
@@ -22,6 +14,7 @@ import { AutomaticBackups, printBackupFailure } from '../backups/automatic-backu
 import { backupFolderOf } from '../backups/make-backup.ts';
 import { watchInTerminal } from '../backups/progress.ts';
 import { settleRestore } from '../backups/restore-folder.ts';
+import { buildConsole } from '../build-console.ts';
 import {
   type DataOptions,
   dataFolderOf,
@@ -34,7 +27,7 @@ import {
   writeStartState,
 } from '../data-folder.ts';
 import { withFolderIdentity } from '../folder-identity.ts';
-import { PROJECT_FOLDER, STACK_FOLDER } from '../folders.ts';
+import { STACK_FOLDER } from '../folders.ts';
 import { exitCodeOf, untilEnd, untilInterrupted } from '../interruption.ts';
 import { noteLastDatabase } from '../last-database.ts';
 import { lockDataFolder } from '../lock-data-folder.ts';
@@ -187,30 +180,6 @@ async function requireFreePort(host: string, port: number, variable: string): Pr
     en: `Rooftally cannot listen on port ${port} of ${host} (${error.code}); check ROOFTALLY_HOST and ${variable}.`,
     zh: `Rooftally 无法监听 ${host} 的端口 ${port}（${error.code}）；请检查 ROOFTALLY_HOST 和 ${variable}。`,
   });
-}
-
-/** An installation without the build tools, such as the package or the container image, brings the built console with it. */
-async function buildConsole(): Promise<void> {
-  const script = join(PROJECT_FOLDER, 'bin/build-console.mjs');
-  if (![script, join(PROJECT_FOLDER, 'node_modules/vite')].every((path) => existsSync(path))) return;
-  const building = promisify(execFile)(process.execPath, [script], { cwd: PROJECT_FOLDER });
-  // The script prints nothing if the console is up to date.
-  building.child.stdout?.once('data', () =>
-    print(say({ en: 'Building the console…', zh: '正在构建控制台…' })),
-  );
-  const endBuild = () => building.child.kill();
-  process.once('exit', endBuild);
-  try {
-    await building;
-  } catch (error) {
-    const { stderr } = error as { stderr?: string };
-    throw new Failure('CONSOLE_NOT_BUILT', {
-      en: `The console could not be built:\n${stderr}`,
-      zh: `控制台构建失败：\n${stderr}`,
-    });
-  } finally {
-    process.off('exit', endBuild);
-  }
 }
 
 async function startServers(folder: string, upgradeMysql: boolean): Promise<Stack | null> {

@@ -1,0 +1,230 @@
+/** The demo's company: its past from an empty database, and a visitor's way to the sign-off, in Chinese in a real browser. */
+import { randomBytes } from 'node:crypto';
+import { expect } from 'chai';
+import type { Locator, Page } from 'playwright-core';
+import { readConfig } from '../../config/config.ts';
+import { makeCompany } from '../../examples/demo/company/company-scene.ts';
+import { CASES } from '../../examples/demo/company/ledger.ts';
+import { readOffers } from '../../examples/demo/company/offers.ts';
+import { prepareExampleUsers } from '../../examples/demo/example-users.ts';
+import { AdminClient } from '../../examples/errands/client.ts';
+import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
+import { type Running, startRooftally } from '../../src/main.ts';
+import type { Store } from '../../src/store/transaction.ts';
+import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { collectBrowserErrors, settle } from '../support/browser/console-world.ts';
+import { expectFiguresEqualTheirPages } from '../support/browser/follow-figures.ts';
+import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { createDatabase, onServer } from '../support/database/kept-databases.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
+import { getStack } from '../support/run/servers.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
+
+const STEP_TIMEOUT_MS = 60_000;
+
+describe('the demo’s company', function () {
+  this.timeout(10 * 60_000);
+  const thisMonth = shanghaiMonth(Date.now());
+  let database: string;
+  let running: Running;
+  let store: Store;
+  let password: string;
+  let page: Page;
+  let browserErrors: string[];
+
+  before(async () => {
+    const { databaseUrl, redisUrl } = getStack();
+    database = await onServer(databaseUrl, createDatabase);
+    const servers = {
+      DATABASE_URL: new URL(`/${database}`, databaseUrl).href,
+      REDIS_URL: redisUrl,
+      ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+    };
+    const [browser] = await Promise.all([getBrowser(), makeCompany(servers, () => {})]);
+    const settings = { ROOFTALLY_PORT: '0', ROOFTALLY_DRAIN_MS: '0', ROOFTALLY_LOG_LEVEL: 'silent' };
+    running = await startRooftally({
+      config: readConfig({ ...servers, ...settings, ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN }),
+      roles: ['api', 'worker', 'scheduler'],
+      readDemoOffers: readOffers,
+      chooseJobs(jobs, engine) {
+        store = engine.store;
+        return jobs;
+      },
+    });
+    password = await prepareExampleUsers(store);
+    const context = await browser.newContext({
+      locale: 'zh-CN',
+      reducedMotion: 'reduce',
+      viewport: { width: 1440, height: 900 },
+      permissions: ['clipboard-read', 'clipboard-write'],
+    });
+    context.setDefaultTimeout(STEP_TIMEOUT_MS);
+    page = await context.newPage();
+    browserErrors = collectBrowserErrors(page);
+    await page.goto(running.address);
+    await signInAs('lin');
+  });
+  after(async () => {
+    await closeContexts();
+    await running?.stop();
+    await onServer(getStack().databaseUrl, (server) => server.query(`DROP DATABASE ${database}`));
+  });
+
+  const get = <Path extends string>(path: Path) => askControlOrThrow(running.address, 'GET', path);
+  const press = (name: string | RegExp, on: Page | Locator = page) =>
+    on.getByRole('button', { name, exact: true }).click();
+  const follow = (name: string | RegExp) => page.getByRole('link', { name, exact: true }).click();
+  const sees = (text: string | RegExp) => page.getByText(text).first().waitFor();
+  const dialog = () => page.getByRole('dialog');
+
+  async function signInAs(name: string): Promise<void> {
+    await page.locator('input[name=name]').fill(name);
+    await page.locator('input[name=password]').fill(password);
+    await page.locator('button').click();
+    await page.waitForURL(/\/console\/today/);
+  }
+
+  async function untilAdvised(text: string): Promise<void> {
+    await page.locator('a.brand').click();
+    await page.getByRole('region', { name: '演示' }).getByText(text).waitFor();
+  }
+
+  async function importOffer(button: string): Promise<void> {
+    await press(button);
+    await press(/^确认导入/);
+    await sees(/已导入 \d+ 个文件/);
+  }
+
+  it('DEM-1 three months are signed off on their own dates, the books agree, and three things wait', async () => {
+    const { items: months } = await get('/bank-months');
+    const ended = months.filter(({ month }) => month < thisMonth);
+    expect(ended.map(({ state, signedBy }) => `${state} ${signedBy}`)).to.deep.equal(
+      Array(6).fill('SIGNED wang'),
+    );
+    for (const { month, signedTime } of ended) {
+      expect(shanghaiMonth(Date.parse(signedTime!))).to.equal(addMonths(month, 1));
+      const totals = await get(`/payment-journal/totals?month=${month}`);
+      expect(totals).to.include({
+        bookedElsewhere: '0.00',
+        difference: '0.00',
+        inStatements: totals.byBankDay,
+      });
+    }
+    const { month, inbox } = await get('/today');
+    expect(month).to.equal(addMonths(thisMonth, -1));
+    expect(inbox.map(({ code, count }) => `${count} ${code}`)).to.have.members([
+      '70 MISSING_STATIONS',
+      '1 NOT_VERIFIED',
+      '1 PAYMENTS_FAILED',
+      '1 HOUSEHOLD_EVENT_WAITING',
+    ]);
+  });
+
+  it('DEM-2 only a clerk gets the files, which have whole account numbers', async () => {
+    const offersFor = async (name: string) =>
+      (
+        await (
+          await AdminClient.signIn(running.address, name, password)
+        ).get<{ offers: object | null }>('/demo')
+      ).offers;
+    expect(await offersFor('chen')).to.equal(null);
+    expect(await offersFor('wang')).to.have.keys('bills', 'bank');
+  });
+
+  it('CON-9 CON-6 each figure on Today equals the page behind it, with both bases', async () => {
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    const figures = await expectFiguresEqualTheirPages(page);
+    expect(figures.length).to.be.greaterThan(20);
+    // The quarterly partner's rent is shown, whatever it proposes in this month.
+    expect(figures.find(({ href }) => href.includes('partnerOrgId=860104'))).to.include({
+      amount: '¥4,242.10',
+      count: '30',
+    });
+  });
+
+  it('DEM-2 CON-63 a visitor who follows the advice gets to the sign-off, and each owner to the rent', async () => {
+    await importOffer('导入这份账单');
+    await untilAdvised('先核对一致的账单');
+    await press('核对一致的账单');
+    await page.getByRole('heading', { name: /核对这 70 张账单/ }).waitFor();
+    await press('全部核对');
+    await page.locator('a.brand').click();
+    await follow('处理差异');
+    await page
+      .getByRole('row')
+      .filter({ hasText: CASES.differs.partnerStationNo })
+      .getByRole('button', { name: '核对', exact: true })
+      .click();
+    await dialog()
+      .getByRole('radio', { name: /我方金额/ })
+      .check();
+    await dialog().getByLabel('原因', { exact: true }).fill('多算了两块组件');
+    await dialog().locator('.ant-btn-primary').click();
+    await dialog().waitFor({ state: 'hidden' });
+
+    await untilAdvised('房屋已经卖出');
+    await follow(/农户变动待批准/);
+    await press('批准');
+    await dialog().getByRole('checkbox').check();
+    await press('批准', dialog());
+    await dialog().waitFor({ state: 'hidden' });
+
+    await untilAdvised('去付款');
+    await follow('去付款');
+    await sees('2 张付款单，73 张账单');
+    await press('全部提交');
+    await until(
+      'both orders',
+      STEP_TIMEOUT_MS,
+      async () => (await get('/payment-orders?step=AUDIT')).items.length === 2 || null,
+    );
+    await untilAdvised('用 wang');
+    await press('退出');
+    await signInAs('wang');
+    await follow('去审核');
+    for (const name of ['晴耕', '禾光']) {
+      const card = page.getByRole('region', { name });
+      await card.getByRole('button', { name: '审核通过' }).waitFor();
+      for (const box of await card.getByRole('checkbox').all()) await box.check();
+      await press('审核通过', card);
+      await card.getByText('审核通过。下一步').waitFor();
+    }
+
+    await untilAdvised('下载银行文件');
+    await press('下载银行文件');
+    await Promise.all([page.waitForEvent('download'), press(/^下载（/)]);
+    await importOffer('导入银行的答复');
+    await untilAdvised('全部确认对账');
+    await press('全部确认对账');
+    await press('确认 2 项');
+    await sees('本月的工作已全部完成');
+    await page.getByRole('link', { name: /^到期应付\s*¥0\.00/ }).waitFor();
+
+    const { items: sold } = await get(
+      `/payment-journal?month=${thisMonth}&holder=${encodeURIComponent('孟春生')}`,
+    );
+    expect(sold.map(({ platformStationId, isProven }) => [platformStationId, isProven])).to.deep.equal([
+      [CASES.sold.platformStationId, true],
+    ]);
+    expect((await get('/today')).inbox).to.deep.equal([]);
+    await assertNoFindings(store);
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('ROF-6 the copied sentence explains a verdict for our amount, and a broken month', async () => {
+    const copy = async ({ platformStationId }: typeof CASES.sold, monthsAgo: number) => {
+      await page.goto(`${running.address}/console/own-stations/${platformStationId}`);
+      const [year, month] = addMonths(thisMonth, -monthsAgo).split('-').map(Number);
+      await press('复制这句话', page.getByRole('article', { name: `${year}年${month}月` }));
+      await sees('已复制');
+      return page.evaluate('navigator.clipboard.readText()');
+    };
+    expect(await copy(CASES.differs, 1)).to.contain(
+      '租金 ¥160.42（合作方账单为 ¥166.25，经核对按我方金额支付：多算了两块组件）；',
+    );
+    expect(await copy(CASES.isNew, 4)).to.match(/租金 ¥[\d.]+（本月 \d+ 天中，租期只有 1[3-6] 天）；/);
+  });
+});
