@@ -1,51 +1,97 @@
-// `npm run screenshots`: takes pictures of the console and of Bull Board for the documents, with the data of the example.
+// `npm run screenshots`: takes the documents' pictures of the console and of Bull Board, in both languages.
 //
-// The script starts the demo's servers with fresh data, pushes the example, and works through a part of October as a clerk
-// would. On the way it takes each picture in both languages. A running demo must be stopped first.
+// The script makes the demo's company in a database of its own, and goes on with its present month as the two clerks
+// would. A running demo must be stopped first.
 
-import { mkdirSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { PROJECT_FOLDER } from './launch.mjs';
 
 const IMAGES = join(PROJECT_FOLDER, 'docs', 'images');
-const MONTH = '2026-10';
-const PAYING_PARTNER = '860101';
-const WAITING_PUSH = '1-qinggeng.json';
-const EARLIER_MONTH = '2026-09';
-const PAID_TIME = '2026-11-05T02:00:00.000Z';
 const LANGUAGES = [
   { locale: 'en-GB', ending: '.png' },
   { locale: 'zh-CN', ending: '.zh-CN.png' },
 ];
-const WINDOW = { width: 1280, height: 720 };
-/** The same proportions as the picture of Today, which stands beside it in the README. */
-const BOARD_WINDOW = { width: 1024, height: 792 };
+const WIDTH = 1280;
 
 const { bringUpWorld } = await import('../examples/demo/world.ts');
-const { tellStory } = await import('../examples/demo/story.ts');
-const { readExpectation } = await import('../examples/demo/expectation.ts');
-const { sendExample } = await import('../examples/demo/send-example.ts');
-const { listAll, openSession, submit, listBills, showSession, waitFor, ADMIN_API } = await import(
-  '../examples/demo/payment-api.ts'
-);
-const { LiveLines } = await import('../src/cli/output/live-lines.ts');
+const { COMPANY_SCENE } = await import('../examples/demo/company/company-scene.ts');
+const { CASES, PARTNERS } = await import('../examples/demo/company/ledger.ts');
+const { listBillsToPush, readOffers } = await import('../examples/demo/company/offers.ts');
+const { AdminClient } = await import('../examples/errands/client.ts');
+const errands = await import('../examples/errands/errands.ts');
+const { until, untilIdle } = await import('../examples/errands/wait.ts');
+const { ApiClient } = await import('../src/cli/client/api-client.ts');
 const { findBrowser } = await import('../test/support/browser/find-browser.ts');
 const { chromium } = await import('playwright-core');
 
-const world = await bringUpWorld({ fresh: true, say: (text) => console.log(text.en ?? text) });
-const { admin } = world;
-const windows = [];
-let browser;
+const [QINGGENG, HEGUANG] = PARTNERS;
+const root = join(PROJECT_FOLDER, '.stack');
+const program = await findBrowser({ root, environment: process.env, log: console.log, withLatinFont: true });
+// Grey edges of letters make the files smaller than coloured ones. Hinting would space the letters unevenly.
+const browser = await chromium.launch({
+  ...program,
+  args: ['--disable-lcd-text', '--font-render-hinting=none'],
+});
 try {
-  console.log('pushing the example');
-  await tellStory({ world, lines: new LiveLines({ write: () => {} }), say: () => {} });
-  await openWindows();
-  await take('first-month', '/today', 480);
-  await take('verify', `/bills?billYearMonth=${MONTH}&partnerOrgId=${PAYING_PARTNER}`, 600);
-  const { order, paid } = await payPartOfMonth();
-  await take('pay', `/payment-orders/${order.orderId}`, 760);
-  await take('household', `/stations/${paid[0].stationId}#${MONTH}`, 600);
-  await reportOtherAmount(order, paid[1]);
+  // The guide ends with the first sign-off, so its picture needs an empty database.
+  await inScene({ load: async () => ({ partners: [] }), listBillsToPush: async () => [] }, async (world) =>
+    (await cameraOf(world, 'demo'))('first-month', '/today', 365),
+  );
+  // The pictures show the product, not the demo's advice.
+  await inScene({ ...COMPANY_SCENE, readOffers: undefined }, showCompany);
+} finally {
+  await browser.close();
+}
+
+async function inScene(scene, work) {
+  const say = (text) => console.log(text.en ?? text);
+  const world = await bringUpWorld({ ...scene, instance: 'pictures' }, { fresh: true, say });
+  try {
+    await work(world);
+  } finally {
+    for (const context of browser.contexts()) await context.close();
+    await world.stop();
+  }
+}
+
+async function showCompany(world) {
+  const { url, store, userPassword } = world;
+  const [lin, wang, gao] = await Promise.all(
+    ['lin', 'wang', 'gao'].map((name) => AdminClient.signIn(url, name, userPassword)),
+  );
+  const take = await cameraOf(world, 'lin');
+  const { month } = await lin.get('/today');
+  const signed = (await lin.get('/bank-months')).items.find(({ state }) => state === 'SIGNED');
+  await take(
+    'reconciliation',
+    `/bank/reconciliation?accountId=${signed.accountId}&month=${signed.month}`,
+    760,
+    async (page) => {
+      await page.getByRole('tab').nth(1).click();
+      await page.getByRole('link', { name: /^RIPO/ }).first().waitFor();
+    },
+  );
+  await take('statement', `/statements?month=${signed.month}`, 640);
+  await take('household', `/own-stations/${CASES.isNew.platformStationId}`, 760);
+
+  const [{ name, text }] = (await readOffers(store)).bills;
+  const importId = await errands.checkFile(
+    lin,
+    `kind=bills&partner=${HEGUANG.orgCode}&fileName=${encodeURIComponent(name)}`,
+    text,
+  );
+  await take('files', `/imports/${importId}`, 600);
+  await errands.confirmImport(lin, importId);
+  await untilIdle(store);
+  await take('verify', `/bills?billYearMonth=${month}&state=TO_CHECK`, 600);
+
+  const order = await sendToBank(lin, wang, month);
+  await untilAccountsAreCurrent(lin);
+  await take('pay', `/payment-orders/${order.paymentOrderId}`, 800);
+  await take('today', '/today', 1010);
+
+  await reportSecondPayment(lin, store);
   await take('returns', '/unmatched-results?status=OPEN', 820, async (page) => {
     await page.getByRole('button', { name: /^(处\s?理|Decide)$/ }).click();
     await page.getByRole('dialog').getByRole('combobox').last().click();
@@ -56,169 +102,83 @@ try {
     await page.getByText(/^(多付 |Overpaid by)/).waitFor();
     await page.locator('.ant-select-dropdown:visible').waitFor({ state: 'detached' });
   });
-  const importId = await uploadEarlierPayments();
-  await take('files', `/imports/${importId}`, 600);
-  await admin.post(`${ADMIN_API}/imports/${importId}/start`, {});
-  await waitFor(
-    'the overpayment',
-    () => listAll(admin, 'owner-balances?reason=BILL_OVERPAID'),
-    (rows) => rows.length > 0,
-  );
+  const overpaid = `合作方站号,账期,已付金额\n${CASES.fails.partnerStationNo},${month},150.00`;
+  await errands.importFile(lin, `kind=earlier-payments&partner=${QINGGENG.orgCode}`, overpaid);
+  await untilAccountsAreCurrent(lin);
   await take('overpayments', '/owner-balances?reason=BILL_OVERPAID', 400);
-  await take('statement', '/statements');
-  // With this many stations, a job counts the other months.
-  const lastChange = new Date().toISOString();
-  await waitFor(
-    'the months to be counted',
-    () => admin.get(`${ADMIN_API}/today`),
-    ({ months }) => months.every(({ asOf }) => asOf > lastChange),
-  );
-  await take('today', '/today', 990);
-  await pushWhilePaused();
-  await takeBoard();
-} finally {
-  await browser?.close();
-  await world.stop();
+
+  await gao.post(`/partners/${QINGGENG.partnerOrgId}/pause`, { reason: '合作方升级系统' });
+  const [{ text: bills }] = await listBillsToPush(store);
+  const headers = { 'content-type': 'text/csv', 'idempotency-key': randomUUID() };
+  await new ApiClient(url, QINGGENG.demoKey).send('/api/v1/pushes', bills, headers);
+  for (const { page, ending } of await openWindows(world, 'gao')) {
+    await page.setViewportSize({ width: WIDTH, height: 760 });
+    await page.goto(`${url}/admin/board/queue/bill-station?status=waiting`);
+    await page.getByText('PARTNER_STATION_BILL').first().waitFor();
+    await save(page, `bull-board${ending}`);
+  }
 }
 
-async function payPartOfMonth() {
-  const bills = await listAll(
-    admin,
-    `differences?billYearMonth=${MONTH}&partnerOrgId=${PAYING_PARTNER}&status=MATCHED`,
-  );
-  const verifications = bills.map(({ partnerBillId, acceptNo }) => ({
-    partnerBillId,
-    acceptNo,
-    partnerQueryStatus: 'VERIFIED',
-    reason: null,
-  }));
-  await admin.post(`${ADMIN_API}/verifications`, { verifications });
-  // Do not ask for `partner-bills`: the example contains some whose month is not open for payment.
-  const payable = `snapshots?billYearMonth=${MONTH}&partnerOrgId=${PAYING_PARTNER}&paymentStatus=PAYABLE`;
-  const verified = await waitFor(
-    'the verified bills to be payable',
-    () => listAll(admin, payable),
-    // A few of the verified bills never appear in this list.
-    (rows) => rows.length >= bills.length - 10,
-  );
-  const chosen = verified.slice(0, 12).map(({ partnerBillId }) => partnerBillId);
-  const request = {
-    partnerOrgId: PAYING_PARTNER,
-    months: [MONTH],
-    creatorUserId: 'lin',
-    partnerBillIds: chosen,
-  };
-  const sessionId = await openSession(admin, request);
-  const order = await submit(admin, sessionId);
-  await waitFor(
-    'the order',
-    () => showSession(admin, sessionId),
-    ({ status }) => status === 'PUBLISHED',
-  );
-  const paid = (await listBills(admin, order)).slice(0, 9);
-  const version = { paymentOrderVersionId: order.versionId };
-  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/audit-results`, {
-    ...version,
-    eventId: 'audit',
-    result: 'APPROVED',
-    unqualifiedBills: [],
-  });
-  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-list`, version);
-  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-results`, {
-    ...version,
-    results: paid.map(({ orderBillId, amount }) => ({
-      eventId: `paid-${orderBillId}`,
-      outcome: 'PAID',
-      orderBillId,
-      amount,
-      paidTime: PAID_TIME,
-    })),
-  });
-  await waitFor(
-    'the payments',
-    () => listAll(admin, payable.replace('PAYABLE', 'PAID')),
-    (rows) => rows.length === paid.length,
-  );
-  return { order, paid };
+async function sendToBank(lin, wang, month) {
+  await errands.verify(lin, HEGUANG.partnerOrgId, month, 'MATCHED');
+  const order = await errands.submit(lin, await errands.select(lin, HEGUANG.partnerOrgId, month, 'lin'));
+  await errands.approve(wang, order);
+  await errands.makePaymentList(lin, order);
+  await lin.bytes('GET', `/payment-orders/${order.paymentOrderId}/bank-files`);
+  return order;
 }
 
-/** The bank reports a second payment for a paid bill. The result is refused, and kept for a clerk. */
-async function reportOtherAmount(order, { orderBillId }) {
-  const result = { eventId: 'again', outcome: 'PAID', orderBillId, amount: '50.00', paidTime: PAID_TIME };
-  const body = { paymentOrderVersionId: order.versionId, results: [result] };
-  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-results`, body).catch((error) => {
-    if (error.status === undefined || error.status >= 500) throw error;
-  });
+/** After its results, the bank reports one transfer a second time, with another serial number. */
+async function reportSecondPayment(lin, store) {
+  const { text } = (await readOffers(store)).bank.at(-1);
+  await errands.importFile(lin, 'kind=results', text);
+  const [headings, first] = text.split('\r\n');
+  const { id } = await lin.post('/imports?kind=results', `${headings}\n${first.replace('B', 'C')}`);
+  await lin.poll(`/imports/${id}`, ({ state }) => state === 'CHECKING');
+  await lin.post(`/imports/${id}/start`, {});
+  await lin.poll(`/imports/${id}`, ({ state }) => state === 'RUNNING');
 }
 
-/** The first two rows are above their bills' rent, so their months become overpaid. */
-async function uploadEarlierPayments() {
-  const query = `billYearMonth=${EARLIER_MONTH}&partnerOrgId=${PAYING_PARTNER}&limit=6`;
-  const { items } = await admin.get(`${ADMIN_API}/partner-bills?${query}`);
-  const rows = items.map(
-    ({ partnerStationNo, rent }, at) => `${partnerStationNo},${EARLIER_MONTH},${at < 2 ? '400.00' : rent}`,
+function untilAccountsAreCurrent(clerk) {
+  return until(
+    'the accounts',
+    async () => !(await clerk.get('/owner-balance-sums')).isBehind && !(await clerk.get('/today')).isWorking,
+    500,
   );
-  const { body } = await admin.send(
-    `${ADMIN_API}/imports?kind=earlier-payments&partner=${PAYING_PARTNER}`,
-    ['合作方站号,账期,已付金额', ...rows].join('\n'),
-    { 'content-type': 'text/csv' },
-  );
-  await waitFor(
-    'the check of the file',
-    () => admin.get(`${ADMIN_API}/imports/${body.id}`),
-    ({ state }) => state === 'CHECKED',
-  );
-  return body.id;
 }
 
-/** The push is accepted, and its stations wait as tasks. */
-async function pushWhilePaused() {
-  await admin.post(`${ADMIN_API}/partners/${PAYING_PARTNER}/pause`, { reason: 'For the picture' });
-  const push = readExpectation().pushes.find(({ file }) => file === WAITING_PUSH);
-  await sendExample(world, push);
-}
-
-async function openWindows() {
-  mkdirSync(IMAGES, { recursive: true });
-  const program = await findBrowser({
-    root: join(PROJECT_FOLDER, '.stack'),
-    environment: process.env,
-    log: (line) => console.log(line),
-  });
-  // Grey edges of letters make the files smaller than coloured ones.
-  browser = await chromium.launch({ ...program, args: ['--disable-lcd-text'] });
+async function openWindows({ url, userPassword }, name) {
+  const windows = [];
   for (const { locale, ending } of LANGUAGES) {
     const page = await browser.newPage({ locale, colorScheme: 'light' });
-    await page.goto(`${world.url}/admin/login`);
-    await page.locator('input[name=name]').fill('demo');
-    await page.locator('input[name=password]').fill(world.userPassword);
+    await page.goto(`${url}/admin/login`);
+    await page.locator('input[name=name]').fill(name);
+    await page.locator('input[name=password]').fill(userPassword);
     await page.locator('button').click();
     await page.waitForURL(/console/);
     windows.push({ page, ending });
   }
+  return windows;
 }
 
-async function take(name, path, height = WINDOW.height, prepare = async () => {}) {
-  for (const { page, ending } of windows) {
-    await page.setViewportSize({ ...WINDOW, height });
-    await page.goto(`${world.url}/console${path}`, { waitUntil: 'networkidle' });
-    // Not with waitForFunction: the page's security policy forbids to evaluate text.
-    await page.locator('h1').first().waitFor();
-    await page.locator('.ant-skeleton-active').first().waitFor({ state: 'detached' });
-    await prepare(page);
-    await page.evaluate('scrollTo(0, 0); document.fonts.ready');
-    await page.screenshot({ path: join(IMAGES, `${name}${ending}`), animations: 'disabled' });
-    console.log(`docs/images/${name}${ending}`);
-  }
+/** @returns a function that takes a page of the console as this user sees it */
+async function cameraOf(world, user) {
+  const windows = await openWindows(world, user);
+  return async (name, path, height, prepare = async () => {}) => {
+    for (const { page, ending } of windows) {
+      await page.setViewportSize({ width: WIDTH, height });
+      await page.goto(`${world.url}/console${path}`, { waitUntil: 'networkidle' });
+      // Not with waitForFunction: the page's security policy forbids to evaluate text.
+      await page.locator('h1').first().waitFor();
+      await page.locator('.ant-skeleton-active').first().waitFor({ state: 'detached' });
+      await prepare(page);
+      await save(page, `${name}${ending}`);
+    }
+  };
 }
 
-/** Both READMEs show the English picture. */
-async function takeBoard() {
-  const [{ page }] = windows;
-  await page.setViewportSize(BOARD_WINDOW);
-  await page.goto(`${world.url}/admin/board/queue/bill-station?status=waiting`);
-  await page.getByText('PARTNER_STATION_BILL').first().waitFor();
-  await page.evaluate('document.fonts.ready');
-  await page.screenshot({ path: join(IMAGES, 'bull-board.png'), animations: 'disabled' });
-  console.log('docs/images/bull-board.png');
+async function save(page, file) {
+  await page.evaluate('scrollTo(0, 0); document.fonts.ready');
+  await page.screenshot({ path: join(IMAGES, file), animations: 'disabled' });
+  console.log(`docs/images/${file}`);
 }

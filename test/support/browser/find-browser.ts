@@ -22,6 +22,13 @@ const FONT_PACKAGE = {
   suite: MACHINE_SUITE,
   packages: ['fonts-wqy-microhei'],
 };
+/** The Chinese font has Latin letters too, but its apostrophes leave gaps. */
+const LATIN_FONT_PACKAGE = {
+  ...FONT_PACKAGE,
+  name: 'latin-font',
+  label: 'a Latin font',
+  packages: ['fonts-roboto-unhinted'],
+};
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'];
 const MAC_APPLICATIONS = ['Chromium', 'Google Chrome', 'Microsoft Edge'];
 const INSTALL_TIMEOUT_MS = 10 * 60_000;
@@ -40,6 +47,8 @@ interface BrowserOptions {
   readonly log: (line: string) => void;
   /** Default: this one. */
   readonly system?: OperatingSystem;
+  /** For pictures that people will see. */
+  readonly withLatinFont?: boolean;
 }
 
 export class NoBrowserError extends Error {}
@@ -50,6 +59,7 @@ export async function findBrowser({
   environment: callerEnvironment,
   log,
   system = readOperatingSystem(),
+  withLatinFont = false,
 }: BrowserOptions): Promise<BrowserProgram> {
   const folder = resolve(root, 'browser');
   const lock = await waitForLock(join(folder, 'lock'), {
@@ -61,7 +71,9 @@ export async function findBrowser({
     // Ubuntu has Chromium only as a snap.
     if (installed === undefined && (!system.family.includes('debian') || system.family.includes('ubuntu')))
       throw new NoBrowserError('no Chrome, Edge or Chromium is installed (a snap does not count)');
-    const font = system.family.includes('debian') ? await fontEnvironment(root, folder, log) : {};
+    const font = system.family.includes('debian')
+      ? await fontEnvironment(root, folder, log, withLatinFont)
+      : {};
     const environment = { ...callerEnvironment, ...font } as Record<string, string>;
     if (installed !== undefined) return { executablePath: installed, env: environment };
     return await unpackedChromium(root, environment, log).catch((error) => {
@@ -121,19 +133,24 @@ async function fontEnvironment(
   root: string,
   folder: string,
   log: (line: string) => void,
+  withLatinFont: boolean,
 ): Promise<Record<string, string>> {
-  if (hasChineseFont()) return {};
+  if (hasChineseFont() && !withLatinFont) return {};
   const unpacked = await unpackPackages(FONT_PACKAGE, resolve(root, 'packages'), log).catch((error) =>
     log(`going on without a Chinese font: ${error.message}`),
   );
   if (!unpacked) return {};
-  const configuration = join(folder, 'fonts.conf');
+  const latin = withLatinFont
+    ? [await unpackPackages(LATIN_FONT_PACKAGE, resolve(root, 'packages'), log)]
+    : [];
+  const folders = ['/', unpacked, ...latin].map((one) => `<dir>${join(one, 'usr', 'share', 'fonts')}</dir>`);
+  const configuration = join(folder, withLatinFont ? 'picture-fonts.conf' : 'fonts.conf');
   mkdirSync(dirname(configuration), { recursive: true });
   // This configuration adds the unpacked font to the machine's fonts, as the fallback of every font family.
   writeFileSync(
     configuration,
     `<?xml version="1.0"?><!DOCTYPE fontconfig SYSTEM "fonts.dtd"><fontconfig>
-<dir>/usr/share/fonts</dir><dir>${join(unpacked, 'usr', 'share', 'fonts')}</dir>
+${folders.join('')}
 <match><edit name="family" mode="append_last" binding="strong"><string>WenQuanYi Micro Hei</string></edit></match>
 <cachedir>${join(folder, 'font-cache')}</cachedir></fontconfig>\n`,
   );
