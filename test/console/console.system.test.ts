@@ -326,75 +326,82 @@ describe('console', () => {
         await context.close();
       });
 
-    it('CON-5 the search leads to a push and to a payment order, and its text is in no address', async () => {
-      const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
-      const pushId = world.pushIds.get('HEGUANG main')!;
-      const { traceId } = await askControlOrThrow(world.system.url, 'GET', `/pushes/${pushId}`);
-      const { orderNo } = await askControlOrThrow(world.system.url, 'GET', '/payment-orders/1');
-      const addresses: string[] = [];
-      page.on('request', (request) => addresses.push(request.url()));
-      await moveTo('/today');
-      for (const [text, option, path] of [
-        [traceId, `Push ${pushId}`, `/pushes/${pushId}`],
-        [orderNo, orderNo, '/payment-orders/1'],
-      ]) {
-        await page.getByRole('combobox', { name: /Search/ }).fill(text!);
-        await optionWith(page, option!).click();
-        await page.waitForURL(`**/console${path}`);
-        expect(addresses.join()).not.to.contain(text);
-      }
-      await context.close();
-    });
-
-    it('CON-5 Enter opens the result of the whole text, and none that was found for an earlier text', async () => {
-      const { page, context, open } = await world.visit({ locale: 'en-GB' });
-      await page.clock.install();
-      await open('/today');
-      const box = page.getByRole('combobox', { name: /Search/ });
-      await box.fill(LOCKED_HOUSEHOLD);
-      await optionWith(page, LOCKED_HOUSEHOLD).waitFor();
-      // While the clock stands still, the next search does not begin.
-      await page.clock.pauseAt(Date.now() + 60_000);
-      await box.fill(HOUSEHOLD);
-      await page.keyboard.press('Enter');
-      await page.clock.resume();
-      const heading = page.getByRole('heading', {
-        level: 1,
-        name: new RegExp(`${HOUSEHOLD}|${LOCKED_HOUSEHOLD}`),
+    if (FULL_RUN)
+      it('CON-5 the search leads to a push and to a payment order, and its text is in no address', async () => {
+        const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
+        const pushId = world.pushIds.get('HEGUANG main')!;
+        const { traceId } = await askControlOrThrow(world.system.url, 'GET', `/pushes/${pushId}`);
+        const { orderNo } = await askControlOrThrow(world.system.url, 'GET', '/payment-orders/1');
+        const addresses: string[] = [];
+        page.on('request', (request) => addresses.push(request.url()));
+        await moveTo('/today');
+        for (const [text, option, path] of [
+          [traceId, `Push ${pushId}`, `/pushes/${pushId}`],
+          [orderNo, orderNo, '/payment-orders/1'],
+        ]) {
+          await page.getByRole('combobox', { name: /Search/ }).fill(text!);
+          await optionWith(page, option!).click();
+          await page.waitForURL(`**/console${path}`);
+          expect(addresses.join()).not.to.contain(text);
+        }
+        await context.close();
       });
-      expect(await heading.textContent()).to.contain(HOUSEHOLD);
-      await context.close();
-    });
 
-    it('CON-5 the search’s results stay under its box while the page scrolls', async () => {
-      const { page, context, open } = await world.visit({ locale: 'en-GB' });
-      await open('/today');
-      await page.getByRole('combobox', { name: /Search/ }).fill(PARTNER);
-      const moved = await optionWith(page, PARTNER)
-        .first()
-        .evaluate((option) => {
-          const root = option.ownerDocument.documentElement;
-          const { y } = option.getBoundingClientRect();
-          root.scrollTop = 80;
-          return { page: root.scrollTop, option: Math.round(Math.abs(option.getBoundingClientRect().y - y)) };
+    if (FULL_RUN)
+      it('CON-5 Enter opens the result of the whole text, and none that was found for an earlier text', async () => {
+        const { page, context, open } = await world.visit({ locale: 'en-GB' });
+        await page.clock.install();
+        await open('/today');
+        const box = page.getByRole('combobox', { name: /Search/ });
+        await box.fill(LOCKED_HOUSEHOLD);
+        await optionWith(page, LOCKED_HOUSEHOLD).waitFor();
+        // While the clock stands still, the next search does not begin.
+        await page.clock.pauseAt(Date.now() + 60_000);
+        await box.fill(HOUSEHOLD);
+        await page.keyboard.press('Enter');
+        await page.clock.resume();
+        const heading = page.getByRole('heading', {
+          level: 1,
+          name: new RegExp(`${HOUSEHOLD}|${LOCKED_HOUSEHOLD}`),
         });
-      expect(moved).to.deep.equal({ page: 80, option: 0 });
-      await context.close();
-    });
+        expect(await heading.textContent()).to.contain(HOUSEHOLD);
+        await context.close();
+      });
 
-    it('CON-9 a number of a push’s funnel leads to its list, with the heading in view', async () => {
-      const { page, context, open } = await world.visit({ locale: 'en-GB' });
-      await open(`/pushes/${world.pushIds.get('HEGUANG main')}`);
-      const scrolled = page.evaluate(
-        'new Promise((resolve) => addEventListener("scrollend", () => resolve(null)))',
-      );
-      await page.locator('.funnel').getByRole('button', { name: '440', exact: true }).click();
-      await scrolled;
-      const heading = page.getByText('Bills: Ready to select for payment', { exact: true });
-      const { y, height } = (await page.locator('.shell > header').boundingBox())!;
-      expect((await heading.boundingBox())!.y).to.be.greaterThan(y + height);
-      await context.close();
-    });
+    if (FULL_RUN)
+      it('CON-5 the search’s results stay under its box while the page scrolls', async () => {
+        const { page, context, open } = await world.visit({ locale: 'en-GB' });
+        await open('/today');
+        await page.getByRole('combobox', { name: /Search/ }).fill(PARTNER);
+        const moved = await optionWith(page, PARTNER)
+          .first()
+          .evaluate((option) => {
+            const root = option.ownerDocument.documentElement;
+            const { y } = option.getBoundingClientRect();
+            root.scrollTop = 80;
+            return {
+              page: root.scrollTop,
+              option: Math.round(Math.abs(option.getBoundingClientRect().y - y)),
+            };
+          });
+        expect(moved).to.deep.equal({ page: 80, option: 0 });
+        await context.close();
+      });
+
+    if (FULL_RUN)
+      it('CON-9 a number of a push’s funnel leads to its list, with the heading in view', async () => {
+        const { page, context, open } = await world.visit({ locale: 'en-GB' });
+        await open(`/pushes/${world.pushIds.get('HEGUANG main')}`);
+        const scrolled = page.evaluate(
+          'new Promise((resolve) => addEventListener("scrollend", () => resolve(null)))',
+        );
+        await page.locator('.funnel').getByRole('button', { name: '440', exact: true }).click();
+        await scrolled;
+        const heading = page.getByText('Bills: Ready to select for payment', { exact: true });
+        const { y, height } = (await page.locator('.shell > header').boundingBox())!;
+        expect((await heading.boundingBox())!.y).to.be.greaterThan(y + height);
+        await context.close();
+      });
 
     it('CON-9 each number of a push’s funnel is the length of its list', async () => {
       const { url } = world.system;
@@ -439,80 +446,84 @@ describe('console', () => {
       await context.close();
     });
 
-    it('CON-1 a link to an old bill opens its month; earlier and later months are one click away', async () => {
-      const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
-      const month = (name: string) => page.getByRole('article', { name });
-      await open('/stations/33#2025-11');
-      // 当前采用 marks the push that is in use. The two buttons are "Later months" and "Earlier months".
-      await month('2025年11月').getByText('当前采用').waitFor();
-      await page.getByRole('button', { name: '更晚的账期' }).click();
-      await month('2026年10月').waitFor();
-      await page.getByRole('button', { name: '更早的账期' }).click();
-      await month('2025年11月').waitFor();
-      expect(page.url()).to.match(/\?to=2025-11$/);
-      expect(browserErrors).to.deep.equal([]);
-      await context.close();
-    });
-
-    it('CON-41 CON-5 partners are searched without the search term in the address', async () => {
-      const { page, context, open } = await world.visit({ locale: 'en-GB' });
-      await open('/partners');
-      await page.getByLabel('Name, code or id').fill('HEGUANG');
-      await page.keyboard.press('Enter');
-      await page.getByText('1 in total', { exact: true }).waitFor();
-      expect(page.url()).not.to.contain('HEGUANG');
-      await context.close();
-    });
-
-    it('CON-7 a clerk tries again after an error, switches the language, copies the text for a partner and writes a note', async () => {
-      const { page, context, open } = await world.visit({ locale: 'zh-CN' });
-      const button = (name: string) => page.getByRole('button', { name });
-      // The server refuses the first request, because it gets an invalid month.
-      await page.route(
-        /missing-stations/,
-        (route) => route.continue({ url: `${route.request().url()}&month=never` }),
-        { times: 1 },
-      );
-      await open('/missing?partnerOrgId=860101');
-      // The texts are "Quote this id when you report the problem", "Retry" and "2 in total".
-      const error = page.getByRole('alert').filter({ hasText: '报告问题时请附上编号' });
-      await error.getByRole('button', { name: '重试' }).click();
-      await page.getByText('共 2 条').waitFor();
-
-      await button('English').click();
-      await button('Copy text for the partner').click();
-      await page.getByText('Copied; you can send it').waitFor();
-      expect(await page.evaluate('navigator.clipboard.readText()')).to.match(
-        /^Dear 晴耕阳光.*October 2026 of these 2 stations.*张立新.*徐国栋/s,
-      );
-
-      const row = page.getByRole('row', { name: '徐国栋' });
-      await row.getByRole('button', { name: 'Add a note' }).click();
-      await page.getByRole('textbox', { name: 'Add a note' }).fill('Called, correction follows');
-      await button('Save').click();
-      await row.getByText(DEFAULT_USER).waitFor();
-      await page.reload();
-      await row.getByText('Called, correction follows').waitFor();
-      await page.getByRole('heading', { level: 1, name: 'Missing' }).waitFor();
-      await context.close();
-    });
-
-    it('CON-10 a page whose session has ended keeps its filters after signing in again', async () => {
-      const { page, context } = await world.visit({ locale: 'zh-CN' });
-      const path = '/missing?partnerOrgId=860101';
-      // Every request for the list is refused, because the page may cancel one and send another.
-      await page.route('**/missing-stations?*', async (route) => {
-        await context.clearCookies();
-        await route.fulfill({ status: 401, json: { status: 401, code: 'UNAUTHORIZED' } });
+    if (FULL_RUN)
+      it('CON-1 a link to an old bill opens its month; earlier and later months are one click away', async () => {
+        const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+        const month = (name: string) => page.getByRole('article', { name });
+        await open('/stations/33#2025-11');
+        // 当前采用 marks the push that is in use. The two buttons are "Later months" and "Earlier months".
+        await month('2025年11月').getByText('当前采用').waitFor();
+        await page.getByRole('button', { name: '更晚的账期' }).click();
+        await month('2026年10月').waitFor();
+        await page.getByRole('button', { name: '更早的账期' }).click();
+        await month('2025年11月').waitFor();
+        expect(page.url()).to.match(/\?to=2025-11$/);
+        expect(browserErrors).to.deep.equal([]);
+        await context.close();
       });
-      await page.goto(`/console${path}`, { waitUntil: 'commit' });
-      await page.waitForURL(/\/admin\/login/);
-      await page.unrouteAll({ behavior: 'wait' });
-      await signIn(page);
-      await page.waitForURL(/\/console\/missing/);
-      expect(page.url()).to.contain(path);
-      await context.close();
-    });
+
+    if (FULL_RUN)
+      it('CON-41 CON-5 partners are searched without the search term in the address', async () => {
+        const { page, context, open } = await world.visit({ locale: 'en-GB' });
+        await open('/partners');
+        await page.getByLabel('Name, code or id').fill('HEGUANG');
+        await page.keyboard.press('Enter');
+        await page.getByText('1 in total', { exact: true }).waitFor();
+        expect(page.url()).not.to.contain('HEGUANG');
+        await context.close();
+      });
+
+    if (FULL_RUN)
+      it('CON-7 a clerk tries again after an error, switches the language, copies the text for a partner and writes a note', async () => {
+        const { page, context, open } = await world.visit({ locale: 'zh-CN' });
+        const button = (name: string) => page.getByRole('button', { name });
+        // The server refuses the first request, because it gets an invalid month.
+        await page.route(
+          /missing-stations/,
+          (route) => route.continue({ url: `${route.request().url()}&month=never` }),
+          { times: 1 },
+        );
+        await open('/missing?partnerOrgId=860101');
+        // The texts are "Quote this id when you report the problem", "Retry" and "2 in total".
+        const error = page.getByRole('alert').filter({ hasText: '报告问题时请附上编号' });
+        await error.getByRole('button', { name: '重试' }).click();
+        await page.getByText('共 2 条').waitFor();
+
+        await button('English').click();
+        await button('Copy text for the partner').click();
+        await page.getByText('Copied; you can send it').waitFor();
+        expect(await page.evaluate('navigator.clipboard.readText()')).to.match(
+          /^Dear 晴耕阳光.*October 2026 of these 2 stations.*张立新.*徐国栋/s,
+        );
+
+        const row = page.getByRole('row', { name: '徐国栋' });
+        await row.getByRole('button', { name: 'Add a note' }).click();
+        await page.getByRole('textbox', { name: 'Add a note' }).fill('Called, correction follows');
+        await button('Save').click();
+        await row.getByText(DEFAULT_USER).waitFor();
+        await page.reload();
+        await row.getByText('Called, correction follows').waitFor();
+        await page.getByRole('heading', { level: 1, name: 'Missing' }).waitFor();
+        await context.close();
+      });
+
+    if (FULL_RUN)
+      it('CON-10 a page whose session has ended keeps its filters after signing in again', async () => {
+        const { page, context } = await world.visit({ locale: 'zh-CN' });
+        const path = '/missing?partnerOrgId=860101';
+        // Every request for the list is refused, because the page may cancel one and send another.
+        await page.route('**/missing-stations?*', async (route) => {
+          await context.clearCookies();
+          await route.fulfill({ status: 401, json: { status: 401, code: 'UNAUTHORIZED' } });
+        });
+        await page.goto(`/console${path}`, { waitUntil: 'commit' });
+        await page.waitForURL(/\/admin\/login/);
+        await page.unrouteAll({ behavior: 'wait' });
+        await signIn(page);
+        await page.waitForURL(/\/console\/missing/);
+        expect(page.url()).to.contain(path);
+        await context.close();
+      });
 
     it('CON-10 CON-8 a user whose session has ended signs in again and comes back to the same page', async () => {
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });

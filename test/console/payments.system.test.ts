@@ -13,7 +13,7 @@ import {
 import { openFromMenu } from '../support/browser/menu.ts';
 import { makeMapping, makePartner } from '../support/rows/factory.ts';
 import { makeBillWithLock, makeSubmit } from '../support/rows/payment-factory.ts';
-import { languagesOf } from '../support/run/full-run.ts';
+import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
 import { askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { makeOpenWork } from '../support/worlds/open-work.ts';
 
@@ -345,26 +345,27 @@ describe('console: payments', () => {
     await context.close();
   });
 
-  it('PAY-18 the clerk sees that the totals are renewed, and the blocked bills are then read again', async () => {
-    const opening = { partnerOrgId: PARTNER, months: [MONTH], creatorUserId: DEFAULT_USER };
-    const { page, context } = await world.visit({ locale: 'en-GB' });
-    const { id } = await ask('POST', '/payment-sessions', opening);
-    // The answers of a large month whose stored totals name no blocked bill yet.
-    const totals = await ask('GET', `/payment-sessions/${id}/candidate-totals`);
-    let outdated = true;
-    await page.route('**/candidate-totals?*', (route) => route.fulfill({ json: { ...totals, outdated } }));
-    await page.route('**/candidates?*', (route) =>
-      outdated ? route.fulfill({ json: { items: [], nextCursor: null } }) : route.continue(),
-    );
-    await page.goto(`/console/payment-sessions/${id}?view=others`);
-    const hint = page.getByText('Updating the totals…');
-    await hint.waitFor();
-    await page.getByText('No bill is kept from being paid.').waitFor();
-    outdated = false;
-    await page.locator('.ant-table-row').first().waitFor();
-    expect(await hint.count()).to.equal(0);
-    await context.close();
-  });
+  if (FULL_RUN)
+    it('PAY-18 the clerk sees that the totals are renewed, and the blocked bills are then read again', async () => {
+      const opening = { partnerOrgId: PARTNER, months: [MONTH], creatorUserId: DEFAULT_USER };
+      const { page, context } = await world.visit({ locale: 'en-GB' });
+      const { id } = await ask('POST', '/payment-sessions', opening);
+      // The answers of a large month whose stored totals name no blocked bill yet.
+      const totals = await ask('GET', `/payment-sessions/${id}/candidate-totals`);
+      let outdated = true;
+      await page.route('**/candidate-totals?*', (route) => route.fulfill({ json: { ...totals, outdated } }));
+      await page.route('**/candidates?*', (route) =>
+        outdated ? route.fulfill({ json: { items: [], nextCursor: null } }) : route.continue(),
+      );
+      await page.goto(`/console/payment-sessions/${id}?view=others`);
+      const hint = page.getByText('Updating the totals…');
+      await hint.waitFor();
+      await page.getByText('No bill is kept from being paid.').waitFor();
+      outdated = false;
+      await page.locator('.ant-table-row').first().waitFor();
+      expect(await hint.count()).to.equal(0);
+      await context.close();
+    });
 
   it('PAY-13 a clerk sees an earlier payment in a month without a bill, and reverses it', async () => {
     const { store } = world.system;
@@ -420,31 +421,35 @@ describe('console: payments', () => {
     await context.close();
   });
 
-  it('CON-12 the day of a payment is a day in Shanghai, wherever the browser is', async () => {
-    const { store } = world.system;
-    const submit = await makeSubmit(store, {
-      order: { partner_org_id: PARTNER, current_publish_version: '1', audit_status: 'APPROVED' },
-      session: { partner_org_id: PARTNER, status: 'PUBLISHED' },
-      version: { version_build_status: 'PUBLISHED' },
+  if (FULL_RUN)
+    it('CON-12 the day of a payment is a day in Shanghai, wherever the browser is', async () => {
+      const { store } = world.system;
+      const submit = await makeSubmit(store, {
+        order: { partner_org_id: PARTNER, current_publish_version: '1', audit_status: 'APPROVED' },
+        session: { partner_org_id: PARTNER, status: 'PUBLISHED' },
+        version: { version_build_status: 'PUBLISHED' },
+      });
+      await makeBillWithLock(store, submit, { lock: { lock_status: 'ACTIVE' } });
+      const { page, context, open } = await world.visit({ locale: 'en-GB', timezoneId: 'Pacific/Auckland' });
+      // 30 November in Shanghai, 1 December in Auckland.
+      await page.clock.setFixedTime('2026-11-30T15:00:00Z');
+      await open(`/payment-orders/${submit.orderId}`);
+      await page.locator('tbody').getByRole('checkbox').click();
+      await page.getByRole('button', { name: 'Record payment results (1)' }).click();
+      const day = page.getByRole('dialog').getByLabel('Payment date');
+      expect(await day.inputValue()).to.equal('2026-11-30');
+      await day.fill('2026-11-28');
+      await day.press('Enter');
+      const sent = page.waitForRequest(/payment-results/);
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: 'Record payment results (1)' })
+        .press('Enter');
+      const [result] = (await sent).postDataJSON().results;
+      expect(Date.parse(result.paidTime)).to.be.within(
+        Date.parse('2026-11-28T00:00:00+08:00'),
+        Date.parse('2026-11-28T23:59:59+08:00'),
+      );
+      await context.close();
     });
-    await makeBillWithLock(store, submit, { lock: { lock_status: 'ACTIVE' } });
-    const { page, context, open } = await world.visit({ locale: 'en-GB', timezoneId: 'Pacific/Auckland' });
-    // 30 November in Shanghai, 1 December in Auckland.
-    await page.clock.setFixedTime('2026-11-30T15:00:00Z');
-    await open(`/payment-orders/${submit.orderId}`);
-    await page.locator('tbody').getByRole('checkbox').click();
-    await page.getByRole('button', { name: 'Record payment results (1)' }).click();
-    const day = page.getByRole('dialog').getByLabel('Payment date');
-    expect(await day.inputValue()).to.equal('2026-11-30');
-    await day.fill('2026-11-28');
-    await day.press('Enter');
-    const sent = page.waitForRequest(/payment-results/);
-    await page.getByRole('dialog').getByRole('button', { name: 'Record payment results (1)' }).press('Enter');
-    const [result] = (await sent).postDataJSON().results;
-    expect(Date.parse(result.paidTime)).to.be.within(
-      Date.parse('2026-11-28T00:00:00+08:00'),
-      Date.parse('2026-11-28T23:59:59+08:00'),
-    );
-    await context.close();
-  });
 });

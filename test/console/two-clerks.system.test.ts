@@ -334,11 +334,13 @@ for (const companyCount of FULL_RUN ? [2, 20] : [2])
       await clerk.getByRole('region', { name: '开始使用' }).waitFor({ state: 'detached' });
     });
 
-    it(`CON-63 REC-10 a routine month takes at most ${ROUTINE_CLICKS_MAX} clicks`, async () => {
-      clicks = 0;
-      expect(await runMonth(thisMonth, true), 'concerns').to.equal(0);
-      noteFigure(`clicks of a routine month, ${companyCount} companies`, String(clicks));
-      expect(clicks).to.be.within(1, ROUTINE_CLICKS_MAX);
-      await expectPaidAndSigned(thisMonth);
-    });
+    // The short run has such a month in the demo's company.
+    if (FULL_RUN)
+      it(`CON-63 REC-10 a routine month takes at most ${ROUTINE_CLICKS_MAX} clicks`, async () => {
+        clicks = 0;
+        expect(await runMonth(thisMonth, true), 'concerns').to.equal(0);
+        noteFigure(`clicks of a routine month, ${companyCount} companies`, String(clicks));
+        expect(clicks).to.be.within(1, ROUTINE_CLICKS_MAX);
+        await expectPaidAndSigned(thisMonth);
+      });
   });
