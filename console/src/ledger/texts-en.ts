@@ -134,7 +134,7 @@ export const deductions: typeof zh.deductions = {
 export const proposals: typeof zh.proposals = {
   proposal: 'Proposal',
   none: 'None',
-  inOtherBill: 'Rent is paid with another bill',
+  inOtherBill: 'Rent in another bill',
   paidAsProposed: 'Deduction and frozen amount are not taken off the proposal.',
   onlyRentCompared: 'This bill came before the upgrade, so only its rent is compared with ours.',
   notTakenOff: 'The partner’s other amounts, which are not taken off the proposal:',

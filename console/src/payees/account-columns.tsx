@@ -97,7 +97,7 @@ function HistoryCell({ account }: { account: BankAccount }) {
   const formats = useFormats();
   const { enteredBy, createTime, importId, decidedBy, decidedTime, heldBy } = account;
   return (
-    <div className="soft">
+    <div className="soft wraps">
       <div>
         {words.entered(enteredBy, formats.time(createTime))}{' '}
         {importId === null ? null : <Link to={importPath(importId)}>{words.fromImport}</Link>}

@@ -6,7 +6,7 @@ interface PartnerCellProps {
 /** The partner's name, with the project company below. */
 export function PartnerCell({ partnerName, projectCompanyName }: PartnerCellProps) {
   return (
-    <div>
+    <div className="wraps">
       {partnerName}
       {projectCompanyName === null ? null : <div className="soft">{projectCompanyName}</div>}
     </div>
