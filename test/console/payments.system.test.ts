@@ -95,7 +95,7 @@ const LANGUAGES = [
     holds: /holds 5 bills/,
     open: 'Open the payment order',
     select: 'Select',
-    failed: 'The submit failed. Nothing was paid',
+    failed: 'The order could not be submitted. Nothing was paid',
     released: '1 bill can be selected again',
     blocked: /Selected bills that cannot be paid now: 1/,
     remove: 'Remove these bills',
@@ -360,7 +360,7 @@ describe('console: payments', () => {
       await page.goto(`/console/payment-sessions/${id}?view=others`);
       const hint = page.getByText('Updating the totals…');
       await hint.waitFor();
-      await page.getByText('No bill is kept from being paid.').waitFor();
+      await page.getByText('No bill is blocked.').waitFor();
       outdated = false;
       await page.locator('.ant-table-row').first().waitFor();
       expect(await hint.count()).to.equal(0);

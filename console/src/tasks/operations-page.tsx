@@ -141,8 +141,8 @@ function Stages({ workload }: { workload: Workload }) {
             // Bull Board's menu, the metrics and the commands have only the code.
             render: (_, { stage }) => (
               <>
-                <Link to={`/tasks?stage=${stage}`}>{stageName(stage)}</Link>{' '}
-                <span className="soft">{stage}</span>
+                <Link to={`/tasks?stage=${stage}`}>{stageName(stage)}</Link>
+                <div className="soft">{stage}</div>
               </>
             ),
           },
