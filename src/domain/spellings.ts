@@ -4,7 +4,7 @@
  */
 import { Decimal } from 'decimal.js';
 import { toDecimals } from './decimal-text.ts';
-import { isMonth, shanghaiMonth } from './month.ts';
+import { dayOf, daysOf, isMonth, shanghaiMonth } from './month.ts';
 import type { Text } from './text.ts';
 
 /** A fault continues a sentence that begins with the name of the column, and has no full stop. */
@@ -230,6 +230,13 @@ export function readTime(text: string): Reading {
   if (time === 'ambiguous') return DAY_OR_MONTH;
   const value = time?.toISOString() ?? '';
   return value >= '2000' && value < '2100' ? { value } : NOT_A_TIME;
+}
+
+/** Reads a day, or a month as its first or last day. */
+export function readDay(text: string, isEnd: boolean): string | null {
+  const [time, month] = [readTime(text), readMonth(text)];
+  if ('value' in time) return dayOf(time.value);
+  return 'value' in month ? daysOf(month.value)[isEnd ? 'lastDay' : 'firstDay'] : null;
 }
 
 const DAY_FORMS = [

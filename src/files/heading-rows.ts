@@ -97,9 +97,15 @@ export function hasLongNumber(row: SheetRow): boolean {
   return ownTexts(row).some((text) => maskLongNumbers(text) !== text);
 }
 
+/** The years of a lease and the power of a panel are words of headings: 前10年, 1-5年, 550W. */
+const STEP_OR_POWER =
+  /(?<=[前后中第])[0-9]{1,2}年|(?<![0-9])[0-9]{1,2}年?[-~～—–至][0-9]{1,2}年|(?<![\w-])[0-9]{3}Wp?(?!\w)/gi;
+
 /** Whether a row has no number, date or code, and no label such as `制表人：张三`. */
 function isWordsOnly(row: SheetRow): boolean {
-  return ownTexts(row).every((text) => !/[0-9]{2}|^[0-9]|^[^(（]*[:：]/.test(text));
+  return ownTexts(row).every(
+    (text) => !/[0-9]{2}|^[0-9]|^[^(（]*[:：]/.test(text.replace(STEP_OR_POWER, '')),
+  );
 }
 
 function findDoubleHeadings(
@@ -111,8 +117,11 @@ function findDoubleHeadings(
   const top = upper.rows[0]!;
   const startOf = (row: SheetRow) => row.cells.findIndex((cell) => cell !== null);
   const isTitle = ownTexts(top).length === 1 && startOf(top) <= startOf(lower) && upper.names.size === 0;
-  if (lower.rowNo !== top.rowNo + 1 || isTitle || !isWordsOnly(top)) return null;
-  if (countColumnNumbers(lower) > 1) return null;
+  if (lower.rowNo !== top.rowNo + 1 || isTitle || countColumnNumbers(lower) > 1) return null;
+  // A known heading that is merged with the cell below it leaves no room for data there.
+  const spansDown = upper.columns.filter(({ name }, at) => name && mergedAs(lower.cells[at]) === 'below');
+  if (spansDown.length > 1) return headingsOf([top, lower], matcher, width);
+  if (!isWordsOnly(top)) return null;
   const continues = lower.cells.some((cell) => mergedAs(cell) === 'below');
   if (!isWordsOnly(lower) && !(continues && findMonthHeadings([lower]).length > 1)) return null;
   const double = headingsOf([top, lower], matcher, width);

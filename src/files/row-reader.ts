@@ -1,11 +1,20 @@
 /** Reads the values of a row under given headings, and names all its faults (FIL-5, FIL-6). */
-import { findOtherUnit, notInYuan, type Reading, readDecimal } from '../domain/spellings.ts';
+import { daysOf } from '../domain/month.ts';
+import {
+  findOtherUnit,
+  notInYuan,
+  plainText,
+  type Reading,
+  readDecimal,
+  readMonth,
+  readTime,
+} from '../domain/spellings.ts';
 import type { Text } from '../domain/text.ts';
 import { readCell } from './cell-values.ts';
 import { saysDitto, saysNoEnd, saysNotKnown, saysNoValue } from './filler-words.ts';
 import type { Headings } from './heading-rows.ts';
 import { normaliseHeading } from './headings.ts';
-import { type SheetCell, type SheetRow, shownText } from './sheet.ts';
+import { type RichCell, type SheetCell, type SheetRow, shownText } from './sheet.ts';
 import type { ShiftFinder } from './shifted-cells.ts';
 import type { ColumnKind, RowFault, TableColumns } from './table.ts';
 
@@ -23,6 +32,9 @@ export interface PlacedColumn {
   readonly isPercent: boolean;
   readonly keepsFillers: boolean;
   readonly isEnd: boolean;
+  readonly takesMonth: boolean;
+  readonly unitInCell: RegExp | null;
+  readonly isRate: boolean;
 }
 
 export interface RowValues {
@@ -48,7 +60,7 @@ export function placeColumns(
   declaredUnit: string | null,
 ): PlacedColumn[] {
   return Object.entries(columns).map(
-    ([name, { kind, required, heading, keepsFillers, quotesAccounts, isEnd }]) => {
+    ([name, { kind, required, heading, keepsFillers, quotesAccounts, isEnd, ...ofLease }]) => {
       const position = headings.columns.findIndex((column) => column.name === name);
       const written = headings.columns[position]?.text;
       const unitText = (written ?? '').normalize('NFKC');
@@ -63,6 +75,10 @@ export function placeColumns(
         isPercent: kind === 'decimal' && unitText.includes('%'),
         keepsFillers: keepsFillers === true || quotesAccounts === true,
         isEnd: isEnd === true,
+        takesMonth: ofLease.takesMonth === true,
+        unitInCell:
+          ofLease.unitInCell === undefined ? null : new RegExp(`(?<=[0-9元])(?:${ofLease.unitInCell})$`),
+        isRate: ofLease.isRate === true,
       };
     },
   );
@@ -132,12 +148,31 @@ function readIn(column: PlacedColumn, cell: SheetCell, rowUnit: string | null): 
     if (saysDitto(text)) return NOTHING_ABOVE;
     if (column.kind === 'text' && saysNotKnown(text)) return EMPTY;
     const isWord = column.kind === 'text' || column.kind === 'code';
-    if (isWord ? saysNoValue(text) : column.isEnd && saysNoEnd(text)) return EMPTY;
+    if (isWord || column.unitInCell ? saysNoValue(text) : column.isEnd && saysNoEnd(text)) return EMPTY;
   }
   const unit = column.kind === 'amount' ? (column.otherUnit ?? rowUnit) : null;
   if (unit !== null) return notInYuan(unit);
-  const reading = readCell(cell, column.kind);
+  const reading = readCell(asMeant(column, cell), column.kind);
   const needsPercent =
     column.isPercent && 'value' in reading && reading.value !== '' && !/[%％]$/.test(shownText(cell)!);
   return needsPercent ? readDecimal(`${reading.value}%`) : reading;
+}
+
+function asMeant(
+  { takesMonth, isEnd, unitInCell, isRate }: PlacedColumn,
+  cell: string | RichCell,
+): string | RichCell {
+  if (!takesMonth && unitInCell === null) return cell;
+  const { shown, date, number, merged } = typeof cell === 'string' ? ({ shown: cell } as RichCell) : cell;
+  if (merged === 'beside') return cell;
+  if (takesMonth) {
+    // A spreadsheet keeps 2026年6月 as 1 June.
+    const month = 'value' in readTime(shown) ? null : readMonth(shown);
+    if (month === null || !('value' in month) || date?.startsWith(`${month.value}-01`) === false) return cell;
+    return daysOf(month.value)[isEnd ? 'lastDay' : 'firstDay'];
+  }
+  const bare = number === undefined ? plainText(shown).replaceAll(' ', '').replace(unitInCell!, '') : shown;
+  if (typeof cell === 'string') return bare;
+  const { merged: _, ...unmerged } = cell;
+  return { ...(isRate ? unmerged : cell), shown: bare };
 }

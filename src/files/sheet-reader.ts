@@ -212,7 +212,9 @@ export class SheetReader {
     if (this.#marginLabels === undefined) return false;
     const { at, pattern } = this.#marginLabels;
     const texts = ownTexts(row);
-    const isLabelled = pattern.test(texts[0]!.replace(/\s/g, ''));
+    // A balance may stand in its column, and its label after it.
+    const label = texts.length === 2 && 'value' in readAmount(texts[0]!) && !this.#hasAmount(row) ? 1 : 0;
+    const isLabelled = pattern.test(texts[label]!.replace(/\s/g, ''));
     const isNumbers = this.#isBelowLabels && !/\p{L}{2}/u.test(texts[0]!);
     const isHeadings = ({ names, lacking }: Headings) => names.size > 2 && lacking.length === 0;
     const isMargin =
@@ -221,6 +223,10 @@ export class SheetReader {
       !isHeadings(headingsOf([row], this.#context.matcher, 0));
     this.#isBelowLabels = isMargin && texts.length > 1 && !/[0-9]/.test(texts.join());
     return isMargin;
+  }
+
+  #hasAmount({ cells }: SheetRow): boolean {
+    return this.#columns.some(({ kind, position }) => kind === 'amount' && cells[position] != null);
   }
 
   #keepMargin(row: SheetRow): void {
@@ -343,7 +349,9 @@ export class SheetReader {
   }
 
   #addTotals(row: SheetRow, label: TotalLabel): void {
-    const amounts = this.#columns.filter(({ kind, position }) => kind === 'amount' && position !== -1);
+    const amounts = this.#columns.filter(
+      ({ kind, position, isRate }) => kind === 'amount' && position !== -1 && !isRate,
+    );
     const width = Math.max(...this.parts.at(-1)!.headings.rows.map(({ cells }) => cells.length));
     const isShifted = this.#delimiter !== undefined && row.cells.length > width;
     let isChecked = amounts.length === 0;

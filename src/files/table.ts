@@ -38,6 +38,12 @@ export interface TableColumn {
   readonly keepsFillers?: boolean;
   /** The last month of a period: words such as 长期 mean that it is empty (FIL-10). */
   readonly isEnd?: boolean;
+  /** A day that may be written as a month: its first day, or with `isEnd` its last. */
+  readonly takesMonth?: boolean;
+  /** A pattern for what may follow the number, such as 块. The caller finds it in `written`. A dash is no value here. */
+  readonly unitInCell?: string;
+  /** An amount for each piece: a merged cell holds for all its rows, and no total is its sum. */
+  readonly isRate?: boolean;
   /** A month that may stand above the rows: in a title, in the sheet's name, or as headings (FIL-12, FIL-13). */
   readonly mayStandAbove?: boolean;
   /** A pattern. A row without a value in this column that begins with it is no data, nor are the numbers below it. */
@@ -102,6 +108,9 @@ export interface FileColumn<Name extends string = string> {
   readonly name: Name | null;
   /** Its first few values, as written. Empty if the whole column is empty. */
   readonly samples: readonly string[];
+  /** Only for one of several prices or panels of a lease: the key of its value, and its years such as `1-10` (IMP-23). */
+  readonly cell?: string;
+  readonly years?: string;
 }
 
 export interface TableRow<Name extends string = string> {

@@ -104,6 +104,8 @@ function linesOf(rows: readonly (readonly string[])[]): string[] {
       above.length === row.length &&
       !/\d|:./.test(above.join('\n')) &&
       !row.some((cell) => /:\D|\D:/.test(cell));
+    if (row.length === 2 && 'value' in readAmount(row[0]!) && /^\D*(余额|结余)$/.test(row[1]!))
+      return `${row[1]}:${row[0]}`;
     const hasOwnLabels = /^\D+$/.test(row[0]!) && /[账帐]号|[笔条]数|[金余]额|日期/.test(row[0]!);
     return row.map((cell, no) => (isBelowLabels && !hasOwnLabels ? `${above[no]}:${cell}` : cell)).join('\t');
   });
