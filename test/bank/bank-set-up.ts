@@ -108,7 +108,8 @@ export async function openBooks(office: Treasury, stations = 2) {
     ],
     decide: (decision: string, chosen: readonly { id: string }[], more = {}) =>
       change('/bank-lines/decisions', { decision, lineIds: chosen.map(({ id }) => id), ...more }),
-    addRule: (field: string, phrase: string) => change('/bank-rules', { field, phrase, reason: undefined }),
+    addRule: (field: string, phrase: string, more = {}) =>
+      change('/bank-rules', { field, phrase, reason: undefined, ...more }),
     signOff: async (more = {}) =>
       change('/reconciliation/sign-offs', {
         month: '2026-04',

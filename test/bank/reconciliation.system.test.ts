@@ -171,6 +171,18 @@ describe('bank: the reconciliation', () => {
     await expectOpen(['UNKNOWN -1.50']);
   });
 
+  it('REC-7 a rule for all accounts marks the lines of another account, until it is removed', async () => {
+    const other = await openBooks(office, 1);
+    await other.addRule('remark', '手续费', { allAccounts: true });
+    await books.statement([FEE]);
+    await expectOpen([]);
+    const [rule] = (await books.month()).rules;
+    expect(rule).to.include({ allAccounts: true });
+    await office.world.plane.ask('DELETE', `/bank-rules/${rule!.id}`);
+    await books.work();
+    await expectOpen(['UNKNOWN -1.50']);
+  });
+
   it('REC-4 equal rents without a reference find their own months', async () => {
     const { debits } = await sendPaid();
     const { all } = await books.send(['2026-02']);

@@ -1,10 +1,16 @@
 /** The imported statements of a month, and the account's rules for other business. */
 
-import { Card, Flex, Input, Radio } from 'antd';
+import { Card, Checkbox, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import type { RuleField } from '../../../src/domain/bank/bank-words.ts';
-import { addBankRule, type Reconciliation, removeBankRule, removeBankStatement } from '../api/client.ts';
+import {
+  addBankRule,
+  type BankLine,
+  type Reconciliation,
+  removeBankRule,
+  removeBankStatement,
+} from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -39,9 +45,9 @@ export function FilesAndRules({ one }: { one: Reconciliation }) {
         style={{ flex: '1 1 320px' }}
       >
         {one.rules.length === 0 ? <span className="soft">{words.ruleAbout}</span> : null}
-        {one.rules.map(({ id, field, phrase, createdBy }) => (
+        {one.rules.map(({ id, field, phrase, createdBy, allAccounts }) => (
           <Flex key={id} justify="space-between" style={{ paddingBlock: 3 }}>
-            {`${words.fields[field]} “${phrase}” · ${createdBy}`}
+            {`${words.fields[field]} “${phrase}” · ${createdBy}${allAccounts ? ` · ${words.allAccounts}` : ''}`}
             <ActionButton
               {...removal}
               title={phrase}
@@ -56,25 +62,33 @@ export function FilesAndRules({ one }: { one: Reconciliation }) {
   );
 }
 
-function AddRule({ accountId }: { accountId: string }) {
+/** @param line proposes the phrase */
+export function AddRule({ accountId, line }: { accountId: string; line?: BankLine }) {
   const { reconciliation: words } = useTexts();
   const [field, setField] = useState<RuleField>('remark');
   const [phrase, setPhrase] = useState('');
+  const [allAccounts, setAllAccounts] = useState(true);
+  const propose = (chosen: RuleField) => {
+    setField(chosen);
+    if (line !== undefined) setPhrase(line[chosen]?.slice(0, 120) ?? '');
+  };
   return (
     <ActionButton
       role="clerk"
-      label={words.addRule}
+      label={line === undefined ? words.addRule : words.alwaysOther}
       title={words.rules}
       reason="none"
       button={{ size: 'small' }}
       ready={phrase.trim() !== ''}
-      onOpen={() => setPhrase('')}
+      onOpen={() =>
+        line === undefined ? setPhrase('') : propose(line.counterparty ? 'counterparty' : 'remark')
+      }
       about={
         <Flex vertical gap={12}>
           {words.ruleAbout}
           <Radio.Group
             value={field}
-            onChange={({ target }) => setField(target.value)}
+            onChange={({ target }) => propose(target.value)}
             options={Object.entries(words.fields).map(([value, label]) => ({ value, label }))}
           />
           <Field label={words.phrase}>
@@ -87,9 +101,14 @@ function AddRule({ accountId }: { accountId: string }) {
               />
             )}
           </Field>
+          <Checkbox checked={allAccounts} onChange={({ target }) => setAllAccounts(target.checked)}>
+            {words.allAccounts}
+          </Checkbox>
         </Flex>
       }
-      run={() => addBankRule({ body: { accountId, field, phrase: phrase.trim() }, throwOnError: true })}
+      run={() =>
+        addBankRule({ body: { accountId, field, phrase: phrase.trim(), allAccounts }, throwOnError: true })
+      }
     />
   );
 }

@@ -20,6 +20,7 @@ import { Amount } from '../parts/amount.tsx';
 import { amountColumn, RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
+import { AddRule } from './files-and-rules.tsx';
 
 interface LinesProps<Query, Item> {
   readonly filters: Query;
@@ -109,11 +110,13 @@ export function BankLinesTable({ filters, onChoose }: LinesProps<ListBankLinesDa
   );
 }
 
-function NextStep({ one: { id, accountId, state, issue, paymentOrderId } }: { one: BankLine }) {
+function NextStep({ one }: { one: BankLine }) {
+  const { id, accountId, state, issue, paymentOrderId } = one;
   const { reconciliation: words } = useTexts();
   if (REPORTED_ISSUES.includes(issue))
     return <Link to={unmatchedResultsPath(paymentOrderId)}>{words.toReports}</Link>;
-  if (state === 'OPEN' && issue !== 'UNDONE') return null;
+  if (state === 'OPEN' && issue !== 'UNDONE')
+    return issue === 'UNKNOWN' ? <AddRule accountId={accountId} line={one} /> : null;
   const [label, about] = state === 'OPEN' ? [words.again, words.againAbout] : [words.undo, words.undoAbout];
   return (
     <ActionButton

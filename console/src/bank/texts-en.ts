@@ -77,6 +77,8 @@ export const reconciliation: typeof zh.reconciliation = {
   again: 'Match automatically',
   againAbout: 'Rooftally judges this line again.',
   rules: 'Rules for other business',
+  alwaysOther: 'Such lines are no rent',
+  allAccounts: 'For all accounts',
   addRule: 'Add a rule',
   ruleAbout:
     'Lines with this phrase are other business, also in later files. Lines with a payment reference or a payee’s account never are.',

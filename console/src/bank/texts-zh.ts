@@ -76,6 +76,8 @@ export const reconciliation = {
   again: '重新自动勾对',
   againAbout: '系统将重新判断这一行。',
   rules: '其他业务规则',
+  alwaysOther: '这类流水不是租金',
+  allAccounts: '适用于所有账户',
   addRule: '新增规则',
   ruleAbout: '含有关键词的流水将标为其他业务，以后导入的也一样。带付款参考号或收款人账号的流水除外。',
   phrase: '关键词',

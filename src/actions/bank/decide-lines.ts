@@ -15,6 +15,7 @@ import { moneyText, sumOf } from '../../domain/money.ts';
 import { type Operation, recordOperation } from '../../store/audit/operation-audit.ts';
 import {
   type Account,
+  ALL_ACCOUNTS,
   deleteRule,
   insertRule,
   listAccounts,
@@ -139,12 +140,16 @@ async function readMatch(
 export function addRule(
   store: Store,
   account: Account,
-  rule: Omit<Rule, 'id'>,
+  { allAccounts, ...rule }: Omit<Rule, 'id'> & { readonly allAccounts?: boolean },
   author: Author,
 ): Promise<void> {
   return changeAccount(store, account, 'BANK_RULE_ADD', author, async (tx) => {
-    await insertRule(tx, { ...rule, accountId: account.id, createdBy: author.actor });
-    return { phrase: rule.phrase };
+    await insertRule(tx, {
+      ...rule,
+      accountId: allAccounts ? ALL_ACCOUNTS : account.id,
+      createdBy: author.actor,
+    });
+    return { phrase: rule.phrase, ...(allAccounts && { allAccounts }) };
   });
 }
 
@@ -152,9 +157,11 @@ export function addRule(
 export async function removeRule(store: Store, id: string, author: Author): Promise<void> {
   const getRule = async (db: Db) =>
     (await listRules(db)).find((one) => one.id === id) ?? Promise.reject(noSuchRule());
+  const { accountId } = await getRule(store);
+  const allAccounts = accountId === ALL_ACCOUNTS;
   await changeAccount(
     store,
-    await getAccount(store, (await getRule(store)).accountId),
+    allAccounts ? (await listAccounts(store))[0]! : await getAccount(store, accountId),
     'BANK_RULE_REMOVE',
     author,
     async (tx) => {
@@ -162,7 +169,7 @@ export async function removeRule(store: Store, id: string, author: Author): Prom
       await deleteRule(tx, id);
       for (const lines of inSteps(await listLinesBy(tx, 'ruleId', [id]), STEP_SIZE))
         await changeLines(tx, lines, () => UNJUDGED);
-      return { phrase };
+      return { phrase, ...(allAccounts && { allAccounts }) };
     },
   );
 }

@@ -98,7 +98,7 @@ export async function readBooks(
     payments,
     sums,
     awaited: searched.filter(({ isAwaited }) => isAwaited),
-    rules: (await listRules(db)).filter(({ accountId }) => accountId === account.id),
+    rules: await listRules(db, account.id),
   };
 }
 

@@ -172,6 +172,7 @@ const add = command('POST /bank-rules', {
     accountId: id,
     field: z.enum(codesOf(RULE_FIELD_WORDS)),
     phrase: visibleText(120).overwrite(maskLongNumbers),
+    allAccounts: z.boolean().default(false).meta({ description: 'The rule holds for every paying account.' }),
   }),
   answer: bankChange,
   run: async ({ store }, { accountId, ...rule }, call) =>

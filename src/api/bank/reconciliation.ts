@@ -19,7 +19,7 @@ import {
 import { MONTH_PATTERN } from '../../domain/month.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import type { Answer } from '../../http/route-parts.ts';
-import { listAccounts, listRules } from '../../store/bank/accounts.ts';
+import { ALL_ACCOUNTS, listAccounts, listRules } from '../../store/bank/accounts.ts';
 import { type JournalFilter, listJournal } from '../../store/bank/journal.ts';
 import type { LineFilter } from '../../store/bank/lines.ts';
 import { readToday } from '../../store/clock.ts';
@@ -110,6 +110,7 @@ const summary = namedSchema(
       z.strictObject({
         id,
         accountId: id,
+        allAccounts: z.boolean(),
         field: z.enum(codesOf(RULE_FIELD_WORDS)),
         phrase: text,
         createdBy: text,
@@ -268,7 +269,11 @@ const showSheet = list('GET /reconciliation', {
       account === undefined
         ? []
         : [openLineRows, openJournalRows].map((rowsOf) => (own: PageQuery) => rowsOf(store, scope, own));
-    const rules = (await listRules(store)).filter(({ accountId }) => accountId === scope.accountId);
+    const rules = (await listRules(store, scope.accountId)).map((one) => ({
+      ...one,
+      accountId: scope.accountId,
+      allAccounts: one.accountId === ALL_ACCOUNTS,
+    }));
     return { ...(await inTurn([figures, ...openItems], page)), summary: read && { ...read, rules } };
   },
 });

@@ -130,6 +130,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   phrase: field('phrase', '关键词'),
   batchNo: field('batch', '批次'),
   billYearMonth: field('month', '账期'),
+  allAccounts: field('for all accounts', '适用于所有账户'),
   billFromMonth: field('first month to bill', '起始账期'),
   bills: field('selected bills', '所选账单'),
   caps: field('slots', '并发数'),

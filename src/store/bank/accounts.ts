@@ -57,8 +57,14 @@ export async function listAccounts(db: Db & Pick<Store, 'secretKeys'>): Promise<
 
 const RULE = pick(rule, 'id', 'accountId', 'field', 'phrase', 'createdBy');
 
-export function listRules(db: Db): Promise<RowOf<typeof RULE>[]> {
-  return db.many(sql`SELECT ${RULE} FROM ${rule} ORDER BY ${rule.id}`);
+/** As the account of a rule. */
+export const ALL_ACCOUNTS = '0';
+
+/** @param accountId only the rules that hold for it */
+export function listRules(db: Db, accountId?: string): Promise<RowOf<typeof RULE>[]> {
+  const only =
+    accountId === undefined ? sql`` : sql`WHERE ${rule.accountId} IN (${[accountId, ALL_ACCOUNTS]})`;
+  return db.many(sql`SELECT ${RULE} FROM ${rule} ${only} ORDER BY ${rule.id}`);
 }
 
 export function insertRule(db: Db, values: Omit<RowOf<typeof RULE>, 'id'>): Promise<string> {
