@@ -1,7 +1,5 @@
 import { expect } from 'chai';
-import { readPlanRow } from '../../src/actions/stations/rent-plan-cells.ts';
-import { addMonths, daysOf, startOfDay } from '../../src/domain/month.ts';
-import { rowText } from '../../src/domain/rent-plans/rent-plan.ts';
+import { addMonths, daysOf } from '../../src/domain/month.ts';
 import { readCurrentMonth } from '../../src/store/clock.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
@@ -9,47 +7,6 @@ import { assertNoFindings } from '../support/checks/verify.ts';
 import { cardNo, TEST_KEYS } from '../support/rows/payees.ts';
 import { openPayments, type Payments, verify } from '../support/worlds/payments.ts';
 import { openOffice } from './office.ts';
-
-describe('imports: a row of a rent plan', () => {
-  const EMPTY = {
-    lastDay: null,
-    term: '20',
-    yearlyRent: null,
-    panels: null,
-    panelPrice: null,
-    monthlyRent: null,
-  };
-  const [YEARLY, PANELS] = [{ yearlyRent: '2170.00' }, { panels: '62', panelPrice: '35.00' }];
-  const TWENTY = '2019-03-15 – 2039-03-14: ';
-  const cases: [object, string | null, string][] = [
-    [YEARLY, null, `${TWENTY}2170.00`],
-    [{ ...YEARLY, term: '２４０个月' }, null, `${TWENTY}2170.00`],
-    [
-      { ...YEARLY, firstDay: startOfDay('2020-02-29'), term: '1年' },
-      null,
-      '2020-02-29 – 2021-02-28: 2170.00',
-    ],
-    [{ ...YEARLY, lastDay: startOfDay('2030-12-31') }, null, '2019-03-15 – 2030-12-31: 2170.00'],
-    [{ ...YEARLY, term: '240' }, null, 'FIELDS_MISSING'],
-    [{ ...YEARLY, term: '20+5年' }, null, 'FIELDS_MISSING'],
-    [{ ...YEARLY, term: null }, null, 'FIELDS_MISSING'],
-    [PANELS, null, 'PRICE_UNIT'],
-    [PANELS, 'month', `${TWENTY}62 × 420.00`],
-    [PANELS, 'other', 'FIELDS_MISSING'],
-    [{ ...PANELS, ...YEARLY, monthlyRent: '180.83' }, 'year', `${TWENTY}62 × 35.00`],
-    [{ ...PANELS, ...YEARLY }, 'month', 'INVALID_FIELD'],
-    [{ ...PANELS, ...YEARLY }, 'other', `${TWENTY}2170.00`],
-    [{ ...PANELS, panels: '6.2' }, 'year', 'INVALID_FIELD'],
-    [{ monthlyRent: '180.00' }, null, `${TWENTY}12 × 180.00`],
-    [{ monthlyRent: '-1.00' }, null, 'INVALID_FIELD'],
-  ];
-  it('IMP-17 each row has one meaning, or is refused', () => {
-    for (const [cells, unit, expected] of cases) {
-      const read = readPlanRow({ ...EMPTY, firstDay: startOfDay('2019-03-15'), ...cells }, unit);
-      expect('code' in read ? read.code : rowText(read), JSON.stringify([cells, unit])).to.equal(expected);
-    }
-  });
-});
 
 describe('imports: rent plans', () => {
   const PLANS = '电站编号,起租日期,到期日期,年租金';
@@ -168,12 +125,16 @@ describe('imports: rent plans', () => {
     expect(step!.message).to.contain('price step').and.not.contain('Keep only one');
   });
 
-  it('IMP-14 PYE-4 a ledger with cards is told its missing column, and may be uploaded for its payees', async () => {
+  it('IMP-14 PYE-4 a ledger with cards asks who holds them, and may also be uploaded for its payees', async () => {
     const office = await openOffice(world);
     world.store.secretKeys = TEST_KEYS;
     const file = [`${LEDGER},银行卡号,开户行`, `W#1,户主1,#公司,2024-03-15,5,62,35,${cardNo(1)},农业银行`];
-    const { warnings } = await office.check('stations', ...file);
-    expect(warnings[0]).to.contain('lacks “Holder”.').and.contain('upload it as “Payees”');
+    const { id, questions } = await office.check('stations', ...file);
+    expect(questions.at(-1)).to.include({ code: 'OWNERS_HOLD_CARDS', answer: null });
+    const holderOf = async () => (await office.imports.rowsOf(id))[0]!.changes?.holder;
+    expect(await holderOf()).to.equal(undefined);
+    await office.imports.checkAgain(id, { answers: { OWNERS_HOLD_CARDS: 'take' } });
+    expect(await holderOf()).to.deep.equal([null, '户主1']);
     const asPayees = await office.check('payees', ...file);
     const columns = [{ heading: '户主姓名', name: 'holder' }];
     const assigned = await office.imports.checkAgain(asPayees.id, { columns });

@@ -1,10 +1,11 @@
 /** The columns of the file, with their first values and as what each is read. A change checks the file again. */
-import { Card, Flex, Select, Table } from 'antd';
+import { Card, Flex, Input, Select, Table } from 'antd';
+import { isPriceName } from '../../../src/domain/rent-plans/lease-columns.ts';
 import type { Import, ImportKind } from '../api/client.ts';
 import { useTexts } from '../texts/language.ts';
 
 type FileColumn = Import['columns'][number];
-type Assignment = Pick<FileColumn, 'heading' | 'name'>;
+type Assignment = Pick<FileColumn, 'heading' | 'name' | 'years'>;
 
 /** The value of the choice "do not read". No column has this name. */
 const UNREAD = '';
@@ -42,6 +43,29 @@ export function Headings({ one, kind, isEditable, isBusy, assign }: HeadingsProp
     ) : (
       (kind.columns.find((column) => column.name === name)?.heading ?? words.unread)
     );
+  const yearsOf = ({ heading, name, years = '' }: FileColumn) => {
+    const send = ({ currentTarget: input }: { currentTarget: HTMLInputElement }) => {
+      const typed = input.value
+        .normalize('NFKC')
+        .replace(/[~至到—–]/, '-')
+        .replace(/[第年\s]/g, '');
+      if (typed !== years)
+        assign([{ heading, name, years: typed.replace(/^(\d*)$/, (one) => (one ? `${one}-${one}` : '1-')) }]);
+    };
+    if (!isEditable || !isPriceName(name)) return years;
+    return (
+      <Input
+        key={`${one.checkNo} ${years}`}
+        size="small"
+        aria-label={words.yearsOf(heading)}
+        placeholder={words.allYears}
+        defaultValue={years}
+        disabled={isBusy}
+        onBlur={send}
+        onPressEnter={({ currentTarget }) => currentTarget.blur()}
+      />
+    );
+  };
   return (
     <Card size="small">
       <Flex vertical gap={8}>
@@ -59,6 +83,15 @@ export function Headings({ one, kind, isEditable, isBusy, assign }: HeadingsProp
             columns={[
               { title: words.headingInFile, width: 220, dataIndex: 'heading' },
               { title: words.readAs, width: 260, render: (_, column) => readAs(column) },
+              ...(one.billFromMonth === null
+                ? []
+                : [
+                    {
+                      title: words.years,
+                      width: 170,
+                      render: (_: unknown, column: FileColumn) => yearsOf(column),
+                    },
+                  ]),
               {
                 title: words.samples,
                 render: (_, { samples }) => (samples.length === 0 ? words.emptyColumn : samples.join(' ｜ ')),

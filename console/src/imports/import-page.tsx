@@ -1,7 +1,6 @@
 /** One import: what was read, what will happen or has happened to each row, and the button that confirms it. */
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Card } from 'antd';
 import { useEffect, useState } from 'react';
 import { useParams } from 'react-router';
 import { type Import, type ImportKind, showImportOptions } from '../api/client.ts';
@@ -12,7 +11,6 @@ import { useMayDo } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { ImportedPayees } from '../payees/imported-payees.tsx';
-import { MonthInput } from '../stations/month-fields.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
@@ -20,9 +18,10 @@ import { settleImport } from './drop/dropped-files.ts';
 import { Headings } from './headings.tsx';
 import { WaitingFiles } from './import-button.tsx';
 import { OutlookLines } from './outlook.tsx';
-import { refreshOf } from './preview.ts';
+import { onlyAsks, refreshOf } from './preview.ts';
 import { Questions } from './questions.tsx';
 import { Rows } from './rows.tsx';
+import { SampleRoofs } from './sample-roofs.tsx';
 import { Statements } from './statements.tsx';
 import { FileButtons, FileNotice } from './stored-file.tsx';
 import { Summary } from './summary.tsx';
@@ -98,17 +97,20 @@ function useForgetOtherPages(hasStarted: boolean): void {
 }
 
 function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
-  const { imports: words, stationPlan } = useTexts();
+  const { imports: words } = useTexts();
   const check = useCheckAgain(one.id);
   const [isEdited, setEdited] = useState(false);
   const hasRole = useMayDo(kind.role, words.kinds[kind.name].action);
   const isOpen = one.startedBy === null && one.fileBytes !== null;
   const mayCheck = hasRole && isOpen && one.state !== 'CHECKING' && !check.isPending;
-  const hasRows = one.state !== 'CHECKING' && Object.values(one.rows).some((count) => count > 0);
+  const hasRows =
+    one.state !== 'CHECKING' && !onlyAsks(one) && Object.values(one.rows).some((count) => count > 0);
+  // The figures of a ledger follow from its answers, so they stand below them.
+  const isLedger = one.billFromMonth !== null;
   return (
     <>
       <FirstWarnings one={one} />
-      <OutlookLines one={one} />
+      {isLedger ? null : <OutlookLines one={one} />}
       <UndoneNotice one={one} />
       <FileNotice one={one} />
       <PauseNotice
@@ -127,18 +129,9 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
           onEdit={setEdited}
         />
       ) : null}
-      {one.billFromMonth !== null && hasRole && isOpen ? (
-        <Card size="small">
-          <MonthInput
-            label={stationPlan.firstMonth}
-            allowClear={false}
-            value={one.billFromMonth}
-            onChange={(month) => check.mutate({ billFromMonth: month! })}
-          />
-          <span className="soft">{stationPlan.firstMonthAbout}</span>
-        </Card>
-      ) : null}
       <Warnings one={one} />
+      {isLedger ? <OutlookLines one={one} /> : null}
+      <SampleRoofs one={one} />
       <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending || isEdited} />
       <StoredTwice one={one} check={check} />
       <ImportedPayees one={one} />

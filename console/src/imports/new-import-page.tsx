@@ -132,7 +132,7 @@ function FileDrop({ kind, limits, onList }: FileDropProps) {
       if (file.size > limits.bytesMax) throw new Error(tooLarge);
       const { partner, order, account } = readSubject();
       const subject = needs === 'order' ? { order } : needs === 'account' ? { account } : { partner };
-      const query = { kind: name, fileName: file.name, ...subject };
+      const query = { kind: name, fileName: file.name, answers: 'likely', ...subject } as const;
       return (await uploadImport({ query, body: file, throwOnError: true })).data;
     },
   });

@@ -41,12 +41,23 @@ export const hasWork = (one: Import) =>
   one.fileRemovedBy === null &&
   rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0;
 
+/** Every row is refused only because a question is open, so the refusals would say nothing more. */
+export const onlyAsks = (one: Import) =>
+  one.state === 'CHECKED' &&
+  !hasWork(one) &&
+  one.rows.REFUSED > 0 &&
+  (one.unknownPartners.length > 0 ||
+    one.refusals.every(({ code }) =>
+      one.questions.some((asked) => asked.answer === null && asked.code === code),
+    ));
+
 /** A person's statement answers these. */
 const ASKING = ['BATCH_NOT_NAMED', 'ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD'];
 
 /** Among many files, an open question is easily missed. So such a file waits. */
 export const isReady = (one: Import) =>
   hasWork(one) &&
+  one.declinedBy === null &&
   one.questions.every(({ answer }) => answer !== null) &&
   !one.refusals.some(({ code }) => ASKING.includes(code));
 

@@ -1,8 +1,10 @@
-/** The doubts that a file cannot settle. An answer has the file checked again (IMP-7). */
-import { Alert, Flex, Radio } from 'antd';
+/** One list of all that a file cannot settle, with the likely answers preset. An answer has it checked again (IMP-7). */
+import { Card, Radio } from 'antd';
 import type { Import } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { UnknownPartners } from '../partners/unknown-partners.tsx';
+import { StateTag } from '../parts/state-tag.tsx';
+import { MonthInput } from '../stations/month-fields.tsx';
 import { useTexts } from '../texts/language.ts';
 import type { CheckAgain } from './use-check-again.ts';
 
@@ -16,27 +18,56 @@ export function Questions({ one, mayCheck, check }: QuestionsProps) {
   const { imports: words } = useTexts();
   const formats = useFormats();
   const sent = check.isPending ? check.variables?.answers : undefined;
+  const isOpen = one.startedBy === null;
+  const asksPartners = isOpen && one.unknownPartners.length > 0;
+  const asksMonth = isOpen && one.billFromMonth !== null;
+  if (one.questions.length === 0 && !asksPartners && !asksMonth) return null;
   const asked = one.questions.map(({ code, text, rows, options, answer }) => (
-    <Alert
-      key={code}
-      type={answer === null ? 'warning' : 'info'}
-      showIcon
-      title={text}
-      description={
-        <Flex vertical gap={8}>
-          {rows === null ? null : <span>{words.answerCovers(formats.count(rows))}</span>}
-          <Radio.Group
-            vertical
-            name={`${one.id} ${code}`}
-            aria-label={text}
-            options={options}
-            value={sent?.[code] ?? answer}
-            disabled={!mayCheck}
-            onChange={({ target }) => check.mutate({ answers: { [code]: target.value } })}
-          />
-        </Flex>
-      }
-    />
+    <li key={code} className="question">
+      <span>
+        <strong>{text}</strong>{' '}
+        {rows === null ? null : <span className="soft">{words.answerCovers(formats.count(rows))}</span>}{' '}
+        {answer === null && isOpen ? <StateTag tone="warn">{words.toAnswer}</StateTag> : null}
+      </span>
+      <Radio.Group
+        name={`${one.id} ${code}`}
+        aria-label={text}
+        options={options}
+        value={sent?.[code] ?? answer}
+        disabled={!mayCheck}
+        onChange={({ target }) => check.mutate({ answers: { [code]: target.value } })}
+      />
+    </li>
   ));
-  return [<UnknownPartners key="partners" one={one} check={check} />, ...asked];
+  if (asksMonth) {
+    // The question about a period that the month cuts follows the month.
+    const at = one.questions.findIndex(({ code }) => code === 'PERIOD_IS_CUT');
+    asked.splice(
+      at === -1 ? asked.length : at,
+      0,
+      <li key="month" className="question">
+        <strong>{words.booksBegin}</strong>
+        <span className="soft">{words.booksBeginAbout}</span>
+        <MonthInput
+          label={words.firstMonth}
+          allowClear={false}
+          disabled={!mayCheck}
+          value={one.billFromMonth}
+          onChange={(month) => check.mutate({ billFromMonth: month! })}
+        />
+      </li>,
+    );
+  }
+  return (
+    <Card size="small" role="region" aria-label={words.questions}>
+      <h2 className="subtitle">{words.questions}</h2>
+      {isOpen && one.questions.some(({ isPreset }) => isPreset) ? (
+        <span className="soft">{words.presetAbout}</span>
+      ) : null}
+      <ul className="questions">
+        {asksPartners ? <UnknownPartners one={one} mayCheck={mayCheck} check={check} /> : null}
+        {asked}
+      </ul>
+    </Card>
+  );
 }

@@ -87,6 +87,8 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
             render: (_, row) =>
               isAtBank(row) || isNotReached(row) ? (
                 <StateTag tone="neutral">{isAtBank(row) ? words.atBank : words.notReached}</StateTag>
+              ) : row.code?.startsWith('EQUAL_') ? (
+                <StateTag tone="neutral">{outcomes.UNCHANGED!}</StateTag>
               ) : (
                 <StateTag tone={TONES[row.outcome]}>{outcomes[row.outcome]!}</StateTag>
               ),

@@ -1,10 +1,11 @@
 /** The state of an import in a sentence, its totals, and what a person can do next. */
 
 import { DownloadOutlined } from '@ant-design/icons';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Progress, Spin } from 'antd';
 import { checkTaskOf, isBrokenOff, runTaskOf } from '../../../src/domain/imports/import-state.ts';
 import { HOLD_CARDS } from '../../../src/domain/payments/results/blamed-account.ts';
-import { type Import, type ImportKind, startImport } from '../api/client.ts';
+import { declineImport, type Import, type ImportKind, startImport } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
 import {
@@ -17,10 +18,12 @@ import {
 } from '../links.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { Refusal } from '../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { countRows } from './count-rows.ts';
 import { downloadPath } from './download-path.ts';
-import { hasWork, needsReason, repeatsOf, rowsToWrite } from './preview.ts';
+import { removeFiles } from './drop/dropped-files.ts';
+import { hasWork, needsReason, onlyAsks, repeatsOf, rowsToWrite } from './preview.ts';
 import { ResumeButton, StopButton, UndoButton } from './undo/buttons.tsx';
 import { UndoSummary } from './undo/summary.tsx';
 
@@ -48,7 +51,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
   if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} hasRole={hasRole} />;
   if (one.undoesImportId !== null && (state === 'CHECKED' || state === 'DONE'))
     return <UndoSummary one={one} kind={kind} />;
-  const isPreview = state === 'CHECKED';
+  const isPreview = state === 'CHECKED' && !onlyAsks(one);
   const resultPath = state === 'DONE' ? resultPathOf(one) : null;
   return (
     <Card size="small">
@@ -68,7 +71,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
           {isBrokenOff(one) ? (
             <LinkButton to={withQuery('/tasks', { code: taskOf(one).taskCode })}>{words.seeTasks}</LinkButton>
           ) : null}
-          {rows.REFUSED === 0 || one.fileBytes === null ? null : (
+          {rows.REFUSED === 0 || one.fileBytes === null || onlyAsks(one) ? null : (
             <Button
               icon={<DownloadOutlined aria-hidden />}
               href={downloadPath(`imports/${one.id}/refused-rows`, language)}
@@ -82,6 +85,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
             </LinkButton>
           ) : null}
           {hasRole ? <UndoButton one={one} /> : null}
+          {hasRole && hasWork(one) && one.declinedBy === null ? <Decline one={one} /> : null}
         </Flex>
         {one.startTime === null ? null : (
           <span className="soft">
@@ -96,7 +100,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
 /** For a list of files. A verdict without anything to notice is left out. */
 export function ShortSummary({ one }: { one: Import }) {
   if (one.state === 'CHECKING' || one.state === 'RUNNING') return <Working one={one} hasRole={false} />;
-  const hasTotals = one.state === 'CHECKED' || one.state === 'DONE';
+  const hasTotals = (one.state === 'CHECKED' && !onlyAsks(one)) || one.state === 'DONE';
   return (
     <>
       {hasTotals && one.rows.REFUSED === 0 && rowsToWrite(one) > 0 ? null : <Verdict one={one} />}
@@ -175,6 +179,8 @@ function Verdict({ one }: { one: Import }) {
       />
     );
   }
+  if (onlyAsks(one)) return <Alert type="info" showIcon title={words.answerFirst} />;
+  if (one.declinedBy !== null) return <Alert type="info" showIcon title={words.declined(one.declinedBy)} />;
   const isEmpty = rowsToWrite(one) === 0;
   const leftOut = rowsLeftOut(one);
   if (isEmpty && one.keptRows + repeatsOf(one) > 0 && leftOut === 0) return null;
@@ -224,7 +230,9 @@ function Repeats({ one }: { one: Import }) {
 function Totals({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const { atBank, notReached, ...rows } = countRows(one);
+  const { atBank, notReached, ...counted } = countRows(one);
+  const equal = one.equalRows.all;
+  const rows = { ...counted, CHANGED: counted.CHANGED - equal, UNCHANGED: counted.UNCHANGED + equal };
   const refusedAmount = atBank + notReached === 0 ? words.refusedAmount : words.unbookedAmount;
   const figures = [
     ...Object.entries(rows).map(([outcome, count]) => [
@@ -252,12 +260,15 @@ function Totals({ one }: { one: Import }) {
 function ConfirmNotes({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
+  const { all, losingVerdict } = one.equalRows;
   return (
     <>
       {hasProposals(one) ? (
         <span>{words.proposalsArePaid(one.proposedAmount && formats.money(one.proposedAmount))}</span>
       ) : null}
-      {one.kind === 'bills' && one.rows.CHANGED > 0 ? <span>{words.billsReplaced}</span> : null}
+      {one.kind === 'bills' && one.rows.CHANGED > all ? <span>{words.billsReplaced}</span> : null}
+      {all > losingVerdict ? <span>{words.equalRows(formats.count(all - losingVerdict))}</span> : null}
+      {losingVerdict > 0 ? <span>{words.equalRowsLose(formats.count(losingVerdict))}</span> : null}
     </>
   );
 }
@@ -276,6 +287,24 @@ function Confirm({ one, kind, disabled }: { one: Import; kind: ImportKind; disab
         startImport({ path: { id }, body: { checkNo, ...optionalReason(reason) }, throwOnError: true })
       }
     />
+  );
+}
+
+function Decline({ one: { id } }: { one: Import }) {
+  const { drop: words } = useTexts();
+  const queries = useQueryClient();
+  const decline = useMutation({
+    mutationFn: () => declineImport({ path: { id }, body: {}, throwOnError: true }),
+    onSuccess: () => removeFiles(({ importId }) => importId === id),
+    onSettled: () => queries.invalidateQueries(),
+  });
+  return (
+    <>
+      <Button loading={decline.isPending} onClick={() => decline.mutate()}>
+        {words.leaveOut}
+      </Button>
+      <Refusal error={decline.error} />
+    </>
   );
 }
 

@@ -171,6 +171,30 @@ export const imports: typeof zh.imports = {
     'If it changes what is payable, as a deduction does, say below what it means before you confirm.',
   sameFile: 'This file was imported before.',
   seeSameFile: 'Show that import',
+  questions: 'Questions',
+  presetAbout: 'The usual answers are chosen. Change those that are wrong.',
+  toAnswer: 'Not answered',
+  answerFirst: 'Answer the questions above to see what will be imported. Nothing has been saved.',
+  booksBegin: 'From which month is the rent paid through Rooftally?',
+  booksBeginAbout:
+    'Choose the first month that is still unpaid. Earlier rent counts as settled, and gets no bill. A stored plan can begin earlier, but not later.',
+  firstMonth: 'First month to bill',
+  declined: (by) =>
+    `${by} has decided not to import this file, so it has left the inbox. It can still be confirmed.`,
+  equalRows: (rows) => `Rows with the figures of the stored bill, whose verdict stays: ${rows}.`,
+  equalRowsLose: (rows) =>
+    `Rows with the figures of the stored bill, which would only lose their verdict: ${rows}. To keep it, upload only the corrected rows, or ask an admin to change the partner’s terms for verdicts.`,
+  years: 'Years of the lease',
+  yearsOf: (heading) => `Years of the lease for “${heading}”`,
+  allYears: 'All, or such as 1-10',
+  sample: {
+    title: 'The first roofs, as they will be stored',
+    roof: 'Station and household',
+    company: 'Company and partner',
+    card: 'Payee',
+    plan: 'Rent per year (panels × price)',
+    rent: 'First month’s rent',
+  },
   answerCovers: (rows) => `The answer applies to ${counted(rows, 'row')}.`,
   allPaidAbout:
     'The file does not say whether each payment succeeded. If some failed, add a column “Payment result” and upload it again.',
@@ -208,6 +232,7 @@ export const imports: typeof zh.imports = {
   details: 'Explanation',
   fields: {
     rentPlan: 'Rent plan',
+    firstRent: 'First month’s rent',
     billedMonths: 'Months whose rent changes',
     paidMonths: 'Paid months among them',
     partnerQueryStatus: 'Verification',
@@ -247,7 +272,6 @@ export const drop: typeof zh.drop = {
     'The second check had another result, so this file is not imported yet. Look at it, and confirm again.',
   heldBack: 'An earlier file has stopped, so this one is not imported yet.',
   later: 'This file is checked again after the earlier ones. Its refused rows may then be fine.',
-  plansFrom: (month) => `The rent plans write our bills from ${month} on.`,
   details: 'Open this file for details',
   change: 'Change content or partner',
   leaveOut: 'Leave out',

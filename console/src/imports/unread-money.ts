@@ -8,13 +8,23 @@ const NAMED_AS_MONEY = /[金额费款租扣税元]|amount|rent|fee|deduct/i;
 const NAMED_AS_OTHER = /(号|码|日期|时间|月份)$/;
 
 /** @returns the headings */
-export function unreadMoneyOf({ columns }: Pick<Import, 'columns'>): string[] {
+export function unreadMoneyOf({
+  columns,
+  questions,
+}: Pick<Import, 'columns'> & Partial<Pick<Import, 'questions'>>): string[] {
+  const asked = questions?.find(({ code }) => code === 'UNREAD_TERMS')?.text ?? '';
   return columns
     .filter(({ name, heading, samples }) => {
       const numbers = samples
         .map((sample) => sample.replace(/\s/g, ''))
         .filter((sample) => NUMBER.test(sample));
-      if (name !== null || numbers.length === 0 || NAMED_AS_OTHER.test(heading)) return false;
+      if (
+        name !== null ||
+        asked.includes(`“${heading}”`) ||
+        numbers.length === 0 ||
+        NAMED_AS_OTHER.test(heading)
+      )
+        return false;
       return NAMED_AS_MONEY.test(heading) || numbers.some((sample) => WRITTEN_AS_MONEY.test(sample));
     })
     .map(({ heading }) => heading);

@@ -9,8 +9,17 @@ import { unreadMoneyOf } from './unread-money.ts';
 
 /** The import would do something else than the file suggests (AMT-9, PYE-4). */
 export function FirstWarnings({ one }: { one: Import }) {
+  const { none } = useTexts().partners.unknown;
   if (one.state !== 'CHECKED' && one.state !== 'REFUSED') return null;
-  return one.warnings.map((warning) => <Alert key={warning} type="warning" showIcon title={warning} />);
+  const namesNoPartner =
+    one.kind === 'stations' &&
+    one.undoesImportId === null &&
+    one.partnerOrgId === null &&
+    one.rows.CREATED + one.rows.REFUSED > 0 &&
+    !one.columns.some(({ name }) => name === 'partnerName');
+  return [...one.warnings, ...(namesNoPartner ? [none] : [])].map((warning) => (
+    <Alert key={warning} type="warning" showIcon title={warning} />
+  ));
 }
 
 export function Warnings({ one }: { one: Import }) {

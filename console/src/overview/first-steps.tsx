@@ -117,6 +117,9 @@ function NextStep({ code, known }: { code: GuideStep; known: FirstSteps }) {
       ) : (
         <strong>{people.needsRole(words.thisStep, people.roleNames[role])}</strong>
       )}
+      {code === 'PARTNER' && known.partnerOrgId === null ? (
+        <Link to={SET_UP.STATIONS.path}>{words.partnersOfLedger}</Link>
+      ) : null}
       {code === 'PAYING_ACCOUNTS' ? <Link to="/project-companies">{words.accountsByHand}</Link> : null}
       {code === 'OWN_BILLS' ? <Link to={newImportPath('own-bills')}>{words.ownBillsInstead}</Link> : null}
       {code === 'MONTH' && !hasOrder ? (

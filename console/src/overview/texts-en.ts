@@ -326,6 +326,7 @@ export const firstSteps: typeof zh.firstSteps = {
     'Were some months paid before you used Rooftally? Import these payments before you submit an order, so that nothing is paid twice.',
   ownBillsInstead: 'We calculate the rent elsewhere: import our own bills',
   earlier: 'Import earlier payments (optional)',
+  partnersOfLedger: 'Our ledger has a column for the partner: import it now',
   accountsByHand: 'No table: enter them company by company',
   otherClerk: 'Ask the other clerk to sign in and approve them here. You cannot approve your own entries.',
   fold: 'Hide',

@@ -330,6 +330,7 @@ export const firstSteps = {
   ownBillsInstead: '租金已在别处算好：导入我方账单',
   earlierAbout: '有些账期在使用 Rooftally 之前已经付过？请在提交付款单之前导入，以免重复付款。',
   earlier: '导入历史付款（可选）',
+  partnersOfLedger: '台账里有“合作方”一列：直接导入台账',
   accountsByHand: '没有表格：逐个公司录入',
   otherClerk: '请另一位财务登录，在这里批准。您录入的账户不能由您本人批准。',
   fold: '收起',

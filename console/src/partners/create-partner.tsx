@@ -16,7 +16,12 @@ import { BasisField, CycleField } from './payment-term-fields.tsx';
 import { areValid, VerdictFields } from './verdict-fields.tsx';
 
 /** With these terms, a partner's bills lead to a bank file. The API's own defaults pay nothing. */
-export const USUAL_TERMS = { paymentFlow: 'ENABLED', paysToPayees: true, roundingAllowance: '1.00' } as const;
+export const USUAL_TERMS = {
+  paymentFlow: 'ENABLED',
+  paysToPayees: true,
+  roundingAllowance: '1.00',
+  keepsVerdicts: true,
+} as const;
 
 /** `flow` says who pays the households (NONE: not decided). `versioned`: each pushed bill has a `dataVersion`. */
 const EMPTY_FORM = {
@@ -29,7 +34,7 @@ const EMPTY_FORM = {
   roundingAllowance: USUAL_TERMS.roundingAllowance as string,
   paysToPayees: USUAL_TERMS.paysToPayees as boolean,
   versioned: false,
-  keepsVerdicts: false,
+  keepsVerdicts: USUAL_TERMS.keepsVerdicts as boolean,
   autoVerifyUpTo: null as string | null,
 };
 

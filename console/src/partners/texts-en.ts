@@ -25,13 +25,15 @@ export const partners: typeof zh.partners = {
     'Only the name is needed, as your file of stations has it. By default we pay the rent of its bills, to the households’ accounts.',
   moreTerms: 'Code and other terms',
   unknown: {
-    title: (names) => `The file names partners that do not exist yet: ${names}`,
+    title: 'The file names partners that do not exist yet. How are their households paid?',
     about:
-      'Create them, and the file is checked again with their rows. If a name is another spelling of an existing partner, correct the file.',
+      'Create them, and their stations can be imported. If a name is another spelling of an existing partner, untick it and correct the file.',
     none: 'Neither the file nor the upload names a partner, so these stations can get no bills yet. To change that, upload the file again and choose the partner.',
     create: 'Create these partners',
-    terms:
-      'We will pay the rent of their bills, to the households’ accounts. You can change the terms on each partner’s page.',
+    basis: 'Does its file say how much to pay this time?',
+    bases: { RENT: 'No: pay the rent', PROPOSAL: 'Yes: pay what it proposes' },
+    cycle: 'How often is the rent paid?',
+    monthly: 'Each month',
   },
   id: 'Partner id',
   idHint: 'Optional: the number of the organisation in your master data. Otherwise one is generated.',

@@ -1,56 +1,86 @@
-/** In the preview of a file of stations: the partners that it names and that do not exist (STN-7). */
-import { Alert, Checkbox, Flex } from 'antd';
+/** Among the questions of a file of stations: the partners that do not exist yet, and their terms (STN-7). */
+import { Checkbox, Radio } from 'antd';
 import { useState } from 'react';
+import { PAYMENT_BASES, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import { createPartner, type Import } from '../api/client.ts';
 import type { CheckAgain } from '../imports/use-check-again.ts';
-import { ActionButton } from '../parts/action-button.tsx';
+import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { USUAL_TERMS } from './create-partner.tsx';
 
-export function UnknownPartners({ one, check }: { one: Import; check: CheckAgain }) {
-  const { kind, state, unknownPartners } = one;
-  const { unknown: words } = useTexts().partners;
-  const [chosen, setChosen] = useState(unknownPartners);
-  if (state !== 'CHECKED' || kind !== 'stations' || one.undoesImportId !== null) return null;
-  const namesNone = one.partnerOrgId === null && !one.columns.some(({ name }) => name === 'partnerName');
-  if (namesNone && one.rows.CREATED + one.rows.REFUSED > 0)
-    return <Alert type="warning" showIcon title={words.none} />;
-  if (unknownPartners.length === 0) return null;
+const CYCLES = PAYMENT_CYCLES.filter((cycle) => cycle !== 'LAST_MONTH' && cycle !== 'LAST_BILL');
+const PRESET = {
+  isNew: true,
+  basis: 'RENT' as (typeof PAYMENT_BASES)[number],
+  cycle: 'NONE' as (typeof CYCLES)[number] | 'NONE',
+};
+
+interface Props {
+  readonly one: Import;
+  readonly mayCheck: boolean;
+  readonly check: CheckAgain;
+}
+
+export function UnknownPartners({ one: { unknownPartners: names }, mayCheck, check }: Props) {
+  const { partners, paymentCycles } = useTexts();
+  const words = partners.unknown;
+  const [given, setGiven] = useState(new Map<string, typeof PRESET>());
+  const termsOf = (name: string) => given.get(name) ?? PRESET;
+  const set = (name: string, terms: Partial<typeof PRESET>) =>
+    setGiven(new Map(given).set(name, { ...termsOf(name), ...terms }));
+  const chosen = names.filter((name) => termsOf(name).isNew);
   const create = async () => {
-    for (const name of chosen)
-      await createPartner({ body: { name, ...USUAL_TERMS }, throwOnError: true }).catch((error) => {
+    for (const name of chosen) {
+      const { basis, cycle } = termsOf(name);
+      const terms = { ...USUAL_TERMS, paymentBasis: basis, paymentCycle: cycle === 'NONE' ? null : cycle };
+      await createPartner({ body: { name, ...terms }, throwOnError: true }).catch((error) => {
         // An earlier attempt, or another person, has created it.
         if (error?.code !== 'PARTNER_EXISTS') throw error;
       });
+    }
     await check.mutateAsync({});
   };
-  const description = (
-    <Flex vertical gap={8} align="start">
-      {words.about}
-      <ActionButton
+  return (
+    <li className="question">
+      <strong>{words.title}</strong>
+      <span className="soft">{words.about}</span>
+      {names.map((name) => (
+        <fieldset key={name} className="new-partner" aria-label={name}>
+          <Checkbox
+            checked={termsOf(name).isNew}
+            onChange={({ target }) => set(name, { isNew: target.checked })}
+          >
+            <strong>{name}</strong>
+          </Checkbox>
+          <span>{words.basis}</span>
+          <Radio.Group
+            name={`${name} basis`}
+            aria-label={words.basis}
+            value={termsOf(name).basis}
+            options={PAYMENT_BASES.map((value) => ({ value, label: words.bases[value] }))}
+            onChange={({ target }) => set(name, { basis: target.value })}
+          />
+          <span>{words.cycle}</span>
+          <Radio.Group
+            name={`${name} cycle`}
+            aria-label={words.cycle}
+            value={termsOf(name).cycle}
+            options={[
+              { value: 'NONE', label: words.monthly },
+              ...CYCLES.map((value) => ({ value, label: paymentCycles[value] })),
+            ]}
+            onChange={({ target }) => set(name, { cycle: target.value })}
+          />
+        </fieldset>
+      ))}
+      <ConfirmButton
+        key={names.join()}
         role="admin"
         label={words.create}
-        title={words.create}
-        about={
-          <Flex vertical gap={12}>
-            <Checkbox.Group options={unknownPartners} value={chosen} onChange={setChosen} />
-            {words.terms}
-          </Flex>
-        }
         reason="none"
-        ready={chosen.length > 0}
-        button={{ type: 'primary' }}
-        onOpen={() => setChosen(unknownPartners)}
+        disabled={!mayCheck || chosen.length === 0}
         run={create}
       />
-    </Flex>
-  );
-  return (
-    <Alert
-      type="warning"
-      showIcon
-      title={words.title(unknownPartners.join(' · '))}
-      description={description}
-    />
+    </li>
   );
 }

@@ -20,7 +20,6 @@ export const stationPlan: typeof zh.stationPlan = {
   incomplete: 'Fill in each row, with its last day.',
   gap: (day) => `There is no rent between ${day} and the next row.`,
   firstMonth: 'First month to bill',
-  firstMonthAbout: 'Earlier months get no bill. For a stored plan, only an earlier month takes effect.',
   noMonths: 'No bill changes so far.',
   added: (amount) => `Our rent for these months changes by ${amount}.`,
   paid: (count) => `Paid already: ${count} of them. They are listed first.`,

@@ -18,7 +18,6 @@ export const stationPlan = {
   incomplete: '请填完每一行，包括到期日期。',
   gap: (day: string) => `${day} 之后到下一行起租之前，没有租金。`,
   firstMonth: '首个出账账期',
-  firstMonthAbout: '更早的账期不生成我方账单。已有的计划只会提前，不会推后。',
   noMonths: '至今的账单都不会改变。',
   added: (amount: string) => `以下账期的我方租金合计增减 ${amount}。`,
   paid: (count: number) => `其中 ${count} 个账期已付款，列在最前面。`,

@@ -10,9 +10,17 @@ interface MonthInputProps {
   readonly onChange: (month: string | null) => void;
   readonly placeholder?: string;
   readonly allowClear?: boolean;
+  readonly disabled?: boolean;
 }
 
-export function MonthInput({ label, value, onChange, placeholder = '', allowClear = true }: MonthInputProps) {
+export function MonthInput({
+  label,
+  value,
+  onChange,
+  placeholder = '',
+  allowClear = true,
+  disabled = false,
+}: MonthInputProps) {
   return (
     <Field label={label}>
       {(field) => (
@@ -20,6 +28,7 @@ export function MonthInput({ label, value, onChange, placeholder = '', allowClea
           {...field}
           picker="month"
           allowClear={allowClear}
+          disabled={disabled}
           placeholder={placeholder}
           value={value === null ? null : dayjs(`${value}-01`)}
           onChange={(chosen) => onChange(chosen?.format('YYYY-MM') ?? null)}

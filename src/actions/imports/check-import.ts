@@ -3,6 +3,7 @@
  * other data changes. After a crash the check begins again (IMP-2).
  */
 
+import type { AskedQuestion } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
@@ -108,7 +109,13 @@ async function checkTable(
   requireColumns(table, kind.columns);
   await using doubted = await findDoubts(run.store, kind, contextOf(stored), table);
   const found: Findings = {};
-  const context = { ...contextOf(stored), show: (more: Findings) => Object.assign(found, more) };
+  const [asked, warned] = [[] as AskedQuestion[], [...warnings]];
+  const show = ({ questions = [], warnings: more = [], ...rest }: Findings) => {
+    asked.push(...questions);
+    warned.push(...more);
+    Object.assign(found, rest, { warnings: warned });
+  };
+  const context = { ...contextOf(stored), show };
   const toRow = rowNumbering(stored, table);
   const nameUnread = namingUnreadColumns(kind.columns, layout);
   let checkedCount = 0;
@@ -125,7 +132,7 @@ async function checkTable(
     }
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
-    const questions = [...(layout.questions ?? []), ...doubted.questions, ...(found.questions ?? [])];
+    const questions = [...(layout.questions ?? []), ...doubted.questions, ...asked];
     if (doubted.questions.length + Object.keys(found).length > 0)
       await write((tx) =>
         recordLayoutIfChecking(tx, stored, { ...toStore, ...found, questions }, table.rowCount),

@@ -54,7 +54,7 @@ export async function findDoubts(
 }
 
 function answered(doubt: Doubt, answers: Answers | undefined): AnsweredDoubt {
-  const answer = findAnswer(doubt.question, answers);
+  const answer = findAnswer(doubt.question, answers) ?? (doubt.isMild ? 'take' : null);
   return { ...doubt, answer: answer === 'same' && doubt.cellsOf === undefined ? null : answer };
 }
 

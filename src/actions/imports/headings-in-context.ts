@@ -4,7 +4,7 @@
  */
 
 import { readDirection } from '../../domain/bank/direction.ts';
-import { findAnswer } from '../../domain/imports/doubt.ts';
+import { findAnswer, takesLikely } from '../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import type { Text } from '../../domain/text.ts';
@@ -14,6 +14,14 @@ import type { FileColumn, FileTable, ReadOptions, TableLayout } from '../../file
 const PLAIN_NUMBER = /^((电站|站点)(编号|编码|号)|站号|station(number|no\.?))$/u;
 const PLAIN_NAME = /^(户名|姓名|name)$/u;
 const PARTNERS_ID = /^合作方电站编号$/u;
+
+/** Headings of ledgers that mean a column only with such values. An earlier release left them unread for programs. */
+const LIKELY_IN_LEDGERS = [
+  ['projectCompanyName', /^(所属项目|项目名称|项目)$/u, /./],
+  ['accountNo', /^(卡号|[账帐]号|银行卡|银行账户)$/u, /[0-9]{4}/],
+  ['paymentCycle', /^(付款|支付|结算|付租)(方式|周期|频率)$/u, /[月季年]/],
+  ['partnerName', /^(代理商|经销商|渠道商)(名称)?$/u, /./],
+] as const;
 
 const PARTNER_NUMBER_HEADING: Question = {
   code: 'PARTNER_NUMBER_HEADING',
@@ -78,6 +86,20 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
 
   if (kind === 'mappings' && has('partnerStationNo') && !has('platformStationNo'))
     for (const heading of matching(PLAIN_NUMBER)) meanings.set(heading, 'platformStationNo');
+
+  if (kind === 'stations')
+    for (const [name, pattern, value] of LIKELY_IN_LEDGERS) {
+      const fitting = columns.filter(
+        (one) => one.name === null && one.samples.some((text) => value.test(text)),
+      );
+      const [heading] = matching(
+        pattern,
+        fitting.map((one) => one.heading),
+      );
+      const isMeant =
+        takesLikely(options.answers) || (heading === '所属项目' && matching(/^发电户号$/u).length > 0);
+      if (heading !== undefined && isMeant && !has(name)) meanings.set(heading, name);
+    }
 
   // Banks have many headings for the direction, and few words.
   const saysDirection = ({ samples }: FileColumn) => samples.length > 0 && samples.every(readDirection);

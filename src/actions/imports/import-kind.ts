@@ -13,13 +13,21 @@ import type {
   ShownChanges,
 } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
-import type { Answers, Question } from '../../domain/imports/question.ts';
+import type { Question } from '../../domain/imports/question.ts';
 import type { KeptChange, UndoObstacle } from '../../domain/imports/undo.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Ties } from '../../domain/tasks/parts.ts';
 import type { Text } from '../../domain/text.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
-import type { FileColumn, FileTable, Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import type {
+  FileColumn,
+  FileTable,
+  ReadOptions,
+  Table,
+  TableColumns,
+  TableLayout,
+  TableRow,
+} from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
 import type { StoredImport, StoredLayout } from '../../store/imports/imports.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
@@ -49,14 +57,15 @@ export interface ImportContext extends ImportSubject {
   readonly reason: string | null;
   /** Other parts of the import are written at the same time (ENG-23). */
   readonly isPart?: boolean;
-  /** During the check: adds to the preview, also if the file is then refused. */
+  /** During the check: adds to the preview, and to its questions and warnings, also if the file is then refused. */
   readonly show?: (findings: Findings) => void;
 }
 
 export type Findings = Pick<
   StoredLayout,
-  'questions' | 'bankStatement' | 'wholeMonths' | 'doubles' | 'billFromMonth' | 'unknownPartners'
+  'questions' | 'warnings' | 'bankStatement' | 'wholeMonths' | 'doubles' | 'billFromMonth' | 'unknownPartners'
 >;
+export type ReadColumns = (columns: TableColumns, options: ReadOptions) => Promise<FileTable>;
 /** For each row, the values by column name. */
 export type UpperValues = readonly Readonly<Record<string, string | null>>[];
 
@@ -68,7 +77,12 @@ export interface FoundSubject {
 
 /** The expected outcome of a row. Only a row that is written has a `request`, which must be plain JSON. */
 export type RowVerdict<Request> = (
-  | { readonly outcome: 'CREATED' | 'CHANGED'; readonly request: Request; readonly changes?: ShownChanges }
+  | {
+      readonly outcome: 'CREATED' | 'CHANGED';
+      readonly request: Request;
+      readonly changes?: ShownChanges;
+      readonly note?: RowRefusal;
+    }
   | { readonly outcome: 'UNCHANGED'; readonly note?: RowRefusal }
   /** The row changes nothing, but `write` stores it as a repeat. */
   | { readonly outcome: 'UNCHANGED'; readonly note?: RowRefusal; readonly request: Request }
@@ -138,8 +152,8 @@ interface KindBase<Name extends string, Request> {
     texts: readonly string[],
     importer: Importer,
   ): Promise<FoundSubject | null>;
-  /** The columns to read, if some are read only after an answer. */
-  columnsOf?(answers: Answers | undefined): TableColumns;
+  /** If the columns to read depend on the file or on an answer. */
+  readTable?(read: ReadColumns, options: ReadOptions): Promise<FileTable>;
   /** Rows that are struck through are in doubt in every kind (IMP-7). */
   readonly doubts?: readonly DoubtFinder[];
   /** A file without rows is checked as one empty row. */

@@ -17,7 +17,7 @@ import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../store/transaction.ts';
 import { readBillTable } from '../ledger/bill-table.ts';
 import { readInContext } from './headings-in-context.ts';
-import type { CheckedRow, ImportContext } from './import-kind.ts';
+import type { CheckedRow, ImportContext, ReadColumns } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
 import { fileNotKept, fileRemoved } from './refusals.ts';
 import { maskOf } from './samples.ts';
@@ -76,12 +76,13 @@ export async function readImportTable(
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
   const { mayBeEmpty = false, ...kind } = KINDS[stored.kind];
   const options = { ...given, answers: stored.choices?.statements.answers, acceptNoRows: mayBeEmpty };
-  const columns = kind.columnsOf?.(options.answers) ?? kind.columns;
+  const { columns } = kind;
   const terms = await findTermsOfBills(db, stored);
+  const readColumns: ReadColumns = (wanted, own) =>
+    readInContext(stored.kind, own, (all) => readTable({ file }, wanted, all));
   const read = (wanted: typeof columns, earlier: typeof remembered) =>
-    readInContext(stored.kind, { ...options, assignments, remembered: earlier }, (all) =>
-      readTable({ file }, wanted, all),
-    );
+    readColumns(wanted, { ...options, assignments, remembered: earlier });
+  if (kind.readTable) return await kind.readTable(readColumns, { ...options, assignments, remembered });
   if (mayBeEmpty) return withOneRow(await read(columns, remembered), Object.keys(columns));
   if (terms === null) return await read(columns, remembered);
   const { basisChanges } = terms;
@@ -133,8 +134,8 @@ interface NumberedRow {
 /** Returns a function for the rows of one file, in their order. It gives them ascending numbers across sheets. */
 function numbering({ kind }: StoredImport, { layout }: Table): (row: TableRow) => NumberedRow {
   const { columns } = KINDS[kind];
-  const amountNames = layout.columns.map(({ name }) =>
-    name && columns[name]!.kind === 'amount' ? name : null,
+  const amountNames = layout.columns.map(({ name, cell }) =>
+    name && columns[name]!.kind === 'amount' ? (cell ?? name) : null,
   );
   let rowNo = 0;
   return (row) => {
@@ -202,7 +203,7 @@ export function rowNumbering(
  * @param value null if the cell was not read
  */
 function amountToKeep(shown: string, value: string | null): string {
-  if (shown === value) return shown;
+  if (shown === value || (value !== null && /[块片户年月]/.test(shown))) return shown;
   const reading = readCell(shown, 'amount');
   if (!('value' in reading)) return value ?? shown;
   return reading.value === (value ?? '') ? shown : (value ?? `${shown} ?`);

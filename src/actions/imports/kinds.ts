@@ -13,6 +13,7 @@ import { payeesKind } from '../stations/import-payees.ts';
 import { payingAccountsKind } from '../stations/import-paying-accounts.ts';
 import { rentPlansKind } from '../stations/import-rent-plans.ts';
 import { stationsKind } from '../stations/import-stations.ts';
+import { markedEnded, oddNumbers, unknownCycles, unreadTerms } from '../stations/ledger-doubts.ts';
 import { otherHouseholds } from '../stations/other-households.ts';
 import { similarCompanies, similarNumbers } from '../stations/similar-rows.ts';
 import type { ImportKind } from './import-kind.ts';
@@ -20,7 +21,15 @@ import type { ImportKind } from './import-kind.ts';
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   stations: {
     ...stationsKind,
-    doubts: [similarNumbers('platformStationNo'), similarNumbers('partnerStationNo'), similarCompanies],
+    doubts: [
+      oddNumbers,
+      markedEnded,
+      unreadTerms,
+      unknownCycles,
+      similarNumbers('platformStationNo'),
+      similarNumbers('partnerStationNo'),
+      similarCompanies,
+    ],
   },
   mappings: {
     ...mappingsKind,
@@ -29,10 +38,11 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
       similarNumbers('newStationNo'),
       similarCompanies,
       otherHouseholds,
+      unknownCycles,
     ],
   },
   'own-bills': { ...ownBillsKind, doubts: [otherHouseholds] },
-  'rent-plans': { ...rentPlansKind, doubts: [otherHouseholds] },
+  'rent-plans': { ...rentPlansKind, doubts: [markedEnded, unreadTerms, otherHouseholds] },
   bills: { ...billsImport, doubts: [otherHouseholds] },
   'earlier-payments': {
     ...earlierPaymentsKind,
@@ -40,8 +50,8 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     unanswered: 'keep',
   },
   results: { ...resultsImport, doubts: [unknownResults, unpaidRows], unanswered: 'keep' },
-  payees: { ...payeesKind, doubts: [otherHouseholds] },
-  'paying-accounts': payingAccountsKind,
+  payees: { ...payeesKind, doubts: [markedEnded, otherHouseholds] },
+  'paying-accounts': { ...payingAccountsKind, doubts: [markedEnded] },
   // A statement that lacks a line proves nothing.
   'bank-lines': { ...bankLinesKind, doubts: [unknownDirections], unanswered: 'refuse-file' },
 };

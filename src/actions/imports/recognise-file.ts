@@ -2,18 +2,18 @@
 
 import { createHash } from 'node:crypto';
 import type { ImportKindName } from '../../domain/imports/import.ts';
-import { chooseKind, findOwnerOfMost } from '../../domain/imports/recognition.ts';
+import { BILL_KINDS, chooseKind, type Fit, findOwnerOfMost } from '../../domain/imports/recognition.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readUpperRows, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { ownTexts } from '../../files/sheet.ts';
 import type { UpperRows } from '../../files/upper-rows.ts';
 import type { Db } from '../../store/db.ts';
-import { listAllAssignments } from '../../store/imports/import-files.ts';
+import { listAllAssignments, listOwnersOfHeading } from '../../store/imports/import-files.ts';
 import { listMappingsNamed, listPartnersNamed, listStationsNamed } from '../../store/stations/named.ts';
 import type { Store } from '../../store/transaction.ts';
 import type { FoundSubject, Importer, ImportKind, UpperValues } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
-import { fitOf, readValues } from './recognise-kind.ts';
+import { fitOf, layoutKeyOf, readValues } from './recognise-kind.ts';
 
 const ROWS_MAX = 300;
 
@@ -37,17 +37,42 @@ export async function recogniseFile(
     );
   const fits = Object.values(KINDS).flatMap((one) => fitOf(one, sheets, rememberedFor(one.name)));
   const { choices, kind: found } = chooseKind(fits);
-  const name = given ?? found;
+  const rowsAs = ({ name, columns }: ImportKind) =>
+    readValues(sheets, { partnerName: KINDS.stations.columns.partnerName!, ...columns }, rememberedFor(name));
+  const name =
+    given ??
+    found ??
+    (await recallSide(
+      db,
+      fits.filter(({ kind }) => choices.includes(kind)),
+      rowsAs(KINDS.bills),
+    ));
   const answer = (subject: Subject) => ({ ...NO_SUBJECT, ...subject, digest, kind: name, choices });
   if (name === null) return answer({ lacks: 'kind' });
   const kind = KINDS[name];
   // The check finds the account of a statement.
   if (kind.needs === 'account') return answer({});
-  const columns = { partnerName: KINDS.stations.columns.partnerName!, ...kind.columns };
-  const rows = readValues(sheets, columns, rememberedFor(name));
+  const rows = rowsAs(kind);
   if (kind.findSubject === undefined) return answer(await findPartner(db, kind, rows, isWhole));
   const texts = sheets.flat().map((row) => ownTexts(row).join('|'));
   return answer((await kind.findSubject(db, rows, texts, importer)) ?? { lacks: 'order' });
+}
+
+/**
+ * Bills are of the side that was imported with these headings before. They are a partner's only if they are all of one
+ * partner that has sent such a file, because our own first file may have copied its headings.
+ */
+async function recallSide(db: Db, fits: readonly Fit[], rows: UpperValues): Promise<ImportKindName | null> {
+  const fit = fits.find(({ kind }) => BILL_KINDS.includes(kind));
+  if (fit === undefined) return null;
+  const senders = await listOwnersOfHeading(db, layoutKeyOf(fit.headings));
+  if (new Set(senders.map(({ kind }) => kind)).size !== 1) return null;
+  if (senders[0]!.kind === 'own-bills') return 'own-bills';
+  const numbers = [...new Set(rows.flatMap((row) => row.partnerStationNo ?? []))];
+  const known = (await ownersOfNumbers(db, numbers, [])).filter((owners) => owners.length > 0);
+  const isOfAll = ({ partnerOrgId }: (typeof senders)[number]) =>
+    known.every((one) => one.includes(partnerOrgId));
+  return known.length > 0 && senders.some(isOfAll) ? 'bills' : null;
 }
 
 async function readFile(

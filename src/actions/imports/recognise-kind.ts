@@ -2,9 +2,10 @@
 
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { Fit } from '../../domain/imports/recognition.ts';
+import { sha256Hex } from '../../domain/sha256.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { findHeadings, findMonthHeadings, type Headings } from '../../files/heading-rows.ts';
-import { HeadingMatcher } from '../../files/headings.ts';
+import { HeadingMatcher, normaliseHeading } from '../../files/headings.ts';
 import type { SheetRow } from '../../files/sheet.ts';
 import type { TableColumns } from '../../files/table.ts';
 import type { ImportKind } from './import-kind.ts';
@@ -46,7 +47,7 @@ export function fitOf(kind: ImportKind, sheets: Sheets, remembered: Remembered):
       read: [...headingsOf(table.headings, [...names]), ...months],
       isComplete,
       telling: [...headingsOf(table.headings, telling), ...months],
-      headingCount: written.filter(({ isWritten }) => isWritten).length,
+      headings: written.flatMap(({ isWritten, text }) => (isWritten ? text : [])),
     },
   ];
 }
@@ -74,4 +75,10 @@ export function readValues(sheets: Sheets, columns: TableColumns, remembered: Re
         return values;
       }),
     );
+}
+
+/** Equal for the files of all months with these headings. A column without a heading does not count. */
+export function layoutKeyOf(headings: readonly string[]): string {
+  const written = headings.filter((one) => !/^\([A-Z]+\)$/.test(one)).map(normaliseHeading);
+  return `LAYOUT_${sha256Hex(written.join('\t').replace(/[0-9]/g, '')).slice(0, 16)}`;
 }

@@ -5,6 +5,7 @@ import { NO_PARTNER } from '../../domain/ids.ts';
 import { findAnswer } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
+import { BILL_KINDS } from '../../domain/imports/recognition.ts';
 import { answersAboutWords } from '../../domain/imports/unknown-words.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
 import { Activation } from '../../domain/tasks/task-status.ts';
@@ -30,6 +31,7 @@ import type { Store, Transaction } from '../../store/transaction.ts';
 import type { Importer } from './import-kind.ts';
 import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT, requireFile } from './import-table.ts';
 import { KINDS } from './kinds.ts';
+import { layoutKeyOf } from './recognise-kind.ts';
 import {
   basisChanged,
   checkedAgain,
@@ -83,7 +85,9 @@ export async function mergeChoices(
   { assignments = {}, statements }: Partial<ImportChoices>,
 ): Promise<ImportChoices> {
   const known = Object.keys(KINDS[stored.kind].columns);
-  const unknown = Object.values(assignments).find((name) => name !== null && !known.includes(name));
+  const unknown = Object.values(assignments).find(
+    (name) => name !== null && !known.includes(name.replace(/ [0-9]+-[0-9]*$/, '')),
+  );
   if (unknown != null) throw noSuchColumn(unknown, known);
   const given = Object.entries(assignments).map(
     ([heading, name]) => [normaliseHeading(heading), name] as const,
@@ -161,6 +165,10 @@ export async function startWith(
       reason,
     });
     await arrange(tx, stored);
+    if (BILL_KINDS.includes(stored.kind) && stored.layout !== null) {
+      const headings = stored.layout.columns.map(({ heading }) => heading);
+      await rememberAssignments(tx, stored, { [layoutKeyOf(headings)]: stored.kind });
+    }
     await recordOperation(tx, { ...auditOf(stored), actor: importer.name, before: null, reason });
   });
 }

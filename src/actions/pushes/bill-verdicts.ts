@@ -3,7 +3,12 @@
  * the rules of every push. A receipt has only the first reason to refuse a row; here all its faults are named.
  */
 
-import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
+import {
+  EQUAL_FIGURES,
+  EQUAL_LOSES_VERDICT,
+  type RowRefusal,
+  type ShownChanges,
+} from '../../domain/imports/import.ts';
 import { consequencesOfBill } from '../../domain/imports/outlook.ts';
 import { type BasisChanges, basisOfRow, type PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { BILL_CONTENT } from '../../domain/ledger/verification.ts';
@@ -144,9 +149,11 @@ function acceptedVerdict(
   }
   const isRepeated = (name: (typeof BILL_CONTENT)[number]) =>
     current[name] === (name === 'isSupplement' ? Number(values[name]) : values[name]);
-  if (current.partnerQueryStatus !== 'NOT_VERIFIED' && !(keepsVerdicts && BILL_CONTENT.every(isRepeated)))
+  const isEqual = BILL_CONTENT.every(isRepeated);
+  if (current.partnerQueryStatus !== 'NOT_VERIFIED' && !(keepsVerdicts && isEqual))
     changes.partnerQueryStatus = [current.partnerQueryStatus, 'NOT_VERIFIED'];
-  return { outcome: 'CHANGED', request: null, changes };
+  const note = changes.partnerQueryStatus ? EQUAL_LOSES_VERDICT : EQUAL_FIGURES;
+  return { outcome: 'CHANGED', request: null, changes, ...(isEqual && { note }) };
 }
 
 function refusalOf(read: ReadRow, judged: JudgedTable): RowRefusal {

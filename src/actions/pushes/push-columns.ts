@@ -25,6 +25,7 @@ export const PUSH_COLUMNS: TableColumns<PushColumn> = {
       ...['电站编号', '电站编码', '电站号', '站号', '站点编号', '合作方电站号'],
       ...['Station number', 'Station no', 'Station', 'Partner station number'],
     ),
+    spareHeadings: ['发电户号'],
     required: true,
   },
   householdName: column(

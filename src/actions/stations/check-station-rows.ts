@@ -43,7 +43,13 @@ import {
 } from './mapping-rows.ts';
 import { refuseOutdatedRows } from './outdated-rows.ts';
 import type { Pending } from './read-mapping-facts.ts';
-import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
+import {
+  inRounds,
+  STATION_COLUMNS,
+  type StationColumn,
+  type StationRow,
+  type StationRowRequest,
+} from './station-rows.ts';
 
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
 type Company = WantedCompany & { readonly isNew?: true };
@@ -305,8 +311,9 @@ function partnerStationNoOf({ mapping, cells }: Row): string {
 
 function mappingRequestOf(row: Row) {
   const requested = requestOf(partnerStationNoOf(row), row.cells);
-  const activeFromMonth = requested.activeFromMonth ?? (row.mapping === null ? FIRST_BILL_MONTH : undefined);
-  return { ...requested, activeFromMonth, partnerOrgId: row.partner!.partnerOrgId };
+  const { ifNew = { activeFromMonth: requested.activeFromMonth ?? FIRST_BILL_MONTH } } =
+    row.row as StationRow;
+  return { ...requested, ...(row.mapping === null && ifNew), partnerOrgId: row.partner!.partnerOrgId };
 }
 
 /** Judges the mappings of rows for different stations. Adds to their faults. */

@@ -1,15 +1,15 @@
 /** The import of rent plans for stations that exist (IMP-18). */
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import type { StepwiseKind } from '../imports/import-kind.ts';
+import { readPlans } from './file-plans.ts';
 import { cellFaultsOf, refusalOf } from './find-named.ts';
 import { findStationIds } from './import-payees.ts';
+import { PLAN_COLUMNS, PLAN_HINTS, readLeaseTable } from './lease-table.ts';
 import { readRow } from './mapping-rows.ts';
-import { PLAN_COLUMNS, PLAN_HINTS } from './rent-plan-cells.ts';
 import {
   judgePlans,
   outcomeOf,
   type RowPlan,
-  readPlans,
   refusalOfPlan,
   undoPlans,
   writePlans,
@@ -32,6 +32,7 @@ export const rentPlansKind: StepwiseKind<Column, RowPlan & { readonly platformSt
   needs: 'partner-or-column',
   needsReasonToChange: true,
   columns: COLUMNS,
+  readTable: (read, options) => readLeaseTable(read, COLUMNS, options),
   hints: { ...PLAN_HINTS, householdName: COMPARED_HOUSEHOLD_HINT },
 
   async *check(store, context, table) {
@@ -41,7 +42,7 @@ export const rentPlansKind: StepwiseKind<Column, RowPlan & { readonly platformSt
         context.partnerOrgId,
         rows.map((row) => readRow(COLUMNS, row).cells),
       );
-    const plans = await readPlans(store, context, table, async (rows) =>
+    const { plans } = await readPlans(store, context, table, async (rows) =>
       (await find(rows)).map(({ found }) => found),
     );
     for await (const rows of table.rows()) {

@@ -19,11 +19,11 @@ import { changeStations } from './change-stations.ts';
 import { checkStationRows } from './check-station-rows.ts';
 import { findStations } from './find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
+import { PLAN_COLUMNS, PLAN_HINTS } from './lease-table.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
-import { PLAN_COLUMNS, PLAN_HINTS } from './rent-plan-cells.ts';
 import { isPlanChange, undoPlans, writePlans } from './rent-plan-rows.ts';
 import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
-import { COLUMNS_WITH_PLANS, checkWithPlans, readsPlans } from './station-row-plans.ts';
+import { checkWithPlans, readStationTable } from './station-row-plans.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 import { keepingRoofs, type RoofChange } from './station-states.ts';
 import { undoRoofs } from './undo-stations.ts';
@@ -36,7 +36,7 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   needs: 'partner-or-column',
   needsReason: true,
   columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS },
-  columnsOf: (answers) => (readsPlans(answers) ? COLUMNS_WITH_PLANS : STATION_COLUMNS),
+  readTable: readStationTable,
   needsKey: hasPayees,
   warningsOf: (layout) => [...warningsOfPayees(layout), ...warningsOfStart(layout)],
   hints: {
@@ -75,7 +75,7 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
 
   check: (store, context, table) =>
     checkWithPlans(store, context, table, (withoutPlans) =>
-      checkWithPayees(store, withoutPlans, (rows) => checkStationRows(store, context, rows)),
+      checkWithPayees(store, context, withoutPlans, (rows) => checkStationRows(store, context, rows)),
     ),
 
   async undo(tx, context, changes) {

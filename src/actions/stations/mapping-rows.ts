@@ -66,6 +66,19 @@ const CYCLE_CODES = new Map(
     [code, en, zh].map((text) => [normaliseHeading(text), code] as const),
   ),
 );
+export const CYCLE_OPTIONS = Object.entries(CYCLE_CELLS).map(([value, label]) => ({ value, label }));
+
+/** Null: the partner's cycle. Undefined: the cell names none. */
+export const readCycle = (cell: string | null) =>
+  cycleOf(CYCLE_CODES.get(normaliseHeading(cell ?? '')) ?? null);
+
+export function likelyCycle(word: string): PaymentCycle | undefined {
+  if (/预|先|提前|advance|ahead|[两二三双][个]?[月年]/i.test(word)) return undefined;
+  if (/半年|half/i.test(word)) return 'HALF_YEAR';
+  if (/季|quarter/i.test(word)) return 'LAST_QUARTER';
+  return /月|month/i.test(word) ? 'LAST_MONTH' : 'LAST_YEAR';
+}
+
 const cycleWords = (language: Language) =>
   Object.values(CYCLE_CELLS)
     .map((word) => `“${word[language]}”`)

@@ -12,10 +12,7 @@ import { lastBillMonthOf, type PaymentCycle } from '../../domain/ledger/payment-
 import { addDays, addMonths, earlierMonth } from '../../domain/month.ts';
 import { addedRent, type PlannedMonth } from '../../domain/rent-plans/planned-month.ts';
 import {
-  defaultBillFromMonth,
   faultOfRows,
-  normalRows,
-  type PlanRow,
   planIn,
   type RentPlan,
   rentOfMonth,
@@ -23,8 +20,6 @@ import {
 } from '../../domain/rent-plans/rent-plan.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import { RefusedError } from '../../errors/errors.ts';
-import { saysNoEnd } from '../../files/filler-words.ts';
-import type { Table, TableRow } from '../../files/table.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { keepChanges } from '../../store/imports/import-changes.ts';
@@ -34,9 +29,8 @@ import { guardFromMonth, lockGuards, NO_MONTH } from '../../store/tasks/guards.t
 import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../imports/import-kind.ts';
 import { changePlans, previewPlans } from '../rent-plans/change-plans.ts';
-import { cellFaultsOf, refusalOf } from './find-named.ts';
+import type { FilePlan } from './file-plans.ts';
 import { authorOf } from './mapping-rows.ts';
-import { PLAN_COLUMNS, PRICE_UNIT, readPlanRow } from './rent-plan-cells.ts';
 
 export interface RowPlan {
   readonly after: RentPlan;
@@ -44,59 +38,13 @@ export interface RowPlan {
   readonly seen: RentPlan | null;
 }
 
-/** The rows of one station. */
-export interface FilePlan {
-  readonly first: TableRow;
-  rows: PlanRow[];
-  /** By the number of the row. */
-  readonly faults: Map<number, RowRefusal>;
-  /** For the station's further rows, once the first is judged. */
-  verdict?: PlanVerdict;
-}
-
-type PlanVerdict = RowVerdict<RowPlan> & { readonly question?: Question };
-
-/** @param keysOf names the station of each row; null if the row belongs to no plan */
-export async function readPlans<Name extends string>(
-  db: Db,
-  { statements, show }: ImportContext,
-  table: Table<Name>,
-  keysOf: (rows: readonly TableRow<Name>[]) => Promise<(string | null)[]>,
-  asked: readonly Question[] = [],
-): Promise<Map<string | null, FilePlan>> {
-  const { columns } = table.layout;
-  const price = columns.find(({ name, samples }) => name === 'panelPrice' && samples.length > 0);
-  const asksUnit = price !== undefined && !/年|year/i.test(price.heading);
-  const unit = asksUnit ? findAnswer(PRICE_UNIT, statements.answers) : 'year';
-  const billFromMonth = statements.billFromMonth ?? defaultBillFromMonth(await readCurrentMonth(db));
-  show?.({ billFromMonth, questions: asksUnit ? [...asked, PRICE_UNIT] : asked });
-  const plans = new Map<string | null, FilePlan>();
-  for await (const rows of table.rows())
-    for (const [at, key] of (await keysOf(rows)).entries()) {
-      if (key === null) continue;
-      const row = rows[at]!;
-      const plan: FilePlan = plans.get(key) ?? { first: row, rows: [], faults: new Map() };
-      plans.set(key, plan);
-      const isOpen = columns.some(
-        ({ name }, no) => /^(lastDay|term)$/.test(name!) && saysNoEnd(row.written[no] ?? null),
-      );
-      const faults = row.faults.filter(({ column }) => column === null || column in PLAN_COLUMNS);
-      const read =
-        faults.length > 0
-          ? refusalOf(cellFaultsOf({ ...row, faults }))
-          : readPlanRow(row.cells, unit, isOpen);
-      if ('code' in read) plan.faults.set(row.rowNo, read);
-      // The rows for two partners of a station may have the same lease.
-      else if (!plan.rows.some((one) => rowText(one) === rowText(normalRows([read])[0]!)))
-        plan.rows = normalRows([...plan.rows, read]);
-    }
-  return plans;
-}
+export type PlanVerdict = RowVerdict<RowPlan> & { readonly question?: Question };
 
 /** A plan with a wrong row is refused in all its rows. */
 export function refusalOfPlan({ faults, rows }: FilePlan, rowNo: number): RowRefusal | null {
   const [wrongNo] = faults.keys();
-  return wrongNo === undefined ? faultOfRows(rows) : (faults.get(rowNo) ?? otherRowWrong(wrongNo));
+  if (wrongNo !== undefined) return faults.get(rowNo) ?? otherRowWrong(wrongNo);
+  return rows.length === 0 ? ENDED_BEFORE_START : faultOfRows(rows);
 }
 
 /** Without an id, the file creates the station, and its cycle says up to which month it is billed. */
@@ -115,18 +63,18 @@ export async function judgePlans(
   const currentMonth = await readCurrentMonth(db);
   const existing = new Map(stations.flatMap(({ id, plan }) => (id === null ? [] : [[id, plan]])));
   const stored = await listPlans(db, [...existing.keys()]);
-  const requestOf = (id: string | null, { rows }: FilePlan): RowPlan => {
+  const requestOf = (id: string | null, { rows, billFromMonth }: FilePlan): RowPlan => {
     const seen = planIn(stored.get(id ?? ''));
     const dayBefore = addDays(rows[0]!.firstDay, -1);
     const earlier = (seen?.rows ?? [])
       .filter(({ firstDay }) => firstDay <= dayBefore)
       .map((row) => (row.lastDay > dayBefore ? { ...row, lastDay: dayBefore } : row));
-    const month = chosen ?? seen?.billFromMonth ?? defaultBillFromMonth(currentMonth);
     return {
       seen,
       after: {
         rows: [...earlier, ...rows],
-        billFromMonth: earlierMonth(month, seen?.billFromMonth ?? month),
+        billFromMonth:
+          seen === null ? billFromMonth : earlierMonth(chosen ?? seen.billFromMonth, seen.billFromMonth),
       },
     };
   };
@@ -205,6 +153,7 @@ function showChange(before: RentPlan | null, after: RentPlan | null, months: rea
   const changes: ShownChanges = {
     rentPlan: [textOf(before), textOf(after)],
     ...(months.some(isFollowing) && { billedMonths: span(months.filter(isFollowing)) }),
+    ...(months[0]?.after != null && { firstRent: [null, `${months[0].billYearMonth}: ${months[0].after}`] }),
     ...(paid.length > 0 && { paidMonths: span(paid) }),
   };
   return { changes, consequences: paid.length === 0 ? {} : { PAID_BILLS_CHANGE: addedRent(paid) } };
@@ -268,6 +217,12 @@ export async function undoPlans(
     ({ written, former }, at) => obstacles[at] ?? showChange(written, former, made.shift()!.months),
   );
 }
+
+const ENDED_BEFORE_START = fault(
+  'PLAN_ENDS_BEFORE_START',
+  'The lease was ended before it began.',
+  '解约日期早于起租日期。',
+);
 
 const otherRowWrong = (rowNo: number) =>
   fault(

@@ -22,6 +22,7 @@ export const NAMING_COLUMNS = {
     kind: 'text',
     heading: { en: 'Household', zh: '户主姓名' },
     otherHeadings: ['户主', '农户', '农户姓名', '户名', '业主', '业主姓名', '姓名', 'Household name'],
+    spareHeadings: ['客户姓名', '用户姓名'],
   },
   /** Needed only if several of our stations have the same number. */
   platformStationId: {
@@ -39,6 +40,7 @@ export const OWN_STATION_NO_COLUMN = {
     ...NAMING_COLUMNS.platformStationNo.otherHeadings,
     ...['电站编号', '电站编码', '站号', '电站号', '站点编号', 'Station number', 'Station no', 'stationNo'],
   ],
+  spareHeadings: ['发电户号'],
 } as const satisfies TableColumn;
 
 /** For files in which the household is only compared, and 户名 or 姓名 may mean the holder of an account (IMP-10). */

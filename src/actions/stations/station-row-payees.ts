@@ -1,5 +1,6 @@
 /** The optional payee in a row of a file of stations. A row is written with its payee, or not at all (PYE-4). */
-import { joinTexts } from '../../domain/imports/doubt.ts';
+import { findAnswer, option } from '../../domain/imports/doubt.ts';
+import type { Question } from '../../domain/imports/question.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import type { Text } from '../../domain/text.ts';
 import type { FileColumn, Table, TableLayout, TableRow } from '../../files/table.ts';
@@ -36,13 +37,45 @@ function hasNumbers(columns: readonly FileColumn[]): boolean {
 }
 
 export function warningsOfPayees({ columns }: TableLayout): Text[] {
-  if (!hasNumbers(columns) || hasPayees(columns)) return [];
+  if (!hasNumbers(columns) || !missingIn(columns).includes('bankName')) return [];
   const missing = missingIn(columns).map((name) => PAYEE_COLUMNS[name].heading);
   const lacks = {
     en: `No payees are entered from this file: it lacks “${missing.map(({ en }) => en).join('” and “')}”. Complete the file and upload it again.`,
     zh: `此文件不会录入收款账户：缺少“${missing.map(({ zh }) => zh).join('”和“')}”列。请补上后重新上传。`,
   };
-  return [missingIn(columns).includes('bankName') ? lacks : joinTexts([lacks, HOUSEHOLD_AS_HOLDER])];
+  return [lacks];
+}
+
+const OWNERS_HOLD_CARDS: Question = {
+  code: 'OWNERS_HOLD_CARDS',
+  text: {
+    en: 'The file has cards without a holder. Do the households hold them themselves?',
+    zh: '文件中有银行卡，但没有写持卡人。持卡人是户主本人吗？',
+  },
+  options: [
+    option('take', 'Yes: enter them, for a second clerk to approve', '是，录入为收款账户，由另一位财务批准'),
+    option('skip', 'No, or not all: do not enter them', '不是或不全是，不录入这些卡'),
+  ],
+};
+
+const lacksHolder = ({ cells }: TableRow<StationColumn>) => cells.accountNo !== null && cells.holder === null;
+
+/** Null unless the question is asked and answered. */
+async function askAboutHolders(
+  store: Store,
+  { statements, show }: ImportContext,
+  table: Table<StationColumn>,
+) {
+  const { columns } = table.layout;
+  if (!hasNumbers(columns) || missingIn(columns).includes('bankName')) return null;
+  // Without a key, the likely answer would refuse the whole file.
+  const question = { ...OWNERS_HOLD_CARDS, ...(store.secretKeys.length > 0 && { likely: 'take' }) };
+  for await (const rows of table.rows())
+    if (rows.some(lacksHolder)) {
+      show?.({ questions: [question] });
+      return findAnswer(question, statements.answers);
+    }
+  return null;
 }
 
 /**
@@ -51,10 +84,18 @@ export function warningsOfPayees({ columns }: TableLayout): Text[] {
  */
 export async function* checkWithPayees(
   store: Store,
-  table: Table<StationColumn>,
+  context: ImportContext,
+  given: Table<StationColumn>,
   checkStations: Check,
 ): AsyncGenerator<readonly Checked[]> {
-  if (!hasPayees(table.layout.columns)) return yield* checkStations(mapRows(table, dropFaultsOfPayee));
+  const answer = await askAboutHolders(store, context, given);
+  const table = mapRows(given, (row) => {
+    if (answer === null || !lacksHolder(row)) return row;
+    const cells = answer === 'take' ? { holder: row.cells.householdName } : { accountNo: null };
+    return { ...row, cells: { ...row.cells, ...cells } };
+  });
+  if (answer !== 'take' && !hasPayees(table.layout.columns))
+    return yield* checkStations(mapRows(table, dropFaultsOfPayee));
   requireKeys(store);
   const inFile = new PayeesInFile(store);
   // The check of stations must know of a wrong payee, because it judges each row as if the earlier ones were written.
@@ -189,8 +230,3 @@ const BEFORE_THE_BUYER = fault(
   'The payee in this row must belong to the row’s household, but “Payee from” is before that household’s first month. Empty the cell, and enter the seller’s account separately.',
   '此行的收款账户应属于此行的户主，但“收款起始账期”早于该户主的起始账期。请清空该单元格；原户主的账户请另行录入。',
 );
-
-const HOUSEHOLD_AS_HOLDER: Text = {
-  en: 'Or, if each household holds its card: import the stations, then upload it as “Payees” and read the household’s name as “Holder”.',
-  zh: '如果持卡人都是户主本人，也可以先导入电站，再按“收款账户”上传此文件，并把“户主姓名”读作“收款户名”。',
-};

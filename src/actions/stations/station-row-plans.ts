@@ -1,17 +1,25 @@
 /** The optional rent plans in a file of stations. They are read only if a person asks for it (IMP-19). */
-import { findAnswer, option } from '../../domain/imports/doubt.ts';
-import type { Answers, Question } from '../../domain/imports/question.ts';
+import { findAnswer, option, takesLikely } from '../../domain/imports/doubt.ts';
+import type { Question } from '../../domain/imports/question.ts';
 import type { PaymentCycle } from '../../domain/ledger/payment-terms.ts';
-import { dayOf } from '../../domain/month.ts';
-import type { Table, TableColumns, TableRow } from '../../files/table.ts';
+import { dayOf, earlierMonth, laterMonth } from '../../domain/month.ts';
+import type { FileTable, ReadOptions, Table, TableColumns, TableRow } from '../../files/table.ts';
+import { readCurrentMonth } from '../../store/clock.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../store/transaction.ts';
-import type { CheckedRow, ImportContext } from '../imports/import-kind.ts';
+import type { CheckedRow, ImportContext, ReadColumns } from '../imports/import-kind.ts';
+import { beginWithPeriods } from './books-begin.ts';
+import { type FilePlan, hasLease, readPlans } from './file-plans.ts';
 import { findStations } from './find-named.ts';
-import { PLAN_COLUMNS } from './rent-plan-cells.ts';
-import { type FilePlan, judgePlans, readPlans, refusalOfPlan } from './rent-plan-rows.ts';
+import { type LeaseLayout, leaseColumnsOf, PLAN_COLUMNS, readLeaseTable } from './lease-table.ts';
+import { judgePlans, refusalOfPlan } from './rent-plan-rows.ts';
 import { mapRows } from './station-row-payees.ts';
-import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
+import {
+  STATION_COLUMNS,
+  type StationColumn,
+  type StationRow,
+  type StationRowRequest,
+} from './station-rows.ts';
 
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
 
@@ -25,25 +33,40 @@ const RENT_PLANS: Question = {
     option('take', 'Read them as rent plans', '读作租金计划'),
     option('skip', 'Import only the stations', '只导入电站'),
   ],
+  likely: 'take',
 };
 const RENT_HEADING = /年租金|月租金|单价|price|(yearly|annual|monthly) ?rent/i;
 
-export const readsPlans = (answers: Answers | undefined) => findAnswer(RENT_PLANS, answers) === 'take';
-
 const { activeFromMonth } = STATION_COLUMNS;
-export const COLUMNS_WITH_PLANS: TableColumns = {
+const COLUMNS_WITH_PLANS: TableColumns = {
   ...STATION_COLUMNS,
   // 起租日期 is the plan's first day here. Without another column, it still gives the mapping's first month.
   activeFromMonth: { ...activeFromMonth, spareHeadings: activeFromMonth.spareHeadings.slice(0, 3) },
   ...PLAN_COLUMNS,
 };
 
-/** Null for a row without an amount, which has no plan. */
-function keyOf({ cells, faults }: TableRow): string | null {
-  const hasAmount = (cells.yearlyRent ?? cells.panelPrice ?? cells.monthlyRent) !== null;
-  const hasPlan = hasAmount || faults.some(({ column }) => column !== null && column in PLAN_COLUMNS);
-  return hasPlan ? `${cells.platformStationId}/${cells.platformStationNo}` : null;
+/** A file without rents is read as plans only after an answer that was given, and not after the likely one. */
+export async function readStationTable(read: ReadColumns, options: ReadOptions): Promise<FileTable> {
+  const asking = (table: FileTable) => ({
+    ...table,
+    layout: { ...table.layout, questions: [...(table.layout.questions ?? []), RENT_PLANS] },
+  });
+  if (options.answers?.RENT_PLANS !== 'take') {
+    const table = await read(STATION_COLUMNS, options);
+    const { columns } = table.layout;
+    const amounts = leaseColumnsOf(table.layout, options).filter(({ name }) => name !== 'panels');
+    const hasRents = columns.some(
+      ({ heading, samples }, at) =>
+        samples.length > 0 && (RENT_HEADING.test(heading) || amounts.some((one) => one.at === at)),
+    );
+    if (!hasRents) return table;
+    if (findAnswer(RENT_PLANS, options.answers) !== 'take') return asking(table);
+    await table[Symbol.asyncDispose]();
+  }
+  return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options));
 }
+
+const keyOf = ({ cells }: TableRow) => `${cells.platformStationId}/${cells.platformStationNo}`;
 
 /** A further row that only repeats its station. */
 const isStep = ({ rowNo, sheet, cells }: TableRow, { first }: FilePlan) =>
@@ -70,35 +93,49 @@ export async function* checkWithPlans(
   table: Table,
   checkStations: (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>,
 ): AsyncGenerator<readonly Checked[]> {
-  const { columns } = table.layout;
-  if (!readsPlans(context.statements.answers)) {
-    const asks = columns.some(({ heading, samples }) => samples.length > 0 && RENT_HEADING.test(heading));
-    if (asks) context.show?.({ questions: [RENT_PLANS] });
-    const isOpen = asks && findAnswer(RENT_PLANS, context.statements.answers) === null;
+  const { columns, leaseColumns, questions } = table.layout as LeaseLayout;
+  const { answers } = context.statements;
+  if (leaseColumns === undefined) {
+    const isOpen = questions?.includes(RENT_PLANS) && findAnswer(RENT_PLANS, answers) === null;
     for await (const checked of checkStations(table as Table<StationColumn>))
       yield isOpen ? checked.map(asPossibleStep) : checked;
     return;
   }
-  const plans = await readPlans(store, context, table, async (rows) => rows.map(keyOf), [RENT_PLANS]);
+  const { plans, billFromMonth } = await readPlans(
+    store,
+    context,
+    table,
+    async (rows) => rows.map(keyOf),
+    true,
+  );
+  await beginWithPeriods(store, context, plans.values());
+  const planOf = (row: TableRow) => (hasLease(row, leaseColumns) ? plans.get(keyOf(row)) : undefined);
   const hasStart = columns.some(({ name }) => name === 'activeFromMonth');
-  const forStations = (row: TableRow): TableRow => {
+  const currentMonth = await readCurrentMonth(store);
+  const forStations = (row: TableRow): StationRow<string> => {
     const { cells, faults, rowNo } = row;
-    const plan = plans.get(keyOf(row));
+    const plan = planOf(row);
     if (plan && (refusalOfPlan(plan, rowNo) || isStep(row, plan)))
       return { ...row, faults: [...faults, LEFT_OUT] };
     if (hasStart || (context.partnerOrgId ?? cells.partnerName) === null) return row;
-    const firstDay = plan?.rows[0]?.firstDay ?? (cells.firstDay && dayOf(cells.firstDay));
-    return { ...row, cells: { ...cells, activeFromMonth: firstDay?.slice(0, 7) ?? null } };
+    const leaseMonth =
+      (plan?.rows[0]?.firstDay ?? (cells.firstDay && dayOf(cells.firstDay)))?.slice(0, 7) ?? null;
+    if (!takesLikely(answers)) return { ...row, cells: { ...cells, activeFromMonth: leaseMonth } };
+    // No partner's bill is awaited for a month before the books begin, or after a lease that is over (IMP-26).
+    const from = laterMonth(leaseMonth ?? '', plan?.billFromMonth ?? billFromMonth);
+    const leaseEnd = plan?.rows.at(-1)?.lastDay.slice(0, 7) ?? currentMonth;
+    const activeToMonth = cells.activeToMonth ?? (leaseEnd < currentMonth ? leaseEnd : undefined);
+    return { ...row, ifNew: { activeFromMonth: earlierMonth(from, activeToMonth ?? from), activeToMonth } };
   };
   for await (const checked of checkStations(mapRows(table, forStations) as Table<StationColumn>))
-    yield await addPlans(store, context, checked, plans);
+    yield await addPlans(store, context, checked, planOf);
 }
 
 async function addPlans(
   store: Store,
   context: ImportContext,
   checked: readonly Checked[],
-  plans: ReadonlyMap<string | null, FilePlan>,
+  planOf: (row: TableRow) => FilePlan | undefined,
 ): Promise<Checked[]> {
   const names = checked.map(({ row: { cells } }) =>
     cells.platformStationId === null ? cells : { ...cells, platformStationNo: null },
@@ -108,7 +145,7 @@ async function addPlans(
   const rows = [];
   for (const [at, { row: given, verdict: ofStation }] of checked.entries()) {
     const row = { ...given, faults: given.faults.filter((one) => one !== LEFT_OUT) };
-    const [plan, id] = [plans.get(keyOf(row)), stations[at]!.found?.id ?? null];
+    const [plan, id] = [planOf(row), stations[at]!.found?.id ?? null];
     let verdict = ofStation;
     if (plan && given.faults.includes(LEFT_OUT)) {
       const refusal = refusalOfPlan(plan, row.rowNo);

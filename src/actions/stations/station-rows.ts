@@ -2,7 +2,7 @@
 
 import type { StationRequest } from '../../domain/stations/station.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
-import type { TableColumns } from '../../files/table.ts';
+import type { TableColumns, TableRow } from '../../files/table.ts';
 import { PAYEE_COLUMNS, type PayeeRequest } from '../payees/payee-rows.ts';
 import type { WantedCompany } from './change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from './history-rows.ts';
@@ -31,6 +31,11 @@ export const STATION_COLUMNS = {
   ...PAYEE_COLUMNS,
 } as const satisfies TableColumns;
 export type StationColumn = keyof typeof STATION_COLUMNS;
+
+export type StationRow<Name extends string = StationColumn> = TableRow<Name> & {
+  /** The months of its mapping, unless that exists already. */
+  readonly ifNew?: Pick<MappingRequest, 'activeFromMonth' | 'activeToMonth'>;
+};
 
 export interface StationRowRequest {
   /** The id is null if the station did not exist at the check. */

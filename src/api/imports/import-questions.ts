@@ -13,6 +13,7 @@ export const questions = z
       rows: count.nullable().meta({ description: 'The rows with this doubt. Null: the whole table.' }),
       options: z.array(z.strictObject({ value: text, label: text })),
       answer: text.nullable(),
+      isPreset: z.boolean().meta({ description: 'The answer is the likely one, and nobody has given it.' }),
     }),
   )
   .meta({ description: 'Doubts that the file cannot settle, answered or not. A new check takes `answers`.' });
@@ -29,11 +30,13 @@ export function questionsView(
   { layout, choices }: StoredImport,
   language: Language,
 ): z.output<typeof questions> {
+  const { answers = {} } = choices?.statements ?? {};
   return (layout?.questions ?? []).map((question) => ({
     code: question.code,
     text: question.text[language],
     rows: question.rows ?? null,
     options: question.options.map(({ value, label }) => ({ value, label: label[language] })),
-    answer: findAnswer(question, choices?.statements.answers),
+    answer: findAnswer(question, answers),
+    isPreset: answers[question.code] === undefined && findAnswer(question, answers) !== null,
   }));
 }

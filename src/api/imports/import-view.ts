@@ -6,6 +6,8 @@ import { undoStateOf } from '../../actions/imports/request-undo.ts';
 import { maskText, showColumns } from '../../actions/imports/samples.ts';
 import { NO_PARTNER } from '../../domain/ids.ts';
 import {
+  EQUAL_FIGURES,
+  EQUAL_LOSES_VERDICT,
   IMPORT_KINDS,
   type ImportStatements,
   type RowGroup,
@@ -45,6 +47,11 @@ export const sharedFields = {
   startTime: instant.nullable(),
   reason: text.nullable(),
 };
+
+export const leaseYears = z
+  .string()
+  .regex(/^[1-9][0-9]?-([1-9][0-9]?)?$/)
+  .meta({ description: 'For a price: the years of the lease, such as `1-10`, or `11-` up to its end.' });
 
 export const accountName = z
   .string()
@@ -100,10 +107,19 @@ export const fileImport = namedSchema(
     refusal: z.strictObject({ code: text, message: text }).nullable(),
     format: text.nullable(),
     encoding: text.nullable(),
-    columns: z.array(z.strictObject({ heading: text, name: text.nullable(), samples: z.array(text) })).meta({
-      description:
-        'The columns of the file. `name` says as what each is read; null: not at all. Samples of unread columns are masked unless a clerk asks; long numbers in them always are.',
-    }),
+    columns: z
+      .array(
+        z.strictObject({
+          heading: text,
+          name: text.nullable(),
+          samples: z.array(text),
+          years: leaseYears.optional(),
+        }),
+      )
+      .meta({
+        description:
+          'The columns of the file. `name` says as what each is read; null: not at all. Samples of unread columns are masked unless a clerk asks; long numbers in them always are.',
+      }),
     missingColumns: z
       .array(text)
       .meta({ description: 'Required columns that no heading, or several, mean.' }),
@@ -144,6 +160,13 @@ export const fileImport = namedSchema(
     refusedAmount: money.nullable(),
     keptRows: count.meta({ description: 'Refused rows that the import keeps as unmatched results.' }),
     refusals: z.array(z.strictObject({ code: text, rows: count })),
+    equalRows: z.strictObject({ all: count, losingVerdict: count }).meta({
+      description:
+        'The CHANGED bills of a partner that have the stored figures, and those of them whose verdict ends.',
+    }),
+    declinedBy: text
+      .nullable()
+      .meta({ description: 'Who does not want this file. A new check takes that back.' }),
     sameFileAs: id.nullable().meta({ description: 'An earlier import of the same file.' }),
     pushId: id.nullable().meta({ description: 'The push that a partner’s file has become.' }),
     pushNo: id.nullable(),
@@ -190,6 +213,7 @@ export function importView(
   const doubles = layout?.doubles;
   const refused = groups.filter(({ outcome }) => outcome === 'REFUSED');
   const shared = sharedView(one);
+  const rowsWith = ({ code }: { code: string }) => rowsOf(groups.filter((group) => group.code === code));
   return {
     ...shared,
     kind: one.kind,
@@ -230,6 +254,11 @@ export function importView(
       code,
       rows: rowsOf(all),
     })),
+    equalRows: {
+      all: rowsWith(EQUAL_FIGURES) + rowsWith(EQUAL_LOSES_VERDICT),
+      losingVerdict: rowsWith(EQUAL_LOSES_VERDICT),
+    },
+    declinedBy: (one.startedBy === null && one.choices?.declinedBy) || null,
     sameFileAs: one.sameFileId,
     pushId: one.pushId,
     pushNo: one.pushNo,

@@ -2,12 +2,15 @@
 
 import type { Request } from 'express';
 import { z } from 'zod';
+import { declineImport } from '../../actions/imports/decline-import.ts';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import { receiveImport } from '../../actions/imports/receive-import.ts';
 import { requestCheck, startImport } from '../../actions/imports/request-import.ts';
 import { showColumns } from '../../actions/imports/samples.ts';
+import { LIKELY_ANSWERS } from '../../domain/imports/doubt.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { IMPORT_KIND_WORDS, IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
+import { isPriceName } from '../../domain/rent-plans/lease-columns.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { normaliseHeading, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { asOneOf, malformed } from '../../http/query.ts';
@@ -27,6 +30,7 @@ import {
   fileImport,
   getImport,
   importView,
+  leaseYears,
   statedValues,
 } from './import-view.ts';
 
@@ -45,10 +49,11 @@ const uploadImport = upload('POST /imports', {
       'For the bank’s results: the number or id of the payment order. Rows with a reference need none.',
     ),
     account: accountName,
+    answers: filter.oneOf(['likely'], 'Preset the likely answers, and begin new mappings with the books.'),
     fileName: filter.text('The name under which the file is shown.'),
   },
   answer: fileImport,
-  async run({ store }, { kind: name, account, ...named }, call) {
+  async run({ store }, { kind: name, account, answers, ...named }, call) {
     const { request, operator } = call;
     if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const kind = KINDS[name];
@@ -59,7 +64,8 @@ const uploadImport = upload('POST /imports', {
       importer: operator,
       content: fileOf(request),
     });
-    await requestCheck(store, importId, account === null ? {} : { statements: { account } });
+    const statements = { ...(account !== null && { account }), ...(answers && { answers: LIKELY_ANSWERS }) };
+    await requestCheck(store, importId, { statements });
     return importView(store, await getImport(store, importId), call);
   },
 });
@@ -92,7 +98,13 @@ const checkImport = command('POST /imports/{id}/checks', {
   status: 202,
   body: z.strictObject({
     columns: z
-      .array(z.strictObject({ heading: z.string().max(1000), name: z.string().max(64).nullable() }))
+      .array(
+        z.strictObject({
+          heading: z.string().max(1000),
+          name: z.string().max(64).nullable(),
+          years: leaseYears.optional(),
+        }),
+      )
       .max(HEADINGS_MAX)
       .default([])
       .meta({
@@ -139,7 +151,12 @@ const checkImport = command('POST /imports/{id}/checks', {
     if (stored.createdBy !== call.operator.name && revealsNumbers(stored, columns))
       checkRole(call.request, 'clerk');
     await requestCheck(store, id, {
-      assignments: Object.fromEntries(columns.map(({ heading, name }) => [heading, name])),
+      assignments: Object.fromEntries(
+        columns.map(({ heading, name, years }) => [
+          heading,
+          name && years && isPriceName(name) ? `${name} ${years}` : name,
+        ]),
+      ),
       statements: {
         ...(answers && { answers }),
         ...(allPaid === undefined ? {} : { allPaid }),
@@ -201,6 +218,19 @@ const start = command('POST /imports/{id}/start', {
   },
 });
 
+const decline = command('POST /imports/{id}/decline', {
+  ...BY_KIND,
+  id: 'declineImport',
+  summary: 'Say that a file will not be imported, so that it leaves the inbox',
+  answer: fileImport,
+  async run({ store }, _body, call) {
+    const { id, kind } = await getImport(store, call.path.id);
+    checkRole(call.request, KINDS[kind].role);
+    await declineImport(store, id, call.operator.name);
+    return importView(store, await getImport(store, id), call);
+  },
+});
+
 const listAll = list('GET /imports', {
   id: 'listImports',
   summary: 'List imports, newest first',
@@ -239,4 +269,4 @@ const showOne = show('GET /imports/{id}', {
   read: async ({ store }, call) => importView(store, await getImport(store, call.path.id), call),
 });
 
-export const IMPORT_ROUTES = [uploadImport, listAll, showOne, checkImport, start] as const;
+export const IMPORT_ROUTES = [uploadImport, listAll, showOne, checkImport, start, decline] as const;

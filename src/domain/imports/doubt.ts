@@ -11,6 +11,8 @@ export interface Doubt {
   readonly cellsOf?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** The code of the refusal while there is no answer, if it is not that of the question. */
   readonly refusalCode?: string;
+  /** The row may well be right, so it is not refused while there is no answer. */
+  readonly isMild?: boolean;
 }
 
 export interface AnsweredDoubt extends Doubt {
@@ -22,13 +24,17 @@ export interface AskedQuestion extends Question {
   readonly rows?: number;
 }
 
+export const LIKELY_ANSWERS = { LIKELY_ANSWERS: 'take' } as const;
+export const takesLikely = (answers: Answers | undefined): boolean => answers?.LIKELY_ANSWERS === 'take';
+
 /** A value that the question does not offer is no answer. */
-export function findAnswer({ code, options }: Question, answers: Answers = {}): string | null {
-  return options.find(({ value }) => value === answers[code])?.value ?? null;
+export function findAnswer({ code, options, likely }: Question, answers: Answers = {}): string | null {
+  const given = answers[code] ?? (takesLikely(answers) ? likely : undefined);
+  return options.find(({ value }) => value === given)?.value ?? null;
 }
 
 export const option = (value: string, en: string, zh: string) => ({ value, label: { en, zh } });
-const SKIP = option('skip', 'Leave these rows out', '不导入这些行');
+export const SKIP = option('skip', 'Leave these rows out', '不导入这些行');
 
 export const STRUCK_THROUGH: Question = {
   code: 'STRUCK_THROUGH',

@@ -24,6 +24,7 @@ export interface SampledColumn {
   /** Null: the column is not read. */
   readonly name: string | null;
   readonly samples: readonly string[];
+  readonly years?: string;
 }
 
 /** `shifted`: the cells are not under their headings. `doubtful`: they may not be, as in any refused row. */
@@ -71,9 +72,10 @@ export class FileMask {
 
   /** A clerk sees the samples of an unread column, in order to assign it, but no whole account number. */
   maskSamples(reader: 'clerk' | 'anybody'): SampledColumn[] {
-    return this.#columns.map(({ heading, name, samples }, at) => ({
+    return this.#columns.map(({ heading, name, samples, years }, at) => ({
       heading: maskLongNumbers(heading),
       name,
+      ...(years && { years }),
       samples: samples.map((sample) =>
         reader === 'clerk' && name === null
           ? maskLongNumbers(sample)

@@ -28,6 +28,19 @@ export interface RowRefusal {
   readonly message: Text;
 }
 
+/** Notes on a partner's bill that is sent again with the stored figures. It is CHANGED, because the push replaces it. */
+export const EQUAL_FIGURES: RowRefusal = {
+  code: 'EQUAL_FIGURES',
+  message: { en: 'The figures are those of the stored bill.', zh: '金额与现有账单相同。' },
+};
+export const EQUAL_LOSES_VERDICT: RowRefusal = {
+  code: 'EQUAL_LOSES_VERDICT',
+  message: {
+    en: 'The figures are those of the stored bill. It only loses its verdict.',
+    zh: '金额与现有账单相同，只是须重新核对。',
+  },
+};
+
 /** For people: the value before and after, by the name of the column. */
 export type ShownChanges = Readonly<Record<string, readonly [string | null, string | null]>>;
 
@@ -52,11 +65,12 @@ export interface ImportStatements {
 
 /** A person's choices for one check. */
 export interface ImportChoices {
-  /** By heading: the name of a column, or null to leave it unread. */
+  /** By heading: the name of a column, for a price perhaps with its years (`panelPrice 1-10`), or null to leave it unread. */
   readonly assignments: Readonly<Record<string, string | null>>;
   /** The assignments for earlier files of the partner and kind, as they were at the upload. */
   readonly remembered: Readonly<Record<string, string | null>>;
   readonly statements: ImportStatements;
+  readonly declinedBy?: string;
 }
 
 /** The rows of an import that have the same outcome, code and progress. */

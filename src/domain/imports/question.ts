@@ -7,6 +7,8 @@ export interface Question {
   readonly code: string;
   readonly text: Text;
   readonly options: readonly { readonly value: string; readonly label: Text }[];
+  /** The option that counts without an answer, if the upload has asked for the likely answers (IMP-27). */
+  readonly likely?: string | undefined;
 }
 
 /** The chosen values, by the codes of their questions. */

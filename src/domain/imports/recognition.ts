@@ -10,7 +10,7 @@ export interface Fit {
   /** Those of `read` that tell what the rows are about, such as a month, a rent or a balance. */
   readonly telling: readonly string[];
   /** All headings of the table. */
-  readonly headingCount: number;
+  readonly headings: readonly string[];
 }
 
 /** No heading tells these two apart, and a mistake would compare bills with themselves. */
@@ -39,7 +39,7 @@ export function chooseKind(fits: readonly Fit[]): { kind: ImportKindName | null;
     // A list of months and amounts may as well be bills, which would then never be paid.
     best!.kind !== 'earlier-payments' &&
     explains(best!) &&
-    best!.read.length >= Math.max(READ_MIN, telling.length > 0 ? 0 : best!.headingCount * SHARE_MIN) &&
+    best!.read.length >= Math.max(READ_MIN, telling.length > 0 ? 0 : best!.headings.length * SHARE_MIN) &&
     plausible.every(({ read }) => read.length <= best!.read.length + 1);
   return { kind: isCertain ? best!.kind : null, choices };
 }

@@ -25,6 +25,7 @@ export function askingAboutWords(
   columns: readonly { readonly heading: string }[],
   options: Question['options'],
   refusalCode: string,
+  likelyOf?: (word: string) => string | undefined,
 ): (columnAt: number, value: string) => Doubt {
   const headings = columns.map(({ heading }) => heading);
   const asked = new Map<string, Question>();
@@ -37,7 +38,12 @@ export function askingAboutWords(
       zh: `“${headings[columnAt]}”列中的“${shown}”是什么意思？以后导入时会沿用此回答。`,
     };
     if (!asked.has(key) && asked.size < QUESTIONS_MAX)
-      asked.set(key, { code: `WORD_${sha256Hex(key).slice(0, 12).toUpperCase()}`, text, options });
+      asked.set(key, {
+        code: `WORD_${sha256Hex(key).slice(0, 12).toUpperCase()}`,
+        text,
+        options,
+        likely: likelyOf?.(word),
+      });
     const finding = { en: `The meaning of “${shown}” is not known.`, zh: `无法识别“${shown}”。` };
     return { question: asked.get(key) ?? TOO_MANY, finding, refusalCode };
   };

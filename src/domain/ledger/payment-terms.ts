@@ -98,3 +98,9 @@ export function dueMonthOf(cycle: PaymentCycle | null, billMonth: string): strin
 export function lastBillMonthOf(cycle: PaymentCycle | null, month: string): string {
   return cycle === 'QUARTER_AHEAD' ? cutOffOf(cycle, month, null)! : month;
 }
+
+/** The months that a cycle pays at once, around this month. */
+export function periodOf(cycle: PaymentCycle | null, month: string): { firstMonth: string; months: number } {
+  const months = cycle === 'LAST_YEAR' ? 12 : cycle === 'HALF_YEAR' ? 6 : cycle?.includes('QUARTER') ? 3 : 1;
+  return { firstMonth: addMonths(month, -((Number(month.slice(5)) - 1) % months)), months };
+}

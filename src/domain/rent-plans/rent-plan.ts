@@ -1,6 +1,6 @@
 /** A station's rent plan, and the rent that it gives for a month (PLN-1, PLN-2). Days are `YYYY-MM-DD`, both included. */
-import { amount, moneyText } from '../money.ts';
-import { addMonths, daysOf, laterMonth } from '../month.ts';
+import { type Amount, amount, moneyText } from '../money.ts';
+import { addDays, addMonths, daysOf, laterMonth } from '../month.ts';
 import type { Text } from '../text.ts';
 
 /** The price is for a year, for one panel and a year, or for a month. */
@@ -43,6 +43,28 @@ export function normalRows(rows: readonly PlanRow[]): PlanRow[] {
       panels,
     }))
     .sort((one, other) => one.firstDay.localeCompare(other.firstDay));
+}
+
+export function yearlyRentOf({ unit, price, panels }: Pick<PlanRow, 'unit' | 'price' | 'panels'>): Amount {
+  return amount(price).times(unit === 'MONTH' ? 12 : (panels ?? 1));
+}
+
+/** The same rent in rows that do not overlap. Where several rows hold, they become one yearly amount, or one count of panels. */
+export function addUp(rows: readonly PlanRow[]): PlanRow[] {
+  if (rows.length < 2 || rows.some(({ firstDay, lastDay }) => lastDay < firstDay)) return [...rows];
+  const lastDays = [...new Set(rows.flatMap((row) => [addDays(row.firstDay, -1), row.lastDay]))].sort();
+  return lastDays.slice(1).flatMap((lastDay, at): PlanRow | [] => {
+    const days = { firstDay: addDays(lastDays[at]!, 1), lastDay };
+    const [first, ...others] = rows.filter((row) => row.firstDay <= lastDay && row.lastDay >= lastDay);
+    if (first === undefined || others.length === 0) return first ? { ...first, ...days } : [];
+    if (
+      first.panels !== null &&
+      others.every((one) => one.panels !== null && amount(one.price).equals(first.price))
+    )
+      return { ...first, ...days, panels: others.reduce((sum, one) => sum + one.panels!, first.panels) };
+    const price = moneyText(others.reduce((sum, one) => sum.plus(yearlyRentOf(one)), yearlyRentOf(first)));
+    return { ...days, unit: 'YEAR', price, panels: null };
+  });
 }
 
 export interface PlanFault {
@@ -101,15 +123,7 @@ function partsOf(rows: readonly PlanRow[], month: string) {
 export function rentOfMonth(rows: readonly PlanRow[], month: string): string | null {
   const parts = partsOf(rows, month);
   if (parts.length === 0) return null;
-  const sum = parts.reduce(
-    (total, { unit, price, panels, days }) =>
-      total.plus(
-        amount(price)
-          .times(unit === 'MONTH' ? 12 : (panels ?? 1))
-          .times(days),
-      ),
-    amount(null),
-  );
+  const sum = parts.reduce((total, part) => total.plus(yearlyRentOf(part).times(part.days)), amount(null));
   return moneyText(sum.dividedBy(12 * parts[0]!.monthDays));
 }
 

@@ -116,7 +116,7 @@ export const AssignedHeading = defineEntity({
     kind: text(24).primary(),
     /** 0: for uploads without a partner. */
     partnerOrgId: id().primary().autoincrement(false),
-    /** As `normaliseHeading` gives it, or the code of a question about a word; `assignedTo` then has its answer. */
+    /** As `normaliseHeading` gives it, the code of a question about a word with its answer, or the key of a layout of bills. */
     heading: text(190).primary(),
     /** Null: the column is left unread. */
     assignedTo: text(64).nullable(),

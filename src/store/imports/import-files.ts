@@ -118,6 +118,12 @@ export function listAllAssignments(db: Db) {
   );
 }
 
+export function listOwnersOfHeading(db: Db, heading: string): Promise<HeadingOwner[]> {
+  return db.many(
+    sql`SELECT ${pick(assigned, 'kind', 'partnerOrgId')} FROM ${assigned} WHERE ${assigned.heading} = ${heading}`,
+  );
+}
+
 export async function rememberAssignments(
   db: Db,
   { kind, partnerOrgId }: HeadingOwner,

@@ -31,6 +31,7 @@ export interface StoredLayout {
     readonly heading: string;
     readonly name: string | null;
     readonly samples: readonly string[];
+    readonly years?: string;
   }[];
   /** The samples as a clerk sees them, encrypted. Then `columns` has them masked (SEC-2). */
   readonly sealedSamples?: string;
@@ -131,6 +132,11 @@ const isChecking = (checkNo: number) => sql`${imports.checkNo} = ${checkNo} AND 
 export function recordFile(db: Db, id: string, file: { bytes: number; digest: string }): Promise<void> {
   const set = sql`${imports.fileBytes} = ${file.bytes}, ${imports.fileDigest} = ${file.digest}`;
   return changeImport(db, 'recording the file of an import', id, set, IS_NOT_STARTED);
+}
+
+export function recordChoices(db: Db, id: string, choices: ImportChoices): Promise<void> {
+  const set = sql`${imports.choices} = ${JSON.stringify(choices)}`;
+  return changeImport(db, 'recording the choices for an import', id, set, IS_NOT_STARTED);
 }
 
 /** Forgets the result of the check before. */

@@ -38,6 +38,14 @@ async function hasPlans(db: Db): Promise<boolean> {
   return (await db.maybeOne(sql`SELECT ${pick(plan, 'platformStationId')} FROM ${plan} LIMIT 1`)) !== null;
 }
 
+/** The first month to bill that most plans have: where the company's books begin. */
+export async function findUsualFirstMonth(db: Db): Promise<string | null> {
+  const found =
+    await db.maybeOne(sql`SELECT ${pick(plan, 'billFromMonth')} FROM ${plan} WHERE ${plan.lastDay} IS NOT NULL
+    GROUP BY ${plan.billFromMonth} ORDER BY COUNT(*) DESC, ${plan.billFromMonth} DESC LIMIT 1`);
+  return found?.billFromMonth ?? null;
+}
+
 export type PlanMarks = Picked<typeof plan, 'dueMonth' | 'waitingMonths' | 'lacksPartner'>;
 type NewPlan = RentPlan & Picked<typeof plan, 'platformStationId' | 'changedBy' | 'reason'>;
 

@@ -6,6 +6,7 @@ import { useSyncExternalStore } from 'react';
 import { maskCardNumbers } from '../../../../src/domain/masked.ts';
 import {
   checkImport,
+  declineImport,
   type ImportKindName,
   listImportKindsOptions,
   type Recognition,
@@ -95,6 +96,12 @@ export function removeFiles(isMeant: (one: DroppedFile) => boolean | undefined):
   changeDrop({ files: drop.files.filter((one) => !isMeant(one)) });
 }
 
+/** Its import leaves the inbox too. If that fails, the inbox offers it again. */
+export function declineFile({ key, importId }: DroppedFile): void {
+  if (importId !== undefined) void declineImport({ path: { id: importId }, body: {} });
+  removeFiles((one) => one.key === key);
+}
+
 export function addFiles(files: readonly File[], pagePartner?: string, choice: Choice = {}): void {
   const names = files.map(({ name }) => maskCardNumbers(name));
   removeFiles(
@@ -112,6 +119,7 @@ export function addFiles(files: readonly File[], pagePartner?: string, choice: C
 /** Recognises the file, and uploads it unless a person must say more. One file is sent at a time. */
 export function choose(key: string, choice: Choice): void {
   const before = drop.files.find((one) => one.key === key);
+  if (before?.importId !== undefined) void declineImport({ path: { id: before.importId }, body: {} });
   const cleared = { importId: undefined, identity: undefined, error: undefined, note: undefined };
   changeFile(key, { ...cleared, choice, isBusy: true, isSettled: false });
   const current = () => drop.files.find((one) => one.key === key && one.choice === choice);
@@ -144,7 +152,7 @@ async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise
   // A person drops a waiting file again to have it checked again.
   if (drop.run === null) removeFiles((one) => one.identity === identity && one.dropNo !== dropNo);
   if (drop.files.some((one) => one.identity === identity)) return { found, note: 'twice', isSettled: true };
-  const query = { kind, fileName: body.name, ...subject };
+  const query = { kind, fileName: body.name, answers: 'likely', ...subject } as const;
   const { id } = (await uploadImport({ query, body, throwOnError: true })).data;
   if (batchNo !== null) await checkImport({ path: { id }, body: { batchNo }, throwOnError: true });
   return { found, identity, importId: id };

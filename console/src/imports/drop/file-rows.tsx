@@ -12,12 +12,13 @@ import { useTexts } from '../../texts/language.ts';
 import { OutlookLines } from '../outlook.tsx';
 import { hasWork, STATE_TONES } from '../preview.ts';
 import { Questions } from '../questions.tsx';
+import { SampleRoofs } from '../sample-roofs.tsx';
 import { Statements } from '../statements.tsx';
 import { SubjectField, useTooLarge } from '../subject-field.tsx';
 import { ShortSummary } from '../summary.tsx';
 import { useCheckAgain } from '../use-check-again.ts';
 import { FirstWarnings, Warnings } from '../warnings.tsx';
-import { changeFile, choose, type DroppedFile, removeFiles } from './dropped-files.ts';
+import { changeFile, choose, type DroppedFile, declineFile } from './dropped-files.ts';
 
 interface RowProps {
   readonly file: DroppedFile;
@@ -28,12 +29,7 @@ interface RowProps {
 function LeaveOut({ file, isFixed }: RowProps) {
   const { drop: words } = useTexts();
   return (
-    <Button
-      size="small"
-      type="text"
-      disabled={isFixed}
-      onClick={() => removeFiles(({ key }) => key === file.key)}
-    >
+    <Button size="small" type="text" disabled={isFixed} onClick={() => declineFile(file)}>
       {words.leaveOut}
     </Button>
   );
@@ -165,7 +161,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
           <Questions one={one} mayCheck={mayCheck} check={check} />
           {isRecognised ? null : <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />}
           <Warnings one={one} />
-          {one.billFromMonth === null ? null : <span>{words.plansFrom(one.billFromMonth)}</span>}
+          <SampleRoofs one={one} />
         </>
       ) : null}
       {isOpen && note === 'later' && !hasWork(one) ? null : <ShortSummary one={one} />}

@@ -12,7 +12,7 @@ import { isoInstant } from '../../../store/instant.ts';
 import { countFailedTasks, countIncompleteMappings } from '../../../store/overview/waiting.ts';
 import { counted, type InboxSource, NEWEST, subjectOf } from './source.ts';
 
-/** An import cannot be dismissed, and may have been only a trial or a mistake. */
+/** A file that nobody has confirmed or declined may have been only a trial or a mistake. */
 const IMPORT_WAITS_MS = 7 * 24 * 3_600_000;
 
 function importsThat(isWaiting: (one: ShownImport) => boolean): InboxSource['read'] {
@@ -37,8 +37,9 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     actor: 'CLERK',
     words: () => ({ en: 'Import to confirm', zh: '导入待确认' }),
     read: importsThat(
-      ({ state, groups }) =>
+      ({ state, groups, choices }) =>
         state === 'CHECKED' &&
+        choices?.declinedBy === undefined &&
         groups.some(({ outcome, isKept }) => isKept || WRITING_OUTCOMES.includes(outcome)),
     ),
   },

@@ -1,0 +1,69 @@
+/** Decides where the books of new roofs begin, if their first month lies inside a period of payment (IMP-26). */
+import { findAnswer, option } from '../../domain/imports/doubt.ts';
+import type { Question } from '../../domain/imports/question.ts';
+import { inSteps } from '../../domain/in-steps.ts';
+import { type PaymentCycle, periodOf } from '../../domain/ledger/payment-terms.ts';
+import { addMonths } from '../../domain/month.ts';
+import type { Db } from '../../store/db.ts';
+import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
+import { listPlans } from '../../store/rent-plans/rent-plans.ts';
+import type { ImportContext } from '../imports/import-kind.ts';
+import type { FilePlan } from './file-plans.ts';
+import { findPartners, findStations } from './find-named.ts';
+import { readCycle } from './mapping-rows.ts';
+
+const STEP_SIZE = 500;
+
+function questionOf(month: string, isPaidAhead: boolean): Question {
+  return {
+    code: 'PERIOD_IS_CUT',
+    text: {
+      en: `Some roofs are paid for several months at once, and ${month} lies inside such a period. What is still unpaid?`,
+      zh: `有的电站按季度、半年或全年付款，${month} 在一个付款期的中间。这一期的租金付过了吗？`,
+    },
+    options: [
+      option('whole', 'The whole period: begin with its first month', '整期都未付：从这一期的第一个月开始'),
+      option('rest', `Only the months from ${month} on`, `${month} 之前的已付：从 ${month} 开始`),
+      option('none', 'Nothing: begin with the next period', '整期都已付：从下一期开始'),
+    ],
+    ...(!isPaidAhead && { likely: 'whole' }),
+  };
+}
+
+/** Moves `billFromMonth` of the plans as answered. */
+export async function beginWithPeriods(
+  db: Db,
+  { partnerOrgId, statements: { answers }, show }: ImportContext,
+  plans: Iterable<FilePlan>,
+): Promise<void> {
+  const cycles = new Map<string | undefined, PaymentCycle | null>([[undefined, null]]);
+  const cut = [];
+  for (const step of inSteps([...plans], STEP_SIZE)) {
+    const rows = step.map(({ first }) => first.cells);
+    const inside = [];
+    for (const [at, { found }] of (await findPartners(db, partnerOrgId, rows)).entries()) {
+      const [id, plan] = [found?.partnerOrgId, step[at]!];
+      if (!cycles.has(id)) cycles.set(id, (await findPartnerTerms(db, id!))?.paymentCycle ?? null);
+      const cycle = readCycle(rows[at]!.paymentCycle ?? null) ?? cycles.get(id)!;
+      const period = periodOf(cycle, plan.billFromMonth);
+      const hasBegun = plan.rows.some(({ firstDay }) => firstDay < plan.billFromMonth);
+      if (period.firstMonth < plan.billFromMonth && hasBegun) inside.push({ plan, cycle, ...period });
+    }
+    if (inside.length === 0) continue;
+    const stations = await findStations(
+      db,
+      inside.map(({ plan }) => plan.first.cells),
+    );
+    const ids = stations.map(({ found }) => found?.id ?? '');
+    const stored = await listPlans(db, ids.filter(Boolean));
+    cut.push(...inside.filter((_, at) => !stored.get(ids[at]!)?.rows.length));
+  }
+  if (cut.length === 0) return;
+  const isPaidAhead = cut.some(({ cycle }) => cycle === 'QUARTER_AHEAD');
+  const question = questionOf(cut[0]!.plan.billFromMonth, isPaidAhead);
+  show?.({ questions: [question] });
+  const answer = findAnswer(question, answers);
+  if (answer === 'whole' || answer === 'none')
+    for (const { plan, firstMonth, months } of cut)
+      plan.billFromMonth = addMonths(firstMonth, answer === 'none' ? months : 0);
+}

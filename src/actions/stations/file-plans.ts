@@ -1,0 +1,194 @@
+/** Reads the leases of a whole file into one plan for each station, with its questions and warnings (IMP-17, IMP-24). */
+import { findAnswer, option, takesLikely } from '../../domain/imports/doubt.ts';
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import type { Question } from '../../domain/imports/question.ts';
+import { maskLongNumbers } from '../../domain/masked.ts';
+import { type LeaseTerms, monthsOf, NO_END, readLease } from '../../domain/rent-plans/lease.ts';
+import { type LeaseColumn, numberIn } from '../../domain/rent-plans/lease-columns.ts';
+import { MOUNTING } from '../../domain/rent-plans/lease-headings.ts';
+import { defaultBillFromMonth, type PlanRow, yearlyRentOf } from '../../domain/rent-plans/rent-plan.ts';
+import { RoofLeases } from '../../domain/rent-plans/roof-leases.ts';
+import type { Text } from '../../domain/text.ts';
+import { saysNoEnd } from '../../files/filler-words.ts';
+import type { FileColumn, Table, TableRow } from '../../files/table.ts';
+import { quoted } from '../../files/table-refusals.ts';
+import { readCurrentMonth } from '../../store/clock.ts';
+import type { Db } from '../../store/db.ts';
+import { findUsualFirstMonth } from '../../store/rent-plans/rent-plans.ts';
+import type { ImportContext } from '../imports/import-kind.ts';
+import { cellFaultsOf, refusalOf } from './find-named.ts';
+import { type LeaseLayout, PLAN_COLUMNS } from './lease-table.ts';
+import type { PlanVerdict } from './rent-plan-rows.ts';
+
+/** The rows of one station. */
+export interface FilePlan {
+  readonly first: TableRow;
+  rows: PlanRow[];
+  /** By the number of the row. */
+  readonly faults: Map<number, RowRefusal>;
+  /** The first month to bill, if the station has no plan yet. */
+  billFromMonth: string;
+  /** For the station's further rows, once the first is judged. */
+  verdict?: PlanVerdict;
+}
+
+const ROWS_OF_ONE_ROOF: Question = {
+  code: 'ROWS_OF_ONE_ROOF',
+  text: {
+    en: 'Some roofs have several rows with the same days and panels. Does each row earn its rent?',
+    zh: '有的电站有多行，起止日期和组件块数都相同。是否每一行都计租金？',
+  },
+  options: [
+    option('add', 'Yes, they are parts of the roof: add them up', '是，是屋顶的不同部分，租金相加'),
+    option('once', 'No, a row is repeated: count it once', '否，是重复的行，只算一次'),
+  ],
+};
+const LEASE_TERM: Question = {
+  code: 'LEASE_TERM',
+  text: { en: 'The file has no term. How long do the leases run?', zh: '文件中没有租期。租期是多少年？' },
+  options: ['10', '15', '20', '25', '30'].map((years) => option(years, `${years} years`, `${years} 年`)),
+  likely: '25',
+};
+/** A panel earns more in a year, and less in a month. */
+const PANEL_YEAR_MIN = 10;
+const MOUNTING_HEADING =
+  /安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|组件(型号|规格)|mounting/i;
+const ROOF_CELLS = ['householdName', 'partnerName', 'partnerStationNo', 'changeFromMonth'];
+
+function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColumn[]): Question {
+  const isForPanels = unclear.some(({ name }) => name === 'panelPrice');
+  const [en, zh] = isForPanels ? [' per panel', '/块'] : ['', ''];
+  const isLow = unclear.every(({ at }) =>
+    columns[at]!.samples.every((one) => numberIn(one) < PANEL_YEAR_MIN),
+  );
+  return {
+    code: 'PRICE_UNIT',
+    text: { en: 'What is the unit of the price?', zh: '单价的单位是什么？' },
+    options: [
+      option('year', `Yuan${en} per year`, `元${zh}/年`),
+      option('month', `Yuan${en} per month`, `元${zh}/月`),
+      option(
+        'other',
+        'Another unit: use the yearly or monthly rent',
+        '其他单位：不读取单价，按年租金或月租金计算',
+      ),
+    ],
+    // A low price may as well be for a watt.
+    ...(!isLow && { likely: 'year' }),
+  };
+}
+
+/** Whether the row has an amount, or a wrong cell in a column of the lease. */
+export function hasLease({ cells, faults }: TableRow, columns: readonly LeaseColumn[]): boolean {
+  return (
+    columns.some(({ name, cell }) => name !== 'panels' && cells[cell] != null) ||
+    faults.some(({ column }) => column !== null && column in PLAN_COLUMNS)
+  );
+}
+
+/**
+ * @param keysOf names the station of each row; null if the row has none
+ * @param isOptional a row without an amount has no plan, instead of being refused
+ */
+export async function readPlans<Name extends string>(
+  db: Db,
+  { statements: { answers, billFromMonth: chosen }, show }: ImportContext,
+  table: Table<Name>,
+  keysOf: (rows: readonly TableRow<Name>[]) => Promise<(string | null)[]>,
+  isOptional = false,
+): Promise<{ plans: Map<string | null, FilePlan>; billFromMonth: string }> {
+  const { columns, leaseColumns = [] } = table.layout as LeaseLayout;
+  const amounts = leaseColumns.filter(({ name }) => name !== 'panels');
+  const priceUnit = priceUnitOf(
+    amounts.filter(({ months }) => months === null),
+    columns,
+  );
+  const ends = columns.flatMap(({ name }, at) => (name === 'lastDay' || name === 'term' ? at : []));
+  const lastYears = amounts.map(({ years }) => years?.last ?? Number.POSITIVE_INFINITY);
+  const stepsEnd = lastYears.length > 1 ? Math.max(...lastYears.filter(Number.isFinite), 0) : 0;
+  const lacksTerm = ends.every((at) => columns[at]!.samples.length === 0);
+  const asksTerm = lacksTerm && (stepsEnd === 0 || amounts.some(({ years }) => years?.last === null));
+  const terms: LeaseTerms = {
+    columns: leaseColumns,
+    unit: findAnswer(priceUnit, answers),
+    term: asksTerm ? findAnswer(LEASE_TERM, answers) : lacksTerm ? String(stepsEnd) : null,
+  };
+  const mountingAt = columns.flatMap(({ name, heading, samples }, at) => {
+    const isOne = (text: string) => text.length < 8 && MOUNTING.test(text);
+    return name === null && (MOUNTING_HEADING.test(heading) || (samples.length > 1 && samples.every(isOne)))
+      ? at
+      : [];
+  });
+  const billFromMonth =
+    chosen ??
+    (takesLikely(answers) ? await findUsualFirstMonth(db) : null) ??
+    defaultBillFromMonth(await readCurrentMonth(db));
+  const adds = findAnswer(ROWS_OF_ONE_ROOF, answers) === 'add';
+
+  const plans = new Map<string | null, FilePlan>();
+  const leases = new Map<FilePlan, RoofLeases>();
+  const questions = new Set<Question>();
+  const [withoutRent, withGaps] = [new Map<string, TableRow>(), new Map<string, TableRow>()];
+  for await (const rows of table.rows())
+    for (const [at, key] of (await keysOf(rows)).entries()) {
+      if (key === null) continue;
+      const row: TableRow = rows[at]!;
+      const faults = row.faults.filter(({ column }) => column === null || column in PLAN_COLUMNS);
+      const filled = amounts.filter(({ cell }) => row.cells[cell] != null);
+      if (isOptional && !hasLease(row, leaseColumns)) {
+        withoutRent.set(key, row);
+        if (leaseColumns.some(({ cell }) => row.cells[cell] != null)) withGaps.set(key, row);
+        continue;
+      }
+      const plan: FilePlan = plans.get(key) ?? { first: row, rows: [], faults: new Map(), billFromMonth };
+      plans.set(key, plan);
+      if (filled.some((one) => monthsOf(row, one) === null)) questions.add(priceUnit);
+      if (asksTerm) questions.add(LEASE_TERM);
+      const isOpen = ends.some((no) => saysNoEnd(row.written[no] ?? null));
+      const lease =
+        faults.length > 0
+          ? refusalOf(cellFaultsOf({ ...row, faults }))
+          : readLease(row, isOpen ? { ...terms, term: NO_END } : terms);
+      if ('code' in lease) {
+        plan.faults.set(row.rowNo, lease);
+        continue;
+      }
+      if (lease.lacksPrice) withGaps.set(key, row);
+      const own = leases.get(plan) ?? new RoofLeases();
+      leases.set(plan, own);
+      const mounting = mountingAt.map((no) => row.written[no]).join();
+      const isOfSameLease = ROOF_CELLS.every((name) =>
+        [null, plan.first.cells[name]].includes(row.cells[name]),
+      );
+      own.add({ rows: lease.rows, mounting, isOfSameLease }, adds);
+      if (own.isInDoubt) questions.add(ROWS_OF_ONE_ROOF);
+    }
+  for (const [key, plan] of plans) {
+    plan.rows = leases.get(plan)?.rows ?? [];
+    withoutRent.delete(key!);
+    if (plan.faults.size > 0 || plan.rows.some((row) => !yearlyRentOf(row).isZero())) continue;
+    withoutRent.set(key!, plan.first);
+  }
+  for (const key of withoutRent.keys()) withGaps.delete(key);
+  const warnings = [...warningOf(withoutRent, NO_RENT), ...warningOf(withGaps, SOME_RENT)];
+  show?.({ billFromMonth, questions: [...questions], warnings });
+  return { plans, billFromMonth };
+}
+
+const NO_RENT = {
+  en: 'Roofs that get no rent from this file, because their price is empty or 0',
+  zh: '单价或租金为空或为 0、不会产生租金的电站',
+};
+const SOME_RENT = {
+  en: 'Roofs that have no price for some of their panels or years',
+  zh: '部分组件或部分年份没有单价的电站',
+};
+
+function warningOf(roofs: ReadonlyMap<string, TableRow>, what: Text): Text[] {
+  const numberOf = ({ cells, rowNo }: TableRow) =>
+    maskLongNumbers(cells.platformStationNo ?? cells.partnerStationNo ?? String(rowNo));
+  const some = quoted([...roofs.values()].slice(0, 5).map(numberOf));
+  const [count, more] = [roofs.size, roofs.size > 5];
+  const en = `${what.en}: ${count} (${some.en}${more ? ' and others' : ''}).`;
+  return count === 0 ? [] : [{ en, zh: `${what.zh}：${count} 个（${some.zh}${more ? '等' : ''}）。` }];
+}

@@ -1,0 +1,150 @@
+/** The doubts of a ledger's rows: what it says beside the columns that are read, and rows that are no roof (IMP-25). */
+import { type Doubt, option, SKIP } from '../../domain/imports/doubt.ts';
+import type { Question } from '../../domain/imports/question.ts';
+import { findEnd, findTerm, isOdd, saysHint } from '../../domain/imports/remarks.ts';
+import { askingAboutWords } from '../../domain/imports/unknown-words.ts';
+import { maskLongNumbers } from '../../domain/masked.ts';
+import type { FileColumn, FileTable, TableRow } from '../../files/table.ts';
+import { quoted, shortened } from '../../files/table-refusals.ts';
+import { findStoredNumbers } from '../../store/stations/similar-numbers.ts';
+import type { DoubtFinder } from '../imports/import-kind.ts';
+import type { LeaseLayout } from './lease-table.ts';
+import { CYCLE_OPTIONS, likelyCycle, readCycle } from './mapping-rows.ts';
+
+/** `word` has at most four characters, so that it may be shown although its column is private (SEC-2). */
+interface Mention {
+  readonly heading: string;
+  readonly word: string;
+  readonly isCertain?: boolean;
+}
+
+const NAMED_MAX = 5;
+
+/** One question for all rows with a mention. It names the first columns, words and rows. */
+async function askingAboutMentions(
+  table: FileTable,
+  find: (column: FileColumn, cell: string, row: TableRow) => Omit<Mention, 'heading'> | null,
+  { text, ...rest }: Question,
+): Promise<(rows: readonly TableRow[]) => Promise<Doubt[][]>> {
+  const unread = [...table.layout.columns.entries()].filter(([, one]) => !one.name && one.samples.length > 0);
+  if (unread.length === 0) return async () => [];
+  const mentionsOf = (row: TableRow): Mention[] =>
+    unread.flatMap(([at, column]) => {
+      const found = row.written[at] == null ? null : find(column, row.written[at], row);
+      return found === null ? [] : { ...found, heading: shortened(column.heading) };
+    });
+  const textOf = ({ heading, word }: Mention) => (heading.includes(word) ? heading : `${heading}: ${word}`);
+  const [texts, rowNos] = [new Set<string>(), new Set<number>()];
+  for await (const rows of table.rows())
+    for (const row of rows)
+      for (const mention of mentionsOf(row)) {
+        if (texts.size < NAMED_MAX) texts.add(textOf(mention));
+        if (rowNos.size <= NAMED_MAX) rowNos.add(row.rowNo);
+      }
+  if (rowNos.size === 0) return async () => [];
+  const [said, where] = [quoted([...texts]), [...rowNos].map((no, at) => (at < NAMED_MAX ? no : '…'))];
+  const question = {
+    ...rest,
+    text: {
+      en: `The file says ${said.en} (row ${where.join(', ')}). ${text.en}`,
+      zh: `文件中写有${said.zh}（第 ${where.join('、')} 行）。${text.zh}`,
+    },
+  };
+  return async (rows) =>
+    rows.map(mentionsOf).map((own) => {
+      const { en, zh } = quoted(own.slice(0, NAMED_MAX).map(({ word }) => word));
+      const finding = { en: `The row says ${en}.`, zh: `此行写有${zh}。` };
+      return own.length === 0 ? [] : [{ question, finding, isMild: !own.some((one) => one.isCertain) }];
+    });
+}
+
+const MARKED_ENDED: Question = {
+  code: 'MARKED_ENDED',
+  text: { en: 'Do these rows still count?', zh: '这些行是否仍然有效？' },
+  options: [
+    option('skip', 'No: leave these rows out', '已失效，不导入这些行'),
+    option('take', 'Yes: import them as they are read', '仍然有效，照常导入'),
+  ],
+};
+
+/** A lease or an account that the file marks as ended, without a last day. */
+export const markedEnded: DoubtFinder = (_store, _partnerOrgId, table) => {
+  const hasLeases = (table.layout as LeaseLayout).leaseColumns !== undefined;
+  const hasAccounts = table.layout.columns.some(({ name }) => name === 'accountNo');
+  return askingAboutMentions(
+    table,
+    ({ heading }, cell, { cells }) => {
+      const ofLease =
+        hasLeases && !/[0-9]/.test(cells.endedOn ?? '') ? findEnd('lease', heading, cell) : null;
+      // A row with its own last day may be right as it is, and so may a roof whose card is closed.
+      if (ofLease !== null) return { ...ofLease, isCertain: ofLease.isCertain && cells.lastDay == null };
+      const ofAccount = hasAccounts ? findEnd('account', heading, cell) : null;
+      return ofAccount && { ...ofAccount, isCertain: ofAccount.isCertain && !('activeFromMonth' in cells) };
+    },
+    MARKED_ENDED,
+  );
+};
+
+const UNREAD_TERMS: Question = {
+  code: 'UNREAD_TERMS',
+  text: {
+    en: 'This is not read. If a column has a price or a day of the lease, assign it. Otherwise: does it change the rent?',
+    zh: '这些内容不会被读取。如果某一列是单价或起止日期，请指定该列的含义。否则请问：它们影响租金吗？',
+  },
+  options: [
+    option('take', 'No: import the rows as they are read', '不影响，照常导入'),
+    option('skip', 'Yes: leave these rows out, to be corrected', '有影响，先不导入这些行，更正后再传'),
+  ],
+};
+
+export const unreadTerms: DoubtFinder = async (_store, _partnerOrgId, table) =>
+  (table.layout as LeaseLayout).leaseColumns === undefined
+    ? async () => []
+    : askingAboutMentions(table, ({ heading }, cell) => findTerm(heading, cell), UNREAD_TERMS);
+
+/** More numbers of another kind are a habit of the company, and no stray rows. */
+const ODD_NUMBERS_MAX = 20;
+
+export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
+  const odd = new Set<string>();
+  let usualCount = 0;
+  for await (const rows of table.rows())
+    for (const stationNo of rows.flatMap(({ cells }) => cells.platformStationNo ?? []))
+      if (!isOdd(stationNo)) usualCount++;
+      else if (odd.size <= ODD_NUMBERS_MAX) odd.add(stationNo);
+  const areFew = odd.size <= Math.min(ODD_NUMBERS_MAX, usualCount);
+  const asked = new Set([...odd].filter((one) => areFew || saysHint(one)));
+  if (asked.size === 0) return async () => [];
+  for (const stored of await findStoredNumbers(store, null, [...asked])) asked.delete(stored);
+  const shown = quoted([...asked].slice(0, NAMED_MAX).map(maskLongNumbers));
+  const question: Question = {
+    code: 'ODD_NUMBER',
+    text: {
+      en: `${shown.en} does not look like the other station numbers. Is it a station?`,
+      zh: `${shown.zh}与其他站号不像。它是电站吗？`,
+    },
+    options: [
+      { ...SKIP, label: { en: 'No, a hint or a heading: leave it out', zh: '不是，是说明或标题，不导入' } },
+      option('take', 'Yes: import it', '是电站，照常导入'),
+    ],
+    ...([...asked].every(saysHint) && { likely: 'skip' }),
+  };
+  const finding = { en: 'The row may be a hint or a heading.', zh: '此行可能是说明或标题。' };
+  return async (rows) =>
+    rows.map(({ cells: { platformStationNo: stationNo } }) =>
+      asked.has(stationNo!) ? [{ question, finding, isMild: !saysHint(stationNo!) }] : [],
+    );
+};
+
+/** 月付 does not say in which month it is paid. */
+export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }) => {
+  const at = columns.findIndex(({ name }) => name === 'paymentCycle');
+  const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', likelyCycle);
+  const cellsOf = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
+  return async (rows) =>
+    rows.map(({ cells: { paymentCycle: word } }) =>
+      word != null && readCycle(word) === undefined && /[月季年]|month|quarter|year|annual/i.test(word)
+        ? [{ ...ask(at, word), cellsOf }]
+        : [],
+    );
+};

@@ -1,0 +1,43 @@
+/** Decides whether the rows of one roof are steps, parts that add up, or repeats (IMP-24). */
+import { addUp, faultOfRows, normalRows, type PlanRow, rowText } from './rent-plan.ts';
+
+export interface RoofRow {
+  readonly rows: readonly PlanRow[];
+  /** Such as 南坡. Empty if the file does not say. */
+  readonly mounting: string;
+  /** False if it names another partner or household than the roof's first row. */
+  readonly isOfSameLease: boolean;
+}
+
+export class RoofLeases {
+  /** A row may be a part or a repeat, and only a person knows which. */
+  isInDoubt = false;
+  readonly #parts: { readonly mounting: string; rows: PlanRow[] }[] = [];
+
+  /** @param adds the answer for rows in doubt */
+  add({ rows, mounting, isOfSameLease }: RoofRow, adds: boolean): void {
+    const own = normalRows(rows);
+    const isRepeatIn = ({ rows: known }: { rows: PlanRow[] }) =>
+      own.every((row) => known.some((one) => rowText(one) === rowText(row)));
+    const twinIn = ({ rows: known }: { rows: PlanRow[] }) =>
+      known.find((one) => one.firstDay === own[0]?.firstDay && one.lastDay === own[0].lastDay);
+    // The rows for two partners of a station may have the same lease.
+    if (!isOfSameLease && this.#parts.some(isRepeatIn)) return;
+    const alike = this.#parts.filter((one) => one.mounting === mounting || !isOfSameLease);
+    let part = isOfSameLease ? alike.find((one) => twinIn(one) === undefined) : alike[0];
+    const twinned = part === undefined && alike.find((one) => twinIn(one)!.panels === own[0]!.panels);
+    if (twinned) {
+      this.isInDoubt = true;
+      if (!adds && alike.some(isRepeatIn)) return;
+      if (!adds) part = twinned;
+    }
+    if (part === undefined) this.#parts.push({ mounting, rows: own });
+    else part.rows = normalRows([...part.rows, ...own]);
+  }
+
+  /** Rows of one part that overlap are kept as they are, so that the plan is refused for that. */
+  get rows(): PlanRow[] {
+    const wrong = this.#parts.find(({ rows }) => faultOfRows(rows) !== null);
+    return wrong?.rows ?? normalRows(addUp(this.#parts.flatMap(({ rows }) => rows)));
+  }
+}
