@@ -89,10 +89,10 @@ describe('imports: ledgers of leases', () => {
     );
     expect(checked.questions[0]!.text).to.contain('“备注: 销户” (row 3)');
     expect(await office.codesOf(checked)).to.deep.equal(['MARKED_ENDED', null]);
-    const [{ id: subjectId }] = (
-      await world.plane.ask('GET', '/project-companies?limit=200')
-    ).body.items.filter(({ name }) => name === '白杨坡新能源有限公司');
-    await givePayingAccounts(world.store, [subjectId], { accountNo: '41050166000000004418' });
+    const [company] = (await world.plane.ask('GET', '/project-companies?limit=200')).body.items.filter(
+      ({ projectCompanyName }) => projectCompanyName === '白杨坡新能源有限公司',
+    );
+    await givePayingAccounts(world.store, [company!.projectCompanyId], { accountNo: '41050166000000004418' });
     const file = read('bank-lines/balance-brought-forward.csv');
     const lines = await imports.check('kind=bank-lines', file);
     expect([lines.refusal, lines.rows.CREATED, lines.amount]).to.deep.equal([null, 2, '-415.08']);
@@ -136,7 +136,8 @@ describe('imports: ledgers of leases', () => {
       `${no},甲公司,2010-01-01,40,10,36,24`,
     ];
     const own = await openOffice(world);
-    const first = await likely(own.code, ...file('Y1'));
+    const { id } = await likely(own.code, ...file('Y1'));
+    const first = await imports.checkAgain(id, { answers: { RENT_PLANS: 'take' } });
     expect([answersOf(first).UNREAD_TERMS, first.amount]).to.deep.equal([null, null]);
     const columns = [
       { heading: '一档单价', name: 'panelPrice', years: '1-5' },
@@ -189,7 +190,7 @@ describe('imports: ledgers of leases', () => {
 
     const again = await likely(own.code, HEADINGS, roof(1, '月付'), roof(2, '季付'), roof(4, '月付'));
     expect([again.rows.CREATED, again.rows.UNCHANGED, again.consequences]).to.deep.equal([1, 2, []]);
-    expect(again.billFromMonth < last).to.equal(true);
+    expect(again.billFromMonth! < last).to.equal(true);
     const plain = await imports.check(`kind=stations&partner=${own.code}`, `${HEADINGS}\n${roof(5, '月付')}`);
     expect([plain.billFromMonth, answersOf(plain)]).to.deep.equal([null, { RENT_PLANS: null }]);
   });

@@ -16,7 +16,7 @@ async function planOf(headings: string, cells: string, unit: string | null = nul
     assignments,
   });
   if (table.layout.missing.length > 0) return `missing ${table.layout.missing}`;
-  const [row] = (await Array.fromAsync(table.rows())).flat();
+  const [row] = (await table.rows()[Symbol.asyncIterator]().next()).value;
   if (row!.faults.length > 0) return `wrong ${row!.faults[0]!.column}`;
   const lease = readLease(row!, { columns: table.layout.leaseColumns, unit, term: null });
   if ('code' in lease) return lease.code;

@@ -49,8 +49,8 @@ const LEASE_TERM: Question = {
   options: ['10', '15', '20', '25', '30'].map((years) => option(years, `${years} years`, `${years} 年`)),
   likely: '25',
 };
-/** A panel earns more in a year, and less in a month. */
-const PANEL_YEAR_MIN = 10;
+/** In yuan. Another amount may as well be for a month, a watt or the purchase. */
+const USUAL_YEAR = { panel: [10, 100], roof: [1_000, 100_000] } as const;
 const MOUNTING_HEADING =
   /安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|组件(型号|规格)|mounting/i;
 const ROOF_CELLS = ['householdName', 'partnerName', 'partnerStationNo', 'changeFromMonth'];
@@ -58,9 +58,11 @@ const ROOF_CELLS = ['householdName', 'partnerName', 'partnerStationNo', 'changeF
 function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColumn[]): Question {
   const isForPanels = unclear.some(({ name }) => name === 'panelPrice');
   const [en, zh] = isForPanels ? [' per panel', '/块'] : ['', ''];
-  const isLow = unclear.every(({ at }) =>
-    columns[at]!.samples.every((one) => numberIn(one) < PANEL_YEAR_MIN),
-  );
+  const isUsual = unclear.every(({ at, name }) => {
+    const [min, max] = USUAL_YEAR[name === 'panelPrice' ? 'panel' : 'roof'];
+    const numbers = columns[at]!.samples.map(numberIn).filter((one) => one > 0);
+    return numbers.length === 0 || numbers.some((one) => one >= min && one <= max);
+  });
   return {
     code: 'PRICE_UNIT',
     text: { en: 'What is the unit of the price?', zh: '单价的单位是什么？' },
@@ -73,8 +75,7 @@ function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColu
         '其他单位：不读取单价，按年租金或月租金计算',
       ),
     ],
-    // A low price may as well be for a watt.
-    ...(!isLow && { likely: 'year' }),
+    ...(isUsual && { likely: 'year' }),
   };
 }
 

@@ -33,7 +33,6 @@ const RENT_PLANS: Question = {
     option('take', 'Read them as rent plans', '读作租金计划'),
     option('skip', 'Import only the stations', '只导入电站'),
   ],
-  likely: 'take',
 };
 const RENT_HEADING = /年租金|月租金|单价|price|(yearly|annual|monthly) ?rent/i;
 
@@ -47,20 +46,23 @@ const COLUMNS_WITH_PLANS: TableColumns = {
 
 /** A file without rents is read as plans only after an answer that was given, and not after the likely one. */
 export async function readStationTable(read: ReadColumns, options: ReadOptions): Promise<FileTable> {
+  let question = RENT_PLANS;
   const asking = (table: FileTable) => ({
     ...table,
-    layout: { ...table.layout, questions: [...(table.layout.questions ?? []), RENT_PLANS] },
+    layout: { ...table.layout, questions: [...(table.layout.questions ?? []), question] },
   });
   if (options.answers?.RENT_PLANS !== 'take') {
     const table = await read(STATION_COLUMNS, options);
     const { columns } = table.layout;
-    const amounts = leaseColumnsOf(table.layout, options).filter(({ name }) => name !== 'panels');
-    const hasRents = columns.some(
-      ({ heading, samples }, at) =>
-        samples.length > 0 && (RENT_HEADING.test(heading) || amounts.some((one) => one.at === at)),
+    const hasAmounts = leaseColumnsOf(table.layout, options).some(
+      ({ name, at }) => name !== 'panels' && columns[at]!.samples.length > 0,
     );
-    if (!hasRents) return table;
-    if (findAnswer(RENT_PLANS, options.answers) !== 'take') return asking(table);
+    const mayHaveRents = columns.some(
+      ({ heading, samples }) => samples.length > 0 && RENT_HEADING.test(heading),
+    );
+    if (hasAmounts) question = { ...RENT_PLANS, likely: 'take' };
+    else if (!mayHaveRents) return table;
+    if (findAnswer(question, options.answers) !== 'take') return asking(table);
     await table[Symbol.asyncDispose]();
   }
   return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options));
@@ -96,7 +98,8 @@ export async function* checkWithPlans(
   const { columns, leaseColumns, questions } = table.layout as LeaseLayout;
   const { answers } = context.statements;
   if (leaseColumns === undefined) {
-    const isOpen = questions?.includes(RENT_PLANS) && findAnswer(RENT_PLANS, answers) === null;
+    const isOpen =
+      questions?.some(({ code }) => code === RENT_PLANS.code) && findAnswer(RENT_PLANS, answers) === null;
     for await (const checked of checkStations(table as Table<StationColumn>))
       yield isOpen ? checked.map(asPossibleStep) : checked;
     return;

@@ -40,7 +40,7 @@ const YEARS_FORMS: readonly [RegExp, (one: number, other: number) => LeaseYears,
   [/years?([0-9]{1,2})(?:[-–]|to)([0-9]{1,2})/, (first, last) => ({ first, last })],
 ];
 const PANEL_WORDS = /块数|片数|数量|组件|光伏板|板数|^\(?[块片]\)?$|\([块片]\)|panels/;
-const AMOUNT_WORDS = /单价|价格|租金|租价|元|price|rent/;
+const AMOUNT_WORDS = /单价|价格|租金|租价|元\/|price|rent/;
 const KNOWN_WORDS =
   /块数|片数|数量|组件数?|光伏板|板数|安装|单价|价格|租赁|租金|租价|标准|金额|单位|每|[元块片户年月]|panels?|price|rent|yearly|monthly|per|[()/·.*:,-]/g;
 
