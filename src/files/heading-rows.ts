@@ -1,5 +1,6 @@
 /** Finds the headings among the upper rows of a sheet (FIL-3). They may follow titles and notes, and take two rows. */
 import { maskLongNumbers } from '../domain/masked.ts';
+import { MOUNTING } from '../domain/rent-plans/lease-headings.ts';
 import { readMonth } from '../domain/spellings.ts';
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
 import { findMonthBesideYear, findOnlyMonth } from './months/year-column.ts';
@@ -101,6 +102,10 @@ export function hasLongNumber(row: SheetRow): boolean {
 const STEP_OR_POWER =
   /(?<=[前后中第])[0-9]{1,2}年|(?<![0-9])[0-9]{1,2}年?[-~～—–至][0-9]{1,2}年|(?<![\w-])[0-9]{3}Wp?(?!\w)/gi;
 
+const isPartOfLease = (text: string) =>
+  text.length < 8 &&
+  (MOUNTING.test(text) || text.search(STEP_OR_POWER) === 0 || /^[前后].{1,3}年$/.test(text));
+
 /** Whether a row has no number, date or code, and no label such as `制表人：张三`. */
 function isWordsOnly(row: SheetRow): boolean {
   return ownTexts(row).every(
@@ -133,9 +138,9 @@ function findDoubleHeadings(
   const interlocks =
     upper.columns.some(({ isWritten }, at) => isWritten && ownText(lower.cells[at]) === null) &&
     upper.columns.some(({ isWritten }, at) => !isWritten && ownText(lower.cells[at]) !== null) &&
-    upper.columns.every(
-      ({ name }, at) => name === null || ownText(lower.cells[at]) === null || lowerCount > 0,
-    );
+    (lowerCount > 0 ||
+      ownTexts(lower).every(isPartOfLease) ||
+      upper.columns.every(({ name }, at) => name === null || ownText(lower.cells[at]) === null));
   const hasOnlyUnits = ownTexts(lower).every((text) =>
     /^[(（[].*[)）\]]$|^([万千]?元|CNY|RMB|yuan)$/i.test(text),
   );

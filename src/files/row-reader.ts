@@ -76,8 +76,7 @@ export function placeColumns(
         keepsFillers: keepsFillers === true || quotesAccounts === true,
         isEnd: isEnd === true,
         takesMonth: ofLease.takesMonth === true,
-        unitInCell:
-          ofLease.unitInCell === undefined ? null : new RegExp(`(?<=[0-9元])(?:${ofLease.unitInCell})$`),
+        unitInCell: ofLease.unitInCell === undefined ? null : new RegExp(ofLease.unitInCell, 'g'),
         isRate: ofLease.isRate === true,
       };
     },

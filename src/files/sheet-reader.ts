@@ -66,7 +66,6 @@ export class SheetReader {
   readonly totals = new Map<string, ControlTotals>();
   /** Its name, and the rows above its headings. */
   readonly titles: string[];
-  /** Empty unless a column has `marginLabels`. */
   readonly margins: string[][] = [];
   rowCount = 0;
   wantsRows = true;
@@ -230,8 +229,7 @@ export class SheetReader {
   }
 
   #keepMargin(row: SheetRow): void {
-    if (this.#marginLabels !== undefined && this.margins.length < MARGINS_MAX)
-      this.margins.push(ownTexts(row).map((text) => text.slice(0, 200)));
+    if (this.margins.length < MARGINS_MAX) this.margins.push(ownTexts(row).map((text) => text.slice(0, 200)));
   }
 
   /** 1 and 2 may also be the two numbers of a station, but neither is a name or a month. */

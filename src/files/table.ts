@@ -40,7 +40,7 @@ export interface TableColumn {
   readonly isEnd?: boolean;
   /** A day that may be written as a month: its first day, or with `isEnd` its last. */
   readonly takesMonth?: boolean;
-  /** A pattern for what may follow the number, such as 块. The caller finds it in `written`. A dash is no value here. */
+  /** A pattern for a unit beside the number, such as 块. The caller finds it in `written`. A dash is no value here. */
   readonly unitInCell?: string;
   /** An amount for each piece: a merged cell holds for all its rows, and no total is its sum. */
   readonly isRate?: boolean;

@@ -130,6 +130,38 @@ describe('imports: ledgers of leases', () => {
     expect([answered.rows.REFUSED, answered.months[0]!.amount]).to.deep.equal([0, '200.00']);
   });
 
+  it('IMP-24 IMP-25 further rows of a roof: empty merged cells, a subtotal, a buyer, and a title that ends them', async () => {
+    const checked = await likely(
+      office.code,
+      '电站编号,户主姓名,项目公司,起租日期,到期日期,安装方式,块数,单价(元/块/年)',
+      ...[
+        'E1,甲,甲公司,2020-01-01,2059-12-31,南坡,20,36',
+        ',,,,,北坡,10,24',
+        'E1,甲,甲公司,2020-01-01,2059-12-31,小计,30,36',
+      ],
+      ...['E2,乙,甲公司,2020-01-01,2022-12-31,,20,36', ',,,2023-01-01,2059-12-31,,,24'],
+      ...['E3,丙,甲公司,2020-01-01,2022-12-31,,20,36', 'E3,丁,甲公司,2023-01-01,2059-12-31,,20,36'],
+      ...['已解约电站清单,,,,,,,', 'E4,戊,甲公司,2020-01-01,2059-12-31,,20,36'],
+      '注：第11年起每块30元,,,,,,,',
+    );
+    expect(answersOf(checked)).to.deep.equal({ RENT_PLANS: 'take', MARKED_ENDED: null });
+    expect(checked.warnings.join()).to.contain('“第11年”');
+    const { id } = await imports.checkAgain(checked.id, {
+      answers: { MARKED_ENDED: 'skip' },
+      billFromMonth: last,
+    });
+    const rows = (await imports.rowsOf(id)).flatMap(
+      ({ code, changes }) => code ?? changes?.firstRent?.[1] ?? [],
+    );
+    expect(rows).to.deep.equal([
+      `${last}: 80.00`,
+      `${last}: 40.00`,
+      'INVALID_FIELD',
+      'REPEATED_IN_FILE',
+      'LEFT_OUT',
+    ]);
+  });
+
   it('IMP-23 the years that a person gives to a price are shown and remembered', async () => {
     const file = (no: string) => [
       '电站编号,项目公司,起租日期,租期,块数,一档单价,二档单价',
@@ -185,12 +217,19 @@ describe('imports: ledgers of leases', () => {
         .filter(({ partnerStationNo }) => partnerStationNo!.startsWith('37'))
         .map((one) => `${one.activeFromMonth} ${one.activeToMonth} ${one.paymentCycle}`)
         .sort();
-    const begun = ['2025-06 2025-06 LAST_MONTH', '2026-01 null LAST_QUARTER', '2026-02 null LAST_MONTH'];
+    const begun = ['2026-01 null LAST_QUARTER', '2026-02 null LAST_MONTH'];
     expect(await periods()).to.deep.equal(begun);
 
     const again = await likely(own.code, HEADINGS, roof(1, '月付'), roof(2, '季付'), roof(4, '月付'));
     expect([again.rows.CREATED, again.rows.UNCHANGED, again.consequences]).to.deep.equal([1, 2, []]);
     expect(again.billFromMonth! < last).to.equal(true);
+    const earlier = await likely(own.code, HEADINGS, roof(1, '月付'), roof(2, '季付'));
+    await own.start(await imports.checkAgain(earlier.id, { billFromMonth: '2025-12' }));
+    expect(await periods(), 'the mappings move with their plans').to.deep.equal([
+      '2025-12 null LAST_MONTH',
+      '2025-12 null LAST_QUARTER',
+    ]);
+    expect(await own.list('/platform-bills?billYearMonth=2025-12')).to.have.length(2);
     const plain = await imports.check(`kind=stations&partner=${own.code}`, `${HEADINGS}\n${roof(5, '月付')}`);
     expect([plain.billFromMonth, answersOf(plain)]).to.deep.equal([null, { RENT_PLANS: null }]);
   });

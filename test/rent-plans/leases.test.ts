@@ -20,7 +20,11 @@ async function planOf(headings: string, cells: string, unit: string | null = nul
   if (row!.faults.length > 0) return `wrong ${row!.faults[0]!.column}`;
   const lease = readLease(row!, { columns: table.layout.leaseColumns, unit, term: null });
   if ('code' in lease) return lease.code;
-  return lease.rows.map(rowText).join('; ') + (lease.lacksPrice ? ' lacks a price' : '');
+  return (
+    lease.rows.map(rowText).join('; ') +
+    (lease.lacksPrice ? ' lacks a price' : '') +
+    (lease.isCountInDoubt ? '?' : '')
+  );
 }
 
 describe('rent plans: a row of a ledger', () => {
@@ -59,6 +63,7 @@ describe('rent plans: a row of a ledger', () => {
       ['2019年3月,2039年2月,,2170,,,', '2019-03-01 – 2039-02-28: 2170.00'],
       ['2019-03-15,,20,,62块,35元/块/年,', `${TWENTY}62 × 35.00`],
       ['2019-03-15,,20,/,62 块,3元／块·月,', `${TWENTY}62 × 36.00`],
+      ['2019-03-15,,20,,62,每块每年35元,', `${TWENTY}62 × 35.00`],
       ['2019-03-15,,20,180元/月,,,', `${TWENTY}12 × 180.00`],
       ['2019-03-15,,20,,62,0.06元/瓦/年,', 'wrong panelPrice'],
     ] as const)
@@ -77,6 +82,7 @@ describe('rent plans: a row of a ledger', () => {
       '前10年,后15年',
       '前十年单价,后十五年单价',
       '1-10年,11-25年',
+      '1-10年,10-25年',
       '第1～10年（元/块/年）,第11年起（元/块/年）',
       '单价,10年后单价',
       '租金标准,\n,前10年,后15年',
@@ -116,6 +122,16 @@ describe('rent plans: a row of a ledger', () => {
       ],
       ['组件（块）,,单价\n550W,630W,', '40,20,36', '2016-05-01 – 2041-04-30: 60 × 36.00'],
       ['组件块数,南坡块数,北坡块数,单价', '60,40,20,36', '2016-05-01 – 2041-04-30: 60 × 36.00'],
+      ['总块数,单价,阳光房块数,阳光房单价', '30,40,10,20', '2016-05-01 – 2041-04-30: 1000.00?'],
+      ['块数,阳光房块数,单价', '10,20,40', '2016-05-01 – 2041-04-30: 30 × 40.00'],
+      ['块数,北坡块数,单价', '20,10,40', '2016-05-01 – 2041-04-30: 20 × 40.00?'],
+      ['南坡,北坡,南坡单价,北坡单价', '40,24,45,20', '2016-05-01 – 2041-04-30: 2280.00'],
+      [
+        '组件数量（块）,,租金单价（元/块/年）,\n南坡,北坡,南坡,北坡',
+        '40,24,45,20',
+        '2016-05-01 – 2041-04-30: 2280.00',
+      ],
+      ['块数,单价,南坡年租金,北坡年租金', '30,40,800,400', '2016-05-01 – 2041-04-30: 30 × 40.00'],
       ['组件块数,南坡单价,阳光房单价', '60,45,20', 'INVALID_FIELD'],
       ['组件块数,单价,组件单价,累计租金', '60,36,900,5000', '2016-05-01 – 2041-04-30: 60 × 36.00'],
     ] as const)
@@ -136,7 +152,8 @@ describe('rent plans: the rows of one roof', () => {
 
   it('IMP-24 parts add up, a repeat counts once, and rows that may be either are asked about', () => {
     expect(roofOf(false, [WHOLE, '东坡'], [WHOLE, '西坡'])).to.equal('180.00');
-    expect(roofOf(false, [WHOLE], [{ ...WHOLE, panels: 12 }])).to.equal('135.00');
+    expect(roofOf(false, [WHOLE], [{ ...WHOLE, panels: 12, price: '20' }])).to.equal('110.00');
+    expect(roofOf(false, [WHOLE], [{ ...WHOLE, panels: 12 }])).to.equal('PLAN_ROWS_OVERLAP?');
     expect(roofOf(false, [WHOLE], [WHOLE])).to.equal('90.00?');
     expect(roofOf(true, [WHOLE], [WHOLE])).to.equal('180.00?');
     expect(roofOf(false, [WHOLE], [{ ...WHOLE, price: '48' }])).to.equal('PLAN_ROWS_OVERLAP?');

@@ -9,9 +9,16 @@ type Coded = { readonly code: string | null };
 export const isAtBank = ({ code }: Coded) => code === 'RESULT_PENDING';
 export const isNotReached = ({ code }: Coded) => code === 'STOPPED';
 
-/** The number of rows by outcome. `REFUSED` has only those with a fault. */
-export function countRows({ rows, refusals }: Import) {
+/** The number of rows by outcome. `REFUSED` has only those with a fault, and a bill with equal figures is unchanged. */
+export function countRows({ rows, refusals, equalRows: { all: equal } }: Import) {
   const atBank = refusals.find(isAtBank)?.rows ?? 0;
   const notReached = refusals.find(isNotReached)?.rows ?? 0;
-  return { ...rows, REFUSED: rows.REFUSED - atBank - notReached, atBank, notReached };
+  return {
+    ...rows,
+    CHANGED: rows.CHANGED - equal,
+    UNCHANGED: rows.UNCHANGED + equal,
+    REFUSED: rows.REFUSED - atBank - notReached,
+    atBank,
+    notReached,
+  };
 }

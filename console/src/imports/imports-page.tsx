@@ -116,7 +116,9 @@ export function ImportsPage() {
               const { atBank } = countRows(one);
               return (
                 <>
-                  <StateTag tone={STATE_TONES[one.state]}>{words.states[one.state]}</StateTag>
+                  <StateTag tone={one.declinedBy === null ? STATE_TONES[one.state] : 'neutral'}>
+                    {one.declinedBy === null ? words.states[one.state] : words.isDeclined}
+                  </StateTag>
                   {isBrokenOff(one) && one.startedBy !== null && one.progress !== null ? (
                     <div className="soft">
                       {formats.count(one.progress.done)} / {formats.count(one.progress.total)}

@@ -120,7 +120,9 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
 /** The values of a new row stand in its columns already. */
 function changesOf({ changes, values, outcome }: ImportRow) {
   return Object.entries(changes ?? {}).filter(
-    ([name, [before, after]]) => outcome !== 'CREATED' || before !== null || after !== values[name],
+    ([name, [before, after]]) =>
+      (name !== 'rentPlan' || before !== after) &&
+      (outcome !== 'CREATED' || before !== null || after !== values[name]),
   );
 }
 

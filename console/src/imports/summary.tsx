@@ -230,9 +230,7 @@ function Repeats({ one }: { one: Import }) {
 function Totals({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const { atBank, notReached, ...counted } = countRows(one);
-  const equal = one.equalRows.all;
-  const rows = { ...counted, CHANGED: counted.CHANGED - equal, UNCHANGED: counted.UNCHANGED + equal };
+  const { atBank, notReached, ...rows } = countRows(one);
   const refusedAmount = atBank + notReached === 0 ? words.refusedAmount : words.unbookedAmount;
   const figures = [
     ...Object.entries(rows).map(([outcome, count]) => [

@@ -179,6 +179,7 @@ export const imports: typeof zh.imports = {
   booksBeginAbout:
     'Choose the first month that is still unpaid. Earlier rent counts as settled, and gets no bill. A stored plan can begin earlier, but not later.',
   firstMonth: 'First month to bill',
+  isDeclined: 'Left out',
   declined: (by) =>
     `${by} has decided not to import this file, so it has left the inbox. It can still be confirmed.`,
   equalRows: (rows) => `Rows with the figures of the stored bill, whose verdict stays: ${rows}.`,

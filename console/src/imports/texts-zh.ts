@@ -162,6 +162,7 @@ export const imports = {
   booksBeginAbout:
     '请选最早一个还没付的账期。更早的租金视为已结清，不生成账单。已有的计划只会提前，不会推后。',
   firstMonth: '首个出账账期',
+  isDeclined: '不导入',
   declined: (by: string) => `${by} 已决定不导入此文件，它不再列入待办。如果改变主意，仍可确认导入。`,
   equalRows: (rows: string) => `有 ${rows} 行金额与现有账单相同，核对结果不变。`,
   equalRowsLose: (rows: string) =>

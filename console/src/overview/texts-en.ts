@@ -141,6 +141,7 @@ export const station: typeof zh.station = {
   company: 'Project company',
   active: (from, to) => (to === null ? `since ${from}` : from === to ? from : `${from} to ${to}`),
   period: 'Active',
+  booksBegin: (month) => `Any rent before ${month} is settled outside Rooftally.`,
   earlier: 'Earlier months',
   later: 'Later months',
   copy: 'Copy this sentence',

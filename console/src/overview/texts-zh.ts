@@ -139,6 +139,7 @@ export const station = {
   active: (from: string, to: string | null) =>
     to === null ? `${from}起` : from === to ? from : `${from}至${to}`,
   period: '启用账期',
+  booksBegin: (month: string) => `${month}之前如有租金，不在本系统结算。`,
   earlier: '更早的账期',
   later: '更晚的账期',
   copy: '复制这句话',

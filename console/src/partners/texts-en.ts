@@ -33,6 +33,7 @@ export const partners: typeof zh.partners = {
     basis: 'Does its file say how much to pay this time?',
     bases: { RENT: 'No: pay the rent', PROPOSAL: 'Yes: pay what it proposes' },
     cycle: 'How often is the rent paid?',
+    rowsFirst: 'A station with a cycle in the file keeps it. The one chosen here is for all others.',
     monthly: 'Each month',
   },
   id: 'Partner id',

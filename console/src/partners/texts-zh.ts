@@ -29,6 +29,7 @@ export const partners = {
     basis: '它的账单写不写本次付多少（拟付租金）？',
     bases: { RENT: '不写，按租金付', PROPOSAL: '写，按拟付租金付' },
     cycle: '多久付一次？',
+    rowsFirst: '文件中写明付款周期的电站，以文件为准；这里的周期用于其他电站。',
     monthly: '每月',
   },
   id: '合作方编号',

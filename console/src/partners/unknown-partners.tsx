@@ -21,7 +21,7 @@ interface Props {
   readonly check: CheckAgain;
 }
 
-export function UnknownPartners({ one: { unknownPartners: names }, mayCheck, check }: Props) {
+export function UnknownPartners({ one: { unknownPartners: names, columns }, mayCheck, check }: Props) {
   const { partners, paymentCycles } = useTexts();
   const words = partners.unknown;
   const [given, setGiven] = useState(new Map<string, typeof PRESET>());
@@ -44,6 +44,9 @@ export function UnknownPartners({ one: { unknownPartners: names }, mayCheck, che
     <li className="question">
       <strong>{words.title}</strong>
       <span className="soft">{words.about}</span>
+      {columns.some(({ name }) => name === 'paymentCycle') ? (
+        <span className="soft">{words.rowsFirst}</span>
+      ) : null}
       {names.map((name) => (
         <fieldset key={name} className="new-partner" aria-label={name}>
           <Checkbox

@@ -198,6 +198,12 @@ function forClerks(fault: Refusal, read: ReadRow, judged: JudgedTable): Text {
   if (fault.reason === 'UNKNOWN_STATION' && isOutdated) return fault.message;
   if (fault.reason === 'UNKNOWN_STATION') {
     const month = fault.pointer.endsWith('/billYearMonth') ? values.billYearMonth : null;
+    const first = judged.rowResults.mappingOf(index)?.activeFromMonth;
+    if (month !== null && first != null && month! < first)
+      return {
+        en: `The partner’s station "${values.partnerStationNo}" has no station mapping for ${month}: its first month is ${first}, and earlier rent counts as settled. Only if it is unpaid, ask an operator for an earlier first month.`,
+        zh: `合作方电站 "${values.partnerStationNo}" 没有 ${month} 账期的站号对照：它从 ${first} 开始，更早的租金视为已结清。确实未付的，才请运维提前起始账期。`,
+      };
     return {
       en: `The partner’s station "${values.partnerStationNo}" has no station mapping${month === null ? '' : ` for ${month}`}. Correct the row, or ask an operator to import the mapping.`,
       zh: `合作方电站 "${values.partnerStationNo}" 没有${month === null ? '' : ` ${month} 账期的`}站号对照。请更正该行，或请运维导入站号对照。`,

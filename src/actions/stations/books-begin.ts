@@ -49,14 +49,11 @@ export async function beginWithPeriods(
       const hasBegun = plan.rows.some(({ firstDay }) => firstDay < plan.billFromMonth);
       if (period.firstMonth < plan.billFromMonth && hasBegun) inside.push({ plan, cycle, ...period });
     }
-    if (inside.length === 0) continue;
-    const stations = await findStations(
+    const stored = await findStoredStarts(
       db,
-      inside.map(({ plan }) => plan.first.cells),
+      inside.map(({ plan }) => plan),
     );
-    const ids = stations.map(({ found }) => found?.id ?? '');
-    const stored = await listPlans(db, ids.filter(Boolean));
-    cut.push(...inside.filter((_, at) => !stored.get(ids[at]!)?.rows.length));
+    cut.push(...inside.filter(({ plan }) => !stored.has(plan)));
   }
   if (cut.length === 0) return;
   const isPaidAhead = cut.some(({ cycle }) => cycle === 'QUARTER_AHEAD');
@@ -66,4 +63,22 @@ export async function beginWithPeriods(
   if (answer === 'whole' || answer === 'none')
     for (const { plan, firstMonth, months } of cut)
       plan.billFromMonth = addMonths(firstMonth, answer === 'none' ? months : 0);
+}
+
+/** The first month to bill of each station that has a plan already. */
+export async function findStoredStarts(db: Db, plans: readonly FilePlan[]): Promise<Map<FilePlan, string>> {
+  const starts = new Map<FilePlan, string>();
+  for (const step of inSteps(plans, STEP_SIZE)) {
+    const stations = await findStations(
+      db,
+      step.map(({ first }) => first.cells),
+    );
+    const ids = stations.map(({ found }) => found?.id ?? '');
+    const stored = await listPlans(db, ids.filter(Boolean));
+    for (const [at, plan] of step.entries()) {
+      const found = stored.get(ids[at]!);
+      if (found?.rows.length) starts.set(plan, found.billFromMonth);
+    }
+  }
+  return starts;
 }

@@ -196,7 +196,19 @@ async function findNamed(
       faults.push(partnerNoNeeded(partnerStationNo!));
 
     const company = chooseCompany(read, [companyOf(mapping), defaultCompanyOf(station)], companies, memory);
-    return takeChange({ ...read, partner, station, key, mapping, company, change: null });
+    // A lease that was over before the books begin needs no partner.
+    const { books } = read.row as StationRow;
+    const isOver =
+      mapping === null && books?.activeToMonth !== undefined && books.activeToMonth < books.activeFromMonth;
+    return takeChange({
+      ...read,
+      partner: isOver ? null : partner,
+      station,
+      key,
+      mapping,
+      company,
+      change: null,
+    });
   });
 }
 
@@ -311,9 +323,14 @@ function partnerStationNoOf({ mapping, cells }: Row): string {
 
 function mappingRequestOf(row: Row) {
   const requested = requestOf(partnerStationNoOf(row), row.cells);
-  const { ifNew = { activeFromMonth: requested.activeFromMonth ?? FIRST_BILL_MONTH } } =
-    row.row as StationRow;
-  return { ...requested, ...(row.mapping === null && ifNew), partnerOrgId: row.partner!.partnerOrgId };
+  const { books } = row.row as StationRow;
+  const {
+    activeFromMonth = requested.activeFromMonth ?? FIRST_BILL_MONTH,
+    activeToMonth = requested.activeToMonth,
+  } = books ?? {};
+  const moves = row.mapping?.activeFromMonth === books?.beganIn && activeFromMonth < (books?.beganIn ?? '');
+  const months = row.mapping === null ? { activeFromMonth, activeToMonth } : moves && { activeFromMonth };
+  return { ...requested, ...months, partnerOrgId: row.partner!.partnerOrgId };
 }
 
 /** Judges the mappings of rows for different stations. Adds to their faults. */

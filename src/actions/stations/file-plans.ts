@@ -2,15 +2,17 @@
 import { findAnswer, option, takesLikely } from '../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
-import { maskLongNumbers } from '../../domain/masked.ts';
+import { findPriceInNote } from '../../domain/imports/remarks.ts';
+import { maskCardNumbers } from '../../domain/masked.ts';
+import { amount } from '../../domain/money.ts';
 import { type LeaseTerms, monthsOf, NO_END, readLease } from '../../domain/rent-plans/lease.ts';
-import { type LeaseColumn, numberIn } from '../../domain/rent-plans/lease-columns.ts';
+import { type LeaseColumn, numberIn, ROOF_RENT_MIN } from '../../domain/rent-plans/lease-columns.ts';
 import { MOUNTING } from '../../domain/rent-plans/lease-headings.ts';
 import { defaultBillFromMonth, type PlanRow, yearlyRentOf } from '../../domain/rent-plans/rent-plan.ts';
 import { RoofLeases } from '../../domain/rent-plans/roof-leases.ts';
 import type { Text } from '../../domain/text.ts';
 import { saysNoEnd } from '../../files/filler-words.ts';
-import type { FileColumn, Table, TableRow } from '../../files/table.ts';
+import type { FileColumn, FileTable, Table, TableRow } from '../../files/table.ts';
 import { quoted } from '../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
@@ -28,6 +30,9 @@ export interface FilePlan {
   readonly faults: Map<number, RowRefusal>;
   /** The first month to bill, if the station has no plan yet. */
   billFromMonth: string;
+  /** The rows after the first that have added to the plan. */
+  furtherRowNos?: readonly number[];
+  namesMountings?: boolean;
   /** For the station's further rows, once the first is judged. */
   verdict?: PlanVerdict;
 }
@@ -35,12 +40,23 @@ export interface FilePlan {
 const ROWS_OF_ONE_ROOF: Question = {
   code: 'ROWS_OF_ONE_ROOF',
   text: {
-    en: 'Some roofs have several rows with the same days and panels. Does each row earn its rent?',
-    zh: '有的电站有多行，起止日期和组件块数都相同。是否每一行都计租金？',
+    en: 'Some roofs have several rows with the same days. Does each row earn its rent?',
+    zh: '有的电站有多行，起止日期相同。是否每一行都计租金？',
   },
   options: [
     option('add', 'Yes, they are parts of the roof: add them up', '是，是屋顶的不同部分，租金相加'),
     option('once', 'No, a row is repeated: count it once', '否，是重复的行，只算一次'),
+  ],
+};
+const PANELS_TOTAL: Question = {
+  code: 'PANELS_TOTAL',
+  text: {
+    en: 'The file has a count of panels, and further counts for some mountings. Does the first include the others?',
+    zh: '文件中既有组件块数，又有某些安装方式的块数。前者是否已包含后者？',
+  },
+  options: [
+    option('total', 'Yes, it is the total', '是，它是总数'),
+    option('part', 'No, they add up', '否，须相加'),
   ],
 };
 const LEASE_TERM: Question = {
@@ -53,14 +69,18 @@ const LEASE_TERM: Question = {
 const USUAL_YEAR = { panel: [10, 100], roof: [1_000, 100_000] } as const;
 const MOUNTING_HEADING =
   /安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|组件(型号|规格)|mounting/i;
+const namesMounting = (cell: string, heading: string) =>
+  MOUNTING_HEADING.test(heading) || (cell.length < 8 && MOUNTING.test(cell));
 const ROOF_CELLS = ['householdName', 'partnerName', 'partnerStationNo', 'changeFromMonth'];
 
 function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColumn[]): Question {
   const isForPanels = unclear.some(({ name }) => name === 'panelPrice');
   const [en, zh] = isForPanels ? [' per panel', '/块'] : ['', ''];
-  const isUsual = unclear.every(({ at, name }) => {
+  const isUsual = unclear.every(({ at, name, years }) => {
     const [min, max] = USUAL_YEAR[name === 'panelPrice' ? 'panel' : 'roof'];
     const numbers = columns[at]!.samples.map(numberIn).filter((one) => one > 0);
+    // 前5年租金 may be the sum for five years.
+    if (name !== 'panelPrice' && years !== null && columns[at]!.heading.includes('租金')) return false;
     return numbers.length === 0 || numbers.some((one) => one >= min && one <= max);
   });
   return {
@@ -94,7 +114,7 @@ export function hasLease({ cells, faults }: TableRow, columns: readonly LeaseCol
 export async function readPlans<Name extends string>(
   db: Db,
   { statements: { answers, billFromMonth: chosen }, show }: ImportContext,
-  table: Table<Name>,
+  table: Table<Name> & Partial<Pick<FileTable, 'margins'>>,
   keysOf: (rows: readonly TableRow<Name>[]) => Promise<(string | null)[]>,
   isOptional = false,
 ): Promise<{ plans: Map<string | null, FilePlan>; billFromMonth: string }> {
@@ -112,14 +132,18 @@ export async function readPlans<Name extends string>(
   const terms: LeaseTerms = {
     columns: leaseColumns,
     unit: findAnswer(priceUnit, answers),
+    isCountAPart: findAnswer(PANELS_TOTAL, answers) === 'part',
     term: asksTerm ? findAnswer(LEASE_TERM, answers) : lacksTerm ? String(stepsEnd) : null,
   };
-  const mountingAt = columns.flatMap(({ name, heading, samples }, at) => {
-    const isOne = (text: string) => text.length < 8 && MOUNTING.test(text);
-    return name === null && (MOUNTING_HEADING.test(heading) || (samples.length > 1 && samples.every(isOne)))
-      ? at
-      : [];
-  });
+  const unread = [...columns.entries()].filter(
+    ([, { name, samples }]) => name === null && samples.length > 0,
+  );
+  const unreadIn = ({ written }: TableRow, isMeant: (cell: string, heading: string) => boolean) =>
+    unread
+      .flatMap(([at, { heading }]) =>
+        written[at] != null && isMeant(written[at], heading) ? written[at] : [],
+      )
+      .join();
   const billFromMonth =
     chosen ??
     (takesLikely(answers) ? await findUsualFirstMonth(db) : null) ??
@@ -129,7 +153,9 @@ export async function readPlans<Name extends string>(
   const plans = new Map<string | null, FilePlan>();
   const leases = new Map<FilePlan, RoofLeases>();
   const questions = new Set<Question>();
-  const [withoutRent, withGaps] = [new Map<string, TableRow>(), new Map<string, TableRow>()];
+  const withoutRent = new Map<string, TableRow>();
+  const withGaps = new Map<string, TableRow>();
+  const tooDear = new Map<string, TableRow>();
   for await (const rows of table.rows())
     for (const [at, key] of (await keysOf(rows)).entries()) {
       if (key === null) continue;
@@ -143,6 +169,8 @@ export async function readPlans<Name extends string>(
       }
       const plan: FilePlan = plans.get(key) ?? { first: row, rows: [], faults: new Map(), billFromMonth };
       plans.set(key, plan);
+      // The subtotal below the parts of a roof.
+      if (leases.has(plan) && unreadIn(row, (cell) => /^[小合总共]\s*计$/.test(cell)) !== '') continue;
       if (filled.some((one) => monthsOf(row, one) === null)) questions.add(priceUnit);
       if (asksTerm) questions.add(LEASE_TERM);
       const isOpen = ends.some((no) => saysNoEnd(row.written[no] ?? null));
@@ -154,14 +182,19 @@ export async function readPlans<Name extends string>(
         plan.faults.set(row.rowNo, lease);
         continue;
       }
+      if (lease.rows.some(({ panels, price }) => panels !== null && amount(price).greaterThan(ROOF_RENT_MIN)))
+        tooDear.set(key, row);
       if (lease.lacksPrice) withGaps.set(key, row);
       const own = leases.get(plan) ?? new RoofLeases();
       leases.set(plan, own);
-      const mounting = mountingAt.map((no) => row.written[no]).join();
+      const mounting = unreadIn(row, namesMounting);
+      plan.namesMountings ||= mounting !== '';
       const isOfSameLease = ROOF_CELLS.every((name) =>
         [null, plan.first.cells[name]].includes(row.cells[name]),
       );
-      own.add({ rows: lease.rows, mounting, isOfSameLease }, adds);
+      if (own.add({ rows: lease.rows, mounting, isOfSameLease }, adds) && row !== plan.first)
+        plan.furtherRowNos = [...(plan.furtherRowNos ?? []), row.rowNo];
+      if (lease.isCountInDoubt) questions.add(PANELS_TOTAL);
       if (own.isInDoubt) questions.add(ROWS_OF_ONE_ROOF);
     }
   for (const [key, plan] of plans) {
@@ -171,7 +204,12 @@ export async function readPlans<Name extends string>(
     withoutRent.set(key!, plan.first);
   }
   for (const key of withoutRent.keys()) withGaps.delete(key);
-  const warnings = [...warningOf(withoutRent, NO_RENT), ...warningOf(withGaps, SOME_RENT)];
+  const warnings = [
+    ...warningOf(withoutRent, NO_RENT),
+    ...warningOf(withGaps, SOME_RENT),
+    ...warningOf(tooDear, HIGH_PRICE),
+    ...warningOfNotes(table.margins),
+  ];
   show?.({ billFromMonth, questions: [...questions], warnings });
   return { plans, billFromMonth };
 }
@@ -180,6 +218,10 @@ const NO_RENT = {
   en: 'Roofs that get no rent from this file, because their price is empty or 0',
   zh: '单价或租金为空或为 0、不会产生租金的电站',
 };
+const HIGH_PRICE = {
+  en: `Check the unit. Roofs with more than ${ROOF_RENT_MIN} yuan a year for each panel`,
+  zh: `请核对单位。每块每年超过 ${ROOF_RENT_MIN} 元的电站`,
+};
 const SOME_RENT = {
   en: 'Roofs that have no price for some of their panels or years',
   zh: '部分组件或部分年份没有单价的电站',
@@ -187,9 +229,17 @@ const SOME_RENT = {
 
 function warningOf(roofs: ReadonlyMap<string, TableRow>, what: Text): Text[] {
   const numberOf = ({ cells, rowNo }: TableRow) =>
-    maskLongNumbers(cells.platformStationNo ?? cells.partnerStationNo ?? String(rowNo));
+    maskCardNumbers(cells.platformStationNo ?? cells.partnerStationNo ?? String(rowNo));
   const some = quoted([...roofs.values()].slice(0, 5).map(numberOf));
   const [count, more] = [roofs.size, roofs.size > 5];
   const en = `${what.en}: ${count} (${some.en}${more ? ' and others' : ''}).`;
   return count === 0 ? [] : [{ en, zh: `${what.zh}：${count} 个（${some.zh}${more ? '等' : ''}）。` }];
+}
+
+function warningOfNotes(margins: FileTable['margins'] = []): Text[] {
+  const [word] = margins.flatMap((cells) => findPriceInNote(cells.join(' ')) ?? []);
+  const en = `A note above or below the table speaks of the price (“${word}”), and is not read. Compare it with the plans.`;
+  return word
+    ? [{ en, zh: `表格上方或下方的说明涉及价格（“${word}”），但不会被读取。请对照检查租金计划。` }]
+    : [];
 }

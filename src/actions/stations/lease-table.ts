@@ -7,14 +7,26 @@ import type { FileTable, ReadOptions, TableColumns, TableLayout, TableRow } from
 import type { ReadColumns } from '../imports/import-kind.ts';
 
 const UNITS = ['', '(元/块)', '(元/块/年)', '(元/块·年)', '(元/年/块)', '(元/年)', '(元/块/月)'];
-const AMOUNT = { kind: 'amount', unitInCell: '元?(?:[/每·.*]{1,2}[块片户年月]){1,2}' } as const;
+const AMOUNT = {
+  kind: 'amount',
+  unitInCell: '^(每[块片户年月]){1,2}|元?([/每·.*]{1,2}[块片户年月]){1,2}$',
+} as const;
 
 export const PLAN_COLUMNS = {
   firstDay: {
     kind: 'time',
     heading: { en: 'Lease from', zh: '起租日期' },
     otherHeadings: ['起租时间', '起租日', '计租日期', '租赁开始日期', 'First day'],
-    spareHeadings: ['计租起始日', '合同开始日期', '并网日期', '并网时间', '并网发电日期'],
+    spareHeadings: [
+      '计租起始日',
+      '计租开始日期',
+      '开始付租日期',
+      '起付日期',
+      '合同开始日期',
+      '并网日期',
+      '并网时间',
+      '并网发电日期',
+    ],
     takesMonth: true,
   },
   lastDay: {
@@ -41,7 +53,8 @@ export const PLAN_COLUMNS = {
     kind: 'decimal',
     heading: { en: 'Panels', zh: '组件块数' },
     otherHeadings: ['块数', '组件数量', '组件数', '光伏板块数', '安装块数'],
-    unitInCell: '[块片]',
+    spareHeadings: '总块数 合计块数 组件总数 组件总块数 实际安装块数 实际块数 装机块数'.split(' '),
+    unitInCell: '(?<=[0-9])[块片]$',
   },
   panelPrice: {
     ...AMOUNT,
@@ -140,6 +153,7 @@ export async function readLeaseTable(
     }),
     leaseColumns: leaseColumns.map((one) => ({ ...one, at: positionOf(one) })).filter(({ at }) => at !== -1),
   };
+  const hasOwners = written.some(({ name }) => name === 'householdName');
   const named = (row: TableRow): TableRow => ({
     ...row,
     faults: row.faults.map((one) => ({ ...one, column: partOf(one.column)?.name ?? one.column })),
@@ -148,7 +162,35 @@ export async function readLeaseTable(
     ...table,
     layout,
     async *rows() {
-      for await (const rows of table.rows()) yield parts.length === 0 ? rows : rows.map(named);
+      let above: TableRow | undefined;
+      for await (const rows of table.rows())
+        yield rows.map((row) => {
+          above = hasOwners ? continued(named(row), above, layout) : named(row);
+          return above;
+        });
     },
   };
+}
+
+const NAMES = ['platformStationNo', 'partnerStationNo', 'platformStationId', 'householdName'];
+
+/** Saved as CSV, the merged cells of a roof are empty in its further rows. A row of sums has no price for a panel. */
+function continued(row: TableRow, above: TableRow | undefined, layout: LeaseLayout): TableRow {
+  const { leaseColumns: columns = [] } = layout;
+  const { cells, faults } = row;
+  const amounts = columns.filter(({ name }) => name !== 'panels');
+  const hasPrice = amounts.some(
+    ({ name, cell }) => cells[cell] != null && (name === 'panelPrice' || cells.firstDay),
+  );
+  if (above?.sheet !== row.sheet || !hasPrice || NAMES.some((name) => cells[name] != null)) return row;
+  // A step has days of its own and the panels above, and a further part the days above and panels of its own.
+  const own = cells.firstDay
+    ? ['lastDay', 'term', ...amounts.map(({ cell }) => cell)]
+    : columns.map(({ cell }) => cell);
+  const taken = Object.entries(above.cells).filter(([name]) => cells[name] == null && !own.includes(name));
+  const filled = { ...cells, ...Object.fromEntries(taken) };
+  const isFilledIn = (column: string | null) =>
+    filled[column ?? ''] != null &&
+    layout.columns.every(({ name }, at) => name !== column || row.written[at] === null);
+  return { ...row, cells: filled, faults: faults.filter(({ column }) => !isFilledIn(column)) };
 }

@@ -4,7 +4,7 @@ import type { Question } from '../../domain/imports/question.ts';
 import { findEnd, findTerm, isOdd, saysHint } from '../../domain/imports/remarks.ts';
 import { askingAboutWords } from '../../domain/imports/unknown-words.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
-import type { FileColumn, FileTable, TableRow } from '../../files/table.ts';
+import type { FileTable, TableRow } from '../../files/table.ts';
 import { quoted, shortened } from '../../files/table-refusals.ts';
 import { findStoredNumbers } from '../../store/stations/similar-numbers.ts';
 import type { DoubtFinder } from '../imports/import-kind.ts';
@@ -23,16 +23,31 @@ const NAMED_MAX = 5;
 /** One question for all rows with a mention. It names the first columns, words and rows. */
 async function askingAboutMentions(
   table: FileTable,
-  find: (column: FileColumn, cell: string, row: TableRow) => Omit<Mention, 'heading'> | null,
+  find: (heading: string, cell: string, row: TableRow) => Omit<Mention, 'heading'> | null,
   { text, ...rest }: Question,
+  readsTitles = false,
 ): Promise<(rows: readonly TableRow[]) => Promise<Doubt[][]>> {
   const unread = [...table.layout.columns.entries()].filter(([, one]) => !one.name && one.samples.length > 0);
-  if (unread.length === 0) return async () => [];
-  const mentionsOf = (row: TableRow): Mention[] =>
-    unread.flatMap(([at, column]) => {
-      const found = row.written[at] == null ? null : find(column, row.written[at], row);
-      return found === null ? [] : { ...found, heading: shortened(column.heading) };
-    });
+  /** For one pass through the rows. A title holds until the next one. */
+  const reading = () => {
+    let above = { sheet: null as string | null, titles: table.titles.slice(1) };
+    return (row: TableRow): Mention[] => {
+      if (row.titles || row.sheet !== above.sheet)
+        above = { sheet: row.sheet, titles: [...(row.titles ?? [])] };
+      const titles = readsTitles ? [row.sheet ?? table.titles[0]!, ...above.titles] : [];
+      return [
+        ...titles.flatMap((title) => {
+          const found = find('', title, row);
+          return found === null ? [] : { word: found.word, heading: found.word };
+        }),
+        ...unread.flatMap(([at, { heading }]) => {
+          const found = row.written[at] == null ? null : find(heading, row.written[at], row);
+          return found === null ? [] : { ...found, heading: shortened(heading) };
+        }),
+      ];
+    };
+  };
+  let mentionsOf = reading();
   const textOf = ({ heading, word }: Mention) => (heading.includes(word) ? heading : `${heading}: ${word}`);
   const [texts, rowNos] = [new Set<string>(), new Set<number>()];
   for await (const rows of table.rows())
@@ -42,6 +57,7 @@ async function askingAboutMentions(
         if (rowNos.size <= NAMED_MAX) rowNos.add(row.rowNo);
       }
   if (rowNos.size === 0) return async () => [];
+  mentionsOf = reading();
   const [said, where] = [quoted([...texts]), [...rowNos].map((no, at) => (at < NAMED_MAX ? no : '…'))];
   const question = {
     ...rest,
@@ -68,12 +84,13 @@ const MARKED_ENDED: Question = {
 };
 
 /** A lease or an account that the file marks as ended, without a last day. */
-export const markedEnded: DoubtFinder = (_store, _partnerOrgId, table) => {
+export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table) => {
   const hasLeases = (table.layout as LeaseLayout).leaseColumns !== undefined;
   const hasAccounts = table.layout.columns.some(({ name }) => name === 'accountNo');
+  if (!hasLeases && !hasAccounts) return async () => [];
   return askingAboutMentions(
     table,
-    ({ heading }, cell, { cells }) => {
+    (heading, cell, { cells }) => {
       const ofLease =
         hasLeases && !/[0-9]/.test(cells.endedOn ?? '') ? findEnd('lease', heading, cell) : null;
       // A row with its own last day may be right as it is, and so may a roof whose card is closed.
@@ -82,6 +99,7 @@ export const markedEnded: DoubtFinder = (_store, _partnerOrgId, table) => {
       return ofAccount && { ...ofAccount, isCertain: ofAccount.isCertain && !('activeFromMonth' in cells) };
     },
     MARKED_ENDED,
+    true,
   );
 };
 
@@ -100,7 +118,7 @@ const UNREAD_TERMS: Question = {
 export const unreadTerms: DoubtFinder = async (_store, _partnerOrgId, table) =>
   (table.layout as LeaseLayout).leaseColumns === undefined
     ? async () => []
-    : askingAboutMentions(table, ({ heading }, cell) => findTerm(heading, cell), UNREAD_TERMS);
+    : askingAboutMentions(table, findTerm, UNREAD_TERMS);
 
 /** More numbers of another kind are a habit of the company, and no stray rows. */
 const ODD_NUMBERS_MAX = 20;

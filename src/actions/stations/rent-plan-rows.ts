@@ -89,7 +89,7 @@ export async function judgePlans(
     const preview = previews.find((one) => one.platformStationId === id);
     if (preview?.fault) return { outcome: 'REFUSED', refusal: preview.fault };
     if (preview?.outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
-    const doubt = doubtOf(request, plan.rows[0]!.firstDay, currentMonth);
+    const doubt = doubtOf(request, plan, currentMonth);
     const asked = doubt && { question: REPLACES_PLAN };
     const answer = findAnswer(REPLACES_PLAN, answers);
     const refusal = doubt && refusalOfDoubts([{ ...doubt, answer }]);
@@ -120,8 +120,10 @@ const REPLACES_PLAN: Question = {
 };
 
 /** Only a new step from last month on may shorten a stored row without a question. */
-function doubtOf({ seen, after }: RowPlan, fromDay: string, currentMonth: string) {
-  const isRecent = fromDay >= addMonths(currentMonth, -1);
+function doubtOf({ seen, after }: RowPlan, { rows, namesMountings }: FilePlan, currentMonth: string) {
+  const fromDay = rows[0]!.firstDay;
+  // A sun room that is built later would replace the rest of the roof.
+  const isRecent = fromDay >= addMonths(currentMonth, -1) && !namesMountings;
   const lost = (seen?.rows ?? [])
     .filter(({ firstDay }) => !isRecent || firstDay >= fromDay)
     .map(rowText)

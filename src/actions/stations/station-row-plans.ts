@@ -2,13 +2,13 @@
 import { findAnswer, option, takesLikely } from '../../domain/imports/doubt.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import type { PaymentCycle } from '../../domain/ledger/payment-terms.ts';
-import { dayOf, earlierMonth, laterMonth } from '../../domain/month.ts';
+import { dayOf, laterMonth } from '../../domain/month.ts';
 import type { FileTable, ReadOptions, Table, TableColumns, TableRow } from '../../files/table.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../store/transaction.ts';
 import type { CheckedRow, ImportContext, ReadColumns } from '../imports/import-kind.ts';
-import { beginWithPeriods } from './books-begin.ts';
+import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
 import { type FilePlan, hasLease, readPlans } from './file-plans.ts';
 import { findStations } from './find-named.ts';
 import { type LeaseLayout, leaseColumnsOf, PLAN_COLUMNS, readLeaseTable } from './lease-table.ts';
@@ -34,7 +34,7 @@ const RENT_PLANS: Question = {
     option('skip', 'Import only the stations', '只导入电站'),
   ],
 };
-const RENT_HEADING = /年租金|月租金|单价|price|(yearly|annual|monthly) ?rent/i;
+const RENT_HEADING = /租金|单价|块数|price|(yearly|annual|monthly) ?rent/i;
 
 const { activeFromMonth } = STATION_COLUMNS;
 const COLUMNS_WITH_PLANS: TableColumns = {
@@ -115,6 +115,8 @@ export async function* checkWithPlans(
   const planOf = (row: TableRow) => (hasLease(row, leaseColumns) ? plans.get(keyOf(row)) : undefined);
   const hasStart = columns.some(({ name }) => name === 'activeFromMonth');
   const currentMonth = await readCurrentMonth(store);
+  const mayMove = takesLikely(answers) && context.statements.billFromMonth !== undefined;
+  const storedStarts = await findStoredStarts(store, mayMove ? [...plans.values()] : []);
   const forStations = (row: TableRow): StationRow<string> => {
     const { cells, faults, rowNo } = row;
     const plan = planOf(row);
@@ -128,7 +130,10 @@ export async function* checkWithPlans(
     const from = laterMonth(leaseMonth ?? '', plan?.billFromMonth ?? billFromMonth);
     const leaseEnd = plan?.rows.at(-1)?.lastDay.slice(0, 7) ?? currentMonth;
     const activeToMonth = cells.activeToMonth ?? (leaseEnd < currentMonth ? leaseEnd : undefined);
-    return { ...row, ifNew: { activeFromMonth: earlierMonth(from, activeToMonth ?? from), activeToMonth } };
+    return {
+      ...row,
+      books: { activeFromMonth: from, activeToMonth, beganIn: plan && storedStarts.get(plan) },
+    };
   };
   for await (const checked of checkStations(mapRows(table, forStations) as Table<StationColumn>))
     yield await addPlans(store, context, checked, planOf);
@@ -145,12 +150,25 @@ async function addPlans(
   );
   const stations = await findStations(store, names);
   const cycles = new Map<string | undefined, PaymentCycle | null | undefined>([[undefined, null]]);
+  // A further row that is refused, such as a buyer's, must not leave its days in the plan.
+  const spoilt = new Set<FilePlan>();
+  for (const { row, verdict } of checked) {
+    const plan = planOf(row);
+    if (
+      verdict.outcome !== 'REFUSED' ||
+      row.faults.includes(LEFT_OUT) ||
+      !plan?.furtherRowNos?.includes(row.rowNo)
+    )
+      continue;
+    plan.faults.set(row.rowNo, verdict.refusal);
+    spoilt.add(plan);
+  }
   const rows = [];
   for (const [at, { row: given, verdict: ofStation }] of checked.entries()) {
     const row = { ...given, faults: given.faults.filter((one) => one !== LEFT_OUT) };
     const [plan, id] = [planOf(row), stations[at]!.found?.id ?? null];
     let verdict = ofStation;
-    if (plan && given.faults.includes(LEFT_OUT)) {
+    if (plan && (given.faults.includes(LEFT_OUT) || (spoilt.has(plan) && verdict.outcome !== 'REFUSED'))) {
       const refusal = refusalOfPlan(plan, row.rowNo);
       verdict = refusal === null ? { outcome: 'UNCHANGED' } : { outcome: 'REFUSED', refusal };
     } else if (verdict.outcome === 'REFUSED' && plan?.first.rowNo === row.rowNo)

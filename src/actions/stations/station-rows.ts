@@ -33,8 +33,12 @@ export const STATION_COLUMNS = {
 export type StationColumn = keyof typeof STATION_COLUMNS;
 
 export type StationRow<Name extends string = StationColumn> = TableRow<Name> & {
-  /** The months of its mapping, unless that exists already. */
-  readonly ifNew?: Pick<MappingRequest, 'activeFromMonth' | 'activeToMonth'>;
+  /** The months of a new mapping. One that `beganIn` the first month of the stored plan moves with that plan (IMP-26). */
+  readonly books?: {
+    readonly activeFromMonth: string;
+    readonly activeToMonth: string | undefined;
+    readonly beganIn: string | undefined;
+  };
 };
 
 export interface StationRowRequest {

@@ -27,7 +27,7 @@ export interface WrittenColumn {
 }
 
 /** No panel earns as much in a year, and no roof earns less. */
-const ROOF_RENT_MIN = 200;
+export const ROOF_RENT_MIN = 200;
 const WHOLE_MOUNTING = new RegExp(`^(${MOUNTING.source})*[1-4]?$`, 'iu');
 const isLeaseName = (name: unknown): name is LeaseName => LEASE_NAMES.includes(name as LeaseName);
 
@@ -43,7 +43,8 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     const isMounting =
       WHOLE_MOUNTING.test(heading.mounting) ||
       has('panels', heading.mounting) * has('amount', heading.mounting) > 0;
-    const mounting = isMounting ? heading.mounting : '';
+    // A person has assigned this column beside other panels, so it has panels of its own.
+    const mounting = isMounting || (chosen === 'panels' && read === null) ? heading.mounting : '';
     const isRoof =
       unit.per === null
         ? has('panels') === 0 || samples.some((one) => numberIn(one) >= ROOF_RENT_MIN)
@@ -57,7 +58,11 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     const before = found.findLast((one) => one.name === name && one.mounting === mounting)?.years?.last;
     const ofHeading = follows
       ? before && heading.years && { first: before + 1, last: before + heading.years.last! }
-      : heading.years;
+      : // 10-25年 after 1-10年
+        heading.years && {
+          ...heading.years,
+          first: heading.years.first + Number(heading.years.first === before),
+        };
     const years = name === 'panels' ? null : (yearsIn(chosen ?? '') ?? (ofHeading || null));
     // Years that follow nothing have no beginning, and the column is asked about.
     if (follows && years === null && name !== 'panels' && chosen === undefined && read === null) continue;
@@ -87,11 +92,19 @@ function withGroups(headings: ReturnType<typeof readLeaseHeading>[]) {
       };
     else if (isBare && MOUNTING.test(own.mounting) && left?.role && left.mounting !== '')
       headings[at] = { ...left, mounting: own.mounting };
+    // 南坡 beside 南坡单价
+    else if (
+      isBare &&
+      own.mounting &&
+      headings.some((one) => one.role === 'amount' && one.mounting === own.mounting)
+    )
+      if (!headings.some((one) => one.role === 'panels' && one.mounting === own.mounting))
+        headings[at] = { ...own, role: 'panels' };
   }
   return headings;
 }
 
-/** The panels of the price's mounting, or else those that stand next to it. */
+/** The panels of the price's mounting; or else those next to it, and those of the mountings that have no price. */
 export function panelsOf(price: LeaseColumn, columns: readonly LeaseColumn[]): LeaseColumn[] {
   const all = columns.filter((one, at) => at === columns.findIndex(({ cell }) => cell === one.cell));
   const isPanels = ({ name }: LeaseColumn) => name === 'panels';
@@ -104,10 +117,34 @@ export function panelsOf(price: LeaseColumn, columns: readonly LeaseColumn[]): L
   const from = outwards.findIndex(isPanels);
   const to = outwards.findIndex((one, at) => at > from && !isPanels(one));
   const beside = from === -1 ? inOrder.filter(isPanels) : outwards.slice(from, to === -1 ? undefined : to);
+  const plain = beside.filter(({ mounting }) => mounting === '').slice(0, 1);
   const priced = all.flatMap((one) => (one.name === 'panelPrice' && one.mounting) || []);
-  const parts = beside.filter(({ mounting }) => mounting !== '' && !priced.includes(mounting));
-  const total = beside.filter(({ mounting }) => mounting === '').slice(0, 1);
-  return price.mounting === '' && parts.length > 0 && (priced.length > 0 || total.length === 0)
-    ? parts
-    : total;
+  // 块数, 单价, 块数, 单价: each group has its own price.
+  const general = inOrder.filter((one) => !isPanels(one) && one.mounting === '').map(({ at }) => at);
+  const hasGroups = inOrder.some((one) => isPanels(one) && one.at > general[0]! && one.at < general.at(-1)!);
+  const parts = (hasGroups ? beside : all).filter(
+    (one) => isPanels(one) && one.mounting !== '' && !priced.includes(one.mounting),
+  );
+  return price.mounting === '' ? [...plain, ...parts] : plain;
+}
+
+/**
+ * A count without a mounting may be the total of those with one, or a further part.
+ * @param counted from `panelsOf`
+ * @param isPart the answer, where the numbers allow both
+ */
+export function countPanels(
+  cells: Readonly<Record<string, string | null>>,
+  counted: readonly LeaseColumn[],
+  columns: readonly LeaseColumn[],
+  isPart: boolean,
+): { panels: number; isInDoubt: boolean } {
+  const sumOf = (some: readonly LeaseColumn[]) =>
+    some.reduce((sum, { cell }) => sum + Number(cells[cell] ?? 0), 0);
+  const mounted = columns.filter(({ name, mounting }) => name === 'panels' && mounting !== '');
+  const plain = sumOf(counted.filter(({ mounting }) => mounting === ''));
+  const [own, others] = [sumOf(counted), sumOf(mounted)];
+  if (others === 0 || others > plain) return { panels: own, isInDoubt: false };
+  const isInDoubt = others < plain || mounted.length === 1;
+  return { panels: isInDoubt && isPart ? own : own - others, isInDoubt };
 }

@@ -25,10 +25,11 @@ export interface RentUnit {
 
 export const LEASE_YEARS_MAX = 50;
 export const MOUNTING =
-  /[东南西北前后主副单双]{1,2}坡|[斜平坡]屋?[顶面]|斜坡|阳光[房棚]|庭院|院[落内]|车棚|彩钢瓦?|地面|[东西南北]?[厢主偏]房|[0-9]{3}wp?/iu;
+  /[东南西北前后主副单双]{1,2}坡|[斜平坡]屋?[顶面]|斜坡|阳光[房棚]|庭院|院[落内]|车棚|彩钢瓦?|地面|[东西南北]?[厢主偏正配瓦平]房|门楼|[一二三]期|[0-9]{3}wp?/iu;
 
 const YEARS_FORMS: readonly [RegExp, (one: number, other: number) => LeaseYears, follows?: true][] = [
   [/第?(?<![0-9])([0-9]{1,2})年?[-–—~至到]+第?([0-9]{1,2})年/, (first, last) => ({ first, last })],
+  [/第([0-9])个([0-9]{1,2})年/, (no, years) => ({ first: (no - 1) * years + 1, last: no * years })],
   [/[前头首]([0-9]{1,2})年/, (last) => ({ first: 1, last })],
   [/(?:最?后|中间?|剩余|其余)([0-9]{1,2})年/, (last) => ({ first: 1, last }), true],
   [
@@ -36,19 +37,19 @@ const YEARS_FORMS: readonly [RegExp, (one: number, other: number) => LeaseYears,
     (first) => ({ first, last: null }),
   ],
   [/(?<![0-9])([0-9]{1,2})年(?:[以之]?后|以上)/, (past) => ({ first: past + 1, last: null })],
-  [/第([0-9]{1,2})年|首年(?=单价)/, (year) => ({ first: year || 1, last: year || 1 })],
+  [/第([0-9]{1,2})年|首年(?=单价|$)/, (year) => ({ first: year || 1, last: year || 1 })],
   [/years?([0-9]{1,2})(?:[-–]|to)([0-9]{1,2})/, (first, last) => ({ first, last })],
 ];
 const PANEL_WORDS = /块数|片数|数量|组件|光伏板|板数|^\(?[块片]\)?$|\([块片]\)|panels/;
 const AMOUNT_WORDS = /单价|价格|租金|租价|元\/|price|rent/;
 const KNOWN_WORDS =
-  /块数|片数|数量|组件数?|光伏板|板数|安装|单价|价格|租赁|租金|租价|标准|金额|单位|每|[元块片户年月]|panels?|price|rent|yearly|monthly|per|[()/·.*:,-]/g;
+  /[块片板]数|数量?|组件|光伏板?|安装|单价|价格|租赁|租金|租价|标准|金额|单位|每|[元块片户年月]|panels?|price|rent|yearly|monthly|per|[()/·.*:,-]/g;
 
 /** 二十五 becomes 25, where years or months follow. */
 export function withDigits(text: string): string {
   const digit = (word = '') => ' 一二三四五六七八九'.indexOf(word.replace('两', '二'));
   return text.replace(
-    /(?=[一二两三四五六七八九十])(?:([二三四五])?(十))?([一二两三四五六七八九])?(?=年|个月|[-~至到]第?[一二三四五六七八九十])/g,
+    /(?=[一二两三四五六七八九十])(?:([二三四五])?(十))?([一二两三四五六七八九])?(?=[年个]|[-~至到]第?[一二三四五六七八九十])/g,
     (_, tens: string | undefined, ten: string | undefined, ones: string | undefined) =>
       String((ten ? 10 * (digit(tens) || 1) : 0) + digit(ones)),
   );

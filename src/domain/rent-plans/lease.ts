@@ -4,7 +4,7 @@ import { amount, moneyText, sumOf } from '../money.ts';
 import { addDays, addMonths, dayOf, daysOf } from '../month.ts';
 import { plainText, readDay } from '../spellings.ts';
 import { fault } from '../stations/naming-faults.ts';
-import { type LeaseColumn, panelsOf } from './lease-columns.ts';
+import { countPanels, type LeaseColumn, panelsOf } from './lease-columns.ts';
 import { LEASE_YEARS_MAX, type LeaseYears, readUnit, withDigits } from './lease-headings.ts';
 import { addUp, PANELS_MAX, type PlanRow, yearlyRentOf } from './rent-plan.ts';
 
@@ -20,6 +20,8 @@ export interface LeaseTerms {
   readonly unit: string | null;
   /** For a row that has no end. */
   readonly term: string | null;
+  /** The answer to `PANELS_TOTAL`. */
+  readonly isCountAPart?: boolean;
 }
 
 export interface Lease {
@@ -27,6 +29,8 @@ export interface Lease {
   readonly rows: PlanRow[];
   /** Some panels, or some years, have no price. */
   readonly lacksPrice: boolean;
+  /** A count of panels may be the total of the others, or a further part. */
+  readonly isCountInDoubt: boolean;
 }
 
 type Days = Pick<PlanRow, 'firstDay' | 'lastDay'>;
@@ -34,6 +38,7 @@ interface Price extends Omit<PlanRow, keyof Days> {
   readonly column: LeaseColumn;
   /** The columns of the panels that it is for. */
   readonly counted: readonly LeaseColumn[];
+  readonly isInDoubt?: boolean;
 }
 
 /** As a term. */
@@ -49,7 +54,12 @@ export function readLease(row: LeaseRow, terms: LeaseTerms): Lease | RowRefusal 
   if ('code' in prices) return prices;
   // A sum beside the prices that make it is only compared with them.
   const parts: Price[] = [];
-  for (const price of prices) {
+  const ofMountings = prices.filter(({ panels, column }) => panels === null && column.mounting !== '');
+  const isDivided =
+    ofMountings.length > 1 &&
+    prices[0]!.panels !== null &&
+    agrees({ ...prices[0]!, unit: 'YEAR', price: moneyText(yearlyRentOf(prices[0]!)) }, ofMountings);
+  for (const price of prices.filter((one) => !(isDivided && ofMountings.includes(one)))) {
     const related = parts.filter((one) => isPartOf(one, price));
     if (price.panels !== null || related.length === 0) parts.push(price);
     else if (!agrees(price, related)) return disagree(moneyText(yearlyRentOf(related[0]!)));
@@ -71,7 +81,11 @@ export function readLease(row: LeaseRow, terms: LeaseTerms): Lease | RowRefusal 
   const ended = row.cells.endedOn == null ? NO_END : readEnd(row.cells.endedOn);
   if (ended === null) return NO_LAST_DAY;
   const begun = addUp(rows).filter(({ firstDay }) => firstDay <= ended);
-  return { rows: begun.map((one) => (one.lastDay > ended ? { ...one, lastDay: ended } : one)), lacksPrice };
+  return {
+    rows: begun.map((one) => (one.lastDay > ended ? { ...one, lastDay: ended } : one)),
+    lacksPrice,
+    isCountInDoubt: parts.some((one) => one.isInDoubt),
+  };
 }
 
 /** Words such as 未解约 are no end. */
@@ -128,7 +142,10 @@ export function monthsOf({ written }: LeaseRow, { at, months }: LeaseColumn): 1 
 }
 
 /** The most detailed come first: those for panels, for a mounting or a step, for a year, for a month. */
-function readPrices(row: LeaseRow, { columns, unit }: LeaseTerms): Price[] | RowRefusal {
+function readPrices(
+  row: LeaseRow,
+  { columns, unit, isCountAPart = false }: LeaseTerms,
+): Price[] | RowRefusal {
   const prices: Price[] = [];
   // Several sheets may have other headings for one cell.
   for (const column of columns.filter(({ name, at }) => name !== 'panels' && row.written[at] != null)) {
@@ -145,12 +162,10 @@ function readPrices(row: LeaseRow, { columns, unit }: LeaseTerms): Price[] | Row
       continue;
     }
     const counted = panelsOf(column, columns);
-    const counts = counted.map(({ cell }) => Number(row.cells[cell] ?? 0));
-    const panels = counts.reduce((sum, count) => sum + count, 0);
-    if (counts.some((count) => !Number.isInteger(count) || count < 0) || panels > PANELS_MAX)
-      return OUT_OF_RANGE;
+    const { panels, isInDoubt } = countPanels(row.cells, counted, columns, isCountAPart);
+    if (!Number.isInteger(panels) || panels < 0 || panels > PANELS_MAX) return OUT_OF_RANGE;
     const price = moneyText(amount(value).times(12 / months));
-    if (panels > 0) prices.push({ column, counted, unit: 'PANEL_YEAR', price, panels });
+    if (panels > 0) prices.push({ column, counted, unit: 'PANEL_YEAR', price, panels, isInDoubt });
   }
   const rankOf = ({ unit: per, column: { mounting, years } }: Price) =>
     per === 'PANEL_YEAR' ? 0 : (mounting ? 1 : years ? 3 : 5) + (per === 'MONTH' ? 1 : 0);

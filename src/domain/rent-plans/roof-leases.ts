@@ -14,25 +14,26 @@ export class RoofLeases {
   isInDoubt = false;
   readonly #parts: { readonly mounting: string; rows: PlanRow[] }[] = [];
 
-  /** @param adds the answer for rows in doubt */
-  add({ rows, mounting, isOfSameLease }: RoofRow, adds: boolean): void {
+  /** @param adds the answer for rows in doubt @returns false for a repeat */
+  add({ rows, mounting, isOfSameLease }: RoofRow, adds: boolean): boolean {
     const own = normalRows(rows);
     const isRepeatIn = ({ rows: known }: { rows: PlanRow[] }) =>
       own.every((row) => known.some((one) => rowText(one) === rowText(row)));
     const twinIn = ({ rows: known }: { rows: PlanRow[] }) =>
       known.find((one) => one.firstDay === own[0]?.firstDay && one.lastDay === own[0].lastDay);
     // The rows for two partners of a station may have the same lease.
-    if (!isOfSameLease && this.#parts.some(isRepeatIn)) return;
+    if (!isOfSameLease && this.#parts.some(isRepeatIn)) return false;
     const alike = this.#parts.filter((one) => one.mounting === mounting || !isOfSameLease);
     let part = isOfSameLease ? alike.find((one) => twinIn(one) === undefined) : alike[0];
-    const twinned = part === undefined && alike.find((one) => twinIn(one)!.panels === own[0]!.panels);
+    const twinned = part === undefined && alike.find((one) => mayCorrect(own[0]!, twinIn(one)!));
     if (twinned) {
       this.isInDoubt = true;
-      if (!adds && alike.some(isRepeatIn)) return;
+      if (!adds && alike.some(isRepeatIn)) return false;
       if (!adds) part = twinned;
     }
     if (part === undefined) this.#parts.push({ mounting, rows: own });
     else part.rows = normalRows([...part.rows, ...own]);
+    return true;
   }
 
   /** Rows of one part that overlap are kept as they are, so that the plan is refused for that. */
@@ -41,3 +42,7 @@ export class RoofLeases {
     return wrong?.rows ?? normalRows(addUp(this.#parts.flatMap(({ rows }) => rows)));
   }
 }
+
+/** An amendment changes the panels or the price, and a further part usually has both of its own. */
+const mayCorrect = (one: PlanRow, other: PlanRow) =>
+  one.panels === other.panels || one.price === other.price || one.panels === null || other.panels === null;

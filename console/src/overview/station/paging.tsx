@@ -1,7 +1,7 @@
 /** Moves the station's page by twelve months. */
 import { LeftOutlined, RightOutlined } from '@ant-design/icons';
 import { Button, Flex } from 'antd';
-import { addMonths, earlierMonth, laterMonth } from '../../../../src/domain/month.ts';
+import { addMonths, earlierMonth, FIRST_BILL_MONTH, laterMonth } from '../../../../src/domain/month.ts';
 import type { StationMonths } from '../../api/client.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
@@ -23,6 +23,9 @@ export function Paging({ answer: { months, firstMonth, lastMonth } }: { answer: 
           formats.month(newest),
         )}
       </span>
+      {oldest <= firstMonth && firstMonth > FIRST_BILL_MONTH ? (
+        <span className="soft">{words.booksBegin(formats.month(firstMonth))}</span>
+      ) : null}
       <Flex gap={8}>
         <Button
           size="small"
