@@ -94,6 +94,7 @@ describe('rent plans: a row of a ledger', () => {
       expect(await steps(`块数,${headings}`, '60,2160,1440'), headings).to.equal(
         `${FIRST}2160.00; ${LATER}1440.00`,
       );
+    expect(await steps('后15年,前10年,块数', '24,36,60')).to.equal(`${FIRST}60 × 36.00; ${LATER}60 × 24.00`);
     const assigned = { 一档: 'panelPrice 1-10', 二档: 'panelPrice 11-' };
     expect(await steps('块数,一档,二档', '60,36,24', assigned)).to.equal(
       `${FIRST}60 × 36.00; ${LATER}60 × 24.00`,

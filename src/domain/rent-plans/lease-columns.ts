@@ -38,7 +38,10 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
   const hasPlainAmount = written.some(({ name, rivalFor }) => isPriceName(name ?? rivalFor));
   const hasPairs = written.some(({ rivalFor }) => rivalFor === 'panels') && has('amount') > 1;
   const found: LeaseColumn[] = [];
-  for (const [at, { name: read, rivalFor, chosen, samples }] of written.entries()) {
+  const inOrderOfSteps = [...written.entries()].sort(
+    ([one], [other]) => headings[one]!.follows - headings[other]!.follows,
+  );
+  for (const [at, { name: read, rivalFor, chosen, samples }] of inOrderOfSteps) {
     const { role, unit, follows, ...heading } = headings[at]!;
     const isMounting =
       WHOLE_MOUNTING.test(heading.mounting) ||
@@ -55,7 +58,9 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     const own = role !== null && (isPart || isOnlyAmount) && (role === 'panels' ? role : ofAmount);
     const name = chosen === undefined ? (read ?? (own || (hasPairs && rivalFor))) : chosen?.split(' ')[0];
     if (!isLeaseName(name)) continue;
-    const before = found.findLast((one) => one.name === name && one.mounting === mounting)?.years?.last;
+    const steps = found.filter((one) => one.name === name && one.mounting === mounting && one.years !== null);
+    // Each sheet may have steps of its own.
+    const before = (steps.findLast((one) => one.at < at) ?? steps.at(-1))?.years?.last;
     const ofHeading = follows
       ? before && heading.years && { first: before + 1, last: before + heading.years.last! }
       : // 10-25年 after 1-10年
@@ -71,7 +76,7 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     const cell = read === name && !isPart && years === null ? name : `${name}${at}`;
     found.push({ at, name, cell, mounting, years, months });
   }
-  return found;
+  return found.sort((one, other) => one.at - other.at);
 }
 
 export const isPriceName = (name: unknown): boolean => isLeaseName(name) && name !== 'panels';

@@ -12,8 +12,8 @@ export interface LeaseHeading {
   /** What is left beside the known words, such as 南坡. */
   readonly mounting: string;
   readonly years: LeaseYears | null;
-  /** 后15年 follows the step before it, so its `years` count from that one's end. */
-  readonly follows: boolean;
+  /** 1 for 中10年 and 2 for 后15年, whose `years` count from the end of the step before. Else 0. */
+  readonly follows: number;
   readonly unit: RentUnit;
 }
 
@@ -27,11 +27,12 @@ export const LEASE_YEARS_MAX = 50;
 export const MOUNTING =
   /[东南西北前后主副单双]{1,2}坡|[斜平坡]屋?[顶面]|斜坡|阳光[房棚]|庭院|院[落内]|车棚|彩钢瓦?|地面|[东西南北]?[厢主偏正配瓦平]房|门楼|[一二三]期|[0-9]{3}wp?/iu;
 
-const YEARS_FORMS: readonly [RegExp, (one: number, other: number) => LeaseYears, follows?: true][] = [
+const YEARS_FORMS: readonly [RegExp, (one: number, other: number) => LeaseYears, follows?: number][] = [
   [/第?(?<![0-9])([0-9]{1,2})年?[-–—~至到]+第?([0-9]{1,2})年/, (first, last) => ({ first, last })],
   [/第([0-9])个([0-9]{1,2})年/, (no, years) => ({ first: (no - 1) * years + 1, last: no * years })],
   [/[前头首]([0-9]{1,2})年/, (last) => ({ first: 1, last })],
-  [/(?:最?后|中间?|剩余|其余)([0-9]{1,2})年/, (last) => ({ first: 1, last }), true],
+  [/中间?([0-9]{1,2})年/, (last) => ({ first: 1, last }), 1],
+  [/(?:最?后|剩余|其余)([0-9]{1,2})年/, (last) => ({ first: 1, last }), 2],
   [
     /(?:第|(?<![0-9])(?=[0-9]+年[起及]))([0-9]{1,2})年(?:起|开始|及?[以之]?后|及以上)/,
     (first) => ({ first, last: null }),
@@ -64,7 +65,7 @@ export function readLeaseHeading(heading: string): LeaseHeading {
       .toLowerCase()
       .replace(/[\s\p{Cf}]/gu, ''),
   );
-  const [form, yearsOf, follows = false] = YEARS_FORMS.find(([one]) => one.test(whole)) ?? [];
+  const [form, yearsOf, follows = 0] = YEARS_FORMS.find(([one]) => one.test(whole)) ?? [];
   const [written = '', one = 0, other = 0] = form?.exec(whole) ?? [];
   const text = whole.replace(written, '');
   const years = yearsOf?.(Number(one), Number(other)) ?? null;
