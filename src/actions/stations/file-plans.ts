@@ -1,6 +1,5 @@
 /** Reads the leases of a whole file into one plan for each station, with its questions and warnings (IMP-17, IMP-24). */
 import { findAnswer, option, takesLikely } from '../../domain/imports/doubt.ts';
-import type { RowRefusal } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import { findPriceInNote } from '../../domain/imports/remarks.ts';
 import { maskCardNumbers } from '../../domain/masked.ts';
@@ -8,7 +7,7 @@ import { amount } from '../../domain/money.ts';
 import { type LeaseTerms, monthsOf, NO_END, readLease } from '../../domain/rent-plans/lease.ts';
 import { type LeaseColumn, numberIn, ROOF_RENT_MIN } from '../../domain/rent-plans/lease-columns.ts';
 import { MOUNTING } from '../../domain/rent-plans/lease-headings.ts';
-import { defaultBillFromMonth, type PlanRow, yearlyRentOf } from '../../domain/rent-plans/rent-plan.ts';
+import { defaultBillFromMonth, yearlyRentOf } from '../../domain/rent-plans/rent-plan.ts';
 import { RoofLeases } from '../../domain/rent-plans/roof-leases.ts';
 import type { Text } from '../../domain/text.ts';
 import { saysNoEnd } from '../../files/filler-words.ts';
@@ -20,22 +19,7 @@ import { findUsualFirstMonth } from '../../store/rent-plans/rent-plans.ts';
 import type { ImportContext } from '../imports/import-kind.ts';
 import { cellFaultsOf, refusalOf } from './find-named.ts';
 import { type LeaseLayout, PLAN_COLUMNS } from './lease-table.ts';
-import type { PlanVerdict } from './rent-plan-rows.ts';
-
-/** The rows of one station. */
-export interface FilePlan {
-  readonly first: TableRow;
-  rows: PlanRow[];
-  /** By the number of the row. */
-  readonly faults: Map<number, RowRefusal>;
-  /** The first month to bill, if the station has no plan yet. */
-  billFromMonth: string;
-  /** The rows after the first that have added to the plan. */
-  furtherRowNos?: readonly number[];
-  namesMountings?: boolean;
-  /** For the station's further rows, once the first is judged. */
-  verdict?: PlanVerdict;
-}
+import type { FilePlan } from './rent-plan-rows.ts';
 
 const ROWS_OF_ONE_ROOF: Question = {
   code: 'ROWS_OF_ONE_ROOF',

@@ -13,6 +13,7 @@ import { addDays, addMonths, earlierMonth } from '../../domain/month.ts';
 import { addedRent, type PlannedMonth } from '../../domain/rent-plans/planned-month.ts';
 import {
   faultOfRows,
+  type PlanRow,
   planIn,
   type RentPlan,
   rentOfMonth,
@@ -20,6 +21,7 @@ import {
 } from '../../domain/rent-plans/rent-plan.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import { RefusedError } from '../../errors/errors.ts';
+import type { TableRow } from '../../files/table.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { keepChanges } from '../../store/imports/import-changes.ts';
@@ -29,7 +31,6 @@ import { guardFromMonth, lockGuards, NO_MONTH } from '../../store/tasks/guards.t
 import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../imports/import-kind.ts';
 import { changePlans, previewPlans } from '../rent-plans/change-plans.ts';
-import type { FilePlan } from './file-plans.ts';
 import { authorOf } from './mapping-rows.ts';
 
 export interface RowPlan {
@@ -38,7 +39,22 @@ export interface RowPlan {
   readonly seen: RentPlan | null;
 }
 
-export type PlanVerdict = RowVerdict<RowPlan> & { readonly question?: Question };
+/** The rows of one station. */
+export interface FilePlan {
+  readonly first: TableRow;
+  rows: PlanRow[];
+  /** By the number of the row. */
+  readonly faults: Map<number, RowRefusal>;
+  /** The first month to bill, if the station has no plan yet. */
+  billFromMonth: string;
+  /** The rows after the first that have added to the plan. */
+  furtherRowNos?: readonly number[];
+  namesMountings?: boolean;
+  /** For the station's further rows, once the first is judged. */
+  verdict?: PlanVerdict;
+}
+
+type PlanVerdict = RowVerdict<RowPlan> & { readonly question?: Question };
 
 /** A plan with a wrong row is refused in all its rows. */
 export function refusalOfPlan({ faults, rows }: FilePlan, rowNo: number): RowRefusal | null {

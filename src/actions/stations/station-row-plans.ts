@@ -9,10 +9,10 @@ import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../store/transaction.ts';
 import type { CheckedRow, ImportContext, ReadColumns } from '../imports/import-kind.ts';
 import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
-import { type FilePlan, hasLease, readPlans } from './file-plans.ts';
+import { hasLease, readPlans } from './file-plans.ts';
 import { findStations } from './find-named.ts';
 import { type LeaseLayout, leaseColumnsOf, PLAN_COLUMNS, readLeaseTable } from './lease-table.ts';
-import { judgePlans, refusalOfPlan } from './rent-plan-rows.ts';
+import { type FilePlan, judgePlans, refusalOfPlan } from './rent-plan-rows.ts';
 import { mapRows } from './station-row-payees.ts';
 import {
   STATION_COLUMNS,
