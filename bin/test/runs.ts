@@ -64,7 +64,7 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
     'queues/stalled-start.system',
   ]),
   growth: fullPart(3, [
-    'growth/{payees,rent-plans,transfers,reconciliation}.system',
+    'growth/{payees,rent-plans,reconciliation}.system',
     'payments/results/large-results.system',
     'bulk/whole-month.system',
   ]),
@@ -95,6 +95,7 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
     'payments/results/domain/bill-books',
     'files/properties',
   ]),
+  transfers: fullPart(1, ['growth/transfers.system']),
 };
 
 /** @param patterns of files in `test/`, without `.test.ts` */
