@@ -191,6 +191,10 @@ describe('console: the rows of an import', () => {
       { code: 'STOPPED', rows: 5 },
       { code: 'UNKNOWN_STATION', rows: 1 },
     ];
-    expect(countRows({ rows, refusals })).to.include({ CREATED: 4, REFUSED: 1, notReached: 5 });
+    expect(countRows({ rows, refusals, equalRows: { all: 0 } })).to.include({
+      CREATED: 4,
+      REFUSED: 1,
+      notReached: 5,
+    });
   });
 });

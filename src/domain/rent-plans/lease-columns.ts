@@ -29,6 +29,7 @@ export interface WrittenColumn {
 /** No panel earns as much in a year, and no roof earns less. */
 export const ROOF_RENT_MIN = 200;
 const WHOLE_MOUNTING = new RegExp(`^(${MOUNTING.source})*[1-4]?$`, 'iu');
+const byPosition = (one: LeaseColumn, other: LeaseColumn) => one.at - other.at;
 const isLeaseName = (name: unknown): name is LeaseName => LEASE_NAMES.includes(name as LeaseName);
 
 export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn[] {
@@ -60,7 +61,7 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     if (!isLeaseName(name)) continue;
     const steps = found.filter((one) => one.name === name && one.mounting === mounting && one.years !== null);
     // Each sheet may have steps of its own.
-    const before = (steps.findLast((one) => one.at < at) ?? steps.at(-1))?.years?.last;
+    const before = ([...steps].sort(byPosition).findLast((one) => one.at < at) ?? steps.at(-1))?.years?.last;
     const ofHeading = follows
       ? before && heading.years && { first: before + 1, last: before + heading.years.last! }
       : // 10-25年 after 1-10年
@@ -76,7 +77,7 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     const cell = read === name && !isPart && years === null ? name : `${name}${at}`;
     found.push({ at, name, cell, mounting, years, months });
   }
-  return found.sort((one, other) => one.at - other.at);
+  return found.sort(byPosition);
 }
 
 export const isPriceName = (name: unknown): boolean => isLeaseName(name) && name !== 'panels';
