@@ -146,7 +146,7 @@ describe('console: paying everything that is due', function () {
     expect(await clerk.getByRole('button', { name: '审核通过' }).count()).to.equal(0);
 
     const auditor = await openWindow('周会计');
-    await auditor.getByRole('link', { name: /RIPO.*季阳/ }).click();
+    await auditor.getByRole('link', { name: '去审核' }).click();
     const card = (name: string) => auditor.getByRole('region', { name });
     await auditor.getByText('还有 3 张付款单待审核').waitFor();
     await expectAccessible(auditor);
