@@ -9,7 +9,7 @@ import { show } from '../route.ts';
 import { billFilter, partnerBillFilters } from './bill-filter.ts';
 
 /** More would make the page wait. */
-const SUMMED_BILLS_MAX = 5_000;
+const SUMMED_BILLS_MAX = 2_000;
 
 export const billTotalsRoute = show('GET /partner-bill-totals', {
   id: 'showPartnerBillTotals',
