@@ -25,8 +25,8 @@ export interface CheckedPeriod {
 }
 
 /**
- * The period has been paid whatever covers its months, and whatever its owner is paid too much. The check itself counts
- * rests, and the period's own orders, deductions and opening balance.
+ * The period has been paid whatever covers its months, and whatever its owner is or will be paid too much. The check itself
+ * counts rests, and the period's own orders, deductions and opening balance.
  * @param opening the period's usable opening balance. Up to it, other partners' months are the period's too.
  */
 export function listPaidInPeriod(
@@ -91,7 +91,7 @@ export function listPaidInPeriod(
     if (source.ownerId !== ownerId || !isCounted(source) || (source.kind === 'GIVEN_UP' && !source.isOffset))
       continue;
     const isOthers = source.partnerOrgId !== partnerOrgId;
-    const counts = isOthers ? source.left.greaterThan(allowanceOf(books, source)) : source.kind !== 'ORDERED';
+    const counts = !isOthers || source.left.greaterThan(allowanceOf(books, source));
     if (counts && period.hasDebtOf(source.month)) paid.push({ month: source.month, amount: source.left });
   }
   // A deduction that was refunded or written off is not taken from the rent any more.

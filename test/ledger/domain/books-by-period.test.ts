@@ -322,6 +322,14 @@ describe('the books by period: a change that is recorded after a payment', () =>
     expect(station.listWithheld()).to.deep.equal([0, 15]);
   });
 
+  it('AMT-10 the part of an order that finds no rent holds the owner’s bills of another company', () => {
+    const station = new MemoryStation().receive({ 4: [100, 100], 5: [100, 0, 160], 6: [100, 'RENT'] });
+    // May's deduction takes 10 of the rent of April, whose order has been made already.
+    station.receive({ 7: [50, 50] }).setOurRents({ 6: 150 });
+    station.order(4).change('COMPANY', 5).order(6).approve(4).refresh();
+    expect(station.judgementOf(7)).to.include({ result: 'HELD', excess: '10.00' });
+  });
+
   it('AMT-5 INV-1 one refresh takes back all of a kept excess that lapses, even if that divides an order anew', () => {
     const station = new MemoryStation({ cycle: 'QUARTER_AHEAD', today: 10 })
       .setOurRents({ 9: 100, 10: 100 })
