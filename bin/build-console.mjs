@@ -33,21 +33,30 @@ const CLIENT_FOLDER = join(PROJECT_FOLDER, 'console', 'src', 'api', 'generated')
 const DIST_FOLDER = join(PROJECT_FOLDER, 'console', 'dist');
 /** Contains the hash of the sources from which the console was last built. */
 const FINGERPRINT_FILE = join(DIST_FOLDER, '.fingerprint');
+const LOCK_FILE = join(PROJECT_FOLDER, '.stack', 'console-build.lock');
+const BUILD_TIMEOUT_MS = 10 * 60_000;
 
 export async function buildConsole({ force = false, log = console.log } = {}) {
   const current = fingerprint();
-  if (
+  const isBuilt = () =>
     !force &&
     existsSync(FINGERPRINT_FILE) &&
     readFileSync(FINGERPRINT_FILE, 'utf8') === current &&
-    existsSync(CLIENT_FOLDER)
-  )
-    return;
+    existsSync(CLIENT_FOLDER);
+  if (isBuilt()) return;
   log('building the web console (only needed when its sources have changed)');
-  await generateClient();
-  const { build } = await import('vite');
-  await build({ configFile: join(PROJECT_FOLDER, 'console', 'vite.config.ts'), logLevel: 'warn' });
-  writeFileSync(FINGERPRINT_FILE, current);
+  // Two starts or two lanes of tests may get here at once, and each would remove the other's files.
+  const { waitForLock } = await import('../src/stack/folder-lock.ts');
+  const lock = await waitForLock(LOCK_FILE, { timeoutMs: BUILD_TIMEOUT_MS, onWait: () => {} });
+  try {
+    if (isBuilt()) return;
+    await generateClient();
+    const { build } = await import('vite');
+    await build({ configFile: join(PROJECT_FOLDER, 'console', 'vite.config.ts'), logLevel: 'warn' });
+    writeFileSync(FINGERPRINT_FILE, current);
+  } finally {
+    lock.release();
+  }
 }
 
 /** Generates the API's types and client without building the console, for the type check. */

@@ -3,12 +3,10 @@ import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { waitForLock } from '../../../src/stack/folder-lock.ts';
 import { atEndOfRun, witnesses } from '../run/stack.ts';
 import { findBrowser } from './find-browser.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
-const BUILD_TIMEOUT_MS = 10 * 60_000;
 
 /** The browser reaches this machine under this name too, as a colleague in the same network would. */
 export const HOST_NAME = 'rooftally.example';
@@ -27,15 +25,7 @@ export async function closeContexts(): Promise<void> {
 
 async function launch(): Promise<Browser> {
   const root = join(PROJECT_FOLDER, '.stack');
-  const lock = await waitForLock(join(root, 'console-build.lock'), {
-    timeoutMs: BUILD_TIMEOUT_MS,
-    onWait: () => {},
-  });
-  try {
-    await promisify(execFile)(process.execPath, [join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
-  } finally {
-    lock.release();
-  }
+  await promisify(execFile)(process.execPath, [join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
   const program = await findBrowser({
     root,
     environment: process.env,
