@@ -181,7 +181,8 @@ describe('temporary states of the platform', () => {
 
   /**
    * The described GET routes of operators, except those that do not read the database: `/leases`, `/import-kinds`,
-   * `/disk`, `/backup-status` outside `start`, `/company-login` without an emergency admin, and `/me` for the admin token.
+   * `/disk`, `/backup-status` outside `start`, `/demo` outside the demo, `/company-login` without an emergency admin, and
+   * `/me` for the admin token.
    */
   async function describedGets(): Promise<string[]> {
     const document = (await (await send('GET', '/admin/openapi.json')).json()) as {
@@ -190,7 +191,8 @@ describe('temporary states of the platform', () => {
     return Object.entries(document.paths)
       .filter(
         ([path, methods]) =>
-          'get' in methods && !/\/(leases|me|company-login|disk|backup-status)$|\/import-kinds/.test(path),
+          'get' in methods &&
+          !/\/(leases|me|company-login|disk|backup-status|demo)$|\/import-kinds/.test(path),
       )
       .map(([path]) => path.replaceAll(/\{\w+\}/g, '1').replace(/v1\/bank-files$/, '$&?batches=1-1'));
   }

@@ -108,7 +108,7 @@ describe('imports: rent plans', () => {
       const { id } = await office.check(kind, `${PLANS},生效月份`, ...old.map((row) => `${row},2024-01`));
       const answer = (answers: Record<string, string>) => office.imports.checkAgain(id, { answers });
       const open = await answer({ RENT_PLANS: 'take' });
-      expect(open.questions[0]).to.include({ code: 'REPLACES_PLAN', rows: 2, answer: null });
+      expect(open.questions.at(-1)).to.include({ code: 'REPLACES_PLAN', rows: 2, answer: null });
       expect(await office.codesOf(open)).to.deep.equal(['REPLACES_PLAN', 'REPLACES_PLAN', null]);
       expect((await office.imports.rowsOf(id))[0]!.message).to.contain('2050-01-01 – 2059-12-31: 1500');
       expect((await answer({ REPLACES_PLAN: 'skip' })).amount).to.equal(null);

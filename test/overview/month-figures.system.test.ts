@@ -565,6 +565,8 @@ describe('control: a month with bills in every state', () => {
           deduction: '0.00',
           frozen: '0.00',
           partnerReason: null,
+          ourAmount: null,
+          billedDays: null,
           dueMonth: OCTOBER,
           entries: [
             {
