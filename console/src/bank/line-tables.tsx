@@ -103,7 +103,12 @@ export function BankLinesTable({ filters, onChoose }: LinesProps<ListBankLinesDa
               one.ruleId ? words.byRule : one.decidedBy && `${one.decidedBy} · ${one.reason}`,
             ),
         },
-        { title: words.order, render: (_, one) => <OrderOf one={one} /> },
+        {
+          title: words.order,
+          // Only an open line names an order.
+          hidden: !query.data?.pages.some(({ items }) => items.some((one) => one.paymentOrderId !== null)),
+          render: (_, one) => <OrderOf one={one} />,
+        },
         { title: '', align: 'right', render: (_, one) => <NextStep one={one} /> },
       ]}
     />
