@@ -69,7 +69,7 @@ async function showCompany(world) {
     760,
     async (page) => {
       await page.getByRole('tab').nth(1).click();
-      await page.getByRole('link', { name: /^RIPO/ }).first().waitFor();
+      await page.getByRole('row').nth(3).waitFor();
     },
   );
   await take('statement', `/statements?month=${signed.month}`, 640);
