@@ -367,59 +367,68 @@ describe('console: payments', () => {
       await context.close();
     });
 
-  it('PAY-13 a clerk sees an earlier payment in a month without a bill, and reverses it', async () => {
-    const { store } = world.system;
-    const { partnerOrgId } = await makePartner(store);
-    const { partnerStationNo, platformStationId } = await makeMapping(store, partnerOrgId);
-    const station = { partnerOrgId, partnerStationNo, platformStationId: platformStationId! };
-    const payment = { ...station, billYearMonth: '2026-03', amount: '86.50', paidTime: null, remark: '现金' };
-    await store.transaction('test', (tx) =>
-      recordEarlierPayments(tx, [payment], { importId: '1', actor: 'Lin' }),
-    );
-    const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
-    await open(`/earlier-payments?partnerOrgId=${partnerOrgId}`);
-    await page.getByRole('link', { name: partnerStationNo }).click();
-    await page.getByText('此前已付款 ¥86.50').waitFor();
-    await page.goBack();
-    await page.getByRole('link', { name: '导入历史付款' }).waitFor();
-    await page.getByRole('button', { name: /冲\s?销/ }).click();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('原因').fill('电站填错');
-    await dialog.getByRole('button', { name: /冲\s?销/ }).click();
-    await page.getByRole('row', { name: '电站填错' }).getByText('已冲销').waitFor();
-    expect(browserErrors).to.deep.equal([]);
-    await context.close();
-  });
-
-  it('PAY-8 PAY-11 a clerk approves a month that was paid to another partner, and hands over a payment order', async () => {
-    // A new partner with a payment order, and with a bill that needs the approval of a second payment.
-    const { partnerOrgId, orderId } = await makeOpenWork(world.system);
-    const { page, context, open, browserErrors } = await world.visit({ locale: 'en-GB' });
-    const dialog = page.getByRole('dialog');
-    await open(`/double-payment-approvals?partnerOrgId=${partnerOrgId}`);
-    await page.getByRole('button', { name: 'Approve payment' }).click();
-    await dialog.getByLabel('Reason').fill('Agreed with both');
-    await dialog.getByRole('button', { name: 'Approve payment' }).press('Enter');
-    await page.getByText('No bill is held back').waitFor();
-    await page.getByRole('row', { name: 'Agreed with both' }).getByText(DEFAULT_USER).waitFor();
-
-    // Puts an empty page before the list of users, so that the clerk is on the second page.
-    await page.route(/\/v1\/users\?/, (route) => {
-      const url = new URL(route.request().url());
-      if (!url.searchParams.has('cursor')) return route.fulfill({ json: { items: [], nextCursor: 'next' } });
-      url.searchParams.delete('cursor');
-      return route.continue({ url: url.href });
+  if (FULL_RUN)
+    it('PAY-13 a clerk sees an earlier payment in a month without a bill, and reverses it', async () => {
+      const { store } = world.system;
+      const { partnerOrgId } = await makePartner(store);
+      const { partnerStationNo, platformStationId } = await makeMapping(store, partnerOrgId);
+      const station = { partnerOrgId, partnerStationNo, platformStationId: platformStationId! };
+      const payment = {
+        ...station,
+        billYearMonth: '2026-03',
+        amount: '86.50',
+        paidTime: null,
+        remark: '现金',
+      };
+      await store.transaction('test', (tx) =>
+        recordEarlierPayments(tx, [payment], { importId: '1', actor: 'Lin' }),
+      );
+      const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+      await open(`/earlier-payments?partnerOrgId=${partnerOrgId}`);
+      await page.getByRole('link', { name: partnerStationNo }).click();
+      await page.getByText('此前已付款 ¥86.50').waitFor();
+      await page.goBack();
+      await page.getByRole('link', { name: '导入历史付款' }).waitFor();
+      await page.getByRole('button', { name: /冲\s?销/ }).click();
+      const dialog = page.getByRole('dialog');
+      await dialog.getByLabel('原因').fill('电站填错');
+      await dialog.getByRole('button', { name: /冲\s?销/ }).click();
+      await page.getByRole('row', { name: '电站填错' }).getByText('已冲销').waitFor();
+      expect(browserErrors).to.deep.equal([]);
+      await context.close();
     });
-    await open(`/payment-orders/${orderId}`);
-    await page.getByRole('button', { name: 'Hand over' }).click();
-    await dialog.getByLabel('New person responsible').fill(DEFAULT_USER);
-    await settle(page);
-    await page.locator('.ant-select-item-option').filter({ hasText: DEFAULT_USER }).click();
-    await dialog.getByRole('button', { name: 'Hand over' }).click();
-    await page.locator('.ant-descriptions').getByText(DEFAULT_USER).waitFor();
-    expect(browserErrors).to.deep.equal([]);
-    await context.close();
-  });
+
+  if (FULL_RUN)
+    it('PAY-8 PAY-11 a clerk approves a month that was paid to another partner, and hands over a payment order', async () => {
+      // A new partner with a payment order, and with a bill that needs the approval of a second payment.
+      const { partnerOrgId, orderId } = await makeOpenWork(world.system);
+      const { page, context, open, browserErrors } = await world.visit({ locale: 'en-GB' });
+      const dialog = page.getByRole('dialog');
+      await open(`/double-payment-approvals?partnerOrgId=${partnerOrgId}`);
+      await page.getByRole('button', { name: 'Approve payment' }).click();
+      await dialog.getByLabel('Reason').fill('Agreed with both');
+      await dialog.getByRole('button', { name: 'Approve payment' }).press('Enter');
+      await page.getByText('No bill is held back').waitFor();
+      await page.getByRole('row', { name: 'Agreed with both' }).getByText(DEFAULT_USER).waitFor();
+
+      // Puts an empty page before the list of users, so that the clerk is on the second page.
+      await page.route(/\/v1\/users\?/, (route) => {
+        const url = new URL(route.request().url());
+        if (!url.searchParams.has('cursor'))
+          return route.fulfill({ json: { items: [], nextCursor: 'next' } });
+        url.searchParams.delete('cursor');
+        return route.continue({ url: url.href });
+      });
+      await open(`/payment-orders/${orderId}`);
+      await page.getByRole('button', { name: 'Hand over' }).click();
+      await dialog.getByLabel('New person responsible').fill(DEFAULT_USER);
+      await settle(page);
+      await page.locator('.ant-select-item-option').filter({ hasText: DEFAULT_USER }).click();
+      await dialog.getByRole('button', { name: 'Hand over' }).click();
+      await page.locator('.ant-descriptions').getByText(DEFAULT_USER).waitFor();
+      expect(browserErrors).to.deep.equal([]);
+      await context.close();
+    });
 
   if (FULL_RUN)
     it('CON-12 the day of a payment is a day in Shanghai, wherever the browser is', async () => {

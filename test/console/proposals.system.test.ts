@@ -11,6 +11,7 @@ import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { type MadeMapping, makeMapping } from '../support/rows/factory.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import {
   ADMIN_TOKEN,
   askControlOrThrow,
@@ -248,37 +249,39 @@ describe('console: a quarterly partner with proposals', () => {
     expect(browserErrors).to.deep.equal([]);
   });
 
-  it('AMT-9 the confirmation of an import says that its total is the rent', async function () {
-    this.timeout(TEST_TIMEOUT_MS);
-    const file = `合作方站号,账期,租金,拟付租金\n${stations[0]!.partnerStationNo},2025-11,100,0`;
-    await page.goto(`/console/imports/new?kind=bills&partner=${PARTNER_ID}`);
-    const choosing = page.waitForEvent('filechooser');
-    await button('选择文件').click();
-    await (await choosing).setFiles({ name: 'bills.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
-    await sees('导入 1 行，租金合计 ¥100.00。');
-    await sees('付款按拟付租金，合计 ¥0.00');
-    expect(browserErrors).to.deep.equal([]);
-  });
+  if (FULL_RUN)
+    it('AMT-9 the confirmation of an import says that its total is the rent', async function () {
+      this.timeout(TEST_TIMEOUT_MS);
+      const file = `合作方站号,账期,租金,拟付租金\n${stations[0]!.partnerStationNo},2025-11,100,0`;
+      await page.goto(`/console/imports/new?kind=bills&partner=${PARTNER_ID}`);
+      const choosing = page.waitForEvent('filechooser');
+      await button('选择文件').click();
+      await (await choosing).setFiles({ name: 'bills.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
+      await sees('导入 1 行，租金合计 ¥100.00。');
+      await sees('付款按拟付租金，合计 ¥0.00');
+      expect(browserErrors).to.deep.equal([]);
+    });
 
-  it('AMT-2 AMT-3 an admin changes the cycle, and the basis after confirming the withheld rent that it leaves', async function () {
-    this.timeout(TEST_TIMEOUT_MS);
-    await page.goto(`/console/partners/${PARTNER_ID}`);
-    await button('更改付款周期').click();
-    await dialog().getByRole('combobox').click();
-    await page.getByRole('option', { name: '本月支付上月' }).click();
-    await confirm('更改付款周期', '补充协议');
-    await sees('9 月的租金从 10 月起支付');
+  if (FULL_RUN)
+    it('AMT-2 AMT-3 an admin changes the cycle, and the basis after confirming the withheld rent that it leaves', async function () {
+      this.timeout(TEST_TIMEOUT_MS);
+      await page.goto(`/console/partners/${PARTNER_ID}`);
+      await button('更改付款周期').click();
+      await dialog().getByRole('combobox').click();
+      await page.getByRole('option', { name: '本月支付上月' }).click();
+      await confirm('更改付款周期', '补充协议');
+      await sees('9 月的租金从 10 月起支付');
 
-    await button('更改付款依据').click();
-    await sees('最早可从2025年10月起适用', dialog());
-    await sees('1 个电站的累计未付租金 ¥50.00', dialog());
-    await sees('农户丙', dialog());
-    expect(await button('更改付款依据', dialog()).isDisabled()).to.equal(true);
-    await dialog().getByRole('checkbox').check();
-    await confirm('更改付款依据', '补充协议');
-    await sees('按租金（2025年10月账期起）');
-    expect(browserErrors).to.deep.equal([]);
-  });
+      await button('更改付款依据').click();
+      await sees('最早可从2025年10月起适用', dialog());
+      await sees('1 个电站的累计未付租金 ¥50.00', dialog());
+      await sees('农户丙', dialog());
+      expect(await button('更改付款依据', dialog()).isDisabled()).to.equal(true);
+      await dialog().getByRole('checkbox').check();
+      await confirm('更改付款依据', '补充协议');
+      await sees('按租金（2025年10月账期起）');
+      expect(browserErrors).to.deep.equal([]);
+    });
 
   /** Records a sale from September, and opens the station's page. */
   async function sell({ platformStationId }: MadeMapping): Promise<void> {
@@ -293,36 +296,38 @@ describe('console: a quarterly partner with proposals', () => {
     await page.getByRole('row').filter({ hasText: '2025-09' }).getByRole('link').first().click();
   }
 
-  it('AMT-10 after a sale, the pages say that the seller’s rent must be paid apart', async function () {
-    this.timeout(TEST_TIMEOUT_MS);
-    const station = await makeMapping(system.store, PARTNER_ID, { household_name: '农户丁' });
-    const { partnerStationNo, partnerStationId, platformStationId } = station;
-    const bills = [
-      { billYearMonth: '2025-08', rent: '100.00', preRent: '0.00', freezeAmount: '5.00' },
-      { billYearMonth: '2025-09', rent: '100.00', preRent: '200.00', freezeAmount: '5.00' },
-    ];
-    for (const { billYearMonth, rent } of bills) await writeOurBills(billYearMonth, rent, [station]);
-    const { body } = await push(system.url, key, [{ partnerStationNo, partnerStationId, bills }]);
-    await untilDone(system.url, key, body.pushId, STEP_TIMEOUT_MS);
-    await page.goto(`/console/bills?platformStationId=${platformStationId}`);
-    await rowOf('农户丁', '2025-09').waitFor();
-    await verifyListed(2);
-    await until('both bills to be verified', STEP_TIMEOUT_MS, async () => {
-      const path = `/partner-bills?platformStationId=${platformStationId}` as const;
-      const { items } = await askControlOrThrow(system.url, 'GET', path);
-      return items.every(({ paymentStatus }) => paymentStatus !== 'NOT_VERIFIED') || null;
+  if (FULL_RUN)
+    it('AMT-10 after a sale, the pages say that the seller’s rent must be paid apart', async function () {
+      this.timeout(TEST_TIMEOUT_MS);
+      const station = await makeMapping(system.store, PARTNER_ID, { household_name: '农户丁' });
+      const { partnerStationNo, partnerStationId, platformStationId } = station;
+      const bills = [
+        { billYearMonth: '2025-08', rent: '100.00', preRent: '0.00', freezeAmount: '5.00' },
+        { billYearMonth: '2025-09', rent: '100.00', preRent: '200.00', freezeAmount: '5.00' },
+      ];
+      for (const { billYearMonth, rent } of bills) await writeOurBills(billYearMonth, rent, [station]);
+      const { body } = await push(system.url, key, [{ partnerStationNo, partnerStationId, bills }]);
+      await untilDone(system.url, key, body.pushId, STEP_TIMEOUT_MS);
+      await page.goto(`/console/bills?platformStationId=${platformStationId}`);
+      await rowOf('农户丁', '2025-09').waitFor();
+      await verifyListed(2);
+      await until('both bills to be verified', STEP_TIMEOUT_MS, async () => {
+        const path = `/partner-bills?platformStationId=${platformStationId}` as const;
+        const { items } = await askControlOrThrow(system.url, 'GET', path);
+        return items.every(({ paymentStatus }) => paymentStatus !== 'NOT_VERIFIED') || null;
+      });
+      await sell(station);
+      await sees('¥95.00 尚未支付（2025年9月起应付）：合作方还没有申请支付这笔租金');
+      await page.goto(`/console/bills?platformStationId=${platformStationId}`);
+      await sees('待分开支付', rowOf('买方', '2025-09'));
+      expect(browserErrors).to.deep.equal([]);
     });
-    await sell(station);
-    await sees('¥95.00 尚未支付（2025年9月起应付）：合作方还没有申请支付这笔租金');
-    await page.goto(`/console/bills?platformStationId=${platformStationId}`);
-    await sees('待分开支付', rowOf('买方', '2025-09'));
-    expect(browserErrors).to.deep.equal([]);
-  });
 
-  it('OWE-4 the accounts show the buyer’s part of an order after a late sale', async function () {
-    this.timeout(TEST_TIMEOUT_MS);
-    await sell(stations[0]!);
-    await sees('付给了其他户主', page.getByRole('region', { name: '户主账目', exact: true }));
-    expect(browserErrors).to.deep.equal([]);
-  });
+  if (FULL_RUN)
+    it('OWE-4 the accounts show the buyer’s part of an order after a late sale', async function () {
+      this.timeout(TEST_TIMEOUT_MS);
+      await sell(stations[0]!);
+      await sees('付给了其他户主', page.getByRole('region', { name: '户主账目', exact: true }));
+      expect(browserErrors).to.deep.equal([]);
+    });
 });
