@@ -129,7 +129,7 @@ describe('console: dropping files', function () {
     await drop({ 'a.csv': billsOf(MONTH, '晴耕'), 'b.csv': billsOf(MONTH, '和光'), 'c.csv': billsOf(MONTH) });
     await answer('a.csv', '合作方账单');
     await answer('b.csv', '合作方账单');
-    await answer('c.csv', '我方账单');
+    // No partner could have sent c.csv, and our file of July had these headings.
     await button('确认导入 3 个文件').waitFor();
     await expectAccessible();
     await button('确认导入 3 个文件').click();

@@ -269,5 +269,8 @@ describe('imports: ledgers of leases', () => {
     expect([await kindOf(month(80)), await kindOf(month(80), office.code)]).to.deep.equal(['bills', null]);
     await own.run('own-bills', ...month(100));
     expect(await kindOf(month(80)), 'IMP-20 both sides have used these headings').to.equal(null);
+    const asOurs = [BILLS, `#1,${AUGUST},80`];
+    expect(await kindOf(asOurs), 'a partner may have copied our headings').to.equal(null);
+    expect(await kindOf([...asOurs, `${office.code}1,${AUGUST},80`]), 'two partners').to.equal('own-bills');
   });
 });

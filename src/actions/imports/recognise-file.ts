@@ -59,20 +59,19 @@ export async function recogniseFile(
 }
 
 /**
- * Bills are of the side that was imported with these headings before. They are a partner's only if they are all of one
- * partner that has sent such a file, because our own first file may have copied its headings.
+ * Either side may have copied the other's headings. So bills are a partner's only if it has sent such a file, we have
+ * not, and all stations are its own. They are ours only if no single partner could have sent them.
  */
 async function recallSide(db: Db, fits: readonly Fit[], rows: UpperValues): Promise<ImportKindName | null> {
   const fit = fits.find(({ kind }) => BILL_KINDS.includes(kind));
   if (fit === undefined) return null;
   const senders = await listOwnersOfHeading(db, layoutKeyOf(fit.headings));
-  if (new Set(senders.map(({ kind }) => kind)).size !== 1) return null;
-  if (senders[0]!.kind === 'own-bills') return 'own-bills';
   const numbers = [...new Set(rows.flatMap((row) => row.partnerStationNo ?? []))];
   const known = (await ownersOfNumbers(db, numbers, [])).filter((owners) => owners.length > 0);
-  const isOfAll = ({ partnerOrgId }: (typeof senders)[number]) =>
-    known.every((one) => one.includes(partnerOrgId));
-  return known.length > 0 && senders.some(isOfAll) ? 'bills' : null;
+  if (numbers.length > 0 && known.length === 0) return null;
+  const couldSend = (known[0] ?? []).filter((id) => known.every((owners) => owners.includes(id)));
+  if (senders.some(({ kind }) => kind === 'own-bills')) return couldSend.length === 0 ? 'own-bills' : null;
+  return senders.some(({ partnerOrgId }) => couldSend.includes(partnerOrgId)) ? 'bills' : null;
 }
 
 async function readFile(
