@@ -130,7 +130,7 @@ describe('console: rent plans', () => {
     await page.locator('.next').getByRole('link', { name: '导入电站' }).click();
     await upload(LEDGER);
     await sees('上传时也未选择合作方');
-    await follow('上传更正后的文件');
+    await follow('上传其他文件');
     await page.getByRole('combobox', { name: '合作方', exact: true }).click();
     await page.locator('.ant-select-item-option:visible').filter({ hasText: '晴耕' }).click();
     await upload(LEDGER);

@@ -19,6 +19,7 @@ import { startAsCompany } from '../support/system/started-rooftally.ts';
 /** The first start on a machine may have to download a browser. */
 export const START_TIMEOUT_MS = 10 * 60_000;
 const STEP_TIMEOUT_MS = 60_000;
+const FILE_TIMEOUT_MS = 2_000;
 
 export const csv = (name: string, text: string) => ({
   name,
@@ -154,7 +155,9 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
     await choose(opener, files);
     await answer();
     await button(clerk, `确认导入 ${files.length} 个文件`).click();
-    await sees(clerk, `已导入 ${files.length} 个文件`);
+    // The files are checked and applied one after the other.
+    const timeout = STEP_TIMEOUT_MS + files.length * FILE_TIMEOUT_MS;
+    await clerk.getByText(`已导入 ${files.length} 个文件`).first().waitFor({ timeout });
     await button(clerk, '回到今日').click();
   }
 
