@@ -1,7 +1,9 @@
 /** A company with one ledger and no bills of its own pays two quarters, in Chinese and in a real browser. */
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
+import { addMonths } from '../../src/domain/month.ts';
 import { USER_ROLES } from '../../src/domain/users/user-role.ts';
+import { readCurrentMonth } from '../../src/store/clock.ts';
 import { type TestRows, xlsxOf } from '../files/write-files.ts';
 import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
@@ -136,7 +138,10 @@ describe('console: rent plans', () => {
     await upload(LEDGER);
     await page.getByRole('radio', { name: '读作租金计划' }).click();
     await page.getByRole('radio', { name: '元/块/年' }).click();
-    await sees('确认后将导入 3 行，我方租金增减 ¥581.66。');
+    // The books begin with the quarter of last month, so they have two to four months of 290.83.
+    const lastMonth = addMonths(await readCurrentMonth(system.store), -1);
+    const added = ['581.66', '872.49', '1,163.32'][(Number(lastMonth.slice(5)) - 1) % 3];
+    await sees(`确认后将导入 3 行，我方租金增减 ¥${added}。`);
     await sees('2 行 · 租金增减 ¥290.83');
     await page.getByRole('columnheader', { name: '每块单价' }).waitFor();
     await page.getByLabel('首个出账账期').fill('2025-01');
