@@ -57,7 +57,10 @@ export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
   const { books, accounts, currentMonth } = sources;
   const mapping = mappingOf(books, of.partnerOrgId);
   const earned = accounts.months.find((one) => isSameMonth(one, of));
-  const rents = accounts.rents.filter((one) => isSameMonth(one, of));
+  // Money that is given back stands in a month of its owner, which may be an earlier partner's.
+  const rents = accounts.rents.filter((one) =>
+    one.kind === 'GIVEN_BACK' ? one.month === of.month : isSameMonth(one, of),
+  );
   const opening = rents.find(({ kind }) => kind === 'OPENING');
   if (mapping === undefined || mapping.paysItself || (earned ?? opening) === undefined) return null;
 

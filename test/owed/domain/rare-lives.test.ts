@@ -1,14 +1,6 @@
 /** Lives of a roof that random cases meet too seldom. Each must keep the promise of `purses.ts`. */
 import { assertLife } from './purses.ts';
-import type { Years } from './years.ts';
-
-type Month = Years['months'][number];
-
-const PLAIN: Month = {
-  ...{ rent: 100, deduction: 0, freeze: 0, partner: 'honest', bank: 'pays' },
-  ...{ newOwner: null, handOver: null, newCompany: null, correction: null, clerk: null },
-};
-const PROPOSALS = { cycle: null, basis: 'PROPOSAL', allowance: 0 } as const;
+import { PLAIN, PROPOSALS, type Years } from './years.ts';
 
 function live(
   terms: Years['terms'],

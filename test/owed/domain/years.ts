@@ -60,6 +60,13 @@ export type Years = Drawn<ReturnType<typeof anyYears>>;
 type Month = Years['months'][number];
 
 export const FIRST = 1;
+
+/** A month in which nothing happens, for lives that are written out. */
+export const PLAIN: Years['months'][number] = {
+  ...{ rent: 100, deduction: 0, freeze: 0, partner: 'honest', bank: 'pays' },
+  ...{ newOwner: null, handOver: null, newCompany: null, correction: null, clerk: null },
+};
+export const PROPOSALS = { cycle: null, basis: 'PROPOSAL', allowance: 0 } as const;
 const ROUNDS_MAX = 12;
 
 export class Life {
