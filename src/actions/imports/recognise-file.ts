@@ -39,14 +39,8 @@ export async function recogniseFile(
   const { choices, kind: found } = chooseKind(fits);
   const rowsAs = ({ name, columns }: ImportKind) =>
     readValues(sheets, { partnerName: KINDS.stations.columns.partnerName!, ...columns }, rememberedFor(name));
-  const name =
-    given ??
-    found ??
-    (await recallSide(
-      db,
-      fits.filter(({ kind }) => choices.includes(kind)),
-      rowsAs(KINDS.bills),
-    ));
+  const asBills = fits.find(({ kind }) => choices.includes(kind) && BILL_KINDS.includes(kind));
+  const name = given ?? found ?? (asBills ? await recallSide(db, asBills, rowsAs(KINDS.bills)) : null);
   const answer = (subject: Subject) => ({ ...NO_SUBJECT, ...subject, digest, kind: name, choices });
   if (name === null) return answer({ lacks: 'kind' });
   const kind = KINDS[name];
@@ -62,9 +56,7 @@ export async function recogniseFile(
  * Either side may have copied the other's headings. So bills are a partner's only if it has sent such a file, we have
  * not, and all stations are its own. They are ours only if no single partner could have sent them.
  */
-async function recallSide(db: Db, fits: readonly Fit[], rows: UpperValues): Promise<ImportKindName | null> {
-  const fit = fits.find(({ kind }) => BILL_KINDS.includes(kind));
-  if (fit === undefined) return null;
+async function recallSide(db: Db, fit: Fit, rows: UpperValues): Promise<ImportKindName | null> {
   const senders = await listOwnersOfHeading(db, layoutKeyOf(fit.headings));
   const numbers = [...new Set(rows.flatMap((row) => row.partnerStationNo ?? []))];
   const known = (await ownersOfNumbers(db, numbers, [])).filter((owners) => owners.length > 0);
