@@ -4,7 +4,7 @@ import type { Question } from '../../domain/imports/question.ts';
 import { findPriceInNote } from '../../domain/imports/remarks.ts';
 import { maskCardNumbers } from '../../domain/masked.ts';
 import { amount } from '../../domain/money.ts';
-import { type LeaseTerms, monthsOf, NO_END, readLease } from '../../domain/rent-plans/lease.ts';
+import { type LeaseTerms, monthsOf, NO_END, NO_UNIT, readLease } from '../../domain/rent-plans/lease.ts';
 import { type LeaseColumn, numberIn, ROOF_RENT_MIN } from '../../domain/rent-plans/lease-columns.ts';
 import { MOUNTING } from '../../domain/rent-plans/lease-headings.ts';
 import { defaultBillFromMonth, yearlyRentOf } from '../../domain/rent-plans/rent-plan.ts';
@@ -68,8 +68,8 @@ function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColu
     return numbers.length === 0 || numbers.some((one) => one >= min && one <= max);
   });
   return {
-    code: 'PRICE_UNIT',
-    text: { en: 'What is the unit of the price?', zh: '单价的单位是什么？' },
+    code: NO_UNIT.code,
+    text: NO_UNIT.message,
     options: [
       option('year', `Yuan${en} per year`, `元${zh}/年`),
       option('month', `Yuan${en} per month`, `元${zh}/月`),

@@ -1,5 +1,5 @@
 /** The doubts of a ledger's rows: what it says beside the columns that are read, and rows that are no roof (IMP-25). */
-import { type Doubt, option, SKIP } from '../../domain/imports/doubt.ts';
+import { type Doubt, option } from '../../domain/imports/doubt.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import { findEnd, findTerm, isOdd, saysHint } from '../../domain/imports/remarks.ts';
 import { askingAboutWords } from '../../domain/imports/unknown-words.ts';
@@ -142,7 +142,7 @@ export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
       zh: `${shown.zh}与其他站号不像。它是电站吗？`,
     },
     options: [
-      { ...SKIP, label: { en: 'No, a hint or a heading: leave it out', zh: '不是，是说明或标题，不导入' } },
+      option('skip', 'No, a hint or a heading: leave it out', '不是，是说明或标题，不导入'),
       option('take', 'Yes: import it', '是电站，照常导入'),
     ],
     ...([...asked].every(saysHint) && { likely: 'skip' }),

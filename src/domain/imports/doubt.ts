@@ -34,7 +34,7 @@ export function findAnswer({ code, options, likely }: Question, answers: Answers
 }
 
 export const option = (value: string, en: string, zh: string) => ({ value, label: { en, zh } });
-export const SKIP = option('skip', 'Leave these rows out', '不导入这些行');
+const SKIP = option('skip', 'Leave these rows out', '不导入这些行');
 
 export const STRUCK_THROUGH: Question = {
   code: 'STRUCK_THROUGH',

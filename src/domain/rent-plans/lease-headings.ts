@@ -9,7 +9,7 @@ export interface LeaseYears {
 export interface LeaseHeading {
   /** Null if the heading has only years or a mounting, as the later ones of a merged group have in a CSV file. */
   readonly role: 'panels' | 'amount' | null;
-  /** What is left beside the known words, such as 南坡. */
+  /** The mounting that the heading names, such as 南坡, followed by its unknown words. */
   readonly mounting: string;
   readonly years: LeaseYears | null;
   /** 1 for 中10年 and 2 for 后15年, whose `years` count from the end of the step before. Else 0. */

@@ -245,7 +245,8 @@ const NO_LAST_DAY = fault(
   '“Ended on” must be a date such as 2026-02-28.',
   '“解约日期”必须是日期，例如 2026-02-28。',
 );
-const NO_UNIT = fault('PRICE_UNIT', 'What is the unit of the price?', '单价的单位是什么？');
+/** Its code and message are also those of the question. */
+export const NO_UNIT = fault('PRICE_UNIT', 'What is the unit of the price?', '单价的单位是什么？');
 const NO_AMOUNT = fault(
   'FIELDS_MISSING',
   'Fill in the yearly rent, or the panels and their price, or the monthly rent.',
