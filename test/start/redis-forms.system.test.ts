@@ -67,7 +67,8 @@ describe('types of Redis servers', function () {
   }
 
   it('RUN-3 a node of a cluster is refused, and the error shows the supported forms', async () => {
-    const node = await startRedis(['cluster-enabled yes']);
+    // By default the bus takes the port plus 10,000, which an outgoing connection may have.
+    const node = await startRedis(['cluster-enabled yes', `cluster-port ${await findFreePort()}`]);
     const client = new Redis(node.url);
     await client.cluster('ADDSLOTSRANGE', 0, 16_383);
     client.disconnect();
