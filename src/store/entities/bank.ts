@@ -7,6 +7,7 @@ import type {
   ReopenCause,
   RuleField,
 } from '../../domain/bank/bank-words.ts';
+import type { SignerPart } from '../../domain/bank/signer-part.ts';
 import { createdAt, digest, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
 
 /** `YYYY-MM-DD` in Asia/Shanghai. */
@@ -112,10 +113,19 @@ export const BankSignOff = defineEntity({
     month: month().primary(),
     upToDay: day(),
     signedBy: text(80),
+    /** Null for a sign-off of release 0.4.0 or an earlier one. */
+    signerPart: text(16).$type<SignerPart>().nullable(),
     signedTime: createdAt(),
     reason: text(500).nullable(),
     reopenedBecause: text(24).$type<ReopenCause>().nullable(),
   },
+});
+
+/** The optional rules about a second person that an admin has switched on (REC-12). */
+export const RequiredRule = defineEntity({
+  name: 'RequiredRule',
+  tableName: 'required_rule',
+  properties: { name: text(32).$type<'SIGN_OFF'>().primary() },
 });
 
 /** At most one row: the days of lost data for which the statements have yet to prove the books (HLD-7). */

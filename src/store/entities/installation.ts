@@ -2,7 +2,7 @@
 import { defineEntity, p } from '@mikro-orm/core';
 import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
 import type { Text } from '../../domain/text.ts';
-import { createdAt, flag, id, instant, json, text } from './columns.ts';
+import { createdAt, digest, flag, id, instant, json, text } from './columns.ts';
 
 /** One row, with the id 1. */
 export const Installation = defineEntity({
@@ -74,4 +74,11 @@ export const AllowedRelease = defineEntity({
   name: 'AllowedRelease',
   tableName: 'allowed_release',
   properties: { name: text(32).primary(), seenTime: createdAt() },
+});
+
+/** The keys that processes have had, and when one of them has last said so (SEC-9). */
+export const UsedKey = defineEntity({
+  name: 'UsedKey',
+  tableName: 'used_key',
+  properties: { keyCheck: digest().primary(), name: text(64), seenTime: createdAt() },
 });

@@ -52,6 +52,8 @@ export const PartnerTable = defineEntity({
     roundingAllowance: money().default('0.00'),
     /** 1: a bill that is pushed again unchanged keeps its verdict (VER-12). */
     keepsVerdicts: flag(),
+    /** 1: the bills that it pushes as proposals are also compared by deduction and frozen amount (DIF-7). */
+    comparesDeductions: flag(1),
     /** In CNY: bills that equal ours are verified automatically up to this rent. Null: none is (VER-13). */
     autoVerifyUpTo: money().strictNullable(),
     /** From which months its bills have which basis (AMT-2). */

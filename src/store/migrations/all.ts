@@ -82,6 +82,7 @@ import { Migration20270225RentPlans } from './20270225-rent-plans.ts';
 import { Migration20270301ListDownloads } from './20270301-list-downloads.ts';
 import { Migration20270302TemplatesOfBanks } from './20270302-templates-of-banks.ts';
 import { Migration20270310OneBook } from './20270310-one-book.ts';
+import { Migration20270320DutiesAndKeys } from './20270320-duties-and-keys.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -166,4 +167,5 @@ export const migrations = [
   Migration20270301ListDownloads,
   Migration20270302TemplatesOfBanks,
   Migration20270310OneBook,
+  Migration20270320DutiesAndKeys,
 ];
