@@ -11,18 +11,23 @@ import { isLockWait, type Store } from './transaction.ts';
 /** The check locks a row of this table, because it has rows as soon as the schema exists. */
 export const LOCK_PROBE_TABLE = 'schema_migration';
 
+const MYSQL_MIN = '8.0.21';
 const SUPPORTED = 'Use MySQL 8.4 or later, or MariaDB 10.11 or later';
 const ADVICE = `work would be done twice. ${SUPPORTED}`;
 
 /**
- * Recognises TiDB and OceanBase by their version text, which works before any table exists.
+ * Recognises TiDB, OceanBase and a MySQL that is too old by their version text, which works before any table exists.
  * @returns why the database cannot be used, or null
  */
 export async function findProductFault(db: Db): Promise<string | null> {
   const { version } = await db.one(sql`SELECT VERSION() ${AS.text('version')}`);
   if (/oceanbase/i.test(version))
     return `OceanBase (${version}) lacks the status values with which Rooftally keeps ids unique. ${SUPPORTED}`;
-  return /tidb/i.test(version) ? `TiDB (${version}) ignores SKIP LOCKED: ${ADVICE}` : null;
+  if (/tidb/i.test(version)) return `TiDB (${version}) ignores SKIP LOCKED: ${ADVICE}`;
+  const isTooOld = !/mariadb/i.test(version) && version.localeCompare(MYSQL_MIN, 'en', { numeric: true }) < 0;
+  return isTooOld
+    ? `MySQL ${version} cannot run the migrations, which need ${MYSQL_MIN}. ${SUPPORTED}`
+    : null;
 }
 
 /**

@@ -87,6 +87,17 @@ describe('store: row locks', () => {
     expect(refusal.message).to.match(/TiDB.*SKIP LOCKED.*MySQL 8\.4/);
   });
 
+  it('RUN-3 a MySQL below 8.0.21 is refused before the first migration', async () => {
+    const migrateOn = (version: string) => {
+      store.rewrite = (statement) => statement.replace('VERSION()', `'${version}'`);
+      return migrate(store);
+    };
+    for (const version of ['5.7.44-log', '8.0.3', '8.0.19', '8.0.20-0ubuntu0.20.04.1'])
+      expect((await refusalOf(migrateOn(version))).message).to.match(/need 8\.0\.21.*MySQL 8\.4/);
+    for (const version of ['8.0.21', '8.0.21-log', '10.0.1', '5.5.5-10.11.6-MariaDB'])
+      expect(await migrateOn(version), version).to.deep.equal([]);
+  });
+
   it('RUN-3 OceanBase is refused before a schema is created', async () => {
     store.rewrite = (statement) => statement.replace('VERSION()', "'5.7.25-OceanBase_CE-v4.3.5.0'");
     const refusal = await refusalOf(migrate(store));
