@@ -138,9 +138,18 @@ describe('the server and the key of a command', () => {
       ['x'.repeat(201), 'x'.repeat(200)],
       ['', '(no reason given)'],
     ]) {
-      answer = () => new Response(body, { status: 502 });
+      answer = () => new Response(body, { status: 500 });
       expect(await new ApiClient(url, 'k').post('/a').catch((error) => error.message)).to.equal(
-        `POST /a failed with 502 ${shown}`,
+        `POST /a failed with 500 ${shown}`,
+      );
+    }
+  });
+
+  it('a proxy’s 502 or 504 after a change means that no answer came', async () => {
+    for (const status of [502, 504]) {
+      answer = () => new Response('<h1>Gateway</h1>', { status });
+      expect(await new ApiClient(url, 'k').post('/a').catch((error) => error.message)).to.match(
+        /^No answer came.*may have done this/,
       );
     }
   });

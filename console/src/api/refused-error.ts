@@ -17,3 +17,6 @@ export class RefusedError extends Error {
     this.members = problem;
   }
 }
+
+/** Unlike a refusal, this leaves open whether the server has made the change. */
+export class NoAnswerError extends Error {}

@@ -1,4 +1,5 @@
 /** A client for Rooftally's HTTP API. It sends and receives JSON, and throws problem documents as errors. */
+import { NO_ANSWER, PROXY_GAVE_UP } from '../../domain/no-answer.ts';
 import { textOf } from '../../errors/error-text.ts';
 import { Failure } from '../../errors/errors.ts';
 import { say } from '../output/say.ts';
@@ -77,6 +78,8 @@ export class ApiClient {
       ...content,
     });
     const answer = parseAnswer(await response.text());
+    if (method !== 'GET' && PROXY_GAVE_UP.includes(response.status))
+      throw new Failure('NO_ANSWER', NO_ANSWER);
     if (!response.ok) throw new ApiError(`${method} ${path}`, response.status, answer as Problem);
     return { status: response.status, body: answer as Body };
   }

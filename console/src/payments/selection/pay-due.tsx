@@ -15,6 +15,7 @@ import {
   showDuePaymentOptions,
   showOrderOptions,
 } from '../../api/client.ts';
+import { NoAnswerError } from '../../api/refused-error.ts';
 import { useFormats } from '../../formats.ts';
 import { CureLink } from '../../ledger/bill-state.tsx';
 import { billsPath, orderPath, withQuery } from '../../links.ts';
@@ -93,7 +94,7 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
       } catch (error) {
         note(partnerOrgId, {
           shown,
-          refusal: error instanceof TypeError ? words.noAnswer : (error as Error).message,
+          refusal: error instanceof NoAnswerError ? words.noAnswer : (error as Error).message,
         });
       }
     }

@@ -1,0 +1,9 @@
+/** A proxy that gives up on a request does not know its outcome. The server may have done the work, or may still do it. */
+import type { Text } from './text.ts';
+
+export const PROXY_GAVE_UP: readonly number[] = [502, 504];
+
+export const NO_ANSWER: Text = {
+  en: 'No answer came from Rooftally. It may have done this anyway: look at the present state before you try again.',
+  zh: '没有收到 Rooftally 的响应。操作可能已经完成，请先查看当前状态，再决定是否重试。',
+};
