@@ -321,8 +321,9 @@ describe('bank: facts about reports', () => {
     expect([stations.length, new Set(stations).size]).to.deep.equal([3, 1]);
   });
 
-  it('RES-1 a payment with a date in the future waits, in a file and in the API', async () => {
-    const { order, first, second } = await books.send(JANUARY);
+  it('RES-1 a payment with a date in the future waits alone, in a file and in the API', async () => {
+    books = await openBooks(office, 3);
+    const { order, first, second, all } = await books.send(JANUARY);
     expect(await office.upload([{ ...first, time: '2099-01-01' }])).to.deep.equal(['TIME_IN_FUTURE']);
     const paidTime = '2099-01-01T00:00:00Z';
     const sent = {
@@ -332,14 +333,23 @@ describe('bank: facts about reports', () => {
       amount: '110.00',
       paidTime,
     };
-    expect((await order.report(sent)).body).to.deep.include({
-      code: 'TIME_IN_FUTURE',
-      keptEventIds: ['early'],
-    });
+    const onTime = {
+      ...sent,
+      eventId: 'on-time',
+      reference: all[2]!.reference,
+      paidTime: '2026-04-10T00:00:00Z',
+    };
+    for (const _time of ['first', 'again']) {
+      const { status, text } = await office.world.plane.ask('POST', `${order.path}/payment-results`, {
+        ...order.version,
+        results: [sent, onTime],
+      });
+      expect([status, text.match(/"waits":"IN_FUTURE"/g)?.length], text).to.deep.equal([200, 1]);
+    }
     expect((await office.waiting()).map(({ outcome, mismatch }) => `${outcome} ${mismatch}`)).to.deep.equal([
       'PAID IN_FUTURE',
       'PAID IN_FUTURE',
     ]);
-    expect((await books.company.paid()).flat()).to.deep.equal([0, 0, 0, 0, 0, 0]);
+    expect((await books.company.paid()).flat()).to.deep.equal([0, 0, 0, 0, 0, 0, 110, 0, 0]);
   });
 });

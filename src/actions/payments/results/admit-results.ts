@@ -4,20 +4,14 @@
  */
 
 import { amount as money } from '../../../domain/money.ts';
-import { dayOf } from '../../../domain/month.ts';
-import {
-  meaningOfPayment,
-  type PaymentResult,
-  reportOf,
-} from '../../../domain/payments/results/payment-result.ts';
+import { meaningOfPayment, type PaymentResult } from '../../../domain/payments/results/payment-result.ts';
 import {
   isSameAmount,
   isSameTime,
   paidAmountOf,
-  type ReportedResult,
   standingPayments,
 } from '../../../domain/payments/results/result-history.ts';
-import { otherAmount, timeInFuture } from '../../../domain/payments/results/result-refusals.ts';
+import { otherAmount } from '../../../domain/payments/results/result-refusals.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { type BillOfOrder, listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
@@ -56,12 +50,10 @@ export function admitResults(
     version,
     order,
     requester,
-    now,
   }: {
     readonly version: VersionRow;
     readonly order: OrderRow;
     readonly requester: Requester;
-    readonly now: string;
   },
   results: readonly PaymentResult[],
   payments: readonly OrderPayment[],
@@ -79,15 +71,6 @@ export function admitResults(
   const excluded = paidOrFailed.find(({ isExcluded }) => isExcluded);
   if (excluded !== undefined) throw refuseExcluded(order, excluded.bill);
   for (const [at, result] of results.entries()) requireFitting(result, payments[at]!);
-  const early = results.map(reportOf).find((one) => isPaidInFuture(one, now));
-  if (early === undefined) return;
-  const { code, message } = timeInFuture(early.time!);
-  throw new RefusedError('invalid', code, message);
-}
-
-/** Only the days are compared, because a sender's clock may be ahead of ours. */
-export function isPaidInFuture({ outcome, time }: ReportedResult, now: string): boolean {
-  return outcome === 'PAID' && time !== null && dayOf(time) > dayOf(now);
 }
 
 /** Returns the payments that are to be reversed, by event id. @throws RefusedError */

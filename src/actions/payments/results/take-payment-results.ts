@@ -1,12 +1,14 @@
 /**
  * Takes the payment results of a request: paid, failed, returned or reversed (PAY-6). A request is booked whole or not at
- * all. If it is refused, its reports wait for a person, because the bank may have moved the money (RES-1).
+ * all. If it is refused, its reports wait for a person, because the bank may have moved the money (RES-1). A payment that
+ * is dated after today refuses nothing, and waits alone.
  *
  * Each result has an event id. A result that was booked before gets its first answer again, and changes nothing.
  */
 
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
+import { dayOf } from '../../../domain/month.ts';
 import {
   type PaymentResult,
   reportOf,
@@ -17,9 +19,8 @@ import { newReport, type Report } from '../../../domain/payments/results/report.
 import { isSameAmount } from '../../../domain/payments/results/result-history.ts';
 import { IS_KEPT } from '../../../domain/payments/results/result-refusals.ts';
 import { isFinalRefusal, RefusedError } from '../../../errors/errors.ts';
-import { readClock } from '../../../store/clock.ts';
+import { readToday } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
-import { isoInstant } from '../../../store/instant.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
@@ -29,7 +30,7 @@ import type { Store, Transaction } from '../../../store/transaction.ts';
 import { saveReturnReasons } from '../../events/announce.ts';
 import { lockVersionAndOrder } from '../orders/lock-order.ts';
 import type { Requester } from '../orders/second-person.ts';
-import { admitResults, findBillsOfResults, isPaidInFuture } from './admit-results.ts';
+import { admitResults, findBillsOfResults } from './admit-results.ts';
 import type { PaymentAnswer } from './bill-books.ts';
 import { holdBlamedPayees } from './blame-accounts.ts';
 import { digestOf, findAnswers, type IncomingEvent } from './events.ts';
@@ -99,19 +100,22 @@ async function answerResults(
     const ids = await findBillsOfResults(tx, order, results);
     const locked = await lockPayments(tx, ids);
     admitResults(
-      { version, order, requester, now: isoInstant((await readClock(tx)).now) },
+      { version, order, requester },
       results,
       ids.map((id) => locked.get(id)!),
     );
+    const today = await readToday(tx);
     const arrivals = results.map((result, at) => ({
       orderBillId: ids[at]!,
-      report: asReport(request, result, requester),
+      report: asReport(request, result, requester, today),
     }));
     const payments = await attachEarlyReversals(tx, arrivals, locked);
     const masked = results.map(withMaskedReason);
     const intake = { order, payments, requester, reason: firstReason(masked), isPromised: true };
-    for (const [at, { booking }] of (await takeReports(tx, intake, arrivals)).entries())
-      answers.set(results[at]!.eventId, booking!.answer);
+    for (const [at, { booking }] of (await takeReports(tx, intake, arrivals)).entries()) {
+      const { eventId, outcome } = results[at]!;
+      answers.set(eventId, booking?.answer ?? { eventId, outcome, orderBillId: ids[at], waits: 'IN_FUTURE' });
+    }
     await saveReturnReasons(tx, results);
     const blaming = results.flatMap((one) => ('blamesAccount' in one && one.blamesAccount ? one : []));
     await holdBlamedPayees(tx, blaming, requester.name);
@@ -181,12 +185,12 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
       (one) => one.outcome === 'PAID' && one.paymentOrderId === paymentOrderId,
     ),
   ];
-  const now = isoInstant((await readClock(db)).now);
+  const today = await readToday(db);
   return results.flatMap((result): Arrival | [] => {
-    const doubt = isPaidInFuture(reportOf(result), now) ? 'IN_FUTURE' : 'REFUSED_WITH_OTHERS';
+    const sent = asReport(request, result, sender, today);
     const report: Report = {
-      ...asReport(request, result, sender),
-      doubt: 'insteadOf' in result ? 'OTHER_AMOUNT' : doubt,
+      ...sent,
+      doubt: 'insteadOf' in result ? 'OTHER_AMOUNT' : (sent.doubt ?? 'REFUSED_WITH_OTHERS'),
     };
     if (booked.get(result.eventId)?.contentDigest === report.contentDigest) return [];
     if (report.amount !== null && !amount(report.amount).greaterThan(0)) return [];
@@ -212,9 +216,11 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
   });
 }
 
-function asReport(request: PaymentResults, result: PaymentResult, sender: Sender): Report {
+function asReport(request: PaymentResults, result: PaymentResult, sender: Sender, today: string): Report {
   return newReport({
     ...reportOf(result),
+    // Only the days are compared, because a sender's clock may be ahead of ours.
+    doubt: result.outcome === 'PAID' && dayOf(result.paidTime ?? today) > today ? 'IN_FUTURE' : null,
     source: sender.isAdminToken || sender.isProgramToken ? 'API' : 'HAND',
     eventId: result.eventId,
     contentDigest: digestOf(eventOf(request, result)),

@@ -156,7 +156,7 @@ export const paymentResultsBody = z.strictObject({
 
 export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-results', {
   id: 'takePaymentResults',
-  summary: 'Record payment results',
+  summary: 'Record payment results; a payment that is dated after today is answered with `waits`',
   role: 'clerk',
   ids: { id: noSuchOrder },
   body: paymentResultsBody,

@@ -34,14 +34,16 @@ export interface Placement {
   readonly ofArrivals: readonly ReportPlace[];
 }
 
-/** @param isPromised the arrivals have passed the checks of the API, so they are true without being judged again */
+/** @param isPromised the arrivals have passed the checks of the API, so those without a doubt are true */
 export function placeReports(payment: Payment, arrivals: readonly Report[], isPromised = false): Placement {
   // The reconciliation finds the repeats of a statement's reports, until they are true (REC-6).
   const reports = payment.reports.filter(
     ({ source, status, isConfirmed }) => source !== 'BANK' || status === 'BOOKED' || isConfirmed,
   );
   const places = placesOf({ ...payment, reports });
-  const ofArrivals = arrivals.map((report) => (isPromised ? promise : admit)(places, report));
+  const ofArrivals = arrivals.map((report) =>
+    (isPromised && report.doubt === null ? promise : admit)(places, report),
+  );
   believeAnswer(payment, places);
   // An entry by hand may be a mistake, and could no longer be reversed once it had come back (RES-6).
   settle(payment, places, { believesReturns: arrivals.some(({ source }) => source !== 'HAND') });
