@@ -97,6 +97,21 @@ describe('the terms of payment', () => {
     await expectCompared(true, 'MISMATCHED', 'NOT_VERIFIED');
   });
 
+  it('DIF-7 without the term, a program that sends only our rent gets all proposals verified', async () => {
+    const home = await makeHousehold(world, {
+      ...PROPOSAL,
+      comparesDeductions: false,
+      autoVerifyUpTo: '500',
+    });
+    await home.setOurRents({ 6: 200, 7: 200 });
+    await home.push({ 6: [200, 200], 7: [200, 170, 30] });
+    expect(await home.states()).to.deep.equal([200, 170]);
+    await home.changeTerms({ comparesDeductions: true });
+    expect(await home.states()).to.deep.equal([200, 170]);
+    await home.push({ 7: [200, 170, 30] });
+    expect(await home.states()).to.deep.equal([200, 'NOT_VERIFIED']);
+  });
+
   it('AMT-11 the rounding allowance is at most 10.00, and a change is audited and refreshes the partner', async () => {
     const home = await makeHousehold(world, {});
     const { partnerOrgId } = home;

@@ -127,6 +127,13 @@ for (const commit of RELEASES)
 
     const hasTable = (name: string) => dump.some((text) => text.startsWith(`CREATE TABLE \`${name}\``));
 
+    it('DIF-7 only the partners of release 0.4.0 and later compare deductions', async () => {
+      const { items } = await askControlOrThrow(running.address, 'GET', '/partners');
+      expect(new Set(items.map((one) => one.comparesDeductions))).to.deep.equal(
+        new Set([hasTable('owed_part')]),
+      );
+    });
+
     if (hasTable(tableName(BankAccount).text))
       it('RUN-15 the account numbers that the release has encrypted can be read', async () => {
         const account = alias(BankAccount, 'a');

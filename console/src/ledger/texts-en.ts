@@ -136,7 +136,7 @@ export const proposals: typeof zh.proposals = {
   none: 'None',
   inOtherBill: 'Rent in another bill',
   paidAsProposed: 'Deduction and frozen amount are not taken off the proposal.',
-  onlyRentCompared: 'This bill came before the upgrade, so only its rent is compared with ours.',
+  onlyRentCompared: 'By the partner’s terms at its last push, only this bill’s rent is compared with ours.',
   notTakenOff: 'The partner’s other amounts, which are not taken off the proposal:',
 
   sum: 'By our own books',

@@ -130,7 +130,7 @@ export const proposals = {
   none: '未填写',
   inOtherBill: '租金随其他账单支付',
   paidAsProposed: '抵扣和冻结金额不从拟付租金中扣除。',
-  onlyRentCompared: '该账单在系统升级前报送，只有租金与我方比对。',
+  onlyRentCompared: '按报送时的合作方条款，该账单只有租金与我方比对。',
   notTakenOff: '合作方另填的金额，不从拟付租金中扣除：',
 
   sum: '按我方账面计算',

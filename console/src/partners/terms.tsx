@@ -22,7 +22,6 @@ import { useTexts } from '../texts/language.ts';
 import { useRunsSystem } from '../use-has-role.ts';
 import { AllowanceField, isAllowance } from './allowance-field.tsx';
 import { ChangeBasis } from './change-basis.tsx';
-import { ChangePayeeTerm } from './change-payee-term.tsx';
 import { type Flow, FlowField } from './flow-field.tsx';
 import { CycleField } from './payment-term-fields.tsx';
 import { areValid, VerdictFields, type VerdictTerms } from './verdict-fields.tsx';
@@ -35,6 +34,7 @@ export function Terms({ partner }: PartnerProps) {
   const { partners: words, paymentTerms, paymentBases, paymentCycles, paying } = useTexts();
   const formats = useFormats();
   const { paymentBasis, paymentBasisFrom, paymentCycle } = partner;
+  const { comparing } = paymentTerms;
   const runsSystem = useRunsSystem();
   const since = paymentBasisFrom === null ? '' : paymentTerms.since(formats.month(paymentBasisFrom));
   return (
@@ -66,8 +66,15 @@ export function Terms({ partner }: PartnerProps) {
         <Term
           name={paying.term}
           value={partner.paysToPayees ? paying.termOn : paying.termOff}
-          action={<ChangePayeeTerm partner={partner} />}
+          action={<SwitchTerm partner={partner} term="paysToPayees" words={paying} />}
         />
+        {paymentBasis === 'PROPOSAL' || paymentBasisFrom !== null ? (
+          <Term
+            name={comparing.term}
+            value={partner.comparesDeductions ? comparing.termOn : comparing.termOff}
+            action={<SwitchTerm partner={partner} term="comparesDeductions" words={comparing} />}
+          />
+        ) : null}
         <Term
           name={words.tolerance}
           value={formats.money(partner.tolerance)}
@@ -125,6 +132,27 @@ function useChange({ partnerOrgId }: ListedPartner) {
       body: { ...body, ...optionalReason(reason) },
       throwOnError: true,
     });
+}
+
+interface SwitchProps extends PartnerProps {
+  readonly term: 'paysToPayees' | 'comparesDeductions';
+  readonly words: Record<'switchTerm' | 'termEffects', Record<'on' | 'off', string>>;
+}
+
+function SwitchTerm({ partner, term, words }: SwitchProps) {
+  const change = useChange(partner);
+  const wanted = partner[term] ? 'off' : 'on';
+  return (
+    <ActionButton
+      role="admin"
+      label={words.switchTerm[wanted]}
+      title={words.switchTerm[wanted]}
+      about={words.termEffects[wanted]}
+      reason="required"
+      button={{ size: 'small' }}
+      run={(reason) => change({ [term]: !partner[term] }, reason)}
+    />
+  );
 }
 
 function ChangeFlow({ partner }: PartnerProps) {

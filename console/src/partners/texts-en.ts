@@ -151,6 +151,16 @@ export const paymentTerms: typeof zh.paymentTerms = {
   allowanceAbout:
     'An owner may be paid this much more or less than earned, in all. Such a difference blocks no bill, and needs no decision.',
   allowanceEffect: 'All stations of this partner are checked again. Bills can become payable, or be held.',
+  comparing: {
+    term: 'Comparison of proposals',
+    termOn: 'Rent, deduction and frozen amount',
+    termOff: 'Only the rent',
+    switchTerm: { on: 'Compare deductions too', off: 'Compare only the rent' },
+    termEffects: {
+      on: 'Our own bills then need their deductions and frozen amounts. This applies to each bill from its next push.',
+      off: 'A bill then matches whatever the partner deducts or freezes. This applies to each bill from its next push.',
+    },
+  },
   allowanceWrong: (max) => `Enter an amount from 0 to ${max}, such as 1.00`,
   basisExamples: {
     RENT: 'We pay the rent less deduction and frozen amount. A rent of 100 with a deduction of 10 pays 90.',

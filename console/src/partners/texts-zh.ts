@@ -135,6 +135,16 @@ export const paymentTerms = {
   changeAllowance: '更改允许尾差',
   allowanceAbout: '每位户主累计多付或少付不超过该金额时，账单照常支付，也不列入待办。',
   allowanceEffect: '该合作方的所有电站都会重新检查，账单可能变为待付款或待批准。',
+  comparing: {
+    term: '拟付账单的比对范围',
+    termOn: '租金、抵扣和冻结金额',
+    termOff: '仅租金',
+    switchTerm: { on: '同时比对抵扣', off: '仅比对租金' },
+    termEffects: {
+      on: '此后我方账单也须填写抵扣和冻结金额。每张账单从下次报送起适用。',
+      off: '此后无论合作方抵扣或冻结多少，只要租金相同即为一致。每张账单从下次报送起适用。',
+    },
+  },
   allowanceWrong: (max: number) => `请输入 0 至 ${max} 的金额，例如 1.00`,
   basisExamples: {
     RENT: '支付租金减去抵扣和冻结金额。例如租金 100 元、抵扣 10 元，支付 90 元。',

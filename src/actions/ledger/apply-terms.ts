@@ -66,7 +66,8 @@ async function changeBases(
 ): Promise<void> {
   const idsOf = (some: readonly JudgedBill[]) => some.map(({ partnerBillId }) => partnerBillId);
   const byBasis = Map.groupBy(bills, ({ month }) => basisOfMonth(terms.basisChanges, month));
-  for (const [basis, group] of byBasis) await setPaymentBasis(tx, idsOf(group), basis);
+  for (const [basis, group] of byBasis)
+    await setPaymentBasis(tx, idsOf(group), basis, terms.comparesDeductions);
   const differing = await listDifferingBills(tx, idsOf(byBasis.get('RENT') ?? []), terms.tolerance);
   const unverified = bills.filter(
     (bill) => bill.isVerified && (bill.isVerifiedByRule || differing.has(bill.partnerBillId)),

@@ -45,6 +45,7 @@ export interface PartnerChange extends Omit<WantedBasis, 'paymentBasis'> {
   readonly paymentFlow?: Partner['paymentFlow'] | undefined;
   readonly tolerance?: string | undefined;
   readonly keepsVerdicts?: boolean | undefined;
+  readonly comparesDeductions?: boolean | undefined;
   readonly paysToPayees?: boolean | undefined;
   readonly autoVerifyUpTo?: string | null | undefined;
   readonly actor: string;
@@ -87,6 +88,7 @@ async function apply(
   if (change.paymentFlow !== undefined) partner.paymentFlow = change.paymentFlow;
   if (change.tolerance !== undefined) partner.tolerance = change.tolerance;
   if (change.keepsVerdicts !== undefined) partner.keepsVerdicts = change.keepsVerdicts ? 1 : 0;
+  if (change.comparesDeductions !== undefined) partner.comparesDeductions = Number(change.comparesDeductions);
   if (change.paysToPayees !== undefined) partner.paysToPayees = change.paysToPayees ? 1 : 0;
   if (change.autoVerifyUpTo !== undefined) partner.autoVerifyUpTo = change.autoVerifyUpTo;
   if (change.roundingAllowance !== undefined) partner.roundingAllowance = change.roundingAllowance;
@@ -134,6 +136,7 @@ function settingsOf(partner: Partner) {
     ...basisTermsOf(partner.basisChanges),
     paymentCycle,
     roundingAllowance: partner.roundingAllowance,
+    comparesDeductions: partner.comparesDeductions === 1,
     paysToPayees: partner.paysToPayees === 1,
   };
 }

@@ -19,6 +19,7 @@ export interface NewPartner extends Pick<Partner, 'name' | 'paymentFlow' | 'tole
   readonly orgCode?: string | undefined;
   readonly versioned: boolean;
   readonly keepsVerdicts?: boolean;
+  readonly comparesDeductions?: boolean;
   readonly paysToPayees?: boolean;
   readonly autoVerifyUpTo?: string | null;
   readonly roundingAllowance?: string;
@@ -50,6 +51,7 @@ export async function createPartner(store: Store, partner: NewPartner, actor: st
         orgCode,
         versioned: given.versioned ? 1 : 0,
         keepsVerdicts: given.keepsVerdicts ? 1 : 0,
+        comparesDeductions: given.comparesDeductions === false ? 0 : 1,
         paysToPayees: given.paysToPayees ? 1 : 0,
         autoVerifyUpTo: given.autoVerifyUpTo ?? null,
         roundingAllowance: given.roundingAllowance ?? '0.00',

@@ -84,7 +84,7 @@ export const PAYMENT = [
 
 export const comparesDeductions = z.boolean().meta({
   description:
-    'False: a difference of deduction or frozen amount does not count, because the bill has the basis PROPOSAL and was written by release 0.3.0 or earlier.',
+    'False: a difference of deduction or frozen amount does not count, because the bill has the basis PROPOSAL and was pushed while the partner’s `comparesDeductions` was off.',
 });
 
 /** The amounts of a bill. Only the rent is required; null means that the bill does not state the amount. */

@@ -74,6 +74,10 @@ const partnerFields = {
   roundingAllowance: money.meta({
     description: 'The sum by which an owner’s account may be ahead or behind, in all. At most 10.00.',
   }),
+  comparesDeductions: z.boolean().meta({
+    description:
+      'With the basis PROPOSAL: whether deduction and frozen amount are compared, beside the rent.',
+  }),
   paysToPayees: z.boolean().meta({
     description:
       'Whether a bill needs an approved payee and paying account, which the payment list then has.',
@@ -199,6 +203,7 @@ const create = command('POST /partners', {
     paymentBasis: z.enum(PAYMENT_BASES).default('RENT'),
     paymentCycle: z.enum(PAYMENT_CYCLES).nullable().default(null),
     roundingAllowance: roundingAllowance.default('0.00'),
+    comparesDeductions: z.boolean().default(true),
     paysToPayees: z.boolean().default(false),
     /** The number of slots, by stage. Stages that are left out have their default. */
     caps: caps.default({}),
@@ -247,6 +252,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
       }),
       paymentCycle: z.enum(PAYMENT_CYCLES).nullable().optional(),
       roundingAllowance: roundingAllowance.optional(),
+      comparesDeductions: z.boolean().optional(),
       paysToPayees: z.boolean().optional(),
       reason: reasonForAudit.optional(),
     })
@@ -269,6 +275,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
       body.paymentBasis,
       body.paymentCycle,
       body.roundingAllowance,
+      body.comparesDeductions,
       body.paysToPayees,
     ].some((one) => one !== undefined);
     if (body.paused === true || changesTerms) checkReason(call.request, body.reason);
@@ -362,6 +369,7 @@ function partnerView(partner: PartnerRow) {
     ...basisTermsOf(partner.basisChanges),
     paymentCycle: partner.paymentCycle,
     roundingAllowance: partner.roundingAllowance,
+    comparesDeductions: partner.comparesDeductions,
     paysToPayees: partner.paysToPayees,
     paused: partner.pause !== null,
     pause: partner.pause,

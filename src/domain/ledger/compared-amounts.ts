@@ -6,7 +6,7 @@ export type Compared = (typeof COMPARED_AMOUNTS)[number];
 
 export interface ComparedBill {
   readonly paymentBasis: PaymentBasis;
-  /** Not set for a bill that release 0.3.0 or an earlier one has written. */
+  /** The partner's term at the time when the bill was written. */
   readonly comparesDeductions: number | boolean;
 }
 

@@ -23,7 +23,7 @@ const platformBills = alias(PlatformBill);
 export type PartnerTerms = RowOf<typeof PARTNER_TERMS>;
 
 const PARTNER_TERMS = sql`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance', 'autoVerifyUpTo')},
-  ${pick(partners, 'basisChanges', 'paymentCycle', 'cycleMonth', 'roundingAllowance')}`;
+  ${pick(partners, 'basisChanges', 'paymentCycle', 'cycleMonth', 'roundingAllowance', 'comparesDeductions')}`;
 
 export async function findPartnerTerms(
   db: Pick<Db, 'maybeOne'>,

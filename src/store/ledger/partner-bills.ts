@@ -8,7 +8,7 @@
  */
 
 import { sumByRent } from '../../domain/ledger/account-sums.ts';
-import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { StationTotals } from '../../domain/ledger/pre-rent-check.ts';
 import { TRACKED_FIELDS } from '../../domain/ledger/push-changes.ts';
 import { BILL_CONTENT, type LostVerification } from '../../domain/ledger/verification.ts';
@@ -82,7 +82,7 @@ export async function upsertPartnerBills(db: Db, ranges: readonly RowRange[]): P
   const updated = await updateExistingBills(db, ranges, pushIds, terms);
   const rows = ranges.reduce((sum, { firstRowNo, lastRowNo }) => sum + lastRowNo - firstRowNo + 1, 0);
   // If every row has updated a bill, none can be missing.
-  if (updated < rows) await insertMissingBills(db, ranges, terms.basisChanges);
+  if (updated < rows) await insertMissingBills(db, ranges, terms);
 }
 
 /** The values that a push replaces (VER-6). They are texts, because a JSON number would not keep every decimal. */
@@ -110,9 +110,11 @@ const NEW_VALUES = sql`${partnerBill.previousValues} = ${withPreRentLimit(PREVIO
       ${partnerBill.updateTime} = NOW(3),
       ${partnerBill.acceptNo} = ${push.acceptNo}`;
 
+type TermsOfPushes = Awaited<ReturnType<typeof readTermsOfPushes>>;
+
 /** The partner is read before the bills are written, so that its row is not locked. */
 function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
-  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
+  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'comparesDeductions', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
       FROM ${push}
       JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
       WHERE ${push.pushId} IN (${pushIds}) LIMIT 1`);
@@ -126,15 +128,18 @@ async function updateExistingBills(
   db: Db,
   ranges: readonly RowRange[],
   pushIds: readonly string[],
-  { versioned, keepsVerdicts }: Awaited<ReturnType<typeof readTermsOfPushes>>,
+  { versioned, keepsVerdicts, comparesDeductions }: TermsOfPushes,
 ): Promise<number> {
   // If the partner sends no `dataVersion` with its bills, all have the version 0.
   const version = versioned === 1 ? sql`COALESCE(${pushedRow.dataVersion}, 0)` : sql`0`;
   // `reverifyFlag` tells `resetVerification` which verdicts end (VER-12). It comes first, because it reads the old values.
   // A bill that keeps its verdict also keeps the comparison that this verdict has seen (DIF-7).
-  const flags = [partnerBill.reverifyFlag, partnerBill.comparesDeductions].map(
-    (flag) => sql`${flag} = ${keepsVerdicts === 1 ? sql`IF(${IS_UNCHANGED}, ${flag}, 1)` : sql`1`}`,
-  );
+  const setFlag = (flag: Statement, value: number) =>
+    sql`${flag} = ${keepsVerdicts === 1 ? sql`IF(${IS_UNCHANGED}, ${flag}, ${value})` : value}`;
+  const flags = [
+    setFlag(partnerBill.reverifyFlag, 1),
+    setFlag(partnerBill.comparesDeductions, comparesDeductions),
+  ];
   return db.change(
     sql`${UPDATE} SET ${joined(flags, ', ')}, ${NEW_VALUES}, ${partnerBill.dataVersion} = ${version}
       WHERE ${push.pushId} IN (${pushIds}) AND ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
@@ -145,8 +150,8 @@ async function updateExistingBills(
 /** Null unless the month had a bill that was withdrawn (UND-5). */
 const OF_WITHDRAWN = ['id', 'rejectedBy', 'rejectedTime', 'rejectedReason'] as const;
 
-async function insertMissingBills(db: Db, ranges: readonly RowRange[], changes: BasisChanges): Promise<void> {
-  const basis = (changes ?? []).reduce(
+async function insertMissingBills(db: Db, ranges: readonly RowRange[], terms: TermsOfPushes): Promise<void> {
+  const basis = (terms.basisChanges ?? []).reduce(
     (earlier, change) =>
       sql`IF(${pushedRow.billYearMonth} >= ${change.fromMonth}, ${change.basis}, ${earlier})`,
     sql`'RENT'` as Statement,
@@ -157,7 +162,7 @@ async function insertMissingBills(db: Db, ranges: readonly RowRange[], changes: 
    ${columnNames(PartnerBill, 'paymentBasis', 'comparesDeductions', ...WRITTEN.map(([name]) => name))},
          ${columnNames(PartnerBill, ...OF_WITHDRAWN, 'createTime')})
   SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
-         ${basis}, 1, ${joined(SOURCES, ', ')},
+         ${basis}, ${terms.comparesDeductions}, ${joined(SOURCES, ', ')},
          ${pick(withdrawn, ...OF_WITHDRAWN)}, COALESCE(${withdrawn.createTime}, NOW(3))
     FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
        LEFT JOIN ${withdrawn} FORCE INDEX (uk_withdrawn_bill)
@@ -172,12 +177,13 @@ export async function setPaymentBasis(
   db: Db,
   billIds: readonly string[],
   basis: PaymentBasis,
+  comparesDeductions: number,
 ): Promise<void> {
   await forgetStationTotals(db);
   await db.changeExactly(
     billIds.length,
     'changing the basis of bills',
-    sql`UPDATE ${bills} FORCE INDEX (PRIMARY) SET ${bills.paymentBasis} = ${basis}, ${bills.comparesDeductions} = 1,
+    sql`UPDATE ${bills} FORCE INDEX (PRIMARY) SET ${bills.paymentBasis} = ${basis}, ${bills.comparesDeductions} = ${comparesDeductions},
         ${bills.ourAmounts} = NULL, ${bills.updateTime} = NOW(3)
       WHERE ${bills.id} IN (${billIds})`,
   );

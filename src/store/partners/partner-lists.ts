@@ -82,7 +82,7 @@ async function readPartners(db: Db, clausesAfterFrom: Statement): Promise<Listed
     sql`SELECT ${pick(partner, 'partnerOrgId', 'orgCode', 'name', 'versioned', 'tolerance', 'createTime')},
                ${pick(partner, 'updateTime', 'caps')}, ${partner.paymentFlow.as('paymentFlow')},
                ${pick(partner, 'basisChanges', 'paymentCycle', 'paysToPayees')},
-               ${pick(partner, 'keepsVerdicts', 'autoVerifyUpTo', 'roundingAllowance')}, ${pauseColumns(partner)}, ${FIGURES}
+               ${pick(partner, 'keepsVerdicts', 'comparesDeductions', 'autoVerifyUpTo', 'roundingAllowance')}, ${pauseColumns(partner)}, ${FIGURES}
           FROM ${partner} ${clausesAfterFrom}`,
   );
   return rows.map((one) => ({

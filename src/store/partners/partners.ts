@@ -27,6 +27,7 @@ export interface PartnerRow
   /** Whether each bill that the partner pushes must have a `dataVersion`. */
   readonly versioned: boolean;
   readonly keepsVerdicts: boolean;
+  readonly comparesDeductions: boolean;
   readonly paysToPayees: boolean;
   /** The partner's number of slots, for the stages where it differs from the default. */
   readonly caps: Caps;
@@ -36,10 +37,14 @@ export interface PartnerRow
 
 /** The row as a SELECT returns it. */
 export interface StoredPartner
-  extends Omit<PartnerRow, 'pause' | 'versioned' | 'keepsVerdicts' | 'paysToPayees' | 'caps'>,
+  extends Omit<
+      PartnerRow,
+      'pause' | 'versioned' | 'keepsVerdicts' | 'comparesDeductions' | 'paysToPayees' | 'caps'
+    >,
     StoredPause {
   readonly versioned: number;
   readonly keepsVerdicts: number;
+  readonly comparesDeductions: number;
   readonly paysToPayees: number;
   readonly caps: Caps | null;
 }
@@ -49,7 +54,7 @@ const p = alias(PartnerTable, 'p');
 export async function findPartner(db: Db, partnerOrgId: string): Promise<PartnerRow | null> {
   const found = await db.maybeOne(
     sql`SELECT ${pick(p, 'partnerOrgId', 'orgCode', 'name', 'paymentFlow', 'versioned', 'tolerance', 'caps')},
-               ${pick(p, 'basisChanges', 'paymentCycle', 'paysToPayees')},
+               ${pick(p, 'basisChanges', 'paymentCycle', 'paysToPayees', 'comparesDeductions')},
                ${pick(p, 'keepsVerdicts', 'autoVerifyUpTo', 'roundingAllowance', 'createTime', 'updateTime')}, ${pauseColumns(p)}
           FROM ${p} WHERE ${p.partnerOrgId} = ${partnerOrgId}`,
   );
@@ -68,6 +73,7 @@ export function toPartner(stored: StoredPartner): PartnerRow {
     pause: toPause({ pausedSince, pausedBy, pauseReason }),
     versioned: stored.versioned === 1,
     keepsVerdicts: stored.keepsVerdicts === 1,
+    comparesDeductions: stored.comparesDeductions === 1,
     paysToPayees: stored.paysToPayees === 1,
     caps: stored.caps ?? {},
   };

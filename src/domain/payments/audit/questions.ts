@@ -101,6 +101,8 @@ function askAboutRecipient(bill: Standing, last?: LastAudited): Answer | null {
 export interface Terms
   extends Nullable<'tolerance' | 'roundingAllowance' | 'autoVerifyUpTo' | 'paymentCycle'> {
   readonly keepsVerdicts: number;
+  /** Missing in the terms that release 0.4.0 has stored. */
+  readonly comparesDeductions?: number;
   readonly paysToPayees: number;
   readonly basisChanges: BasisChanges;
 }
@@ -110,6 +112,7 @@ export function askAboutTerms(audited: Terms, present: Terms): TermChange[] {
   const valuesOf = ({ basisChanges, ...terms }: Terms): Record<string, TermChange['now']> => ({
     ...terms,
     keepsVerdicts: terms.keepsVerdicts === 1,
+    comparesDeductions: (terms.comparesDeductions ?? present.comparesDeductions) === 1,
     paysToPayees: terms.paysToPayees === 1,
     paymentBasis: latestBasis(basisChanges),
     paymentBasisFrom: basisChanges?.at(-1)?.fromMonth ?? null,

@@ -47,7 +47,7 @@ export async function readTerms(
 ): Promise<Record<'present' | 'audited', Terms | null>> {
   const found = await db.maybeOne(
     sql`SELECT ${pick(partner, 'tolerance', 'roundingAllowance', 'autoVerifyUpTo', 'paymentCycle', 'basisChanges')},
-               ${pick(partner, 'keepsVerdicts', 'paysToPayees')}, ${pick(audited, 'terms')}
+               ${pick(partner, 'keepsVerdicts', 'comparesDeductions', 'paysToPayees')}, ${pick(audited, 'terms')}
           FROM ${partner} LEFT JOIN ${audited} ON ${audited.partnerOrgId} = ${partner.partnerOrgId}
          WHERE ${partner.partnerOrgId} = ${partnerOrgId}`,
   );
