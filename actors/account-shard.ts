@@ -12,6 +12,7 @@
  */
 
 import { applyTerms } from '../src/actions/ledger/apply-terms.ts';
+import { followReleases } from '../src/actions/ledger/move-to-companies.ts';
 import type { AccountToRefresh } from '../src/actions/ledger/read-accounts.ts';
 import { recheckStations } from '../src/actions/ledger/recheck-stations.ts';
 import {
@@ -167,6 +168,12 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
       ),
     );
     const terms = await requireTerms(tx, steps[0]!.task.partnerOrgId);
+    // Special case: a task without a push may follow a lock release, which leaves all changes to this stage (LCK-21).
+    const withoutPush = steps.flatMap(({ task, accounts }) => (task.pushId === NO_PUSH ? accounts : []));
+    await followReleases(
+      tx,
+      withoutPush.map((one) => ({ ...one, partnerOrgId: terms.partnerOrgId })),
+    );
     const loadedSteps: LoadedStep<Unit>[] = [];
     // The tasks of one push are read together (ENG-20). Any other task has its own data, such as a cut-off.
     const groups = Map.groupBy(steps, ({ task }) => (task.pushId === NO_PUSH ? task : task.pushId));
@@ -176,13 +183,9 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
       const loaded = await withOutdatedChecks(tx, terms.partnerOrgId, await applyTerms(tx, terms, named));
       for (const step of group) loadedSteps.push({ ...step, loaded: loaded.splice(0, step.accounts.length) });
     }
-    // A lowered opening balance also counts for the station's other partners (AMT-4, AMT-5).
-    if (terms.basisChanges !== null)
-      await recheckStations(
-        tx,
-        loadedSteps.flatMap(({ loaded }) => loaded),
-        terms.partnerOrgId,
-      );
+    // A lowered opening balance and a released lock also count for the station's other partners (AMT-4, AMT-5).
+    const shared = terms.basisChanges === null ? withoutPush : steps.flatMap(({ accounts }) => accounts);
+    await recheckStations(tx, shared, terms.partnerOrgId);
     return { terms, loadedSteps };
   }
 

@@ -8,7 +8,7 @@
  *
  * Reads: version, order, session.
  * Writes: bill locks, batch, progress; after an invalid revision also version and session.
- * Next: the clean-up of invalid sessions.
+ * Next: the account stage, at stations with proposals or a change of company; the clean-up of invalid sessions.
  * Protected by: slot, task row, version row.
  */
 

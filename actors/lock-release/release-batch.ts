@@ -7,8 +7,7 @@
  * releases. `scope` says which locks belong to the release, and the cursor is the id of the last one that is done.
  */
 
-import { afterPayment } from '../../src/actions/ledger/after-change.ts';
-import { lockGuardsOfBills } from '../../src/actions/payments/orders/lock-order.ts';
+import { afterRelease } from '../../src/actions/ledger/after-change.ts';
 import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
 import { TaskFailure } from '../../src/errors/errors.ts';
 import type { SubmitBatch } from '../../src/store/entities/payment.ts';
@@ -19,7 +18,6 @@ import {
   listNextLocks,
   releaseRange,
 } from '../../src/store/payments/locks/lock-releases.ts';
-import { filterMoved } from '../../src/store/stations/company-moves.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../src/store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
@@ -54,9 +52,9 @@ export async function releaseNextBatch(
   if (upTo === undefined) return { kind: 'nothing-left' };
   // A bill in an order claims its rest, so its release can free other bills of a station with proposals (AMT-4).
   const withProposals = await listStationsWithProposals(tx, locks);
+  const isPaid = identity.lockReleaseReason === 'PAYMENT_SUCCESS';
   // A month that was not paid goes to the company of its period (HIS-4), and is no longer in an order in its account.
-  const freed = identity.lockReleaseReason === 'PAYMENT_SUCCESS' ? [] : locks;
-  await lockStations(tx, [...withProposals, ...freed]);
+  await lockStations(tx, isPaid ? withProposals : locks);
   becomeBatchOwner(task, context, progress);
   const released = await releaseRange(
     tx,
@@ -64,9 +62,7 @@ export async function releaseNextBatch(
     { after: progress.cursor, upTo },
     { reason: identity.lockReleaseReason, onlyIfUnpublished },
   );
-  const moved = await filterMoved(tx, freed);
-  await lockGuardsOfBills(tx, moved);
-  await afterPayment(tx, { freed: moved, pending: withProposals });
+  await afterRelease(tx, { months: locks, withProposals, isPaid });
   const newProgress = afterBatch(progress, upTo, released);
   await recordProgressIfRunning(tx, task, newProgress);
   batch.advance(task, upTo, released);

@@ -11,12 +11,13 @@ import { listMappedPartners, listStationsWithProposals } from '../../store/ledge
 import { type DifferenceOfBill, listDifferencesOfBills } from '../../store/ledger/difference-of-bill.ts';
 import { renewAccounts } from '../../store/owed/stored-accounts.ts';
 import type { PartnerMonth } from '../../store/payments/results/paid-amounts.ts';
+import { filterMoved } from '../../store/stations/company-moves.ts';
 import { holdsGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { type CompanyMove, followPayments, moveToCompanies } from './move-to-companies.ts';
 import { findOutdatedChecks, requestChecks } from './recheck-pre-rent.ts';
 import { recheck, recheckStations } from './recheck-stations.ts';
-import { refreshAccounts } from './refresh-accounts.ts';
+import { refreshAccounts, requestRefresh } from './refresh-accounts.ts';
 
 interface Station {
   readonly platformStationId: string;
@@ -50,7 +51,7 @@ export async function afterBillChange(
 export interface PaymentChange {
   /** The months whose paid amount has changed. A month that an order has paid names its bill in that order. */
   readonly booked?: readonly (PartnerMonth & { readonly orderBillId?: string })[];
-  /** The months that have left an order, or have passed to its next version. They may change their company (HIS-4). */
+  /** The months that have passed to their order's next version. They may change their company (HIS-4). */
   readonly freed?: readonly PartnerMonth[];
   /** The stations at which money that is not booked has come or gone: an order's bill, or a report that waits. */
   readonly pending?: readonly Station[];
@@ -69,6 +70,32 @@ export async function afterPayment(tx: Transaction, change: PaymentChange): Prom
     await recheckStations(tx, months, differences.length < months.length ? null : partnerOrgId);
   }
   await recheckStations(tx, pending, checkedPartner);
+}
+
+export interface Release {
+  /** Of one partner. */
+  readonly months: readonly PartnerMonth[];
+  readonly withProposals: readonly Station[];
+  /** They were released because of their payments. */
+  readonly isPaid: boolean;
+}
+
+/**
+ * A release changes nothing in the ledger, so that no fault there can keep bills locked (LCK-21). It asks the account
+ * stage for what follows. Until that has ended, the months cannot be reserved (DEC-24).
+ */
+export async function afterRelease(
+  tx: Transaction,
+  { months, withProposals, isPaid }: Release,
+): Promise<void> {
+  const stationIds = new Set(idsOf([...withProposals, ...(isPaid ? [] : await filterMoved(tx, months))]));
+  const changed = months.filter(({ platformStationId }) => stationIds.has(platformStationId));
+  if (changed.length === 0) return;
+  assertGuards(tx, changed);
+  const { partnerOrgId } = changed[0]!;
+  // A bill that its order has paid in full claims nothing, with or without its lock.
+  const differences = await listDifferencesOfBills(tx, partnerOrgId, changed, isPaid ? 'unpaid' : 'all');
+  if (differences.length > 0) await requestRefresh(tx, 'RELEASE', partnerOrgId, differences);
 }
 
 /**

@@ -15,6 +15,7 @@ import {
   type PlacedDifference,
 } from '../../store/stations/company-moves.ts';
 import { holdBackReleases, listCompaniesInOrder } from '../../store/stations/kept-months.ts';
+import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { bookBillsAtEnd } from '../statements/book-bills.ts';
 import { moveSummariesAtEnd } from './move-summaries.ts';
@@ -38,8 +39,22 @@ export async function moveToCompanies(tx: Transaction, moves: readonly CompanyMo
   await move(tx, await listPlacedDifferences(tx, moves, null), new Map());
 }
 
+/** Moves the months that have left their order since the station's company changed. Most stations never had a change. */
+export async function followReleases(tx: Transaction, stations: readonly MappedStation[]): Promise<void> {
+  const moved = await filterMoved(tx, stations);
+  if (moved.length === 0) return;
+  const months = (await listPlacedDifferences(tx, moved, null))
+    .filter((one) => one.projectCompanyId !== one.dueCompanyId)
+    .map((one) => ({ ...one, platformStationId: one.stationId, billYearMonth: one.shareMonth }));
+  await lockGuards(
+    tx,
+    months.map((one) => guardFromMonth(one.platformStationId, one.billYearMonth)),
+  );
+  await followPayments(tx, months);
+}
+
 /**
- * Call this after months were paid, freed or revised, before their accounts are refreshed. The statement books the money under
+ * Call this after months were paid or revised, before their accounts are refreshed. The statement books the money under
  * the company whose order it belongs to, and only then moves what is left.
  */
 export async function followPayments(

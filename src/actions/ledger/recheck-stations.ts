@@ -1,5 +1,5 @@
 /**
- * Repeats the check of proposals after a change that refreshes no bill by itself: a released lock, an unmatched payment,
+ * Repeats the check of proposals after a change that refreshes no bill by itself: an unmatched payment, an order or
  * a payment through another partner, an opening balance (AMT-4). Only bills whose result changes are refreshed.
  */
 

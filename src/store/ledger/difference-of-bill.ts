@@ -59,6 +59,7 @@ export async function listDifferencesOfBills(
   db: Db,
   partnerOrgId: string,
   bills: readonly { readonly platformStationId: string; readonly billYearMonth: string }[],
+  which: 'all' | 'unpaid' = 'all',
 ): Promise<DifferenceOfBill[]> {
   if (bills.length === 0) return [];
   const json = JSON.stringify(bills.map((bill) => [bill.platformStationId, bill.billYearMonth]));
@@ -69,6 +70,7 @@ export async function listDifferencesOfBills(
        STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
          ON ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = v.stationId
         AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
+      ${which === 'all' ? sql`` : sql`WHERE NOT ${difference.paymentStatus} <=> 'PAID'`}
       ORDER BY ${difference.stationId}, ${difference.id}`,
   );
 }

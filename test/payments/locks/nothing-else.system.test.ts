@@ -4,14 +4,16 @@
  * Each order has two bills of 110.00. No worker runs by itself, so a test can read the whole database just before and
  * after `world.turn` runs the release.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'chai';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { AS, sql } from '../../../src/store/statement.ts';
 import { plain } from '../../support/database/plain-sql.ts';
 import { Tasks } from '../../support/database/tables.ts';
 import { readTask } from '../../support/engine/engine.ts';
-import { getTask } from '../../support/engine/tasks.ts';
+import { getTask, listTasks } from '../../support/engine/tasks.ts';
 import { lockStatuses } from '../../support/rows/payment-factory.ts';
+import { type Household, makeHousehold, monthOf } from '../../support/worlds/household.ts';
 import {
   ask,
   locksOf,
@@ -49,7 +51,7 @@ const FILLED = [
 describe('lock release: no other effects', () => {
   let world: Payments;
   before(async () => {
-    world = await openPayments();
+    world = await openPayments({ combineStages: true });
     // A paid bill and a published order that no release below is about.
     const others = await publish();
     await payFirstBill(others);
@@ -130,6 +132,67 @@ describe('lock release: no other effects', () => {
       expect(released).to.be.greaterThan(0);
       expect(await everythingBut(code)).to.deep.equal(before);
     });
+
+  describe('at a station whose bills a release frees', () => {
+    /** Voids the order. The release succeeds while the account stage stands, and leaves it the rest. */
+    async function release(home: Household, { orderId }: OpenSubmit): Promise<void> {
+      const { store } = world;
+      await ask(world, `/payment-orders/${orderId}/void`, { reason: 'wrong account' });
+      const before = await everythingBut('');
+      await world.turn('lock-release', home.partnerOrgId);
+      const after = await everythingBut('');
+      const changed = Object.keys(after).filter((table) => !isDeepStrictEqual(after[table], before[table]));
+      expect(changed.filter((table) => ![Tasks.text, 'station_guard'].includes(table))).to.deep.equal([]);
+      const locks = (await locksOf(store, orderId)).map((lock) => lock.id);
+      expect((await lockStatuses(store, locks)).filter((one) => one !== 'RELEASED')).to.deep.equal([]);
+      const { partnerOrgId } = home;
+      expect(
+        await listTasks(store, { partnerOrgId, stage: 'account-shard', status: TaskStatus.PENDING }),
+      ).to.have.length(1);
+      await submitAll(world, { partnerOrgId, months: [monthOf(8)] });
+      await world.turn('payment-submit', partnerOrgId);
+      const { items } = (await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body;
+      expect(
+        items.map(({ heldBy }) => heldBy),
+        'reserved before the refresh',
+      ).to.deep.equal([null, null]);
+      await home.settle();
+    }
+
+    it('LCK-21 with proposals, the account stage checks them again', async () => {
+      const home = await makeHousehold(world, { paymentBasis: 'PROPOSAL' });
+      await home.setOurRents({ 7: 100, 8: 100 });
+      await home.push({ 8: [100, 200] });
+      await home.judge([8]);
+      const order = await home.order(8);
+      await home.push({ 7: [100, 100] });
+      await home.judge([7]);
+      expect(await home.states()).to.deep.equal(['PRE_RENT_FAILED', 200]);
+      await release(home, order);
+      expect(await home.states()).to.deep.equal([100, 'PRE_RENT_FAILED']);
+    });
+
+    it('LCK-21 HIS-4 after a change of company, the account stage moves the month', async () => {
+      const home = await makeHousehold(world, {});
+      await home.receive({ 7: [100, null], 8: [100, null] });
+      const order = await home.order(8);
+      const { projectCompanyId } = await ask(world, '/project-companies', { projectCompanyName: '新公司' });
+      const change = {
+        subject: 'COMPANY',
+        action: 'NEW',
+        fromMonth: monthOf(7),
+        projectCompanyId,
+        reason: 'Contract',
+      };
+      await ask(world, `/own-stations/${home.mapping.platformStationId}/history`, change);
+      await home.settle();
+      const countMoved = async () =>
+        (await world.plane.ask('GET', `/differences?projectCompanyId=${projectCompanyId}`)).body.items.length;
+      expect(await countMoved()).to.equal(1);
+      await release(home, order);
+      expect(await countMoved()).to.equal(2);
+    });
+  });
 
   /** Reads all rows, except this task and the tables that a release may change. */
   async function everythingBut(taskCode: string): Promise<Record<string, unknown[]>> {
