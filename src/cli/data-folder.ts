@@ -3,7 +3,7 @@
  * tests and the benchmark delete. While Rooftally runs, a state file in it tells other commands the addresses.
  */
 
-import { createHmac, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Option } from 'commander';
@@ -11,6 +11,7 @@ import type { Config } from '../../config/config.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
 import { sha256Hex } from '../domain/sha256.ts';
 import { isAlive } from '../stack/process-table.ts';
+import { checkOf } from '../store/secret-box.ts';
 import { WORK_FOLDER } from './folders.ts';
 import { say } from './output/say.ts';
 
@@ -71,9 +72,7 @@ export function removeStartState(folder: string): void {
 
 /** Tells whether two processes encrypt with the same key, and says nothing about the key. Null without one. */
 export function keyCheckOf([first]: Config['signing']['secretKeys']): string | null {
-  return first === undefined
-    ? null
-    : createHmac('sha256', first.key).update(`check ${first.name}`).digest('hex');
+  return first === undefined ? null : checkOf(first);
 }
 
 /** It has one key on each line. The first one encrypts. */

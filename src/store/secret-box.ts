@@ -5,7 +5,7 @@
  * key that encrypted it, so that several keys can be in use while one replaces another.
  */
 
-import { createCipheriv, createDecipheriv, type KeyObject, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHmac, type KeyObject, randomBytes } from 'node:crypto';
 import type { Text } from '../domain/text.ts';
 import { Failure } from '../errors/errors.ts';
 
@@ -49,6 +49,11 @@ export function openSecret(keys: readonly SecretKey[], sealed: string, context: 
   const [version, name = '', text] = sealed.split(':');
   if (version !== VERSION || text === undefined) throw keyMissing(name);
   return openBytes(keys, name, Buffer.from(text, 'base64'), context);
+}
+
+/** Tells keys apart, and reveals nothing of them. */
+export function checkOf({ name, key }: SecretKey): string {
+  return createHmac('sha256', key).update(`check ${name}`).digest('hex');
 }
 
 export function isSealedWith({ name }: Pick<SecretKey, 'name'>, sealed: string): boolean {

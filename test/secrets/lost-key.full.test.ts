@@ -1,5 +1,6 @@
 /** A key is missing, wrong or lost. The commands run as processes; clerks work through the operators' API. */
 
+import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,8 +16,8 @@ import { codeOf, openTreasury, type Treasury } from '../payments/lists/transfers
 import { getBlock } from '../support/checks/pages.ts';
 import { cardNo, givePayees, givePayingAccounts, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
-import { ADMIN_TOKEN, askControlOrThrow } from '../support/system/rooftally.ts';
-import { serve, untilStarted } from '../support/system/served.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
+import { serve, untilStarted, watchProcess } from '../support/system/served.ts';
 import {
   START_DEADLINE_MS,
   type StartedRooftally,
@@ -149,6 +150,69 @@ describe('secrets: a lost key of a given database', function () {
     expect((await office.download(`/imports/${unstarted.id}/file`)).bytes.toString()).to.equal(
       payeeFile(cardNo(1)),
     );
+  });
+
+  it('SEC-9 a key that a process has is not given up, and a terminal is asked first', async () => {
+    await office.addCompany(2);
+    const served = serve(settingsWith(TEST_KEYS_SETTING), 'worker');
+    const refusal = await untilStarted(served)
+      .then(() => run(1, 'give-up-key test', ''))
+      .finally(() => served.child.kill());
+    await served.exited;
+    expect(refusal).to.contain('a running process has the key "test"');
+    const answer = async (text: string) => {
+      const command = [
+        process.execPath,
+        join(import.meta.dirname, '../../src/cli/main.ts'),
+        'give-up-key',
+        'test',
+      ];
+      const args =
+        process.platform === 'darwin'
+          ? ['/dev/null', ...command]
+          : ['-c', `'${command.join("' '")}'`, '/dev/null'];
+      const terminal = watchProcess(
+        spawn('script', ['-q', ...args], { env: { PATH: process.env.PATH, ...settingsWith('') } }),
+      );
+      await until(
+        'the question',
+        START_DEADLINE_MS,
+        async () => terminal.output().includes('Type "yes"') || null,
+      );
+      terminal.child.stdin!.write(`${text}\n`);
+      await terminal.exited;
+      return terminal.output();
+    };
+    expect(await answer('')).to.match(
+      /would be held: 3\..*is ROOFTALLY_SECRET_KEYS set.*Nothing was changed/s,
+    );
+    expect(await statusesOf('PAYEE')).to.deep.equal(['APPROVED', 'APPROVED']);
+    expect(await answer('yes')).to.contain('"test" is given up');
+  });
+
+  it('SEC-9 when the key is back, its accounts are freed, unless they were replaced or held for another cause', async () => {
+    const { payees } = await office.addCompany(5);
+    const [, before, since, closed, replaced] = payees;
+    await office.post('Lin', `/bank-accounts/${before!.id}/hold`);
+    await run(0, 'give-up-key test', NEW_KEY);
+    useKeys(NEW_KEY);
+    expect(codeOf(await office.post('Lin', `/bank-accounts/${since!.id}/hold`))).to.equal(200);
+    const event = await office.post('Lin', `/own-stations/${closed!.subjectId}/household-events`, {
+      happening: { kind: 'CARD_CLOSED', ownerId: '0' },
+    });
+    expect(event.status, event.text).to.be.below(300);
+    await givePayees(office.world.store, [replaced!.subjectId], { holder: replaced!.holder });
+    expect(await run(0, 'rotate-key', NEW_KEY)).to.not.contain('free again');
+    expect(await run(0, 'rotate-key', `${NEW_KEY},${TEST_KEYS_SETTING}`)).to.contain('free again: 2.');
+    expect((await statusesOf('PAYEE')).reverse()).to.deep.equal([
+      'APPROVED',
+      'HELD',
+      'HELD',
+      'HELD',
+      'REPLACED',
+      'APPROVED',
+    ]);
+    expect(await statusesOf('PAYING')).to.deep.equal(['APPROVED']);
   });
 
   it('SEC-8 two keys of one name are given together, and the data moves to a third', async () => {

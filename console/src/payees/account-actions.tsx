@@ -3,7 +3,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Alert, Checkbox, Descriptions, Flex } from 'antd';
 import { type ReactNode, useState } from 'react';
-import { extraDetailsOf, hasEntered } from '../../../src/domain/payees/bank-account.ts';
+import { canBeHeld, extraDetailsOf, hasEntered } from '../../../src/domain/payees/bank-account.ts';
 import { isSamePerson } from '../../../src/domain/users/user-name.ts';
 import {
   approveBankAccount,
@@ -27,7 +27,7 @@ export function AccountActions({ account }: { account: BankAccount }) {
   const { id, status, heldBy, isOwnerUnclear } = account;
   const request = (reason: string) => ({ path: { id }, body: { reason }, throwOnError: true }) as const;
   const needsOther = <span className="soft">{words.needsOther}</span>;
-  if (status === 'APPROVED')
+  if (canBeHeld(account))
     return isOwnerUnclear ? null : (
       <Flex gap={8} justify="end" wrap>
         {account.kind === 'PAYING' && <BankTemplateButton account={account} isNext={!account.hasTemplate} />}

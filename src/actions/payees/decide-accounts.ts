@@ -4,6 +4,8 @@ import {
   ACCOUNT_KINDS,
   type AccountWarning,
   bitsOf,
+  canBeHeld,
+  HELD_FOR_KEY,
   hasEntered,
   warningsOf,
 } from '../../domain/payees/bank-account.ts';
@@ -16,7 +18,7 @@ import {
   decideIfWaiting,
   freeIfSuspended,
   getSealedNumber,
-  holdIfApproved,
+  holdIfApprovedOrSuspended,
   listLiveVersions,
   listVersions,
   lockSubjects,
@@ -162,21 +164,38 @@ export async function rejectVersions(
 
 /**
  * Stops payments to or from these versions, until a newer one is approved or another person frees them. Versions that
- * are suspended already, or were replaced, stay as they are. It locks the stations' guards, unless the caller has them.
+ * were replaced stay as they are, and so do suspended ones, unless a lost key is their only cause. It locks the stations' guards, unless the caller has them.
  * @returns the ids of the versions that it has suspended
  */
-export async function holdPayees(tx: Transaction, ids: readonly string[], author: Author): Promise<string[]> {
-  const approved = (await lockVersions(tx, ids)).filter(({ status }) => status === 'APPROVED');
-  await holdIfApproved(tx, idsOf(approved), author.actor);
-  await recordVersions(tx, 'HOLD', approved, author);
-  return idsOf(approved);
+export async function holdPayees(
+  tx: Transaction,
+  ids: readonly string[],
+  author: Author,
+  heldBy = author.actor,
+): Promise<string[]> {
+  const held = (await lockVersions(tx, ids)).filter(canBeHeld);
+  await holdIfApprovedOrSuspended(tx, idsOf(held), heldBy);
+  await recordVersions(tx, 'HOLD', held, author);
+  return idsOf(held);
+}
+
+/** Frees those that are held only for a lost key, and can be read again. @returns how many */
+export async function freeAfterKeyLoss(
+  tx: Transaction,
+  ids: readonly string[],
+  author: Author,
+): Promise<number> {
+  const freed = (await lockVersions(tx, ids)).filter((one) => one.heldBy === HELD_FOR_KEY && !one.isGivenUp);
+  await freeIfSuspended(tx, idsOf(freed));
+  await recordVersions(tx, 'FREE', freed, author);
+  return freed.length;
 }
 
 /** For a clerk who learns without a payment that an account is wrong. @throws RefusedError */
 export async function holdAccount(store: Store, id: string, author: Author): Promise<void> {
   await store.transaction('hold bank account', async (tx) => {
-    const { status } = await lockVersion(tx, id);
-    if (status !== 'APPROVED') throw refusals.wrongStatus(status);
+    const version = await lockVersion(tx, id);
+    if (!canBeHeld(version)) throw refusals.wrongStatus(version.status);
     await holdPayees(tx, [id], author);
   });
 }
@@ -201,7 +220,7 @@ export async function freeAccount(
       version,
       ...same.filter((one) => one.status === 'HELD' && one.heldBy === version.heldBy && !hasOwnCause(one)),
     ];
-    for (const one of freed) await freeIfSuspended(tx, one.id);
+    await freeIfSuspended(tx, idsOf(freed));
     await recordVersions(tx, 'FREE', freed, author);
   });
 }

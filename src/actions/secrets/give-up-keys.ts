@@ -4,14 +4,27 @@
  * Only the key's name in a value changes, so the value can be read again if the key is found. An account is marked and
  * held in one transaction. After an interruption, another run marks the rest.
  */
+import { setTimeout as pause } from 'node:timers/promises';
+import { HELD_FOR_KEY, LIVE_STATUSES } from '../../domain/payees/bank-account.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
-import { GIVEN_UP, type KeySample, markIfLost, opensSample } from '../../store/secret-box.ts';
+import { NOTE_EVERY_MS } from '../../store/installation/releases.ts';
+import { NUMBER_CONTEXT } from '../../store/payees/account-numbers.ts';
+import { listVersions } from '../../store/payees/versions.ts';
+import {
+  checkOf,
+  GIVEN_UP,
+  type KeySample,
+  markIfLost,
+  opensSample,
+  sampleOf,
+} from '../../store/secret-box.ts';
 import {
   ACCOUNT_NUMBERS,
   IMPORTS,
   pagesOfTexts,
   replaceTextIfSame,
 } from '../../store/secrets/stored-texts.ts';
+import { listKeysSeenLately } from '../../store/secrets/used-keys.ts';
 import type { Store } from '../../store/transaction.ts';
 import { giveUpImport } from '../imports/reseal-import.ts';
 import { holdPayees } from '../payees/decide-accounts.ts';
@@ -28,8 +41,7 @@ const AUTHOR = { actor: 'command-line', reason: '密钥已丢失 / The key is lo
 export async function giveUpKeys(store: Store, names: readonly string[] | null): Promise<string[]> {
   const lostNames = new Set<string>();
   const isLost = (sample: KeySample) => {
-    const isMeant = sample.name !== GIVEN_UP && (names?.includes(sample.name) ?? true);
-    if (!isMeant || opensSample(store.secretKeys, sample)) return false;
+    if (!isOfLostKey(store, names, sample)) return false;
     lostNames.add(sample.name);
     return true;
   };
@@ -42,7 +54,7 @@ export async function giveUpKeys(store: Store, names: readonly string[] | null):
         .filter(({ text, mark }) => mark !== text);
       const accountIds = column === ACCOUNT_NUMBERS ? lost.map(({ id }) => id) : [];
       await store.transaction('give up a key', async (tx) => {
-        await holdPayees(tx, accountIds, AUTHOR);
+        await holdPayees(tx, accountIds, AUTHOR, HELD_FOR_KEY);
         for (const row of lost) await replaceTextIfSame(tx, column, row, row.mark!);
       });
     }
@@ -50,4 +62,42 @@ export async function giveUpKeys(store: Store, names: readonly string[] | null):
   for (const keyName of lostNames)
     await recordOperation(store, { ...operation, target: keyName, after: { keyName } });
   return [...lostNames];
+}
+
+function isOfLostKey({ secretKeys }: Store, names: readonly string[] | null, sample: KeySample): boolean {
+  return (
+    sample.name !== GIVEN_UP && (names?.includes(sample.name) ?? true) && !opensSample(secretKeys, sample)
+  );
+}
+
+/** How many accounts `giveUpKeys` would make unusable. */
+export async function countLostAccounts(store: Store, names: readonly string[]): Promise<number> {
+  let count = 0;
+  for await (const rows of pagesOfTexts(store, ACCOUNT_NUMBERS, ROWS_PER_STEP)) {
+    const lost = rows.filter(({ text }) => isOfLostKey(store, names, sampleOf(text!, NUMBER_CONTEXT)));
+    const versions = await listVersions(
+      store,
+      lost.map(({ id }) => id),
+    );
+    count += versions.filter(({ status }) => LIVE_STATUSES.includes(status)).length;
+  }
+  return count;
+}
+
+/**
+ * A process that has just stopped has a recent note too. So this waits for the next one.
+ * @returns the name of a key that the store lacks, and that a running process has
+ */
+export async function findKeyInUse(store: Store, names: readonly string[]): Promise<string | null> {
+  const own = store.secretKeys.map(checkOf);
+  const list = async () =>
+    (await listKeysSeenLately(store, (1.5 * NOTE_EVERY_MS) / 1_000)).filter(
+      ({ name, keyCheck }) => names.includes(name) && !own.includes(keyCheck),
+    );
+  const first = await list();
+  for (let now = first; now.length > 0; now = await pause(500).then(list)) {
+    const renewed = now.find((one) => !first.some(({ seenTime }) => seenTime === one.seenTime));
+    if (renewed !== undefined) return renewed.name;
+  }
+  return null;
 }

@@ -4,7 +4,9 @@
  * Each step is a short statement or transaction, so Rooftally keeps running. No position is stored: every value names
  * its key, so a run after an interruption changes only what is left. Without a key, it only masks.
  */
+
 import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
+import { HELD_FOR_KEY } from '../../domain/payees/bank-account.ts';
 import type { Text } from '../../domain/text.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import {
@@ -21,6 +23,7 @@ import {
   BANK_TEXTS,
   CALLBACK_TARGETS,
   countTexts,
+  HELD_BY,
   IMPORTS,
   pagesOfTexts,
   replaceSealedNumbers,
@@ -33,6 +36,7 @@ import {
 import type { Store } from '../../store/transaction.ts';
 import { openTarget, sealTarget } from '../events/callback-target.ts';
 import { resealImport } from '../imports/reseal-import.ts';
+import { freeAfterKeyLoss } from '../payees/decide-accounts.ts';
 
 const ROWS_PER_STEP = 500;
 /** A process that still has the old key first adds old values without end. */
@@ -52,6 +56,8 @@ export interface RotationResult {
   readonly isSettled: boolean;
   /** Why values could not be decrypted, unless their key was given up. They are left as they are. */
   readonly failures: readonly Text[];
+  /** How many accounts were held only because their key was given up, and are free again. */
+  readonly freed: number;
 }
 
 /** Runs `work` for one row. @returns null if its value cannot be decrypted */
@@ -128,7 +134,20 @@ export async function rotateKey(
     if (pass === 1) await walk(store, TEXT_WALK, attempt, (now) => onProgress(now, pass));
     isSettled = changed === 0;
   }
-  return { isSettled, failures: [...failures.values()] };
+  return { isSettled, failures: [...failures.values()], freed: await freeAccounts(store) };
+}
+
+async function freeAccounts(store: Store): Promise<number> {
+  const author = { actor: 'command-line', reason: '密钥已找回 / The key is back' };
+  let freed = 0;
+  for await (const rows of pagesOfTexts(store, HELD_BY, ROWS_PER_STEP)) {
+    const ids = rows.flatMap(({ id, text }) => (text === HELD_FOR_KEY ? id : []));
+    if (ids.length > 0)
+      freed += await store.transaction('free accounts of a found key', (tx) =>
+        freeAfterKeyLoss(tx, ids, author),
+      );
+  }
+  return freed;
 }
 
 /** @returns the number of rows that it has changed */

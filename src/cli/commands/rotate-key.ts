@@ -131,6 +131,13 @@ async function rotate({ database, keys, source }: Target): Promise<void> {
   });
   for (const failure of result.failures) printError(`rooftally: ${say(failure)}`);
   if (!result.isSettled || result.failures.length > 0) process.exitCode = 1;
+  if (result.freed > 0)
+    print(
+      say({
+        en: `Accounts that were held for a lost key, and are free again: ${result.freed}.`,
+        zh: `因密钥丢失而止付的账户，已解除止付 ${result.freed} 个。`,
+      }),
+    );
   print(say(conclusion(result, keys, source)));
 }
 

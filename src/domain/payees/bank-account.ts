@@ -15,6 +15,13 @@ export type AccountStatus = (typeof ACCOUNT_STATUSES)[number];
 /** The versions that are in force, or will be again if a waiting change is rejected. */
 export const LIVE_STATUSES: readonly AccountStatus[] = ['WAITING', 'APPROVED', 'HELD'];
 
+/** As `heldBy`: the account is held only because its key was given up, and is freed when the key is back (SEC-9). */
+export const HELD_FOR_KEY = 'command-line/give-up-key';
+
+export function canBeHeld({ status, heldBy }: { status: AccountStatus; heldBy: string | null }): boolean {
+  return status === 'APPROVED' || heldBy === HELD_FOR_KEY;
+}
+
 /** One page of the list. More are approved with their import (PYE-7). */
 export const APPROVED_TOGETHER_MAX = 200;
 
@@ -31,6 +38,9 @@ export const ACCOUNT_WARNINGS = [
   'APPROVER_ACCOUNT',
 ] as const;
 export type AccountWarning = (typeof ACCOUNT_WARNINGS)[number];
+
+/** The bank refuses such a transfer at worst. So a program, which may not know these, need not accept them. */
+export const SPELLING_WARNINGS: readonly AccountWarning[] = ['DOUBTFUL_NAME', 'OTHER_BANK'];
 
 /** The column is a signed byte, so the eighth bit makes the number negative. */
 export function bitsOf(warnings: readonly AccountWarning[]): number {

@@ -7,11 +7,12 @@ import { orNoneIfOlder } from '../backups/whole-database.ts';
 import type { Db } from '../db.ts';
 import { AllowedRelease } from '../entities/installation.ts';
 import { requestWalksOfAllPartners } from '../owed/stale-stations.ts';
+import { noteKeys } from '../secrets/used-keys.ts';
 import { AS, alias, insertInto, pick, sql } from '../statement.ts';
 import type { Store } from '../transaction.ts';
 
 const allowed = alias(AllowedRelease);
-const NOTE_EVERY_MS = 10_000;
+export const NOTE_EVERY_MS = 10_000;
 const UNSEEN_MINUTES = 10;
 const TOO_OLD = 'RELEASE_TOO_OLD';
 
@@ -34,7 +35,7 @@ export async function requireAllowedRelease(db: Db): Promise<void> {
   });
 }
 
-/** Notes that this release works, and shuts out the releases before the oldest one that still does. @throws Failure `RELEASE_TOO_OLD` */
+/** Notes that this release works, and with which keys, and shuts out the releases before the oldest one that still does. @throws Failure `RELEASE_TOO_OLD` */
 export function noteRelease(store: Store): Promise<void> {
   return store.transaction('note release', async (tx) => {
     // The rows are read again after the lock, because its last holder may have added one.
@@ -43,6 +44,7 @@ export function noteRelease(store: Store): Promise<void> {
     await tx.change(
       sql`${insertInto(AllowedRelease, { name: RELEASE })} ON DUPLICATE KEY UPDATE ${allowed.seenTime} = NOW(3)`,
     );
+    await noteKeys(tx, store.secretKeys);
     for (const { name, isSeen } of await listAllowedReleases(tx)) {
       if (Number(isSeen) === 1) break;
       await tx.change(sql`DELETE FROM ${allowed} WHERE ${allowed.name} = ${name}`);

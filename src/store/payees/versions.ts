@@ -104,12 +104,12 @@ export function replaceIfApprovedOrSuspended(db: Db, ids: readonly string[]): Pr
   return changeStatus(db, ids, ['APPROVED', 'HELD'], sql`${v.status} = 'REPLACED', ${v.heldBy} = NULL`);
 }
 
-export function holdIfApproved(db: Db, ids: readonly string[], actor: string): Promise<void> {
-  return changeStatus(db, ids, ['APPROVED'], sql`${v.status} = 'HELD', ${v.heldBy} = ${actor}`);
+export function holdIfApprovedOrSuspended(db: Db, ids: readonly string[], actor: string): Promise<void> {
+  return changeStatus(db, ids, ['APPROVED', 'HELD'], sql`${v.status} = 'HELD', ${v.heldBy} = ${actor}`);
 }
 
-export function freeIfSuspended(db: Db, id: string): Promise<void> {
-  return changeStatus(db, [id], ['HELD'], sql`${v.status} = 'APPROVED', ${v.heldBy} = NULL`);
+export function freeIfSuspended(db: Db, ids: readonly string[]): Promise<void> {
+  return changeStatus(db, ids, ['HELD'], sql`${v.status} = 'APPROVED', ${v.heldBy} = NULL`);
 }
 
 async function changeStatus(

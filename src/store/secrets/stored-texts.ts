@@ -35,6 +35,7 @@ export interface TextColumn {
 }
 
 export const ACCOUNT_NUMBERS: TextColumn = { table: account, id: account.id, text: account.sealedNumber };
+export const HELD_BY: TextColumn = { table: account, id: account.id, text: account.heldBy };
 export const WAITING_CARDS: TextColumn = { table: happened, id: happened.id, text: happened.sealedNumber };
 export const CALLBACK_TARGETS: TextColumn = {
   table: callback,
