@@ -1,11 +1,13 @@
 /** One payee or paying account at a time, through the operators' API. */
+
 import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { approveAccount, holdPayees } from '../../src/actions/payees/decide-accounts.ts';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { alias, insertInto, sql } from '../../src/store/statement.ts';
-import { listAudit } from '../support/api/control-plane.ts';
+import { ADMIN_TOKEN, listAudit } from '../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
 import { PropStations } from '../support/database/tables.ts';
 import { makePropStation } from '../support/rows/factory.ts';
 import { cardNo, TEST_KEYS } from '../support/rows/payees.ts';
@@ -230,6 +232,24 @@ describe('payees: versions', () => {
     }
     expect(await act('wang', id, 'approve')).to.include({ status: 'APPROVED', decidedBy: 'wang' });
     expect(await openWork('ACCOUNTS_WAITING')).to.equal(before);
+  });
+
+  it('PYE-6 a program need not accept the warnings about spelling, and a person must', async () => {
+    const stationId = await makePropStation(world.store, { household_name: '阿依 古丽' });
+    const { id, warnings } = (await enter(stationId, { holder: '阿依 古丽' })).body;
+    expect(warnings).to.deep.equal(['DOUBTFUL_NAME']);
+    expect((await act('wang', id, 'approve')).code).to.equal('WARNINGS_NOT_ACCEPTED');
+    const admin = { headers: signedInAs(ADMIN_TOKEN, await addUser(world.store, 'sun', ['admin'])) };
+    const { token } = (
+      await world.plane.ask('POST', '/program-tokens', { name: 'erp', roles: ['clerk'] }, admin)
+    ).body;
+    const program = { headers: { authorization: `Bearer ${token}` } };
+    expect((await world.plane.ask('POST', `/bank-accounts/${id}/approve`, {}, program)).body).to.deep.include(
+      {
+        status: 'APPROVED',
+        warnings,
+      },
+    );
   });
 
   it('PYE-6 a shared number marks both versions, also while a new key replaces the old one', async () => {

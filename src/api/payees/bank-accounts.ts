@@ -21,7 +21,9 @@ import {
   ACCOUNT_KINDS,
   ACCOUNT_STATUSES,
   ACCOUNT_WARNINGS,
+  type AccountWarning,
   APPROVED_TOGETHER_MAX,
+  SPELLING_WARNINGS,
 } from '../../domain/payees/bank-account.ts';
 import { FIRST_OWNER } from '../../domain/stations/periods.ts';
 import type { Db } from '../../store/db.ts';
@@ -209,15 +211,21 @@ function answerEntered(db: Db, entered: Entered, { response }: Pick<Call, 'respo
 const ON_VERSION = { role: 'clerk', ids: { id: noSuchAccount }, answer: bankAccount } as const;
 
 export const acceptedWarnings = z.array(accountWarning).max(ACCOUNT_WARNINGS.length).default([]).meta({
-  description: 'The warnings that you have checked. A version with any other warning is not approved.',
+  description:
+    'The warnings that you have checked. A version with any other warning is not approved. A program need not name DOUBTFUL_NAME and OTHER_BANK.',
 });
+
+export function acceptedBy({ operator }: Pick<Call, 'operator'>, named: readonly AccountWarning[]) {
+  return operator.isProgramToken ? [...new Set([...named, ...SPELLING_WARNINGS])] : named;
+}
 
 const approve = command('POST /bank-accounts/{id}/approve', {
   ...ON_VERSION,
   id: 'approveBankAccount',
   summary: 'Approve a version that another person has entered; not with the admin token',
   body: reasonBody.extend({ acceptedWarnings }),
-  async run({ store }, { reason, acceptedWarnings }, call) {
+  async run({ store }, { reason, acceptedWarnings: named }, call) {
+    const acceptedWarnings = acceptedBy(call, named);
     await approveAccount(store, call.path.id, { ...authorOf(call, reason), acceptedWarnings });
     return getAccount(store, call.path.id);
   },
@@ -235,12 +243,16 @@ const approveMany = command('POST /bank-account-approvals', {
   }),
   answer: namedSchema('AccountApprovals', z.strictObject({ approved: count })),
   run: async ({ store }, { reason, versions }, call) => ({
-    approved: await approveAccounts(store, versions, authorOf(call, reason)),
+    approved: await approveAccounts(
+      store,
+      versions.map((one) => ({ ...one, acceptedWarnings: acceptedBy(call, one.acceptedWarnings) })),
+      authorOf(call, reason),
+    ),
   }),
 });
 
 /** An operator enters payees with a file of stations, and can withdraw them. */
-export const TO_REJECT = { role: 'clerk', orRole: 'operator', needsReason: true } as const;
+export const TO_REJECT = { role: 'clerk', orRoles: ['operator'], needsReason: true } as const;
 
 const reject = command('POST /bank-accounts/{id}/reject', {
   ...ON_VERSION,

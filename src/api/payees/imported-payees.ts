@@ -11,7 +11,7 @@ import { getImport } from '../imports/import-view.ts';
 import { authorOf, reasonBody } from '../reason-body.ts';
 import { type Answer, command, show } from '../route.ts';
 import { accountWarning } from './account-view.ts';
-import { acceptedWarnings, TO_REJECT } from './bank-accounts.ts';
+import { acceptedBy, acceptedWarnings, TO_REJECT } from './bank-accounts.ts';
 
 const showPayees = show('GET /imports/{id}/payees', {
   id: 'showImportedPayees',
@@ -88,6 +88,7 @@ const approve = command('POST /imports/{id}/payees/approve', {
     const { id } = await getImport(store, call.path.id);
     await startDecision(store, id, {
       ...seen,
+      acceptedWarnings: acceptedBy(call, seen.acceptedWarnings),
       ...authorOf(call, reason),
       decision: 'APPROVE',
       isClerk: true,
