@@ -155,7 +155,12 @@ async function readPaymentsOf(
     ...[...Map.groupBy(bills, (one) => one.reference)].map(([key, own]) =>
       paymentOf(account, own, sent.get(sumKeyOf(own[0]!))!, entriesOf.get(key) ?? []),
     ),
-    ...near.filter(({ reference }) => reference === null).map((one) => unlistedPaymentOf(account, one)),
+    ...[
+      ...Map.groupBy(
+        near.filter(({ reference }) => reference === null),
+        (one) => [one.platformStationId, one.holder, one.projectCompanyId, one.kind, one.day].join(),
+      ).values(),
+    ].map((own) => unlistedPaymentOf(account, own)),
   ];
   return { payments: new Map(payments.map((one) => [one.key, one])), sent };
 }
@@ -188,15 +193,15 @@ function paymentOf(
   };
 }
 
-/** A refund, an earlier payment, or a payment of an order without a list. Only its own amount fits it. */
-function unlistedPaymentOf({ companyIds }: Account, entry: StoredEntry): Payment {
-  const { id, holder, platformStationId, day, projectCompanyId } = entry;
+/** A refund, an earlier payment, or a payment of an order without a list. Each month's amount fits it, and their sum. */
+function unlistedPaymentOf({ companyIds }: Account, entries: readonly StoredEntry[]): Payment {
+  const { id, holder, platformStationId, day, projectCompanyId } = entries[0]!;
   return {
     ...{ key: `journal-${id}`, holder, platformStationId, resultDay: day, ordered: 0n, lines: [] },
     ...{ sumKey: null, payeeId: null, lastFour: null, isAwaited: false, isProven: false, isPaid: false },
     createTime: '',
     sentDay: addDays(day, -SEARCHED_DAYS),
     isOfAccount: companyIds.includes(projectCompanyId),
-    entries: [entryFrom(entry)],
+    entries: entries.map(entryFrom),
   };
 }

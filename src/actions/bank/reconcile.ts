@@ -4,21 +4,13 @@
  *
  * Protected by: the lock of the reconciliation.
  */
-import {
-  REPORTED_ISSUES,
-  SEARCHED_DAYS,
-  type Sum,
-  TURNS,
-  total,
-  turnOf,
-} from '../../domain/bank/candidate.ts';
+import { REPORTED_ISSUES, SEARCHED_DAYS, type Sum, TURNS, turnOf } from '../../domain/bank/candidate.ts';
 import { matchLines } from '../../domain/bank/match-lines.ts';
 import { addDays } from '../../domain/month.ts';
 import { inBackground } from '../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../engine/scheduler/scheduler.ts';
 import { HOUR_MS, watchChanges } from '../../engine/scheduler/watch-changes.ts';
 import { type Account, listAccounts, lockReconciliation } from '../../store/bank/accounts.ts';
-import { listEntriesBy } from '../../store/bank/journal.ts';
 import { isJournalComplete, readChangeMark } from '../../store/bank/journal-sources.ts';
 import {
   type LineFilter,
@@ -33,7 +25,8 @@ import { listSumsSince } from '../../store/bank/sent-payments.ts';
 import { listBankStatements } from '../../store/bank/statements.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import { forgetProvedPeriod } from '../payments/hold/bank-evidence.ts';
-import { entryFrom, type RecentLists, readBooks, readSums } from './read-books.ts';
+import { matchBookedReports } from './match-booked.ts';
+import { type RecentLists, readBooks, readSums } from './read-books.ts';
 import { reportLines } from './report-lines.ts';
 import { writeJournal } from './write-journal.ts';
 
@@ -108,30 +101,6 @@ async function reconcileAccount(store: Store, account: Account, stopping?: Abort
       });
   }
   await forPages({ isReported: 1 }, (lines) => reportLines(store, account, lines));
-}
-
-/** A person who books the reports of a line has said what the line is. */
-async function matchBookedReports(tx: Transaction, lines: StoredLine[]): Promise<void> {
-  const booked = Map.groupBy(
-    await listEntriesBy(
-      tx,
-      'bankLineId',
-      lines.map(({ id }) => id),
-      'open',
-    ),
-    (one) => one.bankLineId,
-  );
-  const matches = lines
-    .filter(({ issue }) => issue !== 'UNDONE')
-    .map((one) => ({
-      lines: [movementOf(one)],
-      entries: booked.get(one.id)?.map(entryFrom) ?? [],
-    }));
-  await saveMatches(
-    tx,
-    lines[0]!.accountId,
-    matches.filter((one) => total(one.lines) === total(one.entries)),
-  );
 }
 
 async function judge(

@@ -98,8 +98,8 @@ async function takeBookings(tx: Transaction): Promise<NewEntry[]> {
         one.journaled === 0
           ? entryOf(accounts, 'EARLIER', one)
           : entryOf(accounts, 'EARLIER', { ...one, ...reversal });
-      // Without a date, no statement can be expected to show it.
-      return { ...line, matchId: one.paidTime === null ? '0' : null };
+      // Without a date, no statement can be expected to show an imported payment. Any other comes from the bank's report.
+      return { ...line, matchId: one.paidTime === null && one.importId !== '0' ? '0' : null };
     }),
     ...refunds.map((one) => entryOf(accounts, 'REFUNDED', one)),
     ...decided.map((one) => ({ ...entryOf(accounts, 'REFUNDED', one), ownerDecisionId: one.id })),

@@ -139,7 +139,12 @@ function identify(line: Line, books: Matchables): Candidate | LineIssue {
   const choose = isDebit ? chooseDebited : chooseCredited;
   const payment = choose(
     line,
-    own.filter((one) => hasEntry(line, one) || one.ordered === (isDebit ? line.cents : -line.cents)),
+    own.filter(
+      (one) =>
+        hasEntry(line, one) ||
+        (one.sumKey === null && total(one.entries) === line.cents) ||
+        one.ordered === (isDebit ? line.cents : -line.cents),
+    ),
     books,
   );
   if (payment !== undefined) return payment;

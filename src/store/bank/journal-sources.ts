@@ -91,7 +91,7 @@ export function listOriginsOfFacts(db: Db, facts: readonly NewFact[]): Promise<R
   );
 }
 
-const EARLIER = sql`${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'recordedBy', 'reversedBy', 'reversedTime', 'journaled')},
+const EARLIER = sql`${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'recordedBy', 'reversedBy', 'reversedTime', 'journaled', 'importId')},
   ${subjectOf(earlier, sql`IF(${earlier.importId} = 0, ${holderOf(earlier)}, NULL), ${earlier.householdName}`)},
   (SELECT MAX(${report.fileRow}) FROM ${report} FORCE INDEX (idx_unmatched_month)
     WHERE ${report.platformStationId} = ${earlier.platformStationId} AND ${report.billYearMonth} = ${earlier.billYearMonth}

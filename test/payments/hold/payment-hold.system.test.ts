@@ -9,6 +9,7 @@ import { noticeRestoreAtStart } from '../../../src/store/installation/payment-ho
 import { alias, sql } from '../../../src/store/statement.ts';
 import { debitOf, openBooks } from '../../bank/bank-set-up.ts';
 import { expectSameInPages } from '../../support/api/control-plane.ts';
+import { Differences } from '../../support/database/tables.ts';
 import { dumpDatabase } from '../../support/servers/backups.ts';
 import { ask } from '../../support/worlds/payments.ts';
 import {
@@ -237,6 +238,37 @@ describe('the hold of payments', function () {
     expect(await books.company.paid()).to.deep.equal(Array(2).fill([110, 110, 0]));
     await t.expectSoundBooks();
   });
+
+  for (const first of ['statement', 'booking'])
+    it(`REC-6 RES-12 a payment that is booked by hand matches its debit, if the ${first} came first`, async () => {
+      const books = await openBooks(t);
+      const { id: companyId, partnerOrgId, stations } = books.company;
+      await t.world.store.change(
+        sql`UPDATE ${Differences} SET ${Differences.projectCompanyId} = ${companyId} WHERE ${Differences.partnerOrgId} = ${partnerOrgId}`,
+      );
+      const rows = [
+        lostRow(books.company, 0, '220.00'),
+        { ...lostRow(books.company, 1, '220.00'), purpose: '租金' },
+      ];
+      const debits = [{ ...debitOf(rows[0]!), name: '', accountNo: '' }, debitOf(rows[1]!)];
+      await hold();
+      await books.answer([rows[0]!], '成功', '');
+      await books.answer([rows[1]!]);
+      const results = await t.waiting();
+      expect(results).to.have.length(2);
+      if (first === 'statement') await books.statement(debits);
+      const months = QUARTER.slice(1).map((billYearMonth) => ({ billYearMonth, amount: '110.00' }));
+      for (const [at, { id }] of results.entries())
+        await t.post('Lin', `/payment-reports/${id}/months`, {
+          partnerOrgId,
+          platformStationId: stations[at],
+          months,
+        });
+      await (first === 'booking' ? books.statement(debits) : books.work());
+      await books.work();
+      expect([await books.open(), await t.waiting()]).to.deep.equal([[], []]);
+      expect(await books.company.paid()).to.deep.equal(Array(2).fill([0, 110, 110]));
+    });
 
   it('HLD-5 REC-6 a later statement reports only what was not booked, and a second debit', async () => {
     const books = await openBooks(t);

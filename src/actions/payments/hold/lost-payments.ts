@@ -37,19 +37,14 @@ export const NOT_ON_HOLD = refuse('PAYMENTS_NOT_HELD', {
   zh: '当前未启用全部止付。',
 });
 
-interface ReportPlan extends LostPaymentPlan {
-  /** The report of a statement's line that repeats the payment. */
-  readonly line: StoredReport | undefined;
-}
-
-export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<ReportPlan> {
+export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<LostPaymentPlan> {
   const named = await listReportsNamedLike(db, findReferences(report.namedAs!)[0] ?? report.namedAs!);
   const suspected = (await listHolds(db, [report.id])).map((one) => one.platformStationId);
   // The payee may have been lost too, and entered again since the report came.
   const payees = await listPayeesEndingIn(db, suspected.length === 0 ? [report.accountLastFour ?? ''] : []);
   const entered = payees.flatMap(({ holder, subjectId }) => (holder === report.holder ? subjectId : []));
   const near = await listReportsBy(db, 'id', await listReportIdsOfStations(db, [...suspected, ...entered]));
-  const plan = planLostPayment({
+  return planLostPayment({
     report,
     others: [...named, ...near.filter((one) => mayBeSamePayment(one, report))].filter(
       ({ id }) => id !== report.id,
@@ -57,10 +52,6 @@ export async function planReport(db: Db, hold: Hold | null, report: StoredReport
     months: await listPayableMonths(db, [...suspected, ...entered]),
     missingSince: hold?.missingSince ?? null,
   });
-  return {
-    ...plan,
-    line: named.find(({ source, repeatOfId }) => source === 'BANK' && repeatOfId === report.id),
-  };
 }
 
 interface BookingRequest extends Pick<Decision, 'reason' | 'requester'> {
@@ -84,10 +75,10 @@ export async function bookLostPayments(
   const nextCursor = reports[REPORTS_PER_REQUEST - 1]?.id ?? null;
   const step: Step = { booked: 0, dismissed: 0, left: 0, refused: [], nextCursor };
   for (const report of reports) {
-    const { verdict, months, line } = await planReport(store, hold, report);
+    const { verdict, months } = await planReport(store, hold, report);
     try {
       if (verdict === 'FITS' || (verdict === 'OLDEST_FITS' && takesOldest)) {
-        await assignReport(store, report.id, { ...months[0]!, ...decision, months, line, isExact: true });
+        await assignReport(store, report.id, { ...months[0]!, ...decision, months, isExact: true });
         step.booked += 1;
       } else if (verdict === 'MOVED_NOTHING') {
         const undecided = await decideReports(store, { ...decision, ids: [report.id], decision: 'DISMISS' });

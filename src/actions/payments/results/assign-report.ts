@@ -41,8 +41,6 @@ interface Assignment extends Pick<Decision, 'reason' | 'requester'> {
   readonly platformStationId: string;
   /** Each amount must be all that is unpaid of its month. */
   readonly isExact?: boolean;
-  /** The report of the statement's line that repeats it. The months take its origin, so that the line is matched (REC-6). */
-  readonly line?: StoredReport | undefined;
   /** Different months. Amounts are above 0. */
   readonly months: readonly { readonly billYearMonth: string; readonly amount?: string | undefined }[];
 }
@@ -64,8 +62,6 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
     if (shares.length === 0 || !shares.every(isAssignable)) throw NOT_UNKNOWN;
     const report = joinShares(shares);
     requireSum(report, months);
-    const { source, fileDigest, fileRow, serialNo, time } = assignment.line ?? report;
-    const origin = { source, fileDigest, fileRow, serialNo, time };
     const states = await listMonthStates(
       tx,
       months.map((one) => ({ ...station, ...one })),
@@ -107,7 +103,7 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
       ids.push(
         await insertReport(
           tx,
-          { ...report, ...origin, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
+          { ...report, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
           requester.name,
         ),
       );

@@ -1,0 +1,76 @@
+/** A person who books a line's report, or the report that it repeats, has said what the line is (REC-6). */
+import { type Match, total } from '../../domain/bank/candidate.ts';
+import { compareIds } from '../../domain/ids.ts';
+import { listEntriesBy, type StoredEntry } from '../../store/bank/journal.ts';
+import { movementOf, type StoredLine } from '../../store/bank/lines.ts';
+import { saveMatches } from '../../store/bank/matches.ts';
+import type { Db } from '../../store/db.ts';
+import {
+  listReportsBy,
+  listReportsOfMonths,
+  type StoredReport,
+} from '../../store/payments/results/reports.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import { digestOf } from './line-reports.ts';
+import { entryFrom } from './read-books.ts';
+
+export async function matchBookedReports(tx: Transaction, all: StoredLine[]): Promise<void> {
+  const lines = all.filter(({ issue }) => issue !== 'UNDONE');
+  const booked = Map.groupBy(
+    await listEntriesBy(
+      tx,
+      'bankLineId',
+      lines.map(({ id }) => id),
+      'open',
+    ),
+    (one) => one.bankLineId,
+  );
+  const assigned = await findAssigned(tx, lines);
+  const matches: Match[] = [];
+  for (const line of lines) {
+    const first = assigned.get(digestOf(line));
+    const own = booked.get(line.id) ?? (first ? await listEntriesOfAssigned(tx, first) : []);
+    const match = { lines: [movementOf(line)], entries: own.map(entryFrom) };
+    const isTaken = matches.some(({ entries }) => entries.some(({ id }) => id === own[0]?.id));
+    if (!isTaken && total(match.lines) === total(match.entries)) matches.push(match);
+  }
+  await saveMatches(tx, all[0]!.accountId, matches);
+}
+
+/** A line's report may repeat a result that a person has given months (RES-12). @returns the report of the first month */
+async function findAssigned(db: Db, lines: readonly StoredLine[]): Promise<Map<string | null, StoredReport>> {
+  const follow = async (reports: readonly (readonly [string | null, StoredReport])[]) => {
+    const found = await listReportsBy(
+      db,
+      'id',
+      reports.flatMap(([, { repeatOfId }]) => repeatOfId ?? []),
+    );
+    return reports.flatMap(([digest, { repeatOfId }]) =>
+      found.flatMap((one) =>
+        one.id === repeatOfId && one.mismatch === 'ASSIGNED' ? [[digest, one] as const] : [],
+      ),
+    );
+  };
+  const own = await listReportsBy(db, 'rowDigest', lines.map(digestOf));
+  return new Map(await follow(await follow(own.map((one) => [one.rowDigest, one]))));
+}
+
+/** The months of one result have its origin, and follow the first. */
+async function listEntriesOfAssigned(db: Db, first: StoredReport): Promise<StoredEntry[]> {
+  const platformStationId = first.platformStationId!;
+  const open = (await listEntriesBy(db, 'platformStationId', [platformStationId], 'open')).filter(
+    ({ amount, bankLineId }) => bankLineId === null && amount.startsWith('-') !== (first.outcome === 'PAID'),
+  );
+  const asked = open.flatMap(({ months }) =>
+    months.split(' ').map((billYearMonth) => ({ platformStationId, billYearMonth })),
+  );
+  const originOf = (one: StoredReport) =>
+    [one.mismatch, one.fileDigest, one.fileRow, one.time, one.wholeAmount].join();
+  const months = (await listReportsOfMonths(db, asked))
+    .filter(
+      (one) =>
+        one.status === 'BOOKED' && originOf(one) === originOf(first) && compareIds(one.id, first.id) >= 0,
+    )
+    .map(({ billYearMonth }) => billYearMonth);
+  return open.filter((one) => one.months.split(' ').every((month) => months.includes(month)));
+}
