@@ -2,11 +2,13 @@
  * `npm run generate`: writes every committed file that is made from the source. With `--check` it writes nothing, and
  * fails if one of them is out of date.
  */
+
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { dashboards } from '../deploy/grafana/source/all.ts';
 import { CONTRACTS, CONTRACTS_FOLDER } from './generate/contracts.ts';
 import { METRICS_PAGE, renderMetricsPage } from './generate/metrics-page.ts';
+import { RESTORE_PAGE, renderRestorePage } from './generate/restore-page.ts';
 import { renderSettingsPage, SETTINGS_PAGE } from './generate/settings-page.ts';
 import { renderWordsPage, WORDS_PAGE } from './generate/words-page.ts';
 
@@ -22,6 +24,7 @@ const files: { readonly path: string; readonly text: string }[] = [
     text: `${JSON.stringify(dashboard, null, 2)}\n`,
   })),
   { path: METRICS_PAGE, text: renderMetricsPage() },
+  { path: RESTORE_PAGE, text: renderRestorePage() },
   { path: SETTINGS_PAGE, text: renderSettingsPage() },
   { path: WORDS_PAGE, text: await renderWordsPage() },
 ];

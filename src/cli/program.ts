@@ -21,6 +21,7 @@ const COMMANDS: Readonly<Record<string, CommandLoader>> = {
   serve: { load: async () => (await import('./commands/serve.ts')).serveCommand() },
   backup: { load: async () => (await import('./commands/backup.ts')).backupCommand() },
   restore: { load: async () => (await import('./commands/restore.ts')).restoreCommand() },
+  'hold-payments': { load: async () => (await import('./commands/hold-payments.ts')).holdPaymentsCommand() },
   migrate: { load: async () => (await import('./commands/migrate.ts')).migrateCommand() },
   renumber: { load: async () => (await import('./commands/renumber.ts')).renumberCommand() },
   'rotate-key': { load: async () => (await import('./commands/rotate-key.ts')).rotateKeyCommand() },

@@ -1,9 +1,11 @@
 /** Leads from a hold back to paying (HLD-3). Without a hold, an admin can begin one here. */
+
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Card, Descriptions, Flex, Input } from 'antd';
 import dayjs from 'dayjs';
 import { type ReactNode, useId, useState } from 'react';
 import { Link } from 'react-router';
+import { LOST_DATA } from '../../../../src/domain/payments/hold/lost-data.ts';
 import {
   type HoldItems,
   holdPayments,
@@ -19,7 +21,7 @@ import { LinkButton } from '../../parts/link-button.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { Page } from '../../parts/page.tsx';
 import { instantOf } from '../../shanghai-time.ts';
-import { useTexts } from '../../texts/language.ts';
+import { useLanguage, useTexts } from '../../texts/language.ts';
 import { EvidenceOfBank } from './bank-evidence.tsx';
 import { UnknownPayments } from './unknown-payments.tsx';
 
@@ -111,7 +113,8 @@ function OnHold({ hold, ...items }: HoldItems & { hold: NonNullable<PaymentHold[
 }
 
 function Steps({ orders, unknownReports, evidence, access }: HoldItems) {
-  const { paymentHold: words } = useTexts();
+  const { language, texts } = useLanguage();
+  const { paymentHold: words } = texts;
   return (
     <>
       <Step title={words.stop} about={words.stopAbout}>
@@ -126,7 +129,15 @@ function Steps({ orders, unknownReports, evidence, access }: HoldItems) {
           </Flex>
         )}
       </Step>
-      <Step title={words.enter} about={words.enterAbout} />
+      <Step title={words.enter} about={words.enterAbout}>
+        <ol style={{ margin: 0 }}>
+          {Object.entries(LOST_DATA).map(([subject, { what, todo }]) => (
+            <li key={subject}>
+              {what[language]} <div className="soft">{todo[language]}</div>
+            </li>
+          ))}
+        </ol>
+      </Step>
       <Step title={words.import} about={words.importAbout}>
         <Flex gap={8} wrap>
           <LinkButton to={newImportPath('results')}>{words.results}</LinkButton>

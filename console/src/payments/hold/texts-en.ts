@@ -22,7 +22,7 @@ export const paymentHold: typeof zh.paymentHold = {
   orders: 'These orders may have been paid meanwhile:',
   enter: '2. Enter again what was lost',
   enterAbout:
-    'Ask the partners to push again. Enter changes of owners, payees and payment stops again, and our bills. Then verify the bills, and audit the waiting orders, as before.',
+    'Ask clerks, operators and partners what they have changed since then, and enter it in this order.',
   import: '3. Import the bank’s files since then',
   importAbout:
     'Import every result file, without choosing an order, and then the statement of each paying account. Rows of lost lists show as refused: confirm the import anyway. The statement shows whether a file is missing.',
