@@ -17,12 +17,23 @@ COPY console console
 COPY docs docs
 RUN node bin/build-console.mjs
 
+# Debian 12 has only MariaDB's client, whose dumps MySQL refuses. MySQL's own comes from Debian sid, with its libraries.
+FROM node:24-slim AS client
+WORKDIR /app
+COPY package.json ./
+COPY src/stack src/stack
+COPY bin/fetch-client.ts bin/
+RUN node bin/fetch-client.ts && mkdir /backups
+
 FROM node:24-slim
 ENV NODE_ENV=production \
     ROOFTALLY_HOST=0.0.0.0 \
     ROOFTALLY_PORT=8080
 WORKDIR /app
 COPY --from=packages /app/node_modules node_modules
+COPY --from=client /app/.stack .stack
+# A new volume that is mounted here gets this owner.
+COPY --from=client --chown=node:node /backups /backups
 COPY package.json LICENSE ./
 COPY config config
 COPY queues queues

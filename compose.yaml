@@ -173,6 +173,14 @@ services:
     <<: *rooftally
     command: ["serve", "--role", "scheduler"]
 
+  # One backup a day, in the volume "backups". Copy them to another machine (docs/operations/backup.md).
+  backup:
+    <<: *rooftally
+    entrypoint: ["sh", "-c"]
+    command: ["while :; do node src/cli/main.ts backup --daily --to /backups; sleep 900; done"]
+    healthcheck: { disable: true }
+    volumes: ["backups:/backups"]
+
   prometheus:
     image: prom/prometheus:v3.5.0
     command: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"]
@@ -195,6 +203,7 @@ services:
     depends_on: [prometheus]
 
 volumes:
+  backups:
   mysql-data:
   redis-data:
   prometheus-data:

@@ -75,6 +75,14 @@ migration:
     requests: { cpu: 100m, memory: 256Mi }
     limits: { memory: 1Gi }
 
+# A CronJob that makes one backup a day, if it gets a volume.
+backup:
+  # The name of a PersistentVolumeClaim, on other storage than the database.
+  existingClaim: ""
+  resources:
+    requests: { cpu: 100m, memory: 256Mi }
+    limits: { memory: 1Gi }
+
 # For all pods.
 podAnnotations: {}
 nodeSelector: {}

@@ -181,6 +181,15 @@ groups:
           summary_zh: 最近 26 小时内没有成功的备份
           runbook: docs/operations/runbooks/backup-old.md
 
+      - alert: RooftallyNoBackup
+        expr: max(last_over_time(rooftally_payments_held[2m])) >= 0 unless on () last_over_time(rooftally_backup_success_timestamp_seconds[2m])
+        for: 3h
+        labels: { severity: ticket }
+        annotations:
+          summary: Rooftally has never tried a backup of this database
+          summary_zh: Rooftally 从未备份过此数据库
+          runbook: docs/operations/runbooks/no-backup.md
+
       - alert: RooftallyPaymentsHeld
         expr: max(last_over_time(rooftally_payments_held[2m])) > 0
         for: 1m

@@ -1,4 +1,4 @@
-{{/* The parts that all pods share. They meet the Pod Security Standard "restricted". */}}
+{{/* The parts that all pods share. They meet the Pod Security Standard "restricted". With `claim`, they mount it in /backups. */}}
 
 {{- define "rooftally.pod" -}}
 automountServiceAccountToken: false
@@ -9,7 +9,14 @@ securityContext:
   runAsUser: 1000
   runAsGroup: 1000
   seccompProfile: { type: RuntimeDefault }
+  {{- if .claim }}
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  {{- end }}
 volumes:
+  {{- with .claim }}
+  - { name: backups, persistentVolumeClaim: { claimName: {{ quote . }} } }
+  {{- end }}
   - { name: tmp, emptyDir: {} }
   {{- with .Values.certificatesSecret }}
   - { name: certificates, secret: { secretName: {{ quote . }} } }
@@ -39,6 +46,9 @@ securityContext:
 volumeMounts:
   # Pushes and uploads are stored here while they arrive.
   - { name: tmp, mountPath: /tmp }
+  {{- if .claim }}
+  - { name: backups, mountPath: /backups }
+  {{- end }}
   {{- if .Values.certificatesSecret }}
   - { name: certificates, mountPath: /etc/rooftally/certificates, readOnly: true }
   {{- end }}

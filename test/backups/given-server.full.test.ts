@@ -67,6 +67,26 @@ describe('backups: a given server', function () {
   const automatic = (database: DatabaseAddress, to = folder) =>
     new AutomaticBackups({ database, dataFolder: parent, folder: to, kept: 2, isEmbedded: false });
 
+  it('BAK-5 `backup --daily` makes one backup a day, and deletes only the old daily ones of its own database', async () => {
+    const daily = (url: string) =>
+      runExpecting(0, ['backup', '--daily', '--to', folder], {
+        DATABASE_URL: url,
+        ROOFTALLY_BACKUPS_KEPT: '2',
+      });
+    const first = fileIn(await daily(source.databaseUrl));
+    expect(await daily(source.databaseUrl)).to.equal('');
+    const owner = /(\w{8})\.sql\.gz$/.exec(first)![1]!;
+    const old = (day: number, whose: string) => backupName(new Date(Date.UTC(2025, 0, day)), 'daily', whose);
+    const names = [old(1, owner), old(2, owner), old(1, '00000000')];
+    rmSync(first);
+    for (const one of names) writeFileSync(join(folder, one), '');
+    const second = fileIn(await daily(source.databaseUrl));
+    expect(readdirSync(folder).map((one) => join(folder, one))).to.have.members([
+      second,
+      ...names.slice(1).map((one) => join(folder, one)),
+    ]);
+  });
+
   it('BAK-2 a wrong key, a later release and another kind of server are refused before any change', async () => {
     const sameName = environment(`${TEST_KEYS_SETTING},uploads:${randomBytes(32).toString('base64')}`);
     expect(await runExpecting(1, ['restore', file], sameName)).to.contain('needs the key "uploads"');

@@ -45,6 +45,7 @@ const ALL_OPTIONS = {
     payments: { stages: GROUPS.payments, autoscaling: { maxReplicas: 2 } },
   },
   image: { ...REQUIRED.image, tag: '1', pullSecrets: ['registry'] },
+  backup: { existingClaim: 'backups' },
   podAnnotations: { team: 'finance' },
   nodeSelector: { pool: 'general' },
   tolerations: [{ key: 'dedicated', operator: 'Exists' }],
@@ -212,6 +213,17 @@ describe('the Helm chart', () => {
         expect(worker, stage).to.equal(podOf(group === undefined ? 'worker' : `worker-${group}`).name);
       }
       expect(pods.flatMap((pod) => warningsIn(pod.output()))).to.deep.equal([]);
+    });
+
+    it('RUN-31 BAK-5 the CronJob backs up the database, over TLS', async () => {
+      type CronJob = Pick<Workload, 'metadata'> & { spec: { jobTemplate: Pick<Workload, 'spec'> } };
+      const [cronJob] = await cluster.list<CronJob>('cronjobs');
+      const pod = await startPod(cluster, {
+        metadata: cronJob!.metadata,
+        spec: cronJob!.spec.jobTemplate.spec,
+      });
+      expect(await pod.exited, pod.output()).to.equal(0);
+      expect(pod.output()).to.match(/The backup is in \/backups\/rooftally-.*-daily-/);
     });
 
     it('RUN-31 the ingress leads to the API alone, and Prometheus to the metrics of every pod', async () => {

@@ -25,8 +25,8 @@ export interface ContainerOptions {
   readonly environment: Readonly<Record<string, string>>;
   /** Default: the image's user. */
   readonly user?: { readonly uid: number; readonly gid: number };
-  /** A mount without a folder is empty and writable; the others are read-only. */
-  readonly mounts: readonly { readonly path: string; readonly folder?: string }[];
+  /** A mount without a folder is empty and writable; the others are read-only, unless they say otherwise. */
+  readonly mounts: readonly { readonly path: string; readonly folder?: string; readonly isWritable?: true }[];
 }
 
 export interface Container {
@@ -89,8 +89,10 @@ function argumentsOf(
   return [
     ...['--ro-bind', image.root, '/', '--dev', '/dev', '--proc', '/proc', '--chdir', image.config.WorkingDir],
     ...['--unshare-pid', '--as-pid-1', '--die-with-parent', '--info-fd', String(INFO_DESCRIPTOR)],
-    ...mounts.flatMap(({ path, folder }) =>
-      folder === undefined ? ['--perms', '0777', '--tmpfs', path] : ['--ro-bind', folder, path],
+    ...mounts.flatMap(({ path, folder, isWritable }) =>
+      folder === undefined
+        ? ['--perms', '0777', '--tmpfs', path]
+        : [isWritable ? '--bind' : '--ro-bind', folder, path],
     ),
     // Bubblewrap's own --uid only renames root, who would still own all files.
     ...['setpriv', `--reuid=${user.uid}`, `--regid=${user.gid}`, '--clear-groups', '--pdeathsig=keep'],

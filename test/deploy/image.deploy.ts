@@ -1,8 +1,11 @@
 /** The image, started with the commands and variables that Docker Compose makes of `compose.yaml`. */
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { chownSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { withStore } from '../../src/cli/database.ts';
+import { listTasks } from '../support/engine/tasks.ts';
 import { makeMappings, makePartner } from '../support/rows/factory.ts';
 import { composeConfig } from '../support/servers/docker-compose.ts';
 import { billOf, push, until, untilDone } from '../support/system/rooftally.ts';
@@ -71,6 +74,46 @@ describe('the image, with the services of compose.yaml', () => {
     const { body } = await push(url, key, stations.slice(0, 3));
     expect(body.counts).to.include({ accepted: 6, refused: 0 });
     expect((await untilDone(url, key, body.pushId, 120_000)).state).to.equal('COMPLETE');
+  });
+
+  it('RUN-33 BAK-5 the service "backup" writes a daily backup, which the image restores', async () => {
+    const { entrypoint, command, environment } = (await composeConfig(PROJECT_FOLDER, SHELL)).services
+      .backup!;
+    // Docker gives a new volume the owner of its mount point.
+    const folder = mkdtempSync(join(tmpdir(), 'rooftally-volume-'));
+    const { uid, gid } = statSync(join(image.root, 'backups'));
+    chownSync(folder, uid, gid);
+    const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== null));
+    const mounts = [{ path: '/tmp' }, { path: '/backups', folder, isWritable: true } as const];
+    const service = await startContainer(image, {
+      command: entrypoint!,
+      args: command,
+      environment: { ...given, ...servers.addresses },
+      mounts,
+    });
+    containers.push(service);
+    const file = await until(
+      'the backup',
+      120_000,
+      async () => /\/backups\/\S+-daily-\S+/.exec(service.output())?.[0] ?? null,
+      async () => service.output(),
+    );
+    const other = await startServers(await mysql('8.4'));
+    try {
+      const restore = await startContainer(image, {
+        args: ['restore', file],
+        environment: { ...given, ...other.addresses },
+        mounts,
+      });
+      expect(await restore.exited, restore.output()).to.equal(0);
+      const database = { databaseUrl: other.addresses.DATABASE_URL, databaseTls: null };
+      expect(
+        await withStore(database, (store) => listTasks(store, { stage: 'bill-station' })),
+      ).to.have.length(3);
+    } finally {
+      await other.stop();
+      rmSync(folder, { recursive: true });
+    }
   });
 
   it('RUN-33 USR-11 the link in the log of the API leads into the console', async () => {

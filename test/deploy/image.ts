@@ -19,8 +19,16 @@ import { openMirror } from '../../src/stack/private-apt.ts';
 import { DEPLOY_FOLDER, fromCondaForge, log, PACKAGES_FOLDER, run } from './programs.ts';
 
 const BASE_IMAGE = 'docker.io/library/node:24-slim';
-/** util-linux has `setpriv`, with which `container.ts` changes the user. */
-const BASE_PACKAGES = ['base-files', 'dash', 'coreutils', 'libstdc++6', 'util-linux'];
+/** util-linux has `setpriv`, with which `container.ts` changes the user. apt fetches MySQL's client. */
+const BASE_PACKAGES = [
+  'base-files',
+  'dash',
+  'coreutils',
+  'libstdc++6',
+  'util-linux',
+  'apt',
+  'debian-archive-keyring',
+];
 const BASE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const FOLDER = join(DEPLOY_FOLDER, 'image');
 
@@ -73,7 +81,16 @@ async function buildImage(): Promise<Image> {
   const options = ['--pull=never', '--format=docker', '--isolation=chroot', '--network=host'];
   // By default, Buildah asks for higher limits than many machines allow.
   const limits = ['--ulimit=nofile=8192:8192', '--ulimit=nproc=8192:8192'];
-  await buildah('build', policy, ...options, ...limits, ...(await npmVolumes()), '--tag=rooftally', '.');
+  await buildah(
+    'build',
+    policy,
+    ...options,
+    ...limits,
+    ...(await npmVolumes()),
+    ...aptVolumes(),
+    '--tag=rooftally',
+    '.',
+  );
 
   const { Docker } = JSON.parse(await buildah('inspect', '--type=image', 'rooftally'));
   const root = await buildah('mount', await buildah('from', policy, '--pull=never', 'rooftally'));
@@ -95,9 +112,14 @@ async function npmVolumes(): Promise<string[]> {
   return [`--volume=${folder}:/usr/local/etc:ro`, `--volume=${await setting('cache')}:/root/.npm`];
 }
 
+/** The same for apt. */
+function aptVolumes(): string[] {
+  return ['/etc/apt', '/etc/ssl/certs'].filter(existsSync).map((folder) => `--volume=${folder}:${folder}:ro`);
+}
+
 /** @returns the folder with the files of the base image */
 async function prepareBase(): Promise<string> {
-  const finished = join(PACKAGES_FOLDER, `base-node-${process.version}`);
+  const finished = join(PACKAGES_FOLDER, `base-node-${process.version}-${BASE_PACKAGES.length}`);
   if (existsSync(finished)) return finished;
   log('downloading the packages of the base image');
   const work = `${finished}.unfinished`;

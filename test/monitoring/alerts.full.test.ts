@@ -385,6 +385,13 @@ const CASES: Readonly<Record<string, AlertCases>> = {
       { what: 'the last backup is 25 hours old', series: { [BACKED_UP]: always(-90_000) }, atMinute: 30 },
     ],
   },
+  RooftallyNoBackup: {
+    fires: [{ what: 'none was ever tried', series: { [HELD]: always(0) }, atMinute: 181 }],
+    silent: [
+      { what: 'the installation is new', series: { [HELD]: always(0) }, atMinute: 179 },
+      { what: 'one has succeeded', series: { [HELD]: always(0), [BACKED_UP]: growing(30) }, atMinute: 181 },
+    ],
+  },
   RooftallyDiskLow: {
     fires: [{ what: '1 GB is free', series: { [DISK_FREE]: always(1e9) }, atMinute: 2 }],
     silent: [{ what: '2 GB are free', series: { [DISK_FREE]: always(2e9) }, atMinute: 30 }],
@@ -461,6 +468,7 @@ const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: s
   ['CallbackFails', 5, `${TICKET},callback="7"`, { [CALLBACK_WAIT]: withGap(3_601) }],
   ['PaymentsHeld', 1, TICKET, { [HELD]: withGap(1) }],
   ['BackupOld', 1, TICKET, { [BACKED_UP]: withGap(-93_601) }],
+  ['NoBackup', 180, TICKET, { [HELD]: withGap(0) }],
   ['DiskLow', 1, `${TICKET},instance="a"`, { [DISK_FREE]: always(2e9 - 1) }],
   ['RequestsFail', 0, `${TICKET},route="/api/v1/pushes"`, { [requestsWithStatus(500)]: always(1) }],
 ];

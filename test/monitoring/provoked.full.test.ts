@@ -13,7 +13,8 @@ import { diskSpaceOf } from '../../src/domain/disk-space.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { saveBackupOutcome } from '../../src/store/backups/outcome.ts';
 import type { Db } from '../../src/store/db.ts';
-import { sql } from '../../src/store/statement.ts';
+import { BackupOutcome } from '../../src/store/entities/installation.ts';
+import { alias, sql } from '../../src/store/statement.ts';
 import { periodOf } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
@@ -52,6 +53,7 @@ const PUSH_EVERY_MS = 500;
 /** Production's times, and those of this test: long enough for a busy machine, on which a scrape may take seconds. */
 const SHORTER_TIMES: readonly (readonly [RegExp, string])[] = [
   [/for: \dm/g, 'for: 20s'],
+  [/for: 3h/g, 'for: 20s'],
   [/for: 15m/g, 'for: 30s'],
   [/\[2m\]/g, '[20s]'],
   [/\[10m\]/g, '[40s]'],
@@ -124,12 +126,15 @@ if (FULL_RUN)
     const startApi = () => start('api', { role: 'api', environment: { ROOFTALLY_DATABASE_POOL: '6' } });
     const startWorker = () => start('worker', { role: 'worker' });
     const startScheduler = () => start('scheduler', { role: ['scheduler', 'worker'] });
+    const noteBackup = () => saveBackupOutcome(store, { time: new Date().toISOString(), folders: [] });
+    const forgetBackups = () => store.change(sql`DELETE FROM ${alias(BackupOutcome)}`);
     const scrape = () => prometheus.scrape([api, worker, scheduler].map(({ address }) => address));
 
     before(async () => {
       stack = await startSmallStack(INSTANCE);
       database = await openTestStore({}, { serverUrl: stack.databaseUrl });
       store = database.store;
+      await noteBackup();
       environment = {
         DATABASE_URL: database.databaseUrl,
         REDIS_URL: stack.redisUrl,
@@ -442,11 +447,20 @@ if (FULL_RUN)
         what: 'the only backup has failed',
         expectedOutput: () => /"backups":null/,
         provoke: async () => {
+          await forgetBackups();
           await saveBackupOutcome(store, {
             failure: { en: 'The folder does not exist.', zh: '目录不存在。' },
           });
-          return () => saveBackupOutcome(store, { time: new Date().toISOString(), folders: [] });
+          return noteBackup;
         },
+      },
+      {
+        alert: 'RooftallyNoBackup',
+        dueAfterS: 40,
+        runbook: 'no-backup.md',
+        what: 'no backup was ever tried',
+        expectedOutput: () => /"backups":null/,
+        provoke: () => forgetBackups().then(() => noteBackup),
       },
       {
         alert: 'RooftallyDiskLow',

@@ -45,8 +45,8 @@ export class AutomaticBackups implements BackupReporter {
   readonly #plan: BackupPlan & { readonly owner: string };
   #failure: Text | null = null;
 
-  constructor(plan: BackupPlan) {
-    this.#plan = { ...plan, owner: ownerOf(plan.dataFolder) };
+  constructor(plan: BackupPlan, owner = ownerOf(plan.dataFolder)) {
+    this.#plan = { ...plan, owner };
   }
 
   /** @throws Failure, so that nothing is migrated without a backup */
@@ -91,7 +91,7 @@ export class AutomaticBackups implements BackupReporter {
     const { signal } = stopping;
     const run = async () => {
       while (this.#plan.kept > 0 && !signal.aborted) {
-        this.#failure = await this.#backUpIfDue(signal).then(() => null, errorInBothLanguages);
+        this.#failure = await this.backUpIfDue(signal).then(() => null, errorInBothLanguages);
         if (this.#failure !== null && !signal.aborted) onFailure(this.#failure);
         await pause(everyMs, undefined, { signal }).catch(() => {});
       }
@@ -103,13 +103,14 @@ export class AutomaticBackups implements BackupReporter {
     };
   }
 
-  /** Old backups are deleted only after a new one was written and checked. */
-  async #backUpIfDue(signal: AbortSignal): Promise<void> {
-    if (!isDailyDue(await this.#list(), new Date())) return;
+  /** Old backups are deleted only after a new one was written and checked. @returns its file */
+  async backUpIfDue(signal: AbortSignal): Promise<string | null> {
+    if (this.#plan.kept === 0 || !isDailyDue(await this.#list(), new Date())) return null;
     await this.#removeUnfinished();
-    await makeBackup({ ...this.#plan, kind: 'daily' }, { signal });
+    const { file } = await makeBackup({ ...this.#plan, kind: 'daily' }, { signal });
     for (const { name } of surplusBackups(await this.#list(), this.#plan.kept))
       await rm(join(this.#plan.folder, name));
+    return file;
   }
 
   /** A killed process leaves its file. That of a manual backup may still be growing. */

@@ -39,6 +39,12 @@ export async function listDoneMigrations(db: Db): Promise<string[]> {
   return rows.map(({ name }) => name);
 }
 
+/** When its first migration ran. A restored database keeps this time. */
+export async function readCreationTime(db: Db): Promise<string | null> {
+  const rows = db.many(sql`SELECT MIN(executed_at) ${AS.textOrNull('time')} FROM schema_migration`);
+  return (await orNoneIfOlder(rows))[0]?.time ?? null;
+}
+
 /** Other connections to this database, as far as the account may see them, and the scheduler that holds the lease. */
 export async function listOtherClients(db: Db): Promise<string[]> {
   const sessions = await db.many(

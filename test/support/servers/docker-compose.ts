@@ -31,6 +31,7 @@ async function findCompose(): Promise<readonly [program: string, ...args: string
 
 interface Service {
   readonly command: readonly string[];
+  readonly entrypoint?: readonly string[] | null;
   /** Null: the variable is not set. */
   readonly environment: Readonly<Record<string, string | null>>;
 }
