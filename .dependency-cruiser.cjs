@@ -73,7 +73,7 @@ const actionsMayUse = {
   payments: ['ledger', 'stations', 'events', 'payees', 'users'],
   payees: ['users'],
   stations: ['ledger', 'statements', 'payees', 'rent-plans'],
-  bank: ['payments', 'ledger', 'events'],
+  bank: ['payments', 'ledger', 'events', 'users'],
   bulk: ['ledger'],
   'rent-plans': ['ledger'],
   owed: ['ledger', 'pushes', 'statements', 'users'],

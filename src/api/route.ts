@@ -89,8 +89,8 @@ interface Described<Address extends string, Needed extends Service> {
 
 interface Guarded {
   readonly role: UserRole;
-  /** A second role that is enough to reach the handler, which then checks which of the two the request needs. */
-  readonly orRole?: UserRole;
+  /** Other roles that are enough to reach the handler. It may check which one the request needs. */
+  readonly orRoles?: readonly UserRole[];
   /** Whether signed-in people must give a reason for the audit. It does not apply to programs. */
   readonly needsReason?: boolean;
   /** The usual status of a successful answer. Default: 200. */
@@ -117,8 +117,8 @@ export interface Route<Address extends string = string, Schema extends z.ZodType
 }
 
 /** One of these roles is enough for the route. */
-export function rolesOf({ role, orRole }: Route): UserRole[] {
-  return orRole === undefined ? [role] : [role, orRole];
+export function rolesOf({ role, orRoles = [] }: Route): UserRole[] {
+  return [role, ...orRoles];
 }
 
 /** The request, as a handler sees it. */
@@ -217,6 +217,7 @@ export function download<Address extends Read, Query extends Filters = None>(
   parts: Described<Address, never> & {
     readonly filters?: Query;
     readonly role?: UserRole;
+    readonly orRoles?: readonly UserRole[];
     send(context: Context, call: Call<Address>, query: FilterValues<Query>): Promise<void>;
   },
 ): Route<Address, null> {

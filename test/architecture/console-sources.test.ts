@@ -51,7 +51,7 @@ describe('architecture: the sources of the console', () => {
     expect(withButtons).to.have.length.above(15);
     for (const { file, text } of withButtons) {
       // The role of an import depends on its kind, and the API names it.
-      if (changesIn(text).every(({ orRole }) => orRole !== undefined)) {
+      if (changesIn(text).every(({ orRoles }) => orRoles?.includes('operator'))) {
         const buttons = listButtons().filter((button) => button.file === file);
         expect(buttons, file).to.not.have.length(0);
         for (const { attributes } of buttons)

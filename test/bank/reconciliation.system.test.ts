@@ -6,6 +6,7 @@ import {
   masked,
   openTreasury,
   QUARTER,
+  resultFile,
   rowsOf,
   type Transfer,
   type Treasury,
@@ -46,6 +47,80 @@ describe('bank: the reconciliation', () => {
     await books.answer(sent.all);
     return { ...sent, debits: sent.all.map((one) => debitOf(one)) };
   }
+
+  it('USR-21 a cashier downloads the bank’s files and uploads its results, and only a clerk confirms them', async () => {
+    await books.company.saveTemplate({ format: 'csv' });
+    const order = await books.company.approveOrder(JANUARY);
+    const made = await office.post('Xu', `${order.path}/payment-list`, {
+      ...order.version,
+      reason: undefined,
+    });
+    expect(codeOf(made)).to.equal(201);
+    const transfers = transfersOf((await order.download('batchNo=1', 'Xu')).bytes);
+    const upload = (query: string, file: string, who: 'Xu' | 'Lin' = 'Xu') =>
+      office.imports.upload(query, file, { headers: office.browsers[who] });
+    const files = [];
+    for (const [one, who] of [
+      [transfers[0]!, 'Xu'],
+      [transfers[1]!, 'Xu'],
+      [transfers[1]!, 'Lin'],
+    ] as const)
+      files.push(
+        await office.imports.settle(await upload(`kind=results&order=${order.id}`, resultFile([one]), who)),
+      );
+    const [own, , ofClerk] = files.map(({ id }) => `/imports/${id}`);
+    const refused = [`${own}/start`, `${ofClerk}/checks`, `${ofClerk}/decline`, '/reconciliation/sign-offs'];
+    for (const path of refused)
+      expect(codeOf(await office.post('Xu', path, { reason: undefined })), path).to.equal('ROLE_MISSING');
+    for (const kind of ['bank-lines', 'earlier-payments', 'payees', 'stations'])
+      expect(codeOf(await upload(`kind=${kind}`, 'a,b')), kind).to.equal('ROLE_MISSING');
+    await office.imports.settle(await office.post('Xu', `${own}/checks`, { reason: undefined }));
+    const countWaiting = async () =>
+      (await office.get('/inbox')).lines.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count;
+    expect([await countWaiting(), (await books.company.paid()).flat().join('')]).to.deep.equal([2, '000000']);
+    for (const { id } of files.slice(0, 2))
+      await office.imports.settle(await office.post('Lin', `/imports/${id}/start`));
+    expect([await countWaiting(), await books.company.paid()]).to.deep.equal([
+      undefined,
+      Array(2).fill([110, 0, 0]),
+    ]);
+  });
+
+  it('REC-12 a sign-off is marked with its signer’s part, and an admin can require the clerk with the least', async () => {
+    const { all } = await books.send(JANUARY);
+    const { id } = await office.imports.check(
+      'kind=results',
+      resultFile(all.map((one) => ({ ...one, time: PAY_DAY }))),
+    );
+    await office.imports.settle(await office.post('Wang', `/imports/${id}/start`));
+    await books.statement(all.map((one) => debitOf(one)));
+    const { accountId } = books;
+    const marks = async () => [
+      (await books.month()).signerPart,
+      ...(await Promise.all(
+        ['reconciliation', 'bank-months'].map(async (list) => {
+          const { bytes } = await office.download(`/${list}?accountId=${accountId}&month=2026-04&format=csv`);
+          return /经手：.*/.exec(bytes.toString())?.[0].replace('"', '');
+        }),
+      )),
+    ];
+    expect(await books.signOff()).to.equal(200);
+    expect(await marks()).to.deep.equal(['DOWNLOADED', ...Array(2).fill('经手：下载银行文件')]);
+
+    const require = (needsOtherPerson: boolean) =>
+      office.world.plane.ask('PUT', '/sign-off-rule', { needsOtherPerson });
+    await require(true);
+    const body = { accountId, month: '2026-04', version: (await books.month()).version };
+    const answers = [
+      await office.post('Lin', '/reconciliation/sign-offs', body),
+      await office.world.plane.ask('POST', '/reconciliation/sign-offs', body),
+      await office.post('Wang', '/reconciliation/sign-offs', body),
+    ];
+    await require(false);
+    expect(answers.map(codeOf)).to.deep.equal(['SECOND_PERSON_REQUIRED', 'SECOND_PERSON_REQUIRED', 200]);
+    expect(answers[0]!.body.detail).to.contain('Wang');
+    expect((await marks())[0]).to.equal('RECORDED');
+  });
 
   it('REC-5 JRN-1 a debit without a result books nothing, closes with the result, and gives it the bank’s day', async () => {
     const { first } = await books.send();

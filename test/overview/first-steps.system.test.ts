@@ -92,6 +92,7 @@ describe('overview: the first steps', () => {
       accountId: first!.id,
       month: '2026-10',
       upToDay: '2026-10-31',
+      signerPart: null,
       signedBy: 'Lin',
       reason: null,
     });

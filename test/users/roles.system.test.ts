@@ -67,12 +67,14 @@ describe('control: roles', () => {
   it('USR-4 each operation needs the role that is responsible for its subject', () => {
     // The first line that fits decides.
     const subjects: readonly [RegExp, ...UserRole[]][] = [
-      [/\/(bank-files|bank-template-checks|payment-stop)$/, 'clerk'],
+      [/\/bank-files$|^POST .*\/payment-list$/, 'clerk', 'cashier'],
+      [/^POST \/import(s|s\/\{id\}\/(checks|decline)|-recognitions)$/, 'clerk', 'operator', 'cashier'],
+      [/\/(bank-template-checks|payment-stop)$/, 'clerk'],
       [/^POST .*\/due-payment$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [/ \/payment-hold\/explanations/, 'clerk'],
       [/ \/payment-hold\b/, 'admin'],
-      [/ \/backup-status\b/, 'admin'],
+      [/ \/(backup-status|sign-off-rule)\b/, 'admin'],
       [/ \/unknown-payments\b/, 'clerk'],
       [/\/(owner-decisions|household-event)/, 'clerk'],
       [
@@ -89,7 +91,7 @@ describe('control: roles', () => {
       [/ \/identities\b/, 'admin'],
       [/ \/(users|partners|program-tokens|callback)/, 'admin'],
       [/^POST \/imports\/.*\/file\/removal$/, 'admin'],
-      [/^POST \/import(s|-recognitions)/, 'clerk', 'operator'],
+      [/^POST \/imports/, 'clerk', 'operator'],
     ];
     for (const [route, roles] of rolesOfRoutes())
       expect(roles, route).to.deep.equal(subjects.find(([pattern]) => pattern.test(route))?.slice(1));
@@ -177,7 +179,7 @@ describe('control: roles', () => {
     for (const route of changes) {
       const [method, template] = route.split(' ') as [string, string];
       const path = template.replace('{queueName}', 'bill-station').replaceAll(/\{\w+\}/g, '1');
-      for (const role of ['viewer', 'clerk', 'admin'] as const) {
+      for (const role of ['viewer', 'clerk', 'cashier', 'admin'] as const) {
         const headers = { ...signedInAs(ADMIN_TOKEN, ids.get(role)!), 'content-type': 'application/json' };
         const answer = await plane.askBare(`/admin/board${path}`, { method, headers, body: '{}' });
         expect(answer.status, `${role}: ${route}`).to.be.oneOf([403, 405]);

@@ -12,6 +12,7 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { SignOffAll } from './sign-off-all.tsx';
+import { SignerTag } from './signer.tsx';
 
 export function BankMonthsPage() {
   const { reconciliation: words } = useTexts();
@@ -47,7 +48,14 @@ export function BankMonthsPage() {
               </StateTag>
             ),
           },
-          { title: words.signedBy, dataIndex: 'signedBy' },
+          {
+            title: words.signedBy,
+            render: (_, one) => (
+              <>
+                {one.signedBy} <SignerTag part={one.signerPart} />
+              </>
+            ),
+          },
         ]}
       />
     </Page>

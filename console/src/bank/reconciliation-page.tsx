@@ -21,6 +21,7 @@ import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { BothSides, type Shown } from './both-sides.tsx';
 import { FilesAndRules } from './files-and-rules.tsx';
+import { SignerTag } from './signer.tsx';
 
 /** Lines are matched in the background, also after a rule or a booking. */
 const REFRESH_MS = 3_000;
@@ -81,6 +82,7 @@ function Verdict({ one }: { one: Reconciliation }) {
     formats.count(one.ownResults),
     formats.count(one.results),
   );
+  const yourPart = words.yourPart(one);
   const title =
     upToDay === null
       ? words.noStatement
@@ -94,12 +96,17 @@ function Verdict({ one }: { one: Reconciliation }) {
     signedBy && `${words.signed(signedBy, formats.time(one.signedTime!))} ${one.reason ?? ''}`,
     reopenedBecause && words.reopened(words.causes[reopenedBecause]),
     recorded,
-  ].filter((note) => typeof note === 'string');
+    isSigned || upToDay === null || yourPart,
+  ].filter((note) => typeof note === 'string' && note !== '') as string[];
   return (
     <Alert
       showIcon
       type={upToDay !== null && openItems === 0 ? 'success' : 'warning'}
-      title={title}
+      title={
+        <>
+          {title} {isSigned ? <SignerTag part={one.signerPart} /> : null}
+        </>
+      }
       description={notes.map((note) => <div key={note}>{note}</div>)}
       action={
         isSigned || upToDay === null ? null : (
@@ -107,9 +114,12 @@ function Verdict({ one }: { one: Reconciliation }) {
             role="clerk"
             label={words.signOff}
             title={words.signOff}
-            about={`${title} ${recorded} ${words.signOffAbout}`}
+            about={`${title} ${recorded} ${yourPart} ${words.signOffAbout}`}
             reason={openItems > 0 ? 'required' : 'optional'}
-            button={{ type: 'primary', disabled: gaps.length + differences.length > 0 }}
+            button={{
+              type: 'primary',
+              disabled: gaps.length + differences.length + one.otherSigners.length > 0,
+            }}
             onOpen={() => setSeen(version)}
             run={(reason) =>
               signOffMonth({

@@ -40,7 +40,7 @@ export function SignOffAll({ type }: { type: 'primary' | 'default' }) {
       state.data?.some((one) => one.summary?.isCurrent === false) ? REFRESH_MS : false,
   });
   const { ready = [], left = [] } = Object.groupBy(query.data ?? [], ({ summary }) =>
-    summary?.isCurrent && summary.openItems === 0 ? 'ready' : 'left',
+    summary?.isCurrent && summary.openItems + summary.otherSigners.length === 0 ? 'ready' : 'left',
   );
   // Each month is signed off with the figures that are shown. One refusal does not stop the others.
   async function signAll() {
@@ -92,7 +92,7 @@ function Months({ title, months }: { title: string; months: readonly Due[] }) {
     if (one.openItems > 0) return words.differs(formats.count(one.openItems));
     const recorded = words.recorded(words.you, formats.count(one.ownResults), formats.count(one.results));
     const early = one.upToDay! < daysOf(month).lastDay ? words.notEnded : '';
-    return `${words.agrees(one.upToDay!)} ${words.balance(formats.money(one.figures.closing))} ${recorded} ${early}`;
+    return `${words.agrees(one.upToDay!)} ${words.balance(formats.money(one.figures.closing))} ${recorded} ${words.yourPart(one)} ${early}`;
   };
   return months.length === 0 ? null : (
     <>

@@ -1,4 +1,5 @@
 /** English texts for the reconciliation and the payment journal. */
+
 import {
   BANK_FIGURE_WORDS,
   JOURNAL_KIND_WORDS,
@@ -8,6 +9,7 @@ import {
   REOPEN_WORDS,
   RULE_FIELD_WORDS,
 } from '../../../src/domain/bank/bank-words.ts';
+import { SIGNER_PART_WORDS } from '../../../src/domain/bank/signer-part.ts';
 import { wordsIn } from '../../../src/domain/words.ts';
 import type * as zh from './texts-zh.ts';
 
@@ -49,6 +51,21 @@ export const reconciliation: typeof zh.reconciliation = {
   signed: (name, time) => `Signed off by ${name} on ${time}.`,
   recorded: (name, own, all) => `${name} recorded ${own} of the month’s ${all} results.`,
   you: 'You',
+  parts: wordsIn('en', SIGNER_PART_WORDS),
+  yourPart: ({ yourPart, otherSigners }) =>
+    yourPart === 'NONE'
+      ? ''
+      : otherSigners.length > 0
+        ? `You had a part in this month’s payments, so ${otherSigners.join(' or ')} must sign it off.`
+        : `Your sign-off will be marked “${SIGNER_PART_WORDS[yourPart].en}”.`,
+  rule: {
+    title: 'Who signs off a reconciliation',
+    switchTo: { on: 'Require another person', off: 'Allow every clerk' },
+    about: {
+      off: 'Every clerk may sign off. A sign-off is marked if its clerk has downloaded the month’s bank files or recorded their results.',
+      on: 'Only a clerk who has neither downloaded the month’s bank files nor recorded their results may sign off. If there is none, the clerk with the least part does, and the sign-off is marked.',
+    },
+  },
   reopened: (cause) => `Reopened: ${cause}.`,
   openItems: 'Open items',
   allLines: 'All lines',

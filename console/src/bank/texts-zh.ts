@@ -1,4 +1,5 @@
 /** Chinese texts for the reconciliation and the payment journal. */
+
 import {
   BANK_FIGURE_WORDS,
   JOURNAL_KIND_WORDS,
@@ -8,7 +9,9 @@ import {
   REOPEN_WORDS,
   RULE_FIELD_WORDS,
 } from '../../../src/domain/bank/bank-words.ts';
+import { SIGNER_PART_WORDS } from '../../../src/domain/bank/signer-part.ts';
 import { wordsIn } from '../../../src/domain/words.ts';
+import type { Reconciliation } from '../api/client.ts';
 
 export const reconciliation = {
   title: '银行对账',
@@ -48,6 +51,21 @@ export const reconciliation = {
   signed: (name: string, time: string) => `${name} 于 ${time} 确认。`,
   recorded: (name: string, own: string, all: string) => `本月 ${all} 笔结果中，有 ${own} 笔由${name}录入。`,
   you: '您',
+  parts: wordsIn('zh', SIGNER_PART_WORDS),
+  yourPart: ({ yourPart, otherSigners }: Reconciliation): string =>
+    yourPart === 'NONE'
+      ? ''
+      : otherSigners.length > 0
+        ? `您经手了本月的付款，须由 ${otherSigners.join(' 或 ')} 确认对账。`
+        : `您的确认将标注“${SIGNER_PART_WORDS[yourPart].zh}”。`,
+  rule: {
+    title: '谁可以确认对账',
+    switchTo: { on: '要求由他人确认', off: '允许所有财务人员确认' },
+    about: {
+      off: '所有财务人员都可以确认对账。确认人如下载过当月的银行文件或录入过付款结果，会加以标注。',
+      on: '只有未下载当月银行文件、也未录入付款结果的财务人员可以确认对账。如人人都已经手，则由经手最少的人确认，并加以标注。',
+    },
+  },
   reopened: (cause: string) => `已重新打开：${cause}。`,
   openItems: '未达项',
   allLines: '全部流水',

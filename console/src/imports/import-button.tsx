@@ -24,7 +24,7 @@ interface Props extends ImportTarget {
 export function ImportButton({ kind, type = 'default', size = 'middle', children, ...target }: Props) {
   const { imports: words } = useTexts();
   const navigate = useNavigate();
-  const mayImport = useMe()?.roles.some((role) => role === 'clerk' || role === 'operator');
+  const mayImport = useMe()?.roles.some((role) => ['clerk', 'cashier', 'operator'].includes(role));
   const look = { type, size, icon: <UploadOutlined aria-hidden /> };
   const label = children ?? (kind === undefined ? words.importFile : words.kinds[kind].action);
   if (kind !== undefined || mayImport === false)

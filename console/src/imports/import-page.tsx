@@ -7,7 +7,6 @@ import { type Import, type ImportKind, showImportOptions } from '../api/client.t
 import { StatementPeriod, StoredTwice, WholeMonths } from '../bank/statement-fields.tsx';
 import { useFormats } from '../formats.ts';
 import { Loaded } from '../parts/loaded.tsx';
-import { useMayDo } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { ImportedPayees } from '../payees/imported-payees.tsx';
@@ -15,6 +14,7 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { settleImport } from './drop/dropped-files.ts';
+import { HandedOverNotice, useMayPrepare } from './handed-over.tsx';
 import { Headings } from './headings.tsx';
 import { WaitingFiles } from './import-button.tsx';
 import { OutlookLines } from './outlook.tsx';
@@ -97,10 +97,9 @@ function useForgetOtherPages(hasStarted: boolean): void {
 }
 
 function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
-  const { imports: words } = useTexts();
   const check = useCheckAgain(one.id);
   const [isEdited, setEdited] = useState(false);
-  const hasRole = useMayDo(kind.role, words.kinds[kind.name].action);
+  const hasRole = useMayPrepare(one, kind);
   const isOpen = one.startedBy === null && one.fileBytes !== null;
   const mayCheck = hasRole && isOpen && one.state !== 'CHECKING' && !check.isPending;
   const hasRows =
@@ -132,6 +131,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
       <Warnings one={one} />
       {isLedger ? <OutlookLines one={one} /> : null}
       <SampleRoofs one={one} />
+      <HandedOverNotice one={one} kind={kind} />
       <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending || isEdited} />
       <StoredTwice one={one} check={check} />
       <ImportedPayees one={one} />

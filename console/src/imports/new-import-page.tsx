@@ -26,6 +26,7 @@ import { useHasRole } from '../use-has-role.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
 import { addFiles, useDrop } from './drop/dropped-files.ts';
 import { FileList } from './drop/file-list.tsx';
+import { useHandedOverFiles } from './handed-over.tsx';
 import { type Subject, SubjectField, useMegabytes, useTooLarge } from './subject-field.tsx';
 import { queryOfBasis, useImportKinds } from './use-import-kinds.ts';
 
@@ -59,7 +60,9 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
   const hasRole = useMayDo(
     kind?.role ?? (isOperator ? 'operator' : 'clerk'),
     kind === undefined ? words.importFile : words.kinds[kind.name].action,
+    kind?.uploadRole ?? 'cashier',
   );
+  useHandedOverFiles();
   const dropArea = <FileDrop kind={kind} limits={kinds} onList={() => change({ kind: null })} />;
   return (
     <>

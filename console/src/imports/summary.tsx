@@ -20,6 +20,7 @@ import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
 import { countRows } from './count-rows.ts';
 import { downloadPath } from './download-path.ts';
 import { removeFiles } from './drop/dropped-files.ts';
@@ -30,6 +31,7 @@ import { UndoSummary } from './undo/summary.tsx';
 interface SummaryProps {
   readonly one: Import;
   readonly kind: ImportKind;
+  /** The user may at least upload such a file. */
   readonly hasRole: boolean;
   /** A new check has been asked for, and `one` is still the former. */
   readonly isChanging: boolean;
@@ -48,7 +50,8 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
   const formats = useFormats();
   const { state } = one;
   const rows = countRows(one);
-  if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} hasRole={hasRole} />;
+  const mayStart = useHasRole(kind.role);
+  if (state === 'CHECKING' || state === 'RUNNING') return <Working one={one} hasRole={mayStart} />;
   if (one.undoesImportId !== null && (state === 'CHECKED' || state === 'DONE'))
     return <UndoSummary one={one} kind={kind} />;
   const isPreview = state === 'CHECKED' && !onlyAsks(one);
@@ -60,14 +63,14 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
         <KeptRows one={one} />
         <Repeats one={one} />
         {isPreview || state === 'DONE' ? <Totals one={one} /> : null}
-        {hasRole && hasWork(one) ? <Confirm one={one} kind={kind} disabled={isChanging} /> : null}
+        {mayStart && hasWork(one) ? <Confirm one={one} kind={kind} disabled={isChanging} /> : null}
         <Flex gap={8} wrap align="center">
           {resultPath === null ? null : (
             <LinkButton type="primary" to={resultPath}>
               {words.kinds[one.kind].see}
             </LinkButton>
           )}
-          {hasRole ? <ResumeButton one={one} /> : null}
+          {mayStart ? <ResumeButton one={one} /> : null}
           {isBrokenOff(one) ? (
             <LinkButton to={withQuery('/tasks', { code: taskOf(one).taskCode })}>{words.seeTasks}</LinkButton>
           ) : null}
@@ -84,7 +87,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
               {state === 'REFUSED' || rows.REFUSED > 0 ? words.uploadCorrected : words.uploadAnother}
             </LinkButton>
           ) : null}
-          {hasRole ? <UndoButton one={one} /> : null}
+          {mayStart ? <UndoButton one={one} /> : null}
           {hasRole && hasWork(one) && one.declinedBy === null ? <Decline one={one} /> : null}
         </Flex>
         {one.startTime === null ? null : (

@@ -285,5 +285,8 @@ export const drop: typeof zh.drop = {
   confirm: (files) => `Import ${filesOf(files)}`,
   applied: (files) => `Imported ${filesOf(files)}.`,
   waiting: (files) => `${filesOf(files)} not imported yet`,
+  handedOver:
+    'Uploaded. A clerk now finds this file on Today, and confirms it. Until then nothing is booked.',
+  uploadedBy: (name) => `Uploaded by the cashier ${name}`,
   toToday: 'Back to Today',
 };

@@ -255,5 +255,7 @@ export const drop = {
   confirm: (files: number) => `确认导入 ${files} 个文件`,
   applied: (files: number) => `已导入 ${files} 个文件。`,
   waiting: (files: number) => `${files} 个文件尚未导入`,
+  handedOver: '已上传。财务人员会在“今日”页看到此文件并确认，确认后才入账。',
+  uploadedBy: (name: string) => `由出纳 ${name} 上传`,
   toToday: '回到今日',
 };

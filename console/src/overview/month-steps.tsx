@@ -120,6 +120,13 @@ function StepButton({ one: { step, state, isNext, readyMonths }, lines, isCompar
   if (step === 'BANK') return <DownloadDueFiles label={label} type={type} isHidden={!isOpen} />;
   if (step === 'RECONCILE' && readyMonths.length > 0) return <SignOffAll type={type} />;
   if (!isOpen && state !== 'AWAITED') return null;
+  const handedOver = lines.find(({ code, isYours }) => code === 'RESULTS_HANDED_OVER' && isYours);
+  if (handedOver)
+    return (
+      <LinkButton type={type} to={handedOver.page}>
+        {words.confirmResults}
+      </LinkButton>
+    );
   if (step === 'RESULTS' || step === 'RECONCILE') return upload;
   if (step === 'ORDER' && lines.every(({ code }) => code === 'ORDER_REVISE'))
     return (

@@ -107,6 +107,7 @@ export const monthSteps: typeof zh.monthSteps = {
   states: { DONE: 'Done', IDLE: 'Nothing to do' },
   orders: (count) => counted(String(count), 'order'),
   differences: 'Review differences',
+  confirmResults: 'Confirm results',
   toOrder: 'Open the order',
   working: 'Working…',
   comparing: 'Comparing…',

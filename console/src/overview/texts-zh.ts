@@ -104,6 +104,7 @@ export const monthSteps = {
   states: { DONE: '已完成', IDLE: '暂无' },
   orders: (count: number) => `${count} 张付款单`,
   differences: '处理差异',
+  confirmResults: '确认回盘',
   toOrder: '查看付款单',
   working: '正在处理，自动刷新…',
   comparing: '正在比对…',

@@ -8,6 +8,7 @@ import { type Action, useAction, useFocusAfterRemoval } from './use-action.tsx';
 
 export interface ActionButtonProps extends Action {
   readonly role: UserRole;
+  readonly orRole?: UserRole;
   /** The text of the button, and of the button that confirms the dialog. */
   readonly label: string;
   /** The text of the button that confirms the dialog, if it is not `label`. */
@@ -35,7 +36,7 @@ export function ActionButton(props: ActionButtonProps) {
   const { role, label, danger = false, button, onOpen } = props;
   const [open, setOpen] = useState(props.opensAtOnce ?? false);
   const noteChange = useFocusAfterRemoval();
-  if (!useMayDo(role, label)) return null;
+  if (!useMayDo(role, label, props.orRole)) return null;
   const show = () => {
     onOpen?.();
     setOpen(true);

@@ -20,8 +20,8 @@ const DeniedContext = createContext<((change: (before: Denied[]) => Denied[]) =>
  * Whether the user has the role of an action. False until the roles are loaded.
  * @param label the text of the action's button
  */
-export function useMayDo(role: UserRole, label: string): boolean {
-  const hasRole = useMe()?.roles.includes(role);
+export function useMayDo(role: UserRole, label: string, orRole = role): boolean {
+  const hasRole = useMe()?.roles.some((one) => one === role || one === orRole);
   const change = useContext(DeniedContext);
   useEffect(() => {
     if (hasRole !== false || change === null) return;
@@ -60,6 +60,11 @@ function Notice({ denied }: { denied: readonly Denied[] }) {
 }
 
 /** Shows its children only to users with the role. */
-export function WithRole({ role, label, children }: Denied & { children: ReactNode }) {
-  return useMayDo(role, label) ? children : null;
+export function WithRole({
+  role,
+  label,
+  orRole,
+  children,
+}: Denied & { orRole?: UserRole; children: ReactNode }) {
+  return useMayDo(role, label, orRole) ? children : null;
 }

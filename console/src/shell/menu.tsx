@@ -40,11 +40,12 @@ interface Entry {
 
 const EVERYBODY = ['viewer'] as const;
 const MONTHLY = ['clerk', 'operator'] as const;
+const PAYING = [...MONTHLY, 'cashier'] as const;
 const STAFF = ['clerk', 'operator', 'admin'] as const;
 
 const MENU: readonly Entry[] = [
   { name: 'today', icon: <CalendarOutlined />, roles: EVERYBODY, views: () => ({ '/today': '' }) },
-  { name: 'files', icon: <UploadOutlined />, roles: MONTHLY, views: () => ({ '/imports': '' }) },
+  { name: 'files', icon: <UploadOutlined />, roles: PAYING, views: () => ({ '/imports': '' }) },
   {
     name: 'bills',
     icon: <FileTextOutlined />,
@@ -61,7 +62,7 @@ const MENU: readonly Entry[] = [
   {
     name: 'payments',
     icon: <PayCircleOutlined />,
-    roles: MONTHLY,
+    roles: PAYING,
     views: (texts) => ({
       '/payment-orders': texts.orders.title,
       '/unmatched-results': texts.reports.title,

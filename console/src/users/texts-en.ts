@@ -18,6 +18,7 @@ export const people: typeof zh.people = {
   roleHints: {
     viewer: 'sees all pages',
     clerk: 'imports and verifies bills, submits and audits payments',
+    cashier: 'downloads bank files and uploads the bank’s results, which a clerk confirms',
     operator: 'keeps the stations, retries tasks, pauses and resumes work',
     admin: 'manages partners, keys and users',
   },

@@ -11,6 +11,7 @@ import type { UserRole } from '../api/client.ts';
 const ROLE_HINTS: Readonly<Record<UserRole, string>> = {
   viewer: '查看所有页面',
   clerk: '导入和核对账单，提交和审核付款',
+  cashier: '下载银行文件，上传回盘（由财务确认）',
   operator: '维护电站，重试任务，暂停和恢复处理',
   admin: '管理合作方、密钥和用户',
 };

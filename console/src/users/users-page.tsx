@@ -15,6 +15,7 @@ import {
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { PAGED } from '../api/paged.ts';
+import { SignOffRule } from '../bank/signer.tsx';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
@@ -91,6 +92,7 @@ export function UsersPage() {
         ]}
       />
       <Identities />
+      <SignOffRule />
       <ProgramTokens />
     </Page>
   );

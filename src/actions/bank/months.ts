@@ -3,6 +3,7 @@
 import type { BankFigure, MonthState, ReopenCause } from '../../domain/bank/bank-words.ts';
 import { total } from '../../domain/bank/candidate.ts';
 import { coverageOf, type Gap, type Period } from '../../domain/bank/coverage.ts';
+import type { SignerPart } from '../../domain/bank/signer-part.ts';
 import { centsText, toCents } from '../../domain/decimal-text.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import { addMonths, daysOf, earlierMonth } from '../../domain/month.ts';
@@ -18,13 +19,16 @@ import {
 import { findLastJournalDays, sumJournal } from '../../store/bank/journal.ts';
 import { isJournalComplete } from '../../store/bank/journal-sources.ts';
 import { sumBankLines } from '../../store/bank/lines.ts';
+import { needsOtherSigner } from '../../store/bank/signers.ts';
 import { listBankDays, listBankStatements, type StoredStatement } from '../../store/bank/statements.ts';
 import { readToday } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull } from '../../store/instant.ts';
 import type { Store } from '../../store/transaction.ts';
+import { requireSecondPerson } from '../users/second-person.ts';
 import { type Author, changeAccount } from './decide-lines.ts';
 import { balanceDiffers, notCovered, openItemsUnexplained, stillMatching } from './refusals.ts';
+import { readSigner } from './signers.ts';
 
 export interface BankMonth extends Pick<Account, 'holder' | 'bankName'> {
   readonly accountId: string;
@@ -33,6 +37,7 @@ export interface BankMonth extends Pick<Account, 'holder' | 'bankName'> {
   readonly state: MonthState;
   readonly reopenedBecause: ReopenCause | null;
   readonly signedBy: string | null;
+  readonly signerPart: SignerPart | null;
   readonly signedTime: string | null;
   readonly reason: string | null;
 }
@@ -75,6 +80,7 @@ function monthOf(
     state,
     reopenedBecause,
     signedBy,
+    signerPart: signOff?.signerPart ?? null,
     signedTime: instantOrNull(signedTime),
     reason,
   };
@@ -127,6 +133,8 @@ export interface Reconciliation extends BankMonth {
   readonly isCurrent: boolean;
   readonly results: number;
   readonly ownResults: number;
+  readonly yourPart: SignerPart;
+  readonly otherSigners: readonly string[];
   readonly version: string;
 }
 
@@ -178,8 +186,14 @@ export async function readReconciliation(
   const newLines = count(OPEN.filter(({ issue }) => issue === 'NEW'));
   const openItems =
     missing.length + count(OPEN) + count(unmatched.filter(({ day }) => day <= (upToDay ?? '')));
+  const { signerPart: yourPart, otherSigners } = await readSigner(
+    db,
+    { account, month, name: reader },
+    journal,
+  );
   return {
     ...state,
+    ...{ yourPart, otherSigners },
     ...{ upToDay, newLines, openItems },
     figures: Object.fromEntries(
       Object.entries(cents).map(([name, one]) => [name, centsText(one)]),
@@ -224,13 +238,22 @@ export function signOffMonth(
     if (!isCurrent || now.version !== version) throw stillMatching();
     if (now.differences[0] !== undefined) throw balanceDiffers(now.differences[0]);
     if (openItems > 0 && author.reason === null) throw openItemsUnexplained();
+    const { yourPart: signerPart, otherSigners } = now;
+    if (await needsOtherSigner(tx))
+      requireSecondPerson(
+        'SIGN_OFF',
+        otherSigners.length > 0 ? [author.actor] : [],
+        { name: author.actor },
+        otherSigners.join(', ') || '–',
+      );
     await saveSignOff(tx, {
       accountId: account.id,
       month,
       upToDay,
       signedBy: author.actor,
+      signerPart,
       reason: author.reason,
     });
-    return { lastDay: upToDay, closingBalance: figures.closing, openItems };
+    return { lastDay: upToDay, closingBalance: figures.closing, openItems, signerPart };
   });
 }

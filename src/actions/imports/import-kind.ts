@@ -136,6 +136,8 @@ export type UndoEnd =
 interface KindBase<Name extends string, Request> {
   readonly name: ImportKindName;
   readonly role: UserRole;
+  /** May upload a file, and check or decline it. Only `role` starts it (USR-21). */
+  readonly uploadRole?: UserRole;
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead, and with `order` their references. */
   readonly needs: 'partner' | 'partner-or-column' | 'order' | 'account';
   readonly columns: TableColumns<Name>;

@@ -82,7 +82,7 @@ async function requireSameBasis(db: Db, stored: StoredImport): Promise<void> {
 export async function mergeChoices(
   db: Db,
   stored: StoredImport,
-  { assignments = {}, statements }: Partial<ImportChoices>,
+  { assignments = {}, statements, isHandedOver = stored.choices?.isHandedOver }: Partial<ImportChoices>,
 ): Promise<ImportChoices> {
   const known = Object.keys(KINDS[stored.kind].columns);
   const unknown = Object.values(assignments).find(
@@ -107,6 +107,7 @@ export async function mergeChoices(
   const earlier = stored.choices?.statements ?? {};
   const answers = { ...answersAboutWords(remembered), ...earlier.answers, ...statements?.answers };
   return {
+    ...(isHandedOver && { isHandedOver }),
     remembered,
     assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },
     statements: { ...earlier, ...statements, ...(Object.keys(answers).length > 0 && { answers }) },

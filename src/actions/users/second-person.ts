@@ -38,6 +38,12 @@ const RULES = {
     en: 'With open debits, two users must sign in: a clerk explains them, and another person resumes payments.',
     zh: '有未达的扣款时，须由两位用户分别登录：财务人员说明原因，另一人解除止付。',
   },
+  /** REC-12, if an admin requires it */
+  SIGN_OFF: {
+    adminToken: 'never',
+    en: 'The clerk who had the least part in this month’s payments must sign in and sign it off: {}.',
+    zh: '须由经手本月付款最少的财务人员登录后确认对账：{}。',
+  },
   /** PYE-5, PYE-8 */
   BANK_ACCOUNT: {
     adminToken: 'never',

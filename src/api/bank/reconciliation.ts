@@ -8,6 +8,7 @@ import {
   readReconciliation,
   signOffMonth,
 } from '../../actions/bank/months.ts';
+import { changeSignOffRule } from '../../actions/bank/signers.ts';
 import {
   BANK_FIGURE_WORDS,
   type BankFigure,
@@ -16,20 +17,22 @@ import {
   REOPEN_WORDS,
   RULE_FIELD_WORDS,
 } from '../../domain/bank/bank-words.ts';
+import { SIGNER_PART_WORDS } from '../../domain/bank/signer-part.ts';
 import { MONTH_PATTERN } from '../../domain/month.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import type { Answer } from '../../http/route-parts.ts';
 import { ALL_ACCOUNTS, listAccounts, listRules } from '../../store/bank/accounts.ts';
 import { type JournalFilter, listJournal } from '../../store/bank/journal.ts';
 import type { LineFilter } from '../../store/bank/lines.ts';
+import { needsOtherSigner } from '../../store/bank/signers.ts';
 import { readToday } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { count, id, instant, money, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column } from '../headings.ts';
 import { pageOf } from '../list-parameters.ts';
-import { authorOf, reasonForAudit } from '../reason-body.ts';
-import { command, list } from '../route.ts';
+import { authorOf, reasonBody, reasonForAudit } from '../reason-body.ts';
+import { command, list, show } from '../route.ts';
 import type { PageQuery } from '../serve-list.ts';
 import { readLinePage } from './bank-lines.ts';
 import {
@@ -44,6 +47,9 @@ import {
   sliceOf,
 } from './fields.ts';
 
+const part = namedSchema('SignerPart', z.enum(codesOf(SIGNER_PART_WORDS)));
+const SIGNER_PART = column('signerPart', 'The signer’s part', '确认人经手情况');
+
 const monthFields = {
   accountId: id,
   accountNo: text,
@@ -53,6 +59,7 @@ const monthFields = {
   state: z.enum(codesOf(MONTH_STATE_WORDS)),
   reopenedBecause: z.enum(codesOf(REOPEN_WORDS)).nullable(),
   signedBy: text.nullable(),
+  signerPart: part.nullable().meta({ description: 'Null: not signed off, or by release 0.4.0 or earlier.' }),
   signedTime: instant.nullable(),
   reason: text.nullable(),
 };
@@ -75,8 +82,9 @@ const listMonths = list('GET /bank-months', {
       'state',
       BANK_COLUMNS.signedBy,
       column('signedTime', 'Signed off on', '确认时间'),
+      SIGNER_PART,
     ],
-    words: { state: MONTH_STATE_WORDS },
+    words: { state: MONTH_STATE_WORDS, signerPart: SIGNER_PART_WORDS },
   },
   async read({ store }, given, page) {
     const all = await listBankMonths(store);
@@ -123,6 +131,10 @@ const summary = namedSchema(
     ownResults: count.meta({
       description: 'Recorded by the clerk who has signed off, or else by the reader.',
     }),
+    yourPart: part,
+    otherSigners: z
+      .array(text)
+      .meta({ description: 'If there are any, the reader may not sign off, but they may.' }),
     version: text.meta({ description: 'Send it with the sign-off.' }),
   }),
 );
@@ -143,6 +155,7 @@ const sheetRow = namedSchema(
     month: month.optional(),
     state: monthFields.state.optional(),
     signedBy: text.nullish(),
+    signerPart: part.nullish(),
     signedTime: instant.nullish(),
     remark: text.nullish(),
   }),
@@ -152,7 +165,7 @@ type Rows = { items: Answer<typeof sheetRow>[]; nextCursor: string | null };
 /** The row of the closing balance says whose month this is, and who has signed it off. */
 function figureRows(one: Reconciliation): Rows['items'] {
   const { figures, gaps, holder, month, state, signedBy, signedTime, reason: remark, upToDay } = one;
-  const signed = { holder, state, signedBy, signedTime, remark, day: upToDay! };
+  const signed = { holder, state, signedBy, signerPart: one.signerPart, signedTime, remark, day: upToDay! };
   const accountNo = `${one.bankName} ${one.accountNo}`;
   const known = codesOf(BANK_FIGURE_WORDS).filter(
     (figure) => upToDay !== null || (figure !== 'opening' && figure !== 'closing'),
@@ -251,8 +264,14 @@ const showSheet = list('GET /reconciliation', {
       BANK_COLUMNS.month,
       'state',
       BANK_COLUMNS.signedBy,
+      SIGNER_PART,
     ],
-    words: { figure: BANK_FIGURE_WORDS, issue: LINE_ISSUE_WORDS, state: MONTH_STATE_WORDS },
+    words: {
+      figure: BANK_FIGURE_WORDS,
+      issue: LINE_ISSUE_WORDS,
+      state: MONTH_STATE_WORDS,
+      signerPart: SIGNER_PART_WORDS,
+    },
   },
   async read({ store }, given, page, { operator }) {
     const account = (await listAccounts(store)).find(
@@ -299,4 +318,26 @@ const signOff = command('POST /reconciliation/sign-offs', {
     ).then(DONE),
 });
 
-export const RECONCILIATION_ROUTES = [listMonths, showSheet, signOff] as const;
+const signOffRule = namedSchema('SignOffRule', z.strictObject({ needsOtherPerson: z.boolean() }));
+
+const showRule = show('GET /sign-off-rule', {
+  id: 'showSignOffRule',
+  summary: 'Show whether only the clerks with the least part in a month’s payments may sign it off',
+  answer: signOffRule,
+  read: async ({ store }) => ({ needsOtherPerson: await needsOtherSigner(store) }),
+});
+
+const changeRule = command('PUT /sign-off-rule', {
+  id: 'changeSignOffRule',
+  summary: 'Require another person for sign-offs, or end this',
+  role: 'admin',
+  needsReason: true,
+  body: reasonBody.extend({ needsOtherPerson: z.boolean() }),
+  answer: signOffRule,
+  async run({ store }, { needsOtherPerson, reason }, call) {
+    await changeSignOffRule(store, needsOtherPerson, authorOf(call, reason));
+    return { needsOtherPerson };
+  },
+});
+
+export const RECONCILIATION_ROUTES = [listMonths, showSheet, signOff, showRule, changeRule] as const;

@@ -34,6 +34,7 @@ const importKind = namedSchema(
   z.strictObject({
     name: importKindName,
     role: z.enum(USER_ROLES),
+    uploadRole: z.enum(USER_ROLES).meta({ description: 'Is enough to upload a file, but not to start it.' }),
     needs: z.enum(['partner', 'partner-or-column', 'order', 'account']).meta({
       description:
         'What must be named with the file. With partner-or-column, the rows may name their partners. Rows with a payment reference need no order.',
@@ -67,6 +68,7 @@ const listKinds = show('GET /import-kinds', {
       ({
         name,
         role,
+        uploadRole = role,
         needs,
         needsReason = false,
         needsReasonToChange = false,
@@ -76,6 +78,7 @@ const listKinds = show('GET /import-kinds', {
       }) => ({
         name,
         role,
+        uploadRole,
         needs,
         needsReason,
         needsReasonToChange,

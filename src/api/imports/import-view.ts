@@ -164,6 +164,9 @@ export const fileImport = namedSchema(
       description:
         'The CHANGED bills of a partner that have the stored figures, and those of them whose verdict ends.',
     }),
+    isHandedOver: z
+      .boolean()
+      .meta({ description: 'A cashier has uploaded it, and only a clerk can start it.' }),
     declinedBy: text
       .nullable()
       .meta({ description: 'Who does not want this file. A new check takes that back.' }),
@@ -258,6 +261,7 @@ export function importView(
       all: rowsWith(EQUAL_FIGURES) + rowsWith(EQUAL_LOSES_VERDICT),
       losingVerdict: rowsWith(EQUAL_LOSES_VERDICT),
     },
+    isHandedOver: one.choices?.isHandedOver ?? false,
     declinedBy: (one.startedBy === null && one.choices?.declinedBy) || null,
     sameFileAs: one.sameFileId,
     pushId: one.pushId,

@@ -22,7 +22,7 @@ import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
-import { command, list, show, upload } from '../route.ts';
+import { type Call, command, list, show, upload } from '../route.ts';
 import { givenAnswers } from './import-questions.ts';
 import {
   accountName,
@@ -35,10 +35,21 @@ import {
 } from './import-view.ts';
 
 /** The kind of the import decides which of the two is needed. */
-export const BY_KIND = { role: 'clerk', orRole: 'operator' } as const;
+export const BY_KIND = { role: 'clerk', orRoles: ['operator'] } as const;
+export const BEFORE_START = { role: 'clerk', orRoles: ['operator', 'cashier'] } as const;
+
+/** A person who only uploads this kind works on their own files alone. @throws RefusedError */
+function checkPreparer(
+  { request, operator }: Call,
+  { kind, createdBy }: Pick<ShownImport, 'kind' | 'createdBy'>,
+): void {
+  const { role, uploadRole = role } = KINDS[kind];
+  const isUploader = createdBy === operator.name && operator.roles.includes(uploadRole);
+  checkRole(request, isUploader ? uploadRole : role);
+}
 
 const uploadImport = upload('POST /imports', {
-  ...BY_KIND,
+  ...BEFORE_START,
   id: 'uploadImport',
   summary: 'Upload a file; a worker checks it, and nothing is changed before the import is started',
   status: 202,
@@ -57,7 +68,7 @@ const uploadImport = upload('POST /imports', {
     const { request, operator } = call;
     if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const kind = KINDS[name];
-    checkRole(request, kind.role);
+    checkPreparer(call, { kind: name, createdBy: operator.name });
     const importId = await receiveImport(store, {
       ...named,
       kind,
@@ -65,7 +76,7 @@ const uploadImport = upload('POST /imports', {
       content: fileOf(request),
     });
     const statements = { ...(account !== null && { account }), ...(answers && { answers: LIKELY_ANSWERS }) };
-    await requestCheck(store, importId, { statements });
+    await requestCheck(store, importId, { statements, isHandedOver: !operator.roles.includes(kind.role) });
     return importView(store, await getImport(store, importId), call);
   },
 });
@@ -91,7 +102,7 @@ export async function* fileOf(request: Request): AsyncGenerator<Uint8Array> {
 const HEADINGS_MAX = 1000;
 
 const checkImport = command('POST /imports/{id}/checks', {
-  ...BY_KIND,
+  ...BEFORE_START,
   id: 'checkImport',
   summary:
     'Check the file again, with assigned headings, answers or a statement; what is left out stays as it was',
@@ -146,8 +157,8 @@ const checkImport = command('POST /imports/{id}/checks', {
     call,
   ) {
     const stored = await getImport(store, call.path.id);
-    const { id, kind } = stored;
-    checkRole(call.request, KINDS[kind].role);
+    const { id } = stored;
+    checkPreparer(call, stored);
     if (stored.createdBy !== call.operator.name && revealsNumbers(stored, columns))
       checkRole(call.request, 'clerk');
     await requestCheck(store, id, {
@@ -219,13 +230,13 @@ const start = command('POST /imports/{id}/start', {
 });
 
 const decline = command('POST /imports/{id}/decline', {
-  ...BY_KIND,
+  ...BEFORE_START,
   id: 'declineImport',
   summary: 'Say that a file will not be imported, so that it leaves the inbox',
   answer: fileImport,
   async run({ store }, _body, call) {
-    const { id, kind } = await getImport(store, call.path.id);
-    checkRole(call.request, KINDS[kind].role);
+    const { id, ...stored } = await getImport(store, call.path.id);
+    checkPreparer(call, stored);
     await declineImport(store, id, call.operator.name);
     return importView(store, await getImport(store, id), call);
   },

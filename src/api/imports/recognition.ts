@@ -7,10 +7,10 @@ import { count, id, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { upload } from '../route.ts';
 import { importKindName } from './import-view.ts';
-import { BY_KIND, fileOf } from './imports.ts';
+import { BEFORE_START, fileOf } from './imports.ts';
 
 export const recogniseImport = upload('POST /import-recognitions', {
-  ...BY_KIND,
+  ...BEFORE_START,
   id: 'recogniseImport',
   summary: 'Say as what a file would be imported, and for which partner or order; nothing is stored',
   filters: { kind: filter.oneOf(IMPORT_KINDS, 'The kind, if a person has chosen it.') },

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { listWaitingOrders, WAITING_ORDERS_MAX } from '../../actions/payments/orders/next-errand.ts';
 import { hasEntered } from '../../domain/payees/bank-account.ts';
-import { isErrandOf } from '../../domain/payments/orders/order-step.ts';
+import { CASHIER_ERRANDS, isErrandOf } from '../../domain/payments/orders/order-step.ts';
 import { isSamePerson } from '../../domain/users/user-name.ts';
 import { listEnterersOfWaitingAccounts, listRequestersOfSettlements } from '../../store/overview/waiting.ts';
 import { id, money, namedSchema, partnerName, text } from '../fields.ts';
@@ -38,7 +38,8 @@ export const showErrands = show('GET /errands', {
     const isClerk = roles.includes('clerk');
     return {
       orders: (await listWaitingOrders(store)).map(({ id, orderNo, partnerName, amount, next }) => {
-        return { id, orderNo, partnerName, amount, next, isYours: isClerk && isErrandOf(next, name) };
+        const hasRole = isClerk || (roles.includes('cashier') && CASHIER_ERRANDS.includes(next.errand));
+        return { id, orderNo, partnerName, amount, next, isYours: hasRole && isErrandOf(next, name) };
       }),
       hasAccounts:
         isClerk && (await listEnterersOfWaitingAccounts(store)).some((one) => !hasEntered(one, name)),

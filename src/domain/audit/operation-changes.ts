@@ -6,6 +6,7 @@
  * up instead.
  */
 
+import { SIGNER_PART_WORDS } from '../bank/signer-part.ts';
 import { centsText } from '../decimal-text.ts';
 import { HOUSEHOLD_EVENT_WORDS } from '../household-events/household-event.ts';
 import { IMPORT_KIND_WORDS } from '../imports/import-words.ts';
@@ -147,6 +148,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   diffRent: money('difference of rent', '租金差异'),
   diffSettlement: money('difference of settlement', '结算金额差异'),
   disabled: field('disabled', '停用'),
+  comparesDeductions: field('compares deductions of proposals', '拟付账单比对抵扣'),
   downloads: field('downloads', '下载次数'),
   excess: money('deductions beyond the pre-rent', '抵扣超出预付租金'),
   fileName: field('file', '文件'),
@@ -174,6 +176,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   months: field('months', '账期'),
   movedMonths: field('months that move', '随之变更的账期'),
   name: field('name', '名称'),
+  needsOtherPerson: field('needs another person', '须由他人确认'),
   numberFromMonth: field('new number from', '新站号起始月份'),
   offsetMonth: field('offset against', '抵减账期'),
   offsetWarnings: field('warnings', '提醒', OFFSET_WARNING_WORDS),
@@ -213,6 +216,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   untilMonth: field('waits until', '延后至'),
   settledAs: field('settled as', '处理方式', SETTLEMENT_KIND_WORDS),
   settlementAmount: money('settlement', '结算金额'),
+  signerPart: field('the signer’s part', '确认人经手情况', SIGNER_PART_WORDS),
   signing: field('requests', '请求', SIGNING),
   stage: field('stage', '处理阶段', STAGE_WORDS),
   stationNo: field('our station number', '我方站号'),

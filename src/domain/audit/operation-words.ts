@@ -10,6 +10,7 @@ const WORDS = {
   BANK_MONTH_SIGN_OFF: { en: 'Sign off a reconciliation', zh: '确认银行对账' },
   BANK_RULE_ADD: { en: 'Add a rule for other business', zh: '新增其他业务规则' },
   BANK_RULE_REMOVE: { en: 'Remove a rule for other business', zh: '删除其他业务规则' },
+  BANK_SIGN_OFF_RULE: { en: 'Change who may sign off', zh: '更改对账确认规则' },
   BANK_STATEMENT_REMOVE: { en: 'Remove an account statement', zh: '删除银行流水' },
   BILL_VERIFICATION: { en: 'Verify a bill', zh: '核对账单' },
   BULK_RETRY: { en: 'Retry failed work in bulk', zh: '批量重试' },

@@ -71,6 +71,8 @@ export interface ImportChoices {
   readonly remembered: Readonly<Record<string, string | null>>;
   readonly statements: ImportStatements;
   readonly declinedBy?: string;
+  /** Its uploader may not start it, so it waits for a clerk (USR-21). */
+  readonly isHandedOver?: boolean;
 }
 
 /** The rows of an import that have the same outcome, code and progress. */

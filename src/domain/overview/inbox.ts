@@ -12,6 +12,7 @@ export interface Source {
   readonly code: string;
   readonly words: (count: number) => Text;
   readonly actor: (typeof INBOX_ACTORS)[number];
+  readonly isForCashier?: boolean;
   /** Codes of sources that count the same things. A case is a detail of the first that has one line for its month. */
   readonly within?: readonly string[];
   /** Only if the cure is not on the page that shows the case. */
@@ -79,6 +80,8 @@ function startOf({ since, month }: Case): string {
 
 function entryOf(one: FoundCase, { name, roles }: Reader) {
   const { code, count, actor, to, people = [], except = [] } = one;
+  const hasRole =
+    roles.includes(actor.toLowerCase()) || (one.isForCashier === true && roles.includes('cashier'));
   return {
     code,
     words: one.words(count),
@@ -90,7 +93,7 @@ function entryOf(one: FoundCase, { name, roles }: Reader) {
     actor,
     people,
     except,
-    isYours: roles.includes(actor.toLowerCase()) && isErrandOf({ people, except }, name),
+    isYours: hasRole && isErrandOf({ people, except }, name),
     page: typeof to === 'string' ? to : listPath(to),
     cure: one.cure ?? null,
   };

@@ -81,6 +81,7 @@ const SIGN_OFF = pick(
   'month',
   'upToDay',
   'signedBy',
+  'signerPart',
   'signedTime',
   'reason',
   'reopenedBecause',

@@ -109,12 +109,12 @@ export function listJournal(db: Db, given: JournalFilter, page: DayPage): Promis
 }
 
 const SUMS = sql`COUNT(*) ${AS.text('lineCount')}, COALESCE(SUM(${entry.amount}), 0.00) ${AS.text('amount')}`;
-const PARTS = sql`${SUMS}, ${pick(entry, 'kind', 'day', 'bookedMonth', 'recordedBy')}, (${entry.matchId} IS NULL) ${AS.numeric('isOpen')}`;
+const PARTS = sql`${SUMS}, ${pick(entry, 'kind', 'day', 'bookedMonth', 'recordedBy', 'paymentOrderId', 'batchNo')}, (${entry.matchId} IS NULL) ${AS.numeric('isOpen')}`;
 
 export function sumJournal(db: Db, given: JournalFilter): Promise<RowOf<typeof PARTS>[]> {
   return db.many(
     sql`SELECT ${PARTS} FROM ${tableFor(given)} ${where(conditionsOf(given))}
-         GROUP BY ${entry.kind}, ${entry.day}, ${entry.bookedMonth}, ${entry.recordedBy}, (${entry.matchId} IS NULL)`,
+         GROUP BY ${entry.kind}, ${entry.day}, ${entry.bookedMonth}, ${entry.recordedBy}, ${entry.paymentOrderId}, ${entry.batchNo}, (${entry.matchId} IS NULL)`,
   );
 }
 

@@ -19,6 +19,7 @@ import { joinPartner, partnerName } from '../lists/names.ts';
 import { numbersOfSelection } from '../lists/of-stations.ts';
 import { AS, alias, joined, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 import { mayBeAttempted } from '../tasks/task-conditions.ts';
+import { memberText } from '../text-in-sql.ts';
 import { hasKeptChanges } from './import-changes.ts';
 import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
 import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
@@ -28,6 +29,8 @@ const i = alias(FileImport, 'i');
 const same = alias(FileImport, 'same');
 const r = alias(FileImportRow, 'r');
 const order = outerAlias(PaymentOrderTable, 'o');
+
+const HANDED_OVER_AMONG = 200;
 
 export interface ShownImport extends StoredImport {
   readonly partnerName: string | null;
@@ -63,6 +66,18 @@ export async function listImports(db: Db, filter: ImportFilter, page: IdPageRequ
   ];
   const { ids, nextCursor } = await findIdPage(db, { from: i, id: i.id }, conditions, page);
   return { items: await readImports(db, ids), nextCursor };
+}
+
+/** The files of cashiers that nobody has started, among the latest uploads. Newest first. */
+export async function listHandedOver(db: Db): Promise<ShownImport[]> {
+  const rows = await db.many(
+    sql`SELECT id ${AS.text('id')} FROM (SELECT ${i.id} id, ${i.startTime} IS NULL AND ${memberText(i.choices, 'isHandedOver')} = 'true' waits
+                FROM ${i} ORDER BY ${i.id} DESC LIMIT ${HANDED_OVER_AMONG}) latest WHERE waits ORDER BY latest.id DESC`,
+  );
+  return readImports(
+    db,
+    rows.map(({ id }) => id),
+  );
 }
 
 export async function showImport(db: Db, id: string): Promise<ShownImport | null> {

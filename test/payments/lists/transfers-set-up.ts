@@ -1,4 +1,4 @@
-/** A partner that pays to payees, with bills of 110.00 in a project company of their own. Lin and Wang are clerks, and Chen is a viewer. */
+/** A partner that pays to payees, with bills of 110.00 in a project company of their own. Lin and Wang are clerks, Xu is a cashier, and Chen a viewer. */
 import { read, utils } from '@e965/xlsx';
 import { expect } from 'chai';
 import { rules } from '../../../src/actions/inspection/all.ts';
@@ -63,11 +63,12 @@ export type Order = Awaited<ReturnType<Company['approveOrder']>>;
 export async function openTreasury(options?: Parameters<typeof openPayments>[0]) {
   const world = await openPayments(options);
   const { store, plane } = world;
-  const signIn = async (name: string, role: 'clerk' | 'viewer') =>
+  const signIn = async (name: string, role: 'clerk' | 'cashier' | 'viewer') =>
     signedInAs(ADMIN_TOKEN, await addUser(store, name, [role]));
   const browsers = {
     Lin: await signIn('Lin', 'clerk'),
     Wang: await signIn('Wang', 'clerk'),
+    Xu: await signIn('Xu', 'cashier'),
     Chen: await signIn('Chen', 'viewer'),
   };
   type Person = keyof typeof browsers;
@@ -176,6 +177,7 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
 
   return {
     world,
+    browsers,
     get,
     post,
     download,

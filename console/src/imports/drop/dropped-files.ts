@@ -7,6 +7,7 @@ import { maskCardNumbers } from '../../../../src/domain/masked.ts';
 import {
   checkImport,
   declineImport,
+  type Import,
   type ImportKindName,
   listImportKindsOptions,
   type Recognition,
@@ -109,11 +110,22 @@ export function addFiles(files: readonly File[], pagePartner?: string, choice: C
   );
   const dropNo = lastNo;
   for (const [at, file] of files.entries()) {
-    lastNo = Math.max(lastNo + 1, Date.now());
-    const key = `${PREFIX}${lastNo}`;
+    const key = nextKey();
     changeDrop({ files: [...drop.files, { key, name: names[at]!, file, dropNo, pagePartner }] });
     choose(key, choice);
   }
+}
+
+/** For files that another person has uploaded. */
+export function addImports(imports: readonly Pick<Import, 'id' | 'fileName'>[]): void {
+  removeFiles((one) => one.isSettled || imports.some(({ id }) => id === one.importId));
+  const added = imports.map(({ id, fileName }) => ({ key: nextKey(), name: fileName ?? id, importId: id }));
+  changeDrop({ files: [...drop.files, ...added] });
+}
+
+function nextKey(): string {
+  lastNo = Math.max(lastNo + 1, Date.now());
+  return `${PREFIX}${lastNo}`;
 }
 
 /** Recognises the file, and uploads it unless a person must say more. One file is sent at a time. */

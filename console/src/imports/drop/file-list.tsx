@@ -39,9 +39,11 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
     })
     .sort((a, b) => turnOf(a.one.kind) - turnOf(b.one.kind));
   useEffect(() => {
-    for (const { file, one } of previews)
-      if (one.state !== 'CHECKING' && isOver(one) !== file.isSettled)
-        changeFile(file.key, { isSettled: isOver(one) });
+    for (const { file, one, kind } of previews) {
+      // A cashier's part ends when the file can be confirmed.
+      const isSettled = isOver(one) || (isReady(one) && one.isHandedOver && !roles.includes(kind.role));
+      if (one.state !== 'CHECKING' && isSettled !== file.isSettled) changeFile(file.key, { isSettled });
+    }
   });
   const isChanging = useIsMutating() > 0;
   const working =
@@ -141,7 +143,9 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
                   }
                 />
               )}
-              {waiting === 0 && done.length === 0 ? <span role="status">{imports.nothingToDo}</span> : null}
+              {waiting === 0 && done.length === 0 && !previews.some(({ one }) => hasWork(one)) ? (
+                <span role="status">{imports.nothingToDo}</span>
+              ) : null}
               {working + ready.length > 0 ? null : (
                 <div>
                   <Button type={waiting === 0 ? 'primary' : 'default'} onClick={leave}>

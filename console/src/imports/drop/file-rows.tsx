@@ -5,10 +5,10 @@ import { Link } from 'react-router';
 import type { Import, ImportKind, ImportKinds } from '../../api/client.ts';
 import { AccountName, StatementPeriod } from '../../bank/statement-fields.tsx';
 import { importPath } from '../../links.ts';
-import { useMayDo } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
+import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
 import { hasWork, STATE_TONES } from '../preview.ts';
 import { Questions } from '../questions.tsx';
@@ -115,7 +115,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
   const { drop: words, imports, batches } = useTexts();
   const check = useCheckAgain(one.id);
   const isOpen = one.startedBy === null;
-  const hasRole = useMayDo(kind.role, imports.kinds[kind.name].action);
+  const hasRole = useMayPrepare(one, kind);
   const mayCheck = hasRole && isOpen && !isFixed && one.state !== 'CHECKING' && !check.isPending;
   const { account } = one.bankStatement;
   const hasNothing = one.state === 'CHECKED' && !hasWork(one);
@@ -170,6 +170,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       ) : one.state === 'REFUSED' || one.rows.REFUSED > 0 ? (
         <Link to={importPath(one.id)}>{words.details}</Link>
       ) : null}
+      <HandedOverNotice one={one} kind={kind} />
       <Refusal error={check.error ?? file.error} />
     </li>
   );

@@ -26,7 +26,7 @@ export function DownloadBankFiles({ orderId, batchNo, ...button }: Props) {
   const label = batchNo === undefined ? words.downloadAll : words.download;
   const get = (again: Again) =>
     downloadBankFiles({ path: { id: orderId }, query: { batchNo: batchNo?.toString(), again }, ...AS_FILE });
-  return useMayDo('clerk', label) ? <DownloadButton {...button} label={label} get={get} /> : null;
+  return useMayDo('clerk', label, 'cashier') ? <DownloadButton {...button} label={label} get={get} /> : null;
 }
 
 interface ListProps extends Omit<Props, 'batchNo'> {

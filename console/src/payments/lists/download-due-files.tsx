@@ -39,7 +39,7 @@ export function DownloadDueFiles(props: { label: string; type: 'primary' | 'defa
   return (
     <>
       {isHidden ? null : (
-        <WithRole role="clerk" label={label}>
+        <WithRole role="clerk" orRole="cashier" label={label}>
           <Button type={type} onClick={() => setOpen(true)}>
             {label}
           </Button>

@@ -18,7 +18,7 @@ import { Amount } from '../../parts/amount.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
-import { useHasRole } from '../../use-has-role.ts';
+import { useMe } from '../../use-has-role.ts';
 import { Batches } from './batches.tsx';
 import { DownloadBankFiles, DownloadList } from './download-bank-files.tsx';
 import { WithdrawButton } from './withdraw-button.tsx';
@@ -153,6 +153,7 @@ function Make({ order, versionId }: Props) {
   return (
     <ActionButton
       role="clerk"
+      orRole="cashier"
       label={order.paymentList === null ? words.make : words.finish}
       title={words.makeTitle}
       about={words.makeAbout(
@@ -175,7 +176,7 @@ interface SummaryProps {
 
 function Summary({ order, list, hasOpenBills, hasBatches }: SummaryProps) {
   const { paymentList: words, paying, batches } = useTexts();
-  const isClerk = useHasRole('clerk');
+  const seesNumbers = useMe()?.roles.some((role) => role === 'clerk' || role === 'cashier');
   const formats = useFormats();
   const isSent = list.status === 'SENT';
   // The order's page has a notice of its own for the bills that their accounts have kept off the list.
@@ -196,7 +197,7 @@ function Summary({ order, list, hasOpenBills, hasBatches }: SummaryProps) {
       </div>
       {order.sentToBank && hasOpenBills ? <div className="soft">{words.atBank}</div> : null}
       {isSent && list.hasAccounts && !hasBatches ? (
-        <div className="soft">{isClerk ? paying.wholeNumbers : paying.maskedNumbers}</div>
+        <div className="soft">{seesNumbers ? paying.wholeNumbers : paying.maskedNumbers}</div>
       ) : null}
       {isSent && leftOut > 0 ? (
         <Alert type="warning" showIcon title={words.leftOut(formats.count(leftOut))} />

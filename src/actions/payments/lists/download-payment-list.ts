@@ -88,7 +88,7 @@ async function recordDownload(
   }
   const { billCount: items, amount } = sumCompanies(companies);
   const projectCompanyName = projectCompanyId === null ? null : companies[0]!.projectCompanyName;
-  const hasWholeNumbers = roles.includes('clerk');
+  const hasWholeNumbers = roles.includes('clerk') || roles.includes('cashier');
   const ofAccounts = list.hasAccounts === 1 ? { hasWholeNumbers } : {};
   await recordOperation(tx, {
     actor,

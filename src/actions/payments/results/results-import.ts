@@ -17,6 +17,7 @@ const NOT_COMPARED = {
 export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
   name: 'results',
   role: 'clerk',
+  uploadRole: 'cashier',
   needs: 'order',
   rowsPerStep: 1000,
   columns: RESULT_COLUMNS,

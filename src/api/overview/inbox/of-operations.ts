@@ -6,9 +6,9 @@ import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
 import { link } from '../../../domain/overview/today.ts';
 import { sameText } from '../../../domain/text.ts';
 import { listCallbacks } from '../../../store/events/callbacks.ts';
-import type { ShownImport } from '../../../store/imports/import-lists.ts';
+import { listHandedOver, type ShownImport } from '../../../store/imports/import-lists.ts';
 import { listLatestResults } from '../../../store/inspection/inspections.ts';
-import { isoInstant } from '../../../store/instant.ts';
+import { instantOrNull, isoInstant } from '../../../store/instant.ts';
 import { countFailedTasks, countIncompleteMappings } from '../../../store/overview/waiting.ts';
 import { counted, type InboxSource, NEWEST, subjectOf } from './source.ts';
 
@@ -31,17 +31,27 @@ function importsThat(isWaiting: (one: ShownImport) => boolean): InboxSource['rea
   };
 }
 
+const isUnconfirmed = ({ state, groups, choices }: ShownImport): boolean =>
+  state === 'CHECKED' &&
+  choices?.declinedBy === undefined &&
+  groups.some(({ outcome, isKept }) => isKept || WRITING_OUTCOMES.includes(outcome));
+
 export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNCONFIRMED',
     actor: 'CLERK',
     words: () => ({ en: 'Import to confirm', zh: '导入待确认' }),
-    read: importsThat(
-      ({ state, groups, choices }) =>
-        state === 'CHECKED' &&
-        choices?.declinedBy === undefined &&
-        groups.some(({ outcome, isKept }) => isKept || WRITING_OUTCOMES.includes(outcome)),
-    ),
+    read: importsThat((one) => isUnconfirmed(one) && !one.choices?.isHandedOver),
+  },
+  {
+    code: 'RESULTS_HANDED_OVER',
+    actor: 'CLERK',
+    words: counted('result file', 'from a cashier to confirm', '个出纳上传的回盘待财务确认'),
+    async read({ store }) {
+      const waiting = (await listHandedOver(store)).filter(isUnconfirmed);
+      const since = instantOrNull(waiting.at(-1)?.createTime ?? null);
+      return { count: waiting.length, since, to: '/imports/new?handedOver=true' };
+    },
   },
   {
     code: 'IMPORT_UNFINISHED',

@@ -3,7 +3,11 @@ import type { WaitingOrder } from '../../../actions/payments/orders/next-errand.
 import { MONTH_STATE_WORDS } from '../../../domain/bank/bank-words.ts';
 import type { Case } from '../../../domain/overview/inbox.ts';
 import { link } from '../../../domain/overview/today.ts';
-import { ORDER_ERRAND_WORDS, ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
+import {
+  CASHIER_ERRANDS,
+  ORDER_ERRAND_WORDS,
+  ORDER_ERRANDS,
+} from '../../../domain/payments/orders/order-step.ts';
 import { listWaitingEvents } from '../../../store/household-events/household-events.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
@@ -38,6 +42,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
     return {
       code: `ORDER_${errand}`,
       actor: 'CLERK',
+      isForCashier: CASHIER_ERRANDS.includes(errand),
       words: () => ({ en: `Payment order: ${en}`, zh: `付款单待${zh}` }),
       read: ({ orders }) => orders.filter(({ next }) => next.errand === errand).map(caseOfOrder),
     };

@@ -98,6 +98,7 @@ const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   id: 'downloadBankFiles',
   summary: 'Download the bank file of a batch, or all as a ZIP; each download is audited',
   role: 'clerk',
+  orRoles: ['cashier'],
   ids: { id: noSuchOrder },
   filters: {
     batchNo: filter.id('Default: a ZIP of all batches that are not withdrawn.'),
@@ -158,6 +159,7 @@ const zipRoute = download('GET /bank-files', {
   summary:
     'Download batches of any orders as one ZIP, in folders by paying account; each download is audited',
   role: 'clerk',
+  orRoles: ['cashier'],
   filters: {
     batches: filter.text('Required. Each is an order’s id and a batch’s number, as in 12-1,12-2.'),
     again,

@@ -49,6 +49,7 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
   id: 'makePaymentList',
   summary: 'Make the payment list of an approved order, and mark the order as sent to the bank',
   role: 'clerk',
+  orRoles: ['cashier'],
   status: 201,
   ids: { id: noSuchOrder },
   body: z.strictObject({

@@ -27,6 +27,9 @@ export const ORDER_ERRANDS = [
 ] as const;
 export type OrderErrand = (typeof ORDER_ERRANDS)[number];
 
+/** A cashier can do these too. Of the results, only the upload (USR-21). */
+export const CASHIER_ERRANDS: readonly OrderErrand[] = ['MAKE_LIST', 'DOWNLOAD_FILES', 'RECORD_RESULTS'];
+
 export const ORDER_ERRAND_WORDS: Words<OrderErrand> = {
   AUDIT: { en: 'audit', zh: '审核' },
   REVISE: { en: 'revise or void', zh: '修改或作废' },

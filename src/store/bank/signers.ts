@@ -1,0 +1,28 @@
+/** Who has downloaded files for the bank, and whether such a person may sign off (REC-12). */
+import type { Db } from '../db.ts';
+import { RequiredRule } from '../entities/bank.ts';
+import { OperationAudit } from '../entities/engine.ts';
+import { AS, alias, insertInto, pick, sql } from '../statement.ts';
+import { memberText } from '../text-in-sql.ts';
+
+const audit = alias(OperationAudit, 'a');
+const rule = alias(RequiredRule);
+
+/** `batchNo` is null for the payment list. */
+export async function listDownloads(db: Db, orderIds: readonly string[]) {
+  if (orderIds.length === 0) return [];
+  return db.many(
+    sql`SELECT DISTINCT ${pick(audit, 'actor', 'target')}, ${memberText(audit.afterState, 'batchNo')} ${AS.textOrNull('batchNo')}
+          FROM ${audit} FORCE INDEX (idx_audit_target)
+         WHERE ${audit.target} IN (${orderIds}) AND ${audit.action} IN ('PAYMENT_BATCH_DOWNLOAD', 'PAYMENT_LIST_DOWNLOAD')`,
+  );
+}
+
+export async function needsOtherSigner(db: Db): Promise<boolean> {
+  return (await db.maybeOne(sql`SELECT 1 FROM ${rule} WHERE ${rule.name} = 'SIGN_OFF'`)) !== null;
+}
+
+export async function saveNeedsOtherSigner(db: Db, isNeeded: boolean): Promise<void> {
+  await db.change(sql`DELETE FROM ${rule} WHERE ${rule.name} = 'SIGN_OFF'`);
+  if (isNeeded) await db.change(insertInto(RequiredRule, { name: 'SIGN_OFF' }));
+}
