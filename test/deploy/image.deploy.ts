@@ -98,7 +98,7 @@ describe('the image, with the services of compose.yaml', () => {
       async () => /\/backups\/\S+-daily-\S+/.exec(service.output())?.[0] ?? null,
       async () => service.output(),
     );
-    const other = await startServers(await mysql('8.4'));
+    const other = await startServers(await mysql('8.4'), {}, 'restored-servers');
     try {
       const restore = await startContainer(image, {
         args: ['restore', file],

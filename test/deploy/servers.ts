@@ -50,8 +50,12 @@ export interface Servers {
 }
 
 /** Starts this database without data, and Valkey 9.1. */
-export async function startServers(program: DatabaseProgram, options: MysqlOptions = {}): Promise<Servers> {
-  const folder = join(DEPLOY_FOLDER, 'servers');
+export async function startServers(
+  program: DatabaseProgram,
+  options: MysqlOptions = {},
+  folderName = 'servers',
+): Promise<Servers> {
+  const folder = join(DEPLOY_FOLDER, folderName);
   const executable = join(await fromCondaForge('valkey-server=9.1'), 'bin/valkey-server');
   const valkey = await startRedis({
     program: { ...(await withVersion({ executable, leadingArgs: [] })), flavour: 'valkey' },
