@@ -49,7 +49,7 @@ describe('after a restore in place that has lost a decision', function () {
     const [, command, flag, time] = /rooftally (\S+) (\S+) "(.*)"/.exec(
       getBlock('docs/operations/after-restore.md', 'hold-payments'),
     )!;
-    for (const wrong of ['yesterday', '2026-02-30 08:00', '2099-01-01'])
+    for (const wrong of ['yesterday', '2026-02-30 08:00', '2099-01-01', '0026-12-05'])
       expect(await runExpecting(1, [command!, flag!, wrong], settings)).to.contain('a past time');
     await runExpecting(0, [command!, flag!, time!], settings);
     served = serve(settings);

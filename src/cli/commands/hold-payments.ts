@@ -32,7 +32,9 @@ export function holdPaymentsCommand(): Command {
 function readTime(text: string): Date {
   const written = text.trim().replace('T', ' ');
   const time = new Date(`${(written.length === 10 ? `${written} 00:00` : written).replace(' ', 'T')}+08:00`);
-  if (time <= new Date() && shanghaiTime(time.toISOString()).startsWith(written)) return time;
+  // A year such as 0026 is a slip, and a hold keeps the earliest time that it was given.
+  if (time.getTime() > 0 && time <= new Date() && shanghaiTime(time.toISOString()).startsWith(written))
+    return time;
   throw new InvalidArgumentError(
     say({
       en: 'Write a past time in Shanghai as "2027-01-05 08:30".',
