@@ -72,7 +72,7 @@ export function SignOffAll({ type }: { type: 'primary' | 'default' }) {
               {ready.length + left.length === 0 ? words.nothingToSign : null}
               <Months title={`${words.withoutOpenItems} ${words.signOffAbout}`} months={ready} />
               <Months title={words.leftOut} months={left} />
-              {left.length > 0 ? <ImportButton /> : null}
+              {left.some(({ summary }) => summary?.openItems !== 0) ? <ImportButton /> : null}
             </Flex>
           )}
         </Loaded>
@@ -90,6 +90,7 @@ function Months({ title, months }: { title: string; months: readonly Due[] }) {
     const [gap] = one.gaps;
     if (gap) return `${words.gap(gap.firstDay, gap.lastDay, formats.money(gap.amount))} ${words.gapAdvice}`;
     if (one.openItems > 0) return words.differs(formats.count(one.openItems));
+    if (one.otherSigners.length > 0) return <strong>{words.yourPart(one)}</strong>;
     const recorded = words.recorded(words.you, formats.count(one.ownResults), formats.count(one.results));
     const early = one.upToDay! < daysOf(month).lastDay ? words.notEnded : '';
     return `${words.agrees(one.upToDay!)} ${words.balance(formats.money(one.figures.closing))} ${recorded} ${words.yourPart(one)} ${early}`;
