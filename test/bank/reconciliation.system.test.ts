@@ -60,14 +60,25 @@ describe('bank: the reconciliation', () => {
     const upload = (query: string, file: string, who: 'Xu' | 'Lin' = 'Xu') =>
       office.imports.upload(query, file, { headers: office.browsers[who] });
     const files = [];
+    const ofOrder = `kind=results&order=${order.id}`;
+    const unusual = resultFile([{ ...transfers[0]!, result: '状态Z9' }]);
+    const uploadUnusual = async (who: 'Xu' | 'Lin') =>
+      office.imports.settle(await upload(ofOrder, unusual, who));
+    const { id: answeredId, questions } = await uploadUnusual('Xu');
+    const answers = { [questions[0]!.code]: 'paid' };
+    const answered = await office.imports.settle(
+      await office.post('Xu', `/imports/${answeredId}/checks`, { answers, reason: undefined }),
+    );
+    files.push(answered);
+    // Until a clerk has confirmed the file, its answer does not count for other files.
+    expect((await uploadUnusual('Lin')).questions[0]!.answer).to.equal(null);
+    // The cashier's second upload of the same file takes its place.
+    await office.imports.settle(await upload(ofOrder, resultFile([transfers[1]!])));
     for (const [one, who] of [
-      [transfers[0]!, 'Xu'],
       [transfers[1]!, 'Xu'],
       [transfers[1]!, 'Lin'],
     ] as const)
-      files.push(
-        await office.imports.settle(await upload(`kind=results&order=${order.id}`, resultFile([one]), who)),
-      );
+      files.push(await office.imports.settle(await upload(ofOrder, resultFile([one]), who)));
     const [own, , ofClerk] = files.map(({ id }) => `/imports/${id}`);
     const refused = [`${own}/start`, `${ofClerk}/checks`, `${ofClerk}/decline`, '/reconciliation/sign-offs'];
     for (const path of refused)
@@ -84,6 +95,7 @@ describe('bank: the reconciliation', () => {
       undefined,
       Array(2).fill([110, 0, 0]),
     ]);
+    expect((await uploadUnusual('Lin')).questions[0]!.answer).to.equal('paid');
   });
 
   it('REC-12 a sign-off is marked with its signer’s part, and an admin can require the clerk with the least', async () => {

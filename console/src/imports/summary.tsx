@@ -106,7 +106,9 @@ export function ShortSummary({ one }: { one: Import }) {
   const hasTotals = (one.state === 'CHECKED' && !onlyAsks(one)) || one.state === 'DONE';
   return (
     <>
-      {hasTotals && one.rows.REFUSED === 0 && rowsToWrite(one) > 0 ? null : <Verdict one={one} />}
+      {hasTotals && one.rows.REFUSED === 0 && rowsToWrite(one) > 0 && one.declinedBy === null ? null : (
+        <Verdict one={one} />
+      )}
       <KeptRows one={one} />
       <Repeats one={one} />
       {hasTotals ? <Totals one={one} /> : null}

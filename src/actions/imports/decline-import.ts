@@ -1,5 +1,6 @@
 /** A person does not want a file that was checked. It leaves the inbox, until it is checked again (IMP-27). */
-import { lockImport, recordChoices } from '../../store/imports/imports.ts';
+import { listHandedOver } from '../../store/imports/import-lists.ts';
+import { lockImport, recordChoices, type StoredImport } from '../../store/imports/imports.ts';
 import type { Store } from '../../store/transaction.ts';
 import { noSuchImport, startedAlready } from './refusals.ts';
 
@@ -12,4 +13,13 @@ export async function declineImport(store: Store, importId: string, actor: strin
     const choices = stored.choices ?? { assignments: {}, remembered: {}, statements: {} };
     await recordChoices(tx, importId, { ...choices, declinedBy: actor });
   });
+}
+
+/** A file that a cashier hands over again replaces its waiting copy, so that the clerk sees its sum once (USR-21). */
+export async function declineCopies(store: Store, upload: StoredImport): Promise<void> {
+  for (const { id, fileDigest, paymentOrderId, choices } of await listHandedOver(store)) {
+    const isCopy =
+      id !== upload.id && fileDigest === upload.fileDigest && paymentOrderId === upload.paymentOrderId;
+    if (isCopy && choices?.declinedBy === undefined) await declineImport(store, id, upload.createdBy);
+  }
 }

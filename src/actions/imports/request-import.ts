@@ -103,7 +103,8 @@ export async function mergeChoices(
     name === 'preRent' ? REMEMBERED_PRE_RENT[basis] : name,
   ]);
   const words = answersAboutWords(statements?.answers);
-  await rememberAssignments(db, stored, { ...Object.fromEntries(toRemember), ...words });
+  // What a cashier says is remembered when a clerk starts the import (USR-21).
+  if (!isHandedOver) await rememberAssignments(db, stored, { ...Object.fromEntries(toRemember), ...words });
   const earlier = stored.choices?.statements ?? {};
   const answers = { ...answersAboutWords(remembered), ...earlier.answers, ...statements?.answers };
   return {
@@ -166,6 +167,8 @@ export async function startWith(
       reason,
     });
     await arrange(tx, stored);
+    if (stored.choices?.isHandedOver)
+      await mergeChoices(tx, stored, { ...stored.choices, isHandedOver: false });
     if (BILL_KINDS.includes(stored.kind) && stored.layout !== null) {
       const headings = stored.layout.columns.map(({ heading }) => heading);
       await rememberAssignments(tx, stored, { [layoutKeyOf(headings)]: stored.kind });

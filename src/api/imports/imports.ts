@@ -2,7 +2,7 @@
 
 import type { Request } from 'express';
 import { z } from 'zod';
-import { declineImport } from '../../actions/imports/decline-import.ts';
+import { declineCopies, declineImport } from '../../actions/imports/decline-import.ts';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import { receiveImport } from '../../actions/imports/receive-import.ts';
 import { requestCheck, startImport } from '../../actions/imports/request-import.ts';
@@ -76,8 +76,11 @@ const uploadImport = upload('POST /imports', {
       content: fileOf(request),
     });
     const statements = { ...(account !== null && { account }), ...(answers && { answers: LIKELY_ANSWERS }) };
-    await requestCheck(store, importId, { statements, isHandedOver: !operator.roles.includes(kind.role) });
-    return importView(store, await getImport(store, importId), call);
+    const isHandedOver = !operator.roles.includes(kind.role);
+    await requestCheck(store, importId, { statements, isHandedOver });
+    const stored = await getImport(store, importId);
+    if (isHandedOver) await declineCopies(store, stored);
+    return importView(store, stored, call);
   },
 });
 

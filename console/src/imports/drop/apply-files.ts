@@ -40,6 +40,8 @@ export async function applyFiles(files: readonly SeenFile[]): Promise<void> {
     const path = { id: seen.id };
     try {
       await waitForPushes(pushes, seen);
+      // Another person may have withdrawn the file since, and a new check would take that back.
+      if ((await waitForImport(seen.id)).declinedBy !== null) continue;
       await checkImport({ path, body: {}, throwOnError: true });
       const now = await waitForImport(seen.id);
       if (isStopping() || (now.state === 'CHECKED' && !hasWork(now) && now.rows.REFUSED === 0)) continue;
