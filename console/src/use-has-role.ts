@@ -15,3 +15,9 @@ export function useHasRole(role: UserRole): boolean {
 export function useRunsSystem(): boolean {
   return useMe()?.roles.some((role) => role === 'operator' || role === 'admin') ?? false;
 }
+
+/** Such a person only carries files to and from the bank (USR-21). */
+export function useIsOnlyCashier(): boolean {
+  const roles = useMe()?.roles ?? [];
+  return roles.includes('cashier') && !roles.includes('clerk');
+}

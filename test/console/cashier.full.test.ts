@@ -157,8 +157,27 @@ describe('console: a month with a cashier', function () {
 
     await lin!.goto('/console/today');
     await lin!.getByRole('link', { name: '确认回盘' }).click();
+    await button(lin!, '确认导入 2 个文件').waitFor();
+    // The cashier withdraws a file while the clerk looks at it.
+    await Promise.all([cashier!.waitForResponse('**/decline'), button(cashier!, '不导入').last().click()]);
     await button(lin!, '确认导入 2 个文件').click();
-    await lin!.getByText('已导入 2 个文件。').waitFor();
+    await lin!.getByText(/^徐出纳 已决定不导入/).waitFor();
+    await lin!.getByText(/^已导入 1 个文件/).waitFor();
+    expect((await ask('GET', '/payment-orders')).items[0]!.paidAmount).to.equal('100.00');
+
+    await drop(cashier!, [resultFile([transfers[1]!])]);
+    await cashier!.getByText(/^已上传。/).waitFor();
+    await drop(cashier!, [statementFile('CCB', withBalances([debitOf(transfers[0]!, today())]), accountNo)]);
+    await cashier!.getByText(/请交给财务人员/).waitFor();
+    await cashier!.goto('/console/today');
+    await settle(cashier!);
+    const steps = cashier!.getByRole('list', { name: '每月步骤' });
+    expect(await steps.getByText(/^导入/).allTextContents()).to.deep.equal(['导入付款结果']);
+
+    await lin!.goto('/console/today');
+    await lin!.getByRole('link', { name: '确认回盘' }).click();
+    await button(lin!, /^确认导入/).click();
+    await lin!.getByText('已导入 1 个文件。').waitFor();
     expect((await ask('GET', '/payment-orders')).items[0]!.paidAmount).to.equal('200.00');
   });
 

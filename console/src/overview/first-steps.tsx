@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Flex } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
+import { adviceOnRole } from '../../../src/domain/users/user-words.ts';
 import {
   type FirstSteps,
   showBankTemplateOptions,
@@ -115,7 +116,9 @@ function NextStep({ code, known }: { code: GuideStep; known: FirstSteps }) {
       {code === 'MONTH' || me === undefined ? null : me.roles.includes(role) ? (
         <StepButton code={code} known={known} />
       ) : (
-        <strong>{people.needsRole(words.thisStep, people.roleNames[role])}</strong>
+        <strong>
+          {people.needsRole(words.thisStep, people.roleNames[role], adviceOnRole(role, me.roles))}
+        </strong>
       )}
       {code === 'PARTNER' && known.partnerOrgId === null ? (
         <Link to={SET_UP.STATIONS.path}>{words.partnersOfLedger}</Link>

@@ -13,6 +13,7 @@ import { Amount } from '../parts/amount.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { DownloadDueFiles } from '../payments/lists/download-due-files.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
+import { useIsOnlyCashier } from '../use-has-role.ts';
 import { byCause, isOrderOfStep, Lines } from './inbox.tsx';
 
 interface StepProps {
@@ -107,8 +108,10 @@ function useSummary(
 }
 
 function StepButton({ one: { step, state, isNext, readyMonths }, lines, isComparing }: StepProps) {
-  const { monthSteps: words } = useTexts();
-  const label = words.buttons[step];
+  const { monthSteps: words, imports } = useTexts();
+  const isCashier = useIsOnlyCashier();
+  if (isCashier && step !== 'BANK' && step !== 'RESULTS') return null;
+  const label = isCashier && step === 'RESULTS' ? imports.kinds.results.action : words.buttons[step];
   const isOpen = state === 'OPEN';
   const type =
     isNext && (step === 'BILLS' || !isOpen || lines.some(({ isYours }) => isYours)) ? 'primary' : 'default';

@@ -5,6 +5,7 @@
 import { LockOutlined } from '@ant-design/icons';
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import { USER_ROLES } from '../../../src/domain/users/user-role.ts';
+import { adviceOnRole } from '../../../src/domain/users/user-words.ts';
 import type { UserRole } from '../api/client.ts';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
@@ -44,6 +45,7 @@ export function MissingRoles({ children }: { children: (notice: ReactNode) => Re
 
 function Notice({ denied }: { denied: readonly Denied[] }) {
   const { people } = useTexts();
+  const roles = useMe()?.roles ?? [];
   return (
     <div className="soft" role="note">
       {USER_ROLES.map((role) => {
@@ -51,7 +53,11 @@ function Notice({ denied }: { denied: readonly Denied[] }) {
         return labels.size === 0 ? null : (
           <div key={role}>
             <LockOutlined aria-hidden />{' '}
-            {people.needsRole(people.actionList([...labels]), people.roleNames[role])}
+            {people.needsRole(
+              people.actionList([...labels]),
+              people.roleNames[role],
+              adviceOnRole(role, roles),
+            )}
           </div>
         );
       })}

@@ -136,7 +136,7 @@ export const payments = {
     withoutResult: '尚无结果的账单',
     toAudit: '付款单等待审核。',
     toAuditByOther: '付款单由您提交，请由其他财务人员审核。',
-    toList: '审核通过。下一步：生成付款文件，交给出纳。',
+    toList: '审核通过。下一步：生成付款文件，由出纳付款。',
     toPay: '审核通过。银行付款后，请录入付款结果。',
     rejected: '审核未通过。请修改付款单，或将其作废。',
     rejectedBy: (person: string, reason: string | null) =>

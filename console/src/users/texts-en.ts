@@ -22,7 +22,7 @@ export const people: typeof zh.people = {
     operator: 'keeps the stations, retries tasks, pauses and resumes work',
     admin: 'manages partners, keys and users',
   },
-  needsRole: (actions, role) => `${actions}: you need the role “${role}”. An admin can give it to you.`,
+  needsRole: (actions, role, { en }) => `${actions}: you need the role “${role}”. ${en}`,
   actionList: (labels) => labels.map((label) => `“${label.replace(/…$/, '')}”`).join(', '),
   lastSignIn: 'Last sign-in',
   never: 'Never',

@@ -1,4 +1,5 @@
 /** Chinese texts for users, roles, and a user’s own account. */
+import type { Text } from '../../../src/domain/text.ts';
 import {
   IDENTITY_STATE_WORDS,
   PROGRAM_TOKEN_STATE_WORDS,
@@ -24,7 +25,7 @@ export const people = {
   roles: '角色',
   roleNames: wordsIn('zh', USER_ROLE_WORDS),
   roleHints: ROLE_HINTS,
-  needsRole: (actions: string, role: string) => `${actions}需要“${role}”角色，请联系管理员开通。`,
+  needsRole: (actions: string, role: string, { zh }: Text) => `${actions}需要“${role}”角色，${zh}`,
   actionList: (labels: readonly string[]) => labels.map((label) => `“${label.replace(/…$/, '')}”`).join(''),
   lastSignIn: '最近登录',
   never: '从未登录',

@@ -1,7 +1,7 @@
 /** Checks that the sender has the role that the operation needs. */
 import type { RequestHandler } from 'express';
 import type { UserRole } from '../../domain/users/user-role.ts';
-import { USER_ROLE_WORDS } from '../../domain/users/user-words.ts';
+import { adviceOnRole, USER_ROLE_WORDS } from '../../domain/users/user-words.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { getOperator } from './authenticate.ts';
 
@@ -18,10 +18,12 @@ export function requireRole(...roles: readonly UserRole[]): RequestHandler {
  * @throws RefusedError 403 that names the missing role
  */
 export function checkRole(request: object, role: UserRole): void {
-  if (getOperator(request).roles.includes(role)) return;
+  const { roles } = getOperator(request);
+  if (roles.includes(role)) return;
+  const advice = adviceOnRole(role, roles);
   const detail = {
-    en: `This needs the role "${role}", which you do not have. An admin can give it to you.`,
-    zh: `此操作需要“${USER_ROLE_WORDS[role].zh}”角色，您没有该角色。请联系管理员授予。`,
+    en: `This needs the role "${role}", which you do not have. ${advice.en}`,
+    zh: `此操作需要“${USER_ROLE_WORDS[role].zh}”角色，您没有该角色。${advice.zh}`,
   };
   throw new RefusedError('forbidden', 'ROLE_MISSING', detail, { role });
 }

@@ -1,5 +1,6 @@
 /** Words for the roles of users. */
 
+import type { Text } from '../text.ts';
 import type { Words } from '../words.ts';
 import type { IdentityState, SignInMethod } from './company-login.ts';
 import type { ProgramTokenState } from './program-token.ts';
@@ -29,3 +30,10 @@ export const SIGN_IN_METHOD_WORDS: Words<SignInMethod> = {
   PASSWORD: { en: 'Password', zh: '密码' },
   COMPANY_LOGIN: { en: 'Company login', zh: '企业登录' },
 };
+
+/** What to do without a role. A cashier who became a clerk would check their own payments (USR-21). */
+export function adviceOnRole(missing: UserRole, roles: readonly UserRole[]): Text {
+  return missing === 'clerk' && roles.includes('cashier')
+    ? { en: 'Leave it to a clerk.', zh: '请交给财务人员办理。' }
+    : { en: 'An admin can give it to you.', zh: '请联系管理员授予。' };
+}

@@ -2,7 +2,7 @@
 
 export const paymentList = {
   title: '付款清单',
-  none: '还没有生成付款文件。生成后下载，交给出纳付款。',
+  none: '还没有生成付款文件。生成后下载，由出纳到网银付款。',
   make: '生成付款文件',
   makeTitle: '生成付款文件？',
   makeAbout: (count: string, amount: string) =>
