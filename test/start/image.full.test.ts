@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
@@ -29,9 +29,13 @@ describe('files in the container image', () => {
   before(async () => {
     for (const [, sources, target] of DOCKERFILE.matchAll(/^COPY (?!--from)(.+) (\S+)$/gm))
       for (const source of sources!.split(' ').filter((name) => !name.startsWith('package-lock')))
-        cpSync(join(PROJECT_FOLDER, source), join(image, target === './' ? source : target!), {
-          recursive: true,
-        });
+        cpSync(
+          join(PROJECT_FOLDER, source),
+          join(image, target!, target!.endsWith('/') ? basename(source) : ''),
+          {
+            recursive: true,
+          },
+        );
     linkProductionPackages();
     system = await startTestSystem({ roles: ['api'] });
   });
