@@ -164,7 +164,8 @@ export async function rejectVersions(
 
 /**
  * Stops payments to or from these versions, until a newer one is approved or another person frees them. Versions that
- * were replaced stay as they are, and so do suspended ones, unless a lost key is their only cause. It locks the stations' guards, unless the caller has them.
+ * were replaced stay as they are, and so do suspended ones, unless a lost key is their only cause. It locks the
+ * stations' guards, unless the caller has them.
  * @returns the ids of the versions that it has suspended
  */
 export async function holdPayees(

@@ -4,7 +4,6 @@
  * Each step is a short statement or transaction, so Rooftally keeps running. No position is stored: every value names
  * its key, so a run after an interruption changes only what is left. Without a key, it only masks.
  */
-
 import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
 import { HELD_FOR_KEY } from '../../domain/payees/bank-account.ts';
 import type { Text } from '../../domain/text.ts';

@@ -1,5 +1,4 @@
 /** `rooftally backup`: writes all data to one file, whether Rooftally runs or not (BAK-1). */
-
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { readBackupConfig, readDatabaseConfig } from '../../../config/config.ts';
