@@ -20,6 +20,11 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
   {
+    page: 'docs/operations/after-restore.md',
+    part: 'hold-payments',
+    test: 'test/backups/lost-decision.full.test.ts',
+  },
+  {
     page: 'docs/operations/imports.md',
     part: 'make-order.mjs',
     test: 'test/imports/first-month.full.test.ts',

@@ -164,6 +164,7 @@ describe('control: partners', () => {
         paused: false,
         caps: {},
         keepsVerdicts: false,
+        comparesDeductions: true,
         autoVerifyUpTo: null,
         roundingAllowance: '0.00',
         paymentBasis: 'RENT',

@@ -226,7 +226,8 @@ describe('secrets: a month with known account numbers', function () {
     );
     const keys = readSecretKeys(readFileSync(secretKeyFile(dataFolder), 'utf8').split('\n')[0]);
     await inDatabase(async (store) => {
-      expect(await findInDatabase(store, [`:${name}:`, `"${name}"`])).to.deep.equal([]);
+      // No value needs the old key. The running process still has it, and notes its name (SEC-9).
+      expect(await findInDatabase(store, [`:${name}:`, `"${name}"`])).to.deep.equal(['used_key.name']);
       const accounts = await firstTexts(store, ACCOUNT_NUMBERS);
       expect(accounts.map(({ text }) => openNumber(keys, text!))).to.have.members([
         FIRST,

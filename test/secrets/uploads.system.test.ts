@@ -206,7 +206,7 @@ describe('secrets: uploaded files', () => {
     await rotateKey(store, () => {});
     expect(await findInDatabase(store, [ID])).to.deep.equal(['import_file_piece.content']);
     store.secretKeys = [NEW];
-    expect(await rotateKey(store, () => {})).to.deep.equal({ isSettled: true, failures: [] });
+    expect(await rotateKey(store, () => {})).to.deep.equal({ isSettled: true, failures: [], freed: 0 });
     expect(await findInDatabase(store, PRIVATE)).to.deep.equal([]);
     expect((await get('clerk', `/imports/${id}/refused-rows?format=csv`)).text).to.contain(
       `A-2,${ID},${ADDRESS}`,
@@ -286,7 +286,7 @@ describe('secrets: uploaded files', () => {
       if (part === 'imports' && done === 2) throw new Error('interrupted');
     }).catch(String);
     expect(interrupted).to.contain('interrupted');
-    expect(await rotateKey(store, () => {})).to.deep.equal({ isSettled: true, failures: [] });
+    expect(await rotateKey(store, () => {})).to.deep.equal({ isSettled: true, failures: [], freed: 0 });
 
     store.secretKeys = [NEW];
     expect(await findInDatabase(store, ['v1:old:', 'whsec_a', ...PRIVATE])).to.deep.equal([]);

@@ -70,7 +70,7 @@ describe('the first account', () => {
     const me = await fetch(`${one.address}/admin/api/v1/me`, { headers: cookieOf(answer) });
     expect(await me.json()).to.deep.include({
       name: '王会计',
-      roles: ['viewer', 'clerk', 'operator', 'admin'],
+      roles: ['viewer', 'clerk', 'cashier', 'operator', 'admin'],
     });
     const audit = (await listAudit(testStore.store)).filter(({ actor }) => actor === '王会计');
     expect(audit.map(({ action }) => action)).to.deep.equal(['USER_CREATE', 'SIGN_IN']);
