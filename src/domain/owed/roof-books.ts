@@ -178,8 +178,8 @@ export function awaitsVerdict(books: RoofBooks, of: PartnerMonth): boolean {
 
 /** Whether the bill's figures count instead of our own bill's. A push ends a verification, but not a payment. */
 export function isAgreed(bill: RoofBill): boolean {
-  // The check after a push still reads the status from before it, although the bill may now ask for more.
-  return bill.verdict === 'VERIFIED' || (bill.paymentStatus === 'PAID' && remainderOf(bill).isZero());
+  // The stored status is that from before the change which is being checked, so the figures decide.
+  return bill.verdict === 'VERIFIED' || (amount(bill.paid).greaterThan(0) && remainderOf(bill).isZero());
 }
 
 /** The last month that a proposal of this month may pay: its own, or the cut-off in that month if this is later. */

@@ -36,6 +36,14 @@ describe('no month is paid through two bills', () => {
     expect(roof.push(7).judge(7, 'VERIFIED').payable()).to.deep.equal({});
   });
 
+  it('OWE-14 it is held before its order, also if the shrinking of the raise leaves the other bill paid', () => {
+    const roof = rejectedJuly();
+    roof.decide('PAY', SELLER);
+    roof.push(8, { rent: 92.5 }).book(8, 100, null).judge(7, 'PLATFORM');
+    expect([roof.billOf(8)!.paymentStatus, roof.judgementOf(7)!.excess]).to.deep.equal(['PAID', '7.50']);
+    expect(roof.payable()).to.deep.equal({});
+  });
+
   it('OWE-5 OWE-14 a debt holds no RENT bill, is open work at once, and a cut recovers it', () => {
     const roof = byRent({ opening: -50 }).receive(7);
     expect(roof.payable()).to.deep.equal({ A7: 100 });
