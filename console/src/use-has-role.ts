@@ -6,14 +6,14 @@ export function useMe() {
   return useQuery({ ...showMeOptions(), staleTime: 60_000 }).data;
 }
 
-/** Returns false until the user's roles are loaded. */
-export function useHasRole(role: UserRole): boolean {
-  return useMe()?.roles.includes(role) ?? false;
+/** One of the roles is enough. Returns false until the user's roles are loaded. */
+export function useHasRole(...roles: readonly UserRole[]): boolean {
+  return useMe()?.roles.some((role) => roles.includes(role)) ?? false;
 }
 
 /** Keys, callbacks, limits and internal ids are shown only to these people. */
 export function useRunsSystem(): boolean {
-  return useMe()?.roles.some((role) => role === 'operator' || role === 'admin') ?? false;
+  return useHasRole('operator', 'admin');
 }
 
 /** Such a person only carries files to and from the bank (USR-21). */

@@ -96,8 +96,8 @@ function Verdict({ one }: { one: Reconciliation }) {
     signedBy && `${words.signed(signedBy, formats.time(one.signedTime!))} ${one.reason ?? ''}`,
     reopenedBecause && words.reopened(words.causes[reopenedBecause]),
     recorded,
-    isSigned || upToDay === null || yourPart,
-  ].filter((note) => typeof note === 'string' && note !== '') as string[];
+    !isSigned && upToDay !== null && yourPart !== '' && yourPart,
+  ].filter((note) => typeof note === 'string');
   return (
     <Alert
       showIcon

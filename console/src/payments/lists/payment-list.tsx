@@ -18,7 +18,7 @@ import { Amount } from '../../parts/amount.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
-import { useMe } from '../../use-has-role.ts';
+import { useHasRole } from '../../use-has-role.ts';
 import { Batches } from './batches.tsx';
 import { DownloadBankFiles, DownloadList } from './download-bank-files.tsx';
 import { WithdrawButton } from './withdraw-button.tsx';
@@ -176,7 +176,7 @@ interface SummaryProps {
 
 function Summary({ order, list, hasOpenBills, hasBatches }: SummaryProps) {
   const { paymentList: words, paying, batches } = useTexts();
-  const seesNumbers = useMe()?.roles.some((role) => role === 'clerk' || role === 'cashier');
+  const seesNumbers = useHasRole('clerk', 'cashier');
   const formats = useFormats();
   const isSent = list.status === 'SENT';
   // The order's page has a notice of its own for the bills that their accounts have kept off the list.

@@ -43,7 +43,7 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
   const formats = useFormats();
   const [{ otherName }, changeOtherName] = useFilters(['otherName']);
   const mayPay = useHasRole('clerk');
-  const isCashier = useHasRole('cashier');
+  const mayUpload = useHasRole('clerk', 'cashier');
   const path = { id: order.id };
   const [{ stationSelection, projectCompanyId }, change] = useFilters([
     'stationSelection',
@@ -154,7 +154,7 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
             {/* Returns and late results also come when the order is void, revised or holds no bill any more. */}
             {order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1 ? (
               <>
-                {mayPay || isCashier ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
+                {mayUpload ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
                 <LinkButton to={reportsPath({ paymentOrderId: order.id })}>{reports.title}</LinkButton>
               </>
             ) : null}
