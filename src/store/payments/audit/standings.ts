@@ -37,19 +37,24 @@ const IS_ITS_ENTRY = sql`${entry.platformStationId} = ${bill.platformStationId} 
 const booksOf = (month: Statement) => sql`JOIN ${books} FORCE INDEX (uk_income_difference)
   ON ${books.partnerOrgId} = ${bill.partnerOrgId} AND ${books.stationId} = ${bill.platformStationId} AND ${books.shareMonth} = ${month}`;
 
+const EARLIER_BILLS = sql`FROM ${former} FORCE INDEX (idx_order_bill_station)
+  WHERE ${former.platformStationId} = ${bill.platformStationId} AND ${former.id} + 0 < ${bill.id}
+    AND ${former.paymentOrderVersionId} <> ${bill.paymentOrderVersionId}`;
+
 /**
  * Through any partner. It is read from the orders themselves, so those of earlier releases count. The index is read
  * backwards, which gives a month's newest bill first. MySQL would sort all the station's bills if the
  * subquery had a join, a range on the id, or an order that does not begin with the station.
+ *
+ * Backwards, InnoDB reads ahead as many rows as it expects, also those of other stations. In a company's first order it
+ * has no statistics yet, and expects the whole table. So a look-up forwards first asks whether there is an earlier bill.
  */
-const LAST_AUDITED = sql`(SELECT ${former.id} FROM ${former} FORCE INDEX (idx_order_bill_station)
-  WHERE ${former.platformStationId} = ${bill.platformStationId} AND ${former.id} + 0 < ${bill.id}
-    AND ${former.paymentOrderVersionId} <> ${bill.paymentOrderVersionId}
+const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT ${former.id} ${EARLIER_BILLS}
     AND (SELECT ${plan.status} FROM ${plan} WHERE ${plan.paymentOrderVersionId} = ${former.paymentOrderVersionId}) = 'APPROVED'
     AND (SELECT COUNT(*) FROM ${exclusion} FORCE INDEX (idx_book_change_station)
           WHERE ${exclusion.platformStationId} = ${former.platformStationId} AND ${exclusion.cause} = 'EXCLUDED'
             AND ${exclusion.billYearMonth} = ${former.billYearMonth} AND ${exclusion.createTime} >= ${former.createTime}) = 0
-  ORDER BY ${former.platformStationId} DESC, ${former.billYearMonth} DESC, ${former.partnerOrgId} DESC LIMIT 1)`;
+  ORDER BY ${former.platformStationId} DESC, ${former.billYearMonth} DESC, ${former.partnerOrgId} DESC LIMIT 1), NULL)`;
 
 const STANDING = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerBillId', 'platformStationId', 'billYearMonth')},
   ${pick(keptNames, 'payeeId', 'householdName')}, ${keptNames.rent.as('keptRent')}, ${pick(partnerBill, 'paymentBasis')},
