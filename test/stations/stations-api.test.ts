@@ -1,7 +1,9 @@
 /** Our stations and project companies through the operators' API, from an empty database. */
+
 import { expect } from 'chai';
+import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { Migration20261226Stations } from '../../src/store/migrations/20261226-stations.ts';
-import { sql } from '../../src/store/statement.ts';
+import { insertInto, sql } from '../../src/store/statement.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
@@ -262,5 +264,11 @@ describe('stations: API', () => {
     ]);
     const { text } = await plane.ask('GET', '/own-stations?search=ROW-&format=csv&lang=en');
     expect(text).to.match(/First partner,X-ROW-STOPPED,\*{4}\d{4},Approved,Dispute/);
+
+    await testStore.store.change(
+      insertInto(OwnerChange, { platformStationId: ids[2]!, fromMonth: '2099-01' }),
+    );
+    const lacking = await must('GET', '/own-stations?search=ROW-&only=NO_PAYEE');
+    expect(numbersOf(lacking), 'a buyer has no payee yet').to.have.members(['ROW-BARE', 'ROW-STOPPED']);
   });
 });

@@ -6,6 +6,7 @@ import { BankAccount } from '../entities/bank-account.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { PaymentStop } from '../entities/order-audit.ts';
 import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
+import { OwnerChange } from '../entities/station-history.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { payeeIdOf, payeeStatusOf } from '../payees/in-force.ts';
@@ -19,6 +20,7 @@ const company = alias(ProjectCompanyTable, 'c');
 const mapping = alias(StationMappingTable, 'm');
 const selected = alias(StationSelectionItem, 'i');
 const account = outerAlias(BankAccount, 'a');
+const ownerChange = alias(OwnerChange, 'sale');
 const stop = outerAlias(PaymentStop, 'stop');
 
 /** The list shows the payee of a station's last owner. */
@@ -30,9 +32,13 @@ const hasMapping = (condition: Statement) =>
 const hasPayee = (status: 'WAITING' | 'HELD') =>
   sql`${station.id} IN (SELECT ${account.subjectId} FROM ${account} FORCE INDEX (idx_bank_account_status)
     WHERE ${account.status} = ${status} AND ${account.kind} = 'PAYEE') AND ${PAYEE_STATUS} = ${status}`;
+/** MySQL reads each list once, so only the few stations that may lack a payee are looked up. */
+const MAY_LACK_PAYEE = sql`(${station.id} IN (SELECT ${ownerChange.platformStationId} FROM ${ownerChange})
+  OR ${station.id} NOT IN (SELECT ${account.subjectId} FROM ${account}
+    WHERE ${account.kind} = 'PAYEE' AND ${account.ownerId} = 0 AND ${account.status} <> 'REJECTED'))`;
 const CASES: Readonly<Record<HouseholdCase, Statement>> = {
   NO_PARTNER: sql`NOT EXISTS (SELECT 1 FROM ${mapping} WHERE ${mapping.platformStationId} = ${station.id})`,
-  NO_PAYEE: sql`${PAYEE_STATUS} IS NULL`,
+  NO_PAYEE: sql`IF(${MAY_LACK_PAYEE}, ${PAYEE_STATUS} IS NULL, FALSE)`,
   PAYEE_WAITING: hasPayee('WAITING'),
   PAYEE_HELD: hasPayee('HELD'),
   STOPPED: sql`${station.id} IN (SELECT ${stop.platformStationId} FROM ${stop})`,
