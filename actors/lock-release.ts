@@ -40,7 +40,12 @@ import { closeOut, refuseActiveLocks } from './lock-release/closeout.ts';
 import { lockContext, type ReleaseContext } from './lock-release/context.ts';
 import { progressOf, type ReleaseProgress, resetCursor } from './lock-release/progress.ts';
 import { isBeyondBoundary, refuseAtBoundary } from './lock-release/publish-boundary.ts';
-import { becomeBatchOwner, isBatchOwnedByOther, releaseNextBatch } from './lock-release/release-batch.ts';
+import {
+  becomeBatchOwner,
+  isBatchOwnedByOther,
+  lockFreeBatch,
+  releaseNextBatch,
+} from './lock-release/release-batch.ts';
 
 /** How long a release waits while another release of the same version is running. */
 const OTHER_RELEASE_WAIT_MS = 500;
@@ -125,9 +130,10 @@ async function finishBatch(
 ): Promise<void> {
   const left = await countLocks(tx, context.scope);
   if (left > 0) throw new TaskFailure(LOCKS_LEFT, { left, versionId: context.version.id });
-  if (context.batch.batchStatus === 'DONE') return;
-  becomeBatchOwner(task, context, progress);
-  context.batch.finish(task);
+  const batch = await lockFreeBatch(tx, task, context);
+  if (batch.batchStatus === 'DONE') return;
+  becomeBatchOwner(task, batch, progress);
+  batch.finish(task);
 }
 
 /** The summary stays with the task (LCK-24). */

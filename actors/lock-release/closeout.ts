@@ -30,7 +30,7 @@ export async function refuseActiveLocks(tx: Transaction, { scope, version }: Rel
 }
 
 /**
- * The caller has locked version, order and batch, and has found no RESERVED lock. @throws Failure `CLOSEOUT_REFUSED`
+ * The caller has locked version and order, and has found no RESERVED lock. @throws Failure `CLOSEOUT_REFUSED`
  */
 export async function closeOut(tx: Transaction, context: ReleaseContext): Promise<void> {
   const { version, order } = context;

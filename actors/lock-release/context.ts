@@ -1,14 +1,14 @@
 /**
- * Loads the rows that a release of bill locks works with. It locks the payment order's version, the order and the batch
- * row, in this sequence (LCK-12, ENG-17).
+ * Loads the rows that a release of bill locks works with. It locks the payment order's version, and then the order
+ * (LCK-12, ENG-17).
  */
 import { type LockReleaseIdentity, releasedStatuses } from '../../src/domain/payments/locks/lock-release.ts';
 import { PAYMENT_REASONS } from '../../src/domain/payments/results/payment-result.ts';
 import { type CodedText, codedText } from '../../src/domain/tasks/task-error.ts';
 import { type Failure, TaskFailure } from '../../src/errors/errors.ts';
-import { PaymentOrder, PaymentOrderVersion, type SubmitBatch } from '../../src/store/entities/payment.ts';
+import { PaymentOrder, PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import type { ReleaseScope } from '../../src/store/payments/locks/lock-releases.ts';
-import { lockBatch } from '../../src/store/payments/orders/submit-batches.ts';
+import { findBatch, type SeenBatch } from '../../src/store/payments/orders/submit-batches.ts';
 import { findSession, type SessionRow } from '../../src/store/payments/selection/sessions.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
@@ -19,8 +19,8 @@ export interface ReleaseContext {
   readonly order: PaymentOrder;
   /** Read without a lock. To change the session, lock it first. */
   readonly session: SessionRow;
-  /** The row that shows the progress of the version's releases, and which task is working on them. */
-  readonly batch: SubmitBatch;
+  /** The row that shows the progress of the version's releases, and which task is working on them. Not locked. */
+  readonly batch: SeenBatch;
   /** The bill locks to release. */
   readonly scope: ReleaseScope;
 }
@@ -36,7 +36,7 @@ export async function lockContext(tx: Transaction, identity: LockReleaseIdentity
   if (order === null) throw missing(codedText('order', { id: version.paymentOrderId }));
   const session = await findSession(tx, version.sessionId);
   if (session === null) throw missing(codedText('session', { id: version.sessionId }));
-  const batch = await lockBatch(tx, versionId, 'LOCK_RELEASE');
+  const batch = await findBatch(tx, versionId, 'LOCK_RELEASE');
   if (batch === null) throw missing(codedText('phaseBatch', { phase: 'LOCK_RELEASE', id: versionId }));
   const scope = { version, statuses: releasedStatuses(lockReleaseReason), orderBillIds };
   return { identity, version, order, session, batch, scope };

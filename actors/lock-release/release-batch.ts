@@ -9,7 +9,7 @@
 
 import { afterRelease } from '../../src/actions/ledger/after-change.ts';
 import { stopsAtPublishBoundary } from '../../src/domain/payments/locks/lock-release.ts';
-import { TaskFailure } from '../../src/errors/errors.ts';
+import { BusyError, TaskFailure } from '../../src/errors/errors.ts';
 import type { SubmitBatch } from '../../src/store/entities/payment.ts';
 import { listStationsWithProposals } from '../../src/store/ledger/checked-stations.ts';
 import {
@@ -18,6 +18,7 @@ import {
   listNextLocks,
   releaseRange,
 } from '../../src/store/payments/locks/lock-releases.ts';
+import { lockBatch, type SeenBatch } from '../../src/store/payments/orders/submit-batches.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../src/store/tasks/guards.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
@@ -36,7 +37,7 @@ export type BatchOutcome =
   /** The submit seemed to have failed, but its version is published now and must keep its locks (LCK-13). */
   | { readonly kind: 'published' };
 
-/** The caller has locked slot, task, version and batch. */
+/** The caller has locked slot, task and version. */
 export async function releaseNextBatch(
   tx: Transaction,
   task: TaskRow,
@@ -55,7 +56,6 @@ export async function releaseNextBatch(
   const isPaid = identity.lockReleaseReason === 'PAYMENT_SUCCESS';
   // A month that was not paid goes to the company of its period (HIS-4), and is no longer in an order in its account.
   await lockStations(tx, isPaid ? withProposals : locks);
-  becomeBatchOwner(task, context, progress);
   const released = await releaseRange(
     tx,
     scope,
@@ -65,7 +65,9 @@ export async function releaseNextBatch(
   await afterRelease(tx, { months: locks, withProposals, isPaid });
   const newProgress = afterBatch(progress, upTo, released);
   await recordProgressIfRunning(tx, task, newProgress);
-  batch.advance(task, upTo, released);
+  const locked = await lockFreeBatch(tx, task, context);
+  becomeBatchOwner(task, locked, progress);
+  locked.advance(task, upTo, released);
   const isLast = scope.orderBillIds !== null && scope.orderBillIds.length <= batchSizeOf(batch);
   return { kind: 'released', progress: newProgress, isLast };
 }
@@ -85,21 +87,36 @@ function lockStations(
 export async function isBatchOwnedByOther(
   tx: Transaction,
   task: TaskRow,
-  batch: SubmitBatch,
+  batch: SeenBatch,
 ): Promise<boolean> {
   const { batchStatus, ownerTaskId, ownerAttempt } = batch;
   if (batchStatus !== 'RUNNING' || ownerTaskId === null || ownerTaskId === task.id) return false;
   return isRunUnderWay(tx, ownerTaskId, ownerAttempt ?? 0);
 }
 
+/**
+ * The batch is locked after the work, so that the many releases of a bank's file run side by side.
+ * @throws BusyError if another task has begun to work on it meanwhile; the work is then rolled back
+ */
+export async function lockFreeBatch(
+  tx: Transaction,
+  task: TaskRow,
+  { version }: ReleaseContext,
+): Promise<SubmitBatch> {
+  const batch = (await lockBatch(tx, version.id, 'LOCK_RELEASE'))!;
+  if (await isBatchOwnedByOther(tx, task, batch))
+    throw new BusyError(`the releases of version ${version.id}`);
+  return batch;
+}
+
 /** Writes to the batch which run works on it. @throws Failure `RELEASE_BATCH_CANCELLED` */
-export function becomeBatchOwner(task: TaskRow, { batch }: ReleaseContext, progress: ReleaseProgress): void {
+export function becomeBatchOwner(task: TaskRow, batch: SubmitBatch, progress: ReleaseProgress): void {
   if (batch.isFinal()) throw new TaskFailure('RELEASE_BATCH_CANCELLED', { batchId: batch.id });
   if (batch.isOwnedBy(task)) return;
   batch.begin(task);
   batch.lastItemId = progress.cursor;
 }
 
-function batchSizeOf({ batchSize }: SubmitBatch): number {
+function batchSizeOf({ batchSize }: SeenBatch): number {
   return batchSize === null || batchSize <= 0 ? BATCH_SIZE_DEFAULT : batchSize;
 }

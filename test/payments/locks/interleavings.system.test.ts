@@ -45,6 +45,7 @@ import {
   CREATOR,
   lockStatuses,
   type MadeSubmit,
+  makeBillWithLock,
   makeLocks,
   makeSubmit,
   PAYMENT_PARTNER,
@@ -379,6 +380,57 @@ describe('lock release: two transactions at the same time', () => {
       expect(await readBatch(store, submit.versionId)).to.deep.include({ status: 'DONE', processedCount: 2 });
     });
 
+    /** Begins the release of a paid bill, which waits for its bill lock until `finish` is called. */
+    async function beginHeldRelease() {
+      const { store } = testStore;
+      const submit = await makeSubmit(store);
+      const request = async () => {
+        const { orderBillId, lockId } = await makeBillWithLock(store, submit, {
+          lock: { lock_status: 'ACTIVE' },
+        });
+        return { lockId, code: await makeRelease(store, submit, 'PAYMENT_SUCCESS', {}, [orderBillId]) };
+      };
+      const first = await request();
+      const held = await holdRows(
+        other,
+        sql`SELECT 1 FROM ${Locks} WHERE ${Locks.id} = ${first.lockId} FOR UPDATE`,
+      );
+      const turn = makeWorker(store).work(1);
+      await untilWaiting(store);
+      return { submit, first, request, finish: () => held.release().then(() => turn) };
+    }
+
+    it('LCK-16 ENG-17 releases of paid bills lock their phase last, so one does not wait for another', async () => {
+      const { store } = testStore;
+      const { submit, first, request, finish } = await beginHeldRelease();
+      const second = await request();
+      await makeWorker(other, { worker: 'worker-b' }).work(2);
+      expect(await statusOf(store, second.code)).to.equal('SUCCESS');
+      await finish();
+      expect(await lockStatuses(store, [first.lockId, second.lockId])).to.deep.equal([
+        'RELEASED',
+        'RELEASED',
+      ]);
+      expect(await readBatch(store, submit.versionId)).to.deep.include({ status: 'DONE', processedCount: 2 });
+    });
+
+    it('LCK-16 if another task has taken the phase meanwhile, a release is rolled back and waits', async () => {
+      const { store } = testStore;
+      const { submit, first, finish } = await beginHeldRelease();
+      const running = { status: TaskStatus.RUNNING, running_attempt: 4 };
+      const { id } = await readTask(store, await makeRelease(store, submit, 'COMPENSATION_RELEASE', running));
+      await store.change(
+        sql`UPDATE ${Batches} SET ${Batches.batchStatus} = 'RUNNING', ${Batches.ownerTaskId} = ${id}, ${Batches.ownerAttempt} = 4
+             WHERE ${Batches.paymentOrderVersionId} = ${submit.versionId} AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
+      );
+      await finish();
+      expect(await lockStatuses(store, [first.lockId])).to.deep.equal(['ACTIVE']);
+      expect(await readTask(store, first.code)).to.deep.include({
+        status: TaskStatus.PENDING,
+        retryCount: 0,
+      });
+    });
+
     it('ENG-6 two slots can process two releases of the same version, and each lock is released once', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store, { batch: { batch_size: 1 } });
@@ -425,7 +477,7 @@ describe('lock release: two transactions at the same time', () => {
     await watched.transaction('test', (tx) =>
       lockContext(tx, { paymentOrderVersionId, lockReleaseReason: 'BUILD_FAILED', orderBillIds: null }),
     );
-    expectLocked(Versions, Orders, Batches);
+    expectLocked(Versions, Orders);
     await watched.transaction('test', (tx) => lockSubmit(tx, task));
     expectLocked(Versions, Orders, Sessions, Batches);
     await watched.transaction('test', (tx) => lockVersionAndOrder(tx, submit.orderId, paymentOrderVersionId));

@@ -44,6 +44,15 @@ export async function lockBatch(
   return tx.lock(SubmitBatch, { paymentOrderVersionId, batchPhase }, 'batchNo');
 }
 
+/** The same row, without a lock. */
+export function findBatch(db: Db, versionId: string, batchPhase: BatchPhase) {
+  return db.maybeOne(
+    sql`SELECT ${pick(b, 'batchStatus', 'batchSize', 'ownerTaskId', 'ownerAttempt')} FROM ${b}
+         WHERE ${b.paymentOrderVersionId} = ${versionId} AND ${b.batchPhase} = ${batchPhase} ORDER BY ${b.batchNo} LIMIT 1`,
+  );
+}
+export type SeenBatch = NonNullable<Awaited<ReturnType<typeof findBatch>>>;
+
 export async function listBatches(db: Db, versionId: string) {
   return db.many(
     sql`SELECT ${pick(b, 'id', 'batchPhase', 'batchStatus', 'batchSize', 'lastItemId', 'processedCount')},
