@@ -45,5 +45,5 @@ EXPOSE 8080
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${Number(process.env.ROOFTALLY_PORT) || 8080}/healthz`).then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
 # Exec form: the process gets SIGTERM itself and shuts down in order.
-ENTRYPOINT ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "src/cli/main.ts"]
+ENTRYPOINT ["node", "--max-semi-space-size=32", "--heap-growing-percent=45", "src/cli/main.ts"]
 CMD ["serve"]

@@ -15,9 +15,10 @@ export const FOLLOW_PARENT_ARGS = ['--import', new URL('follow-parent.mjs', impo
 
 /**
  * On a large machine, Node would keep up to 192 MB for short-lived objects, and let the rest of the heap grow to four
- * times its live size. With these arguments it collects garbage sooner. The Dockerfile has them too.
+ * times its live size. With these arguments it collects garbage sooner; with less, that takes a fifth of its time.
+ * The Dockerfile has them too.
  */
-export const LOW_MEMORY_ARGS = ['--max-semi-space-size=8', '--heap-growing-percent=30'];
+export const LOW_MEMORY_ARGS = ['--max-semi-space-size=32', '--heap-growing-percent=45'];
 
 const IS_WINDOWS = process.platform === 'win32';
 
