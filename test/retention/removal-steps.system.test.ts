@@ -457,6 +457,20 @@ describe('scheduler: removing old rows', () => {
     );
 
     it(
+      'RET-1 ENG-23 the old parts of an import are removed, and its own task stays',
+      rolledBack(async (tx) => {
+        const old = {
+          stage: 'import',
+          status: TaskStatus.SUCCESS,
+          finished_time: OVER_A_DAY_AGO,
+        } satisfies TaskColumns;
+        const ids = [await makeTask(tx, 'IMPORT:1', old), await makeTask(tx, 'IMPORT:1:PART:1:0001', old)];
+        await removeAgedTasks(tx, 'import', ONE_DAY, 100);
+        expect(await listTaskIds(tx, { id: ids })).to.deep.equal(ids.slice(0, 1));
+      }),
+    );
+
+    it(
       'RET-1 audit entries are removed in limited steps, and not at exactly their age limit',
       rolledBack(async (tx) => {
         await insertRows(

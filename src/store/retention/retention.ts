@@ -9,6 +9,7 @@
  * The end of the file removes rows that belong to no push, by their age: `removeAged` and `removeAgedTasks`.
  */
 
+import { routeOf } from '../../../queues/route.ts';
 import { compareIds, NO_PUSH } from '../../domain/ids.ts';
 import {
   type KeepReason,
@@ -291,11 +292,11 @@ export async function removeAged(
  * Stages whose tasks are deleted by age if they came from no push. The codes of such tasks are never used again, so a
  * deleted task is not created a second time.
  */
-export const AGED_STAGES = ['income-diff', 'account-shard'] as const;
+export const AGED_STAGES = ['income-diff', 'account-shard', 'import', 'bulk-action'] as const;
 
 /**
  * Deletes succeeded tasks that came from no push but from a verification, a payment or one of our own bills. The
- * outcomes of their accounts are deleted too.
+ * outcomes of their accounts are deleted too. Of imports and bulk actions, only the parts are deleted (ENG-23).
  */
 export async function removeAgedTasks(
   db: Db,
@@ -311,6 +312,7 @@ export async function removeAgedTasks(
               < CAST(${now} AS DATETIME(3)) - INTERVAL ${days} DAY ${AS.numeric('aged')}
        FROM ${tasks} FORCE INDEX (idx_task_push)
       WHERE ${tasks.pushId} = ${NO_PUSH} AND ${tasks.stage} = ${stage} AND ${tasks.status} = ${TaskStatus.SUCCESS}
+        ${routeOf(stage).hasParts ? sql`AND ${tasks.taskCode} LIKE '%:PART:%'` : sql``}
       ORDER BY ${tasks.id}`,
   );
   const aged = agedOf(oldest);
