@@ -41,6 +41,7 @@ import type { SessionKeys } from './access/session.ts';
 import type { Operator } from './access/signed-in.ts';
 import { cursor, namedSchema } from './fields.ts';
 import { type Filters, type FilterValues, readFilters, readQuery } from './filters.ts';
+import { answerLate } from './late-answers.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { type ListFile, type PageQuery, type PageSizes, serveList } from './serve-list.ts';
@@ -83,6 +84,8 @@ interface Described<Address extends string, Needed extends Service> {
   readonly summary: string;
   /** The route exists only in a process that has this service. */
   readonly needs?: Needed;
+  /** It reads or writes a whole month, so a client may get its answer later (`late-answers.ts`). */
+  readonly takesLong?: true;
   /** The parts of the path that are ids, each with its error. They are checked before the body (`readPathId`). */
   readonly ids?: { readonly [Name in ParameterNames<Address>]?: (text: string) => Error };
 }
@@ -156,7 +159,7 @@ export function show<
     ): Promise<Answer<Schema>>;
   },
 ): Route<Address, Schema> {
-  const serve = serveJson(200, (context: ContextWith<Needed>, response) => {
+  const serve = serveJson(parts, (context: ContextWith<Needed>, response) => {
     const query = (parts.paged ? readFilters : readQuery)(response.req, parts.filters ?? ({} as Query));
     return parts.read(context, callOf(parts, response), query);
   });
@@ -255,7 +258,7 @@ export function command<
   },
 ): Route<Address, Schema> {
   const { body = EMPTY_BODY as z.ZodType as Body, unwrap = (sent) => sent } = parts;
-  const serve = serveJson(parts.status, (context: ContextWith<Needed>, response) => {
+  const serve = serveJson(parts, (context: ContextWith<Needed>, response) => {
     readQuery(response.req, {});
     const call = callOf(parts, response);
     return parts.run(context, readBody({ body: unwrap(call.request.body) }, body), call);
@@ -268,7 +271,7 @@ export function upload<Address extends Change, Schema extends z.ZodType, Query e
   address: Address,
   parts: Changing<NoInfer<Address>, FilterValues<Query>, Schema, never> & { readonly filters?: Query },
 ): Route<Address, Schema> {
-  const serve = serveJson(parts.status, (context: Context, response) =>
+  const serve = serveJson(parts, (context: Context, response) =>
     parts.run(context, readQuery(response.req, parts.filters ?? ({} as Query)), callOf(parts, response)),
   );
   return { ...parts, address, takesFile: true, serve };
@@ -276,12 +279,13 @@ export function upload<Address extends Change, Schema extends z.ZodType, Query e
 
 /** The router serves a route only if the context has the service that the route needs. */
 function serveJson<Given extends Context>(
-  status: number | undefined,
+  { status = 200, takesLong }: Pick<Route, 'id' | 'status' | 'takesLong'>,
   answer: (context: Given, response: Response) => Promise<unknown>,
 ): Route['serve'] {
   return (context) => async (_request, response) => {
     // The status is set first, so that the handler can change it.
-    response.status(status ?? 200).json(await answer(context as Given, response));
+    const work = answer(context as Given, response.status(status));
+    if (!takesLong || !(await answerLate(context, response, work))) response.json(await work);
   };
 }
 

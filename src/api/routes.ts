@@ -25,6 +25,7 @@ import { showDisk } from './overview/disk.ts';
 import { showErrands } from './overview/errands.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { showInbox } from './overview/inbox.ts';
+import { showLateAnswer } from './overview/late-answer.ts';
 import { listMissingStationsRoute } from './overview/missing-stations.ts';
 import { showRoof } from './overview/roof.ts';
 import { searchRoute } from './overview/search.ts';
@@ -111,6 +112,7 @@ const DECLARED = [
   ...PAYMENT_STOP_ROUTES,
   showFirstSteps,
   showDisk,
+  showLateAnswer,
   showDemo,
   checkResultFile,
   importResultFile,

@@ -58,7 +58,7 @@ function describe(path: string, route: Route): Json {
   return {
     operationId: id,
     summary,
-    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
+    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(route.takesFile === true ? { requestBody: { required: true, content: FILE_CONTENT } } : {}),
@@ -80,6 +80,8 @@ function describe(path: string, route: Route): Json {
     },
   };
 }
+
+const LATE = ' With `Prefer: respond-async`, long work gets 202 and a `LateAnswer` at once.';
 
 function describeReason(body: Route['body']): string {
   const required = body === undefined ? [] : jsonSchema(body).required;

@@ -7,3 +7,12 @@ export const NO_ANSWER: Text = {
   en: 'No answer came from Rooftally. It may have done this anyway: look at the present state before you try again.',
   zh: '没有收到 Rooftally 的响应。操作可能已经完成，请先查看当前状态，再决定是否重试。',
 };
+
+/** With this value of the header `Prefer`, long work is answered at once, before a proxy gives up (CON-67). */
+export const RESPOND_ASYNC = 'respond-async';
+
+export interface LateAnswer {
+  readonly id: string;
+  readonly progress: number | null;
+  readonly ended: { readonly status: number; readonly body: unknown } | null;
+}

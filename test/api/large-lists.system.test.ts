@@ -6,6 +6,7 @@
 import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { inspect } from '../../src/actions/inspection/inspect.ts';
+import { countDueMonths } from '../../src/actions/overview/jobs/count-months.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
@@ -104,6 +105,8 @@ describe('control: lists of a large company', function () {
     await givePayingAccounts(testStore.store, ['1']);
     const inspectByHand = () => inspect(testStore.store, [], { trigger: 'HAND' });
     await inspectByHand();
+    // As the scheduler does within seconds.
+    await countDueMonths(testStore.store);
     plane = await startControlPlane({
       engine: makeEngine(testStore.store).engine,
       inspection: { rules, inspectByHand },
@@ -125,7 +128,10 @@ describe('control: lists of a large company', function () {
       for (const query of queriesOf(parameters)) {
         const { ms, reads, isList } = await measure(`${path}?${query}`);
         if (ms > longest.ms) longest = { ms, query };
-        if (reads > READS_MAX || (FULL_RUN && isList && ms >= PAGE_MS_MAX))
+        if (
+          reads > READS_MAX ||
+          (FULL_RUN && (isList || ['/today', '/inbox'].includes(path)) && ms >= PAGE_MS_MAX)
+        )
           slow.push(`${query}: ${reads} rows, ${Math.round(ms)} ms`);
       }
       if (FULL_RUN)
@@ -156,8 +162,8 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
   };
   return Object.entries(paths).flatMap(([path, { get }]) => {
     const under = path.replace('/admin/api/v1', '');
-    // Leases are in Redis, and the test data contains no bulk actions, imports or payment lists.
-    if (get === undefined || under === '/leases') return [];
+    // Leases and late answers are in Redis, and the test data contains no bulk actions, imports or payment lists.
+    if (get === undefined || /^\/(leases|late-answers)/.test(under)) return [];
     if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
     // `test/growth/transfers.system.test.ts` counts the rows of bank files.
     if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];

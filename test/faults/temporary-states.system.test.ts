@@ -180,8 +180,8 @@ describe('temporary states of the platform', () => {
   });
 
   /**
-   * The described GET routes of operators, except those that do not read the database: `/leases`, `/import-kinds`,
-   * `/disk`, `/backup-status` outside `start`, `/demo` outside the demo, `/company-login` without an emergency admin, and
+   * The described GET routes of operators, except those that do not read the database: `/leases`, `/late-answers`,
+   * `/import-kinds`, `/disk`, `/backup-status` outside `start`, `/demo` outside the demo, `/company-login` without an emergency admin, and
    * `/me` for the admin token.
    */
   async function describedGets(): Promise<string[]> {
@@ -192,7 +192,7 @@ describe('temporary states of the platform', () => {
       .filter(
         ([path, methods]) =>
           'get' in methods &&
-          !/\/(leases|me|company-login|disk|backup-status|demo)$|\/import-kinds/.test(path),
+          !/\/(leases|me|company-login|disk|backup-status|demo)$|\/(import-kinds|late-answers)/.test(path),
       )
       .map(([path]) => path.replaceAll(/\{\w+\}/g, '1').replace(/v1\/bank-files$/, '$&?batches=1-1'));
   }

@@ -3,9 +3,10 @@
  */
 import { NO_ANSWER, PROXY_GAVE_UP } from '../../../src/domain/no-answer.ts';
 import { client } from './generated/client.gen.ts';
+import { fetchPatiently } from './late-answers.ts';
 import { NoAnswerError, RefusedError } from './refused-error.ts';
 
-client.setConfig({ baseUrl: '/', throwOnError: true });
+client.setConfig({ baseUrl: '/', throwOnError: true, fetch: fetchPatiently });
 client.interceptors.error.use((problem, response, request) => {
   // `fetch` reports a failure of the network as a TypeError.
   if (response === undefined ? problem instanceof TypeError : PROXY_GAVE_UP.includes(response.status))

@@ -182,6 +182,7 @@ const listHolders = list('GET /payment-journal/holders', {
 const showTotals = show('GET /payment-journal/totals', {
   id: 'showJournalTotals',
   summary: 'Compare a month of the journal with the monthly statements',
+  takesLong: true,
   filters: { month: filter.month('Default: the current month.'), projectCompanyId: filter.projectCompanyId },
   answer: namedSchema(
     'JournalTotals',

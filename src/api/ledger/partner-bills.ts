@@ -156,6 +156,7 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
 export const verificationTotalsRoute = show('GET /verification-totals', {
   id: 'showVerificationTotals',
   summary: 'Add up the compared bills that wait for a verification',
+  takesLong: true,
   filters: partnerBillFilters,
   answer: namedSchema(
     'VerificationTotals',

@@ -57,6 +57,7 @@ export const uncountedMonths = z.array(month).meta({
 export const showInbox = show('GET /inbox', {
   id: 'showInbox',
   summary: 'Show everything that waits for a person',
+  takesLong: true,
   answer: namedSchema('Inbox', z.strictObject({ lines: inboxLines, uncountedMonths })),
   async read({ store }, { operator }) {
     const defaultMonth = await findDefaultMonth(store);

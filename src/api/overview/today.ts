@@ -184,6 +184,7 @@ const today = namedSchema(
 export const showToday = show('GET /today', {
   id: 'showToday',
   summary: 'Show the month in bills and amounts, and what needs attention',
+  takesLong: true,
   filters: { month: monthOrLatest },
   answer: today,
   async read({ store: db }, { operator }, given) {

@@ -287,6 +287,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
 const basisChange = show('GET /partners/{partnerOrgId}/basis-change', {
   id: 'previewBasisChange',
   summary: 'Show from when the other basis of payment can apply, and the withheld rent that it would leave',
+  takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   filters: { fromMonth: filter.month('The first month of the new basis. Default: the earliest.') },
   answer: namedSchema(

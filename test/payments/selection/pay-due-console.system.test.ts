@@ -17,6 +17,7 @@ import {
   until,
   untilDone,
 } from '../../support/system/rooftally.ts';
+import { holdOrderNumbers } from '../../support/worlds/payments.ts';
 
 const STEP_TIMEOUT_MS = 60_000;
 /** The partners, and of how many companies each has a station. */
@@ -109,7 +110,7 @@ describe('console: paying everything that is due', function () {
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
   }
 
-  it('PAY-22 PAY-23 one click submits an order for each partner; one whose bills have changed is shown again', async () => {
+  it('PAY-22 PAY-23 CON-67 one click submits an order for each partner; one whose bills have changed is shown again', async () => {
     await clerk.goto('/console/pay');
     const card = (name: string) => clerk.getByRole('region', { name });
     const submit = clerk.getByRole('button', { name: '全部提交' });
@@ -130,7 +131,10 @@ describe('console: paying everything that is due', function () {
     await clerk.getByText('1 张付款单，3 张账单，共 ¥300.00').waitFor();
     await expectAccessible(clerk);
 
+    const held = await holdOrderNumbers(system.store);
     await submit.click();
+    await clerk.getByRole('progressbar').waitFor();
+    await held.release();
     await card('和光')
       .getByText(/已生成 · 3 张/)
       .waitFor();

@@ -2,9 +2,13 @@
 
 import { expect } from 'chai';
 import { previewDue } from '../../../src/actions/payments/selection/pay-due.ts';
+import { ADMIN_TOKEN, startControlPlane } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { eventually } from '../../support/engine/engine.ts';
 import {
   ask,
   FEBRUARY,
+  holdOrderNumbers,
   JANUARY,
   makePayableRoofs,
   openPayments,
@@ -56,10 +60,57 @@ describe('payment: everything that is due', () => {
   it('PAY-22 a month that takes several statements has the same preview and fingerprint', async () => {
     const roofs = await makePayableRoofs(world, { stations: 5, months: [JANUARY, FEBRUARY] });
     await verify(world, roofs.bills.slice(0, 3), 'UNQUALIFIED');
-    const whole = await previewDue(world.store, roofs.partnerOrgId);
+    const whole = await previewDue(world.store, roofs.partnerOrgId, () => {});
     expect(whole).to.deep.include({ bills: 7, amount: '770.00' });
     for (const bills of [1, 2, 5])
-      expect(await previewDue(world.store, roofs.partnerOrgId, bills)).to.deep.equal(whole);
+      expect(await previewDue(world.store, roofs.partnerOrgId, () => {}, bills)).to.deep.equal(whole);
+  });
+
+  it('CON-67 of two slow submits that may be answered late, one gets the order and one the refusal, from any process', async () => {
+    const roofs = await makePayableRoofs(world, { stations: 2 });
+    const { fingerprint } = await preview(roofs);
+    await pay(roofs, { fingerprint });
+    await world.settle(roofs.partnerOrgId);
+    await using cleanups = new AsyncDisposableStack();
+    const start = async () =>
+      cleanups.adopt(await startControlPlane({ engine: world.engine, leases: world.stages.leases }), (one) =>
+        one.close(),
+      );
+    const [first, second] = [await start(), await start()];
+    const headers = {
+      authorization: `Bearer ${ADMIN_TOKEN}`,
+      'content-type': 'application/json',
+      prefer: 'respond-async',
+    };
+    const send = () =>
+      first.askBare(`/admin/api/v1${pathOf(roofs)}`, {
+        method: 'POST',
+        headers,
+        body: JSON.stringify({ fingerprint }),
+      });
+    const show = (id: string) => second.ask('GET', `/late-answers/${id}`);
+
+    const held = await holdOrderNumbers(world.store);
+    const announced = await Promise.all([send(), send()]);
+    expect(announced.map((one) => one.headers.get('preference-applied'))).to.deep.equal([
+      'respond-async',
+      'respond-async',
+    ]);
+    const ids: string[] = announced.map(({ body }) => body.id);
+    expect((await show(ids[0]!)).body.ended).to.equal(null);
+    const colleague = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'colleague', ['clerk']));
+    const foreign = await second.askBare(`/admin/api/v1/late-answers/${ids[0]}`, { headers: colleague });
+    expect(foreign.body.code).to.equal('NO_SUCH_ANSWER');
+    await held.release();
+
+    const ends = [];
+    for (const id of ids) ends.push(await eventually('the answer', async () => (await show(id)).body.ended));
+    expect(ends.map(({ status }) => status)).to.have.members([202, 409]);
+    expect(JSON.stringify(ends))
+      .to.match(/"paymentOrderId":"\d+"/)
+      .and.to.contain('DUE_CHANGED');
+    await world.settle(roofs.partnerOrgId);
+    expect(await ordersOf(roofs)).to.deep.equal(['AUDIT 220.00']);
   });
 
   it('PAY-23 other bills with the same sum are refused', async () => {

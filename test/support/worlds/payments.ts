@@ -16,6 +16,7 @@ import { PartnerAccount, PartnerBill } from '../../../src/store/entities/income.
 import { StationMappingTable } from '../../../src/store/entities/partner.ts';
 import { PaymentOrderTable, PaymentOrderVersionTable } from '../../../src/store/entities/payment.ts';
 import { SelectionSessionTable } from '../../../src/store/entities/selection.ts';
+import { takeOrderNo } from '../../../src/store/installation/short-numbers.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
 import type { BodyOf } from '../api/answer-types.ts';
@@ -31,6 +32,7 @@ import {
   Tasks,
 } from '../database/tables.ts';
 import type { RecordingWake } from '../engine/engine.ts';
+import { type HeldRows, signal } from '../engine/engine.ts';
 import { turnWhereTasksAre, UNFINISHED } from '../engine/tasks.ts';
 import {
   type Columns,
@@ -393,5 +395,22 @@ export async function stateOf(store: Store, submit: OpenSubmit): Promise<SubmitS
     phases: Object.fromEntries(phases.map((one) => [one.phase, one.status])),
     locks: Object.fromEntries(locks.map((one) => [one.status, Number(one.n)])),
     releases: Object.fromEntries(releases.map((one) => [one.reason, one.status])),
+  };
+}
+
+/** No new order can begin until the result is released. */
+export async function holdOrderNumbers(store: Store): Promise<HeldRows> {
+  const [held, released] = [signal(), signal()];
+  const done = store.transaction('test', async (tx) => {
+    await takeOrderNo(tx);
+    held.give();
+    await released.given;
+  });
+  await Promise.race([held.given, done]);
+  return {
+    release() {
+      released.give();
+      return done;
+    },
   };
 }

@@ -1,6 +1,6 @@
 /** Pays everything that is due: one preview of all partners, and one click that submits an order for each (PAY-22). */
 import { useQueries, useQuery } from '@tanstack/react-query';
-import { Alert, Card, Flex, Typography } from 'antd';
+import { Alert, Card, Flex, Progress, Typography } from 'antd';
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
@@ -15,6 +15,7 @@ import {
   showDuePaymentOptions,
   showOrderOptions,
 } from '../../api/client.ts';
+import { useProgress } from '../../api/late-answers.ts';
 import { NoAnswerError } from '../../api/refused-error.ts';
 import { useFormats } from '../../formats.ts';
 import { CureLink } from '../../ledger/bill-state.tsx';
@@ -75,6 +76,7 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
   );
   const loading = rows.filter(({ query }) => query.isFetching).length;
   const open = Object.values(outcomes).filter(({ orderId, refusal }) => !orderId && !refusal).length;
+  const progress = useProgress('/due-payment');
   const refused = rows.filter(({ outcome }) => outcome?.refusal).map(({ name }) => name);
 
   async function submitAll(): Promise<void> {
@@ -134,6 +136,13 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
               run={submitAll}
             />
           </Flex>
+          {progress === null ? null : (
+            <Progress
+              percent={Math.round(100 * progress)}
+              status="active"
+              aria-label={words.addingUp(loading + open)}
+            />
+          )}
         </Card>
       )}
       {refused.length === 0 ? null : (

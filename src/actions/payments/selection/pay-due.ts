@@ -30,12 +30,15 @@ import { refuse } from '../refusals.ts';
 import { openSession } from './open-session.ts';
 import { selectBills } from './select-bills.ts';
 
-export async function previewDue(db: Db, partnerOrgId: string, billsPerStatement?: number) {
+/** Gets the share of the work that is done. */
+type Progress = (share: number) => void;
+
+export async function previewDue(db: Db, partnerOrgId: string, report: Progress, billsPerStatement?: number) {
   const partner = await findPartner(db, partnerOrgId);
   if (partner === null) throw noSuchPartner(partnerOrgId);
   // A submit that ends while the bills are read has changed them, so the submits are read first.
   const submittingOrderIds = await listOrdersBeingSubmitted(db, partnerOrgId);
-  const groups = await sumUnpaidBills(db, partnerOrgId, billsPerStatement);
+  const groups = await sumUnpaidBills(db, partnerOrgId, report, billsPerStatement);
   const due = groups.filter(({ obstacles }) => obstacles === '');
   const byCompany = Map.groupBy(
     due.toSorted((a, b) => compareIds(a.companyId ?? '0', b.companyId ?? '0')),
@@ -81,6 +84,7 @@ export async function payDue(
   partnerOrgId: string,
   fingerprint: string,
   { actor, creatorUserId }: Readonly<Record<'actor' | 'creatorUserId', string>>,
+  report: Progress,
 ): Promise<string | null> {
   if ((await findPartner(store, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
   const newestOrderId = await findNewestOrderId(store, partnerOrgId);
@@ -93,7 +97,8 @@ export async function payDue(
   const requested = { mode: 'NEW', partnerOrgId, months, creatorUserId, paymentOrderId: null } as const;
   const { sessionId } = await openSession(store, requested, actor);
   await selectBills(store, sessionId, { change: 'ADD', bills: { months, stationSelection: null } }, actor);
-  const due = await previewDue(store, partnerOrgId);
+  // Selecting takes about as long as adding up.
+  const due = await previewDue(store, partnerOrgId, (share) => report((1 + share) / 2));
   if (due.fingerprint !== fingerprint || due.submittingOrderIds.length > 0) throw dueChanged();
   const { paymentOrderId } = await submitSession(store, sessionId, actor, {
     expected: { billCount: due.bills, amount: due.amount },

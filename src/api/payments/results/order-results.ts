@@ -28,6 +28,7 @@ const version = { paymentOrderId: id, paymentOrderVersionId: id };
 export const auditResultRoute = command('POST /payment-orders/{id}/audit-results', {
   id: 'takeAuditResult',
   summary: 'Record the audit result of a payment order',
+  takesLong: true,
   role: 'clerk',
   ids: { id: noSuchOrder },
   body: z.strictObject({

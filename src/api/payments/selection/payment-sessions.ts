@@ -54,6 +54,7 @@ import {
 } from '../../fields.ts';
 import { filter } from '../../filters.ts';
 import { column } from '../../headings.ts';
+import { reportProgress } from '../../late-answers.ts';
 import { obstacle } from '../../ledger/state-fields.ts';
 import { readIdCursor } from '../../list-parameters.ts';
 import { reasonBody } from '../../reason-body.ts';
@@ -179,6 +180,7 @@ const payableMonthsRoute = show('GET /partners/{partnerOrgId}/payable-months', {
 const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
   id: 'showDuePayment',
   summary: 'Show what an order of all due bills of a partner would pay, and what it would leave out',
+  takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   answer: namedSchema(
     'DuePayment',
@@ -201,8 +203,8 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
       fingerprint: text,
     }),
   ),
-  read: async ({ store }, { path: { partnerOrgId } }) => ({
-    ...(await previewDue(store, partnerOrgId)),
+  read: async ({ store }, { path: { partnerOrgId }, response }) => ({
+    ...(await previewDue(store, partnerOrgId, (share) => reportProgress(response, share))),
     approvers: await listApprovers(store, partnerOrgId),
   }),
 });
@@ -210,6 +212,7 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
 const payDueRoute = command('POST /partners/{partnerOrgId}/due-payment', {
   id: 'payDue',
   summary: 'Submit an order of all due bills of a partner, if they are still those of the preview',
+  takesLong: true,
   role: 'clerk',
   status: 202,
   ids: { partnerOrgId: noSuchPartner },
@@ -222,9 +225,10 @@ const payDueRoute = command('POST /partners/{partnerOrgId}/due-payment', {
         .meta({ description: 'Null: the bills are being prepared. Repeat the request.' }),
     }),
   ),
-  async run({ store }, { fingerprint }, { path, operator }) {
+  async run({ store }, { fingerprint }, { path, operator, response }) {
     const people = { actor: operator.name, creatorUserId: creatorOf(operator, undefined) };
-    return { paymentOrderId: await payDue(store, path.partnerOrgId, fingerprint, people) };
+    const report = (share: number) => reportProgress(response, share);
+    return { paymentOrderId: await payDue(store, path.partnerOrgId, fingerprint, people, report) };
   },
 });
 
@@ -295,6 +299,7 @@ const change = z.enum(SELECTION_CHANGES).default('REPLACE').meta({
 const selectRoute = command('POST /payment-sessions/{id}/bills', {
   id: 'selectBills',
   summary: 'Select bills by month, station or id, or those of the order to revise',
+  takesLong: true,
   role: 'clerk',
   ids: { id: noSuchSession },
   body: z.union([
@@ -336,6 +341,7 @@ const selectRoute = command('POST /payment-sessions/{id}/bills', {
 const submitRoute = command('POST /payment-sessions/{id}/submit', {
   id: 'submitSession',
   summary: 'Submit a session: build and publish the payment order',
+  takesLong: true,
   role: 'clerk',
   status: 202,
   ids: { id: noSuchSession },

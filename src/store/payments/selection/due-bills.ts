@@ -24,8 +24,8 @@ const session = alias(SelectionSessionTable, 's');
 
 const unpaidBill = picked(PartnerBill, 'numbered');
 
-/** A statement that is silent for a minute loses its connection. */
-const BILLS_PER_STATEMENT = 10_000;
+/** Each statement shows progress, and none is silent so long that it loses its connection. */
+const BILLS_PER_STATEMENT = 5_000;
 
 const UNPAID = PAYMENT_STATUSES.filter((status) => !FINAL_STATUSES.includes(status));
 
@@ -38,7 +38,12 @@ const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} 
  * By month, obstacles and company; a large month has several sums for each.
  * `checksum` can be added up too, and differs if other bills or amounts make up the same sum.
  */
-export async function sumUnpaidBills(db: Db, partnerOrgId: string, billsPerStatement = BILLS_PER_STATEMENT) {
+export async function sumUnpaidBills(
+  db: Db,
+  partnerOrgId: string,
+  report: (share: number) => void,
+  billsPerStatement = BILLS_PER_STATEMENT,
+) {
   const unpaid = sql`FROM ${bill} FORCE INDEX (idx_partner_bill_status)
     WHERE ${bill.paymentStatus} IN (${UNPAID}) AND ${bill.partnerOrgId} = ${partnerOrgId}`;
   const firstBills = await db.many(
@@ -49,6 +54,7 @@ export async function sumUnpaidBills(db: Db, partnerOrgId: string, billsPerState
   );
   const groups = [];
   for (const [at, { month, id }] of firstBills.entries()) {
+    report(at / firstBills.length);
     const next = firstBills[at + 1];
     const beforeNext = next?.month === month ? sql`${bill.id} < ${next.id}` : sql`TRUE`;
     const rows = await db.many(

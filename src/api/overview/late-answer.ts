@@ -1,0 +1,31 @@
+/** The answer to a request that got 202 because it took long (CON-67). */
+import { z } from 'zod';
+import { NO_ANSWER } from '../../domain/no-answer.ts';
+import { RefusedError, unavailable } from '../../errors/errors.ts';
+import { namedSchema, text } from '../fields.ts';
+import { lateAnswerKey } from '../late-answers.ts';
+import { show } from '../route.ts';
+
+export const showLateAnswer = show('GET /late-answers/{id}', {
+  id: 'showLateAnswer',
+  summary: 'Show the progress or the answer of your request with `Prefer: respond-async`',
+  needs: 'leases',
+  answer: namedSchema(
+    'LateAnswer',
+    z.strictObject({
+      id: text,
+      progress: z.number().nullable().meta({ description: 'From 0 to 1. Null: unknown.' }),
+      ended: z
+        .strictObject({ status: z.int(), body: z.unknown() })
+        .nullable()
+        .meta({ description: 'What the request would have got. It is kept for a minute. Null: ask again.' }),
+    }),
+  ),
+  async read({ leases: { redis, prefix } }, { path, operator }) {
+    const kept = await redis.get(lateAnswerKey(prefix, operator.name, path.id)).catch((cause: unknown) => {
+      throw unavailable('REDIS_AWAY', NO_ANSWER, cause);
+    });
+    if (kept === null) throw new RefusedError('not-found', 'NO_SUCH_ANSWER', NO_ANSWER);
+    return JSON.parse(kept);
+  },
+});
