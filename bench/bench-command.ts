@@ -12,6 +12,7 @@ interface CommandOptions {
   readonly months: number;
   readonly history?: number;
   readonly workers?: readonly number[];
+  readonly partners: number;
   readonly stretch: number;
   readonly pushRounds: number;
   readonly inspection?: boolean;
@@ -32,7 +33,7 @@ const HISTORY_MAX = 120;
 const OLD_COMPANY = { roofs: [2_000], bufferPool: '256M' };
 /** A round needs up to two of the 48 new months in `push-data.ts`. */
 const PUSH_ROUNDS_MAX = 20;
-const SCALING = { roofs: 4_000, stretch: 8, stretchMax: 20, workersMax: 32 };
+const SCALING = { roofs: 8_000, stretch: 8, stretchMax: 20, workersMax: 32 };
 
 export function benchCommand(): Command {
   return new Command('bench')
@@ -67,12 +68,21 @@ export function benchCommand(): Command {
       new Option(
         '--workers <numbers>',
         say({
-          en: 'compare so many worker processes, separated by commas; by default for 4,000 roofs',
-          zh: '比较不同数量的工作进程，用逗号分隔；默认 4,000 个电站',
+          en: 'compare so many worker processes, separated by commas; by default for 8,000 roofs',
+          zh: '比较不同数量的工作进程，用逗号分隔；默认 8,000 个电站',
         }),
       )
         .argParser((text) => text.split(',').map(numberBetween(1, SCALING.workersMax)))
         .conflicts(['quick', 'history', 'inspection', 'digests']),
+    )
+    .option(
+      '--partners <number>',
+      say({
+        en: 'with --workers, so many partners share the roofs',
+        zh: '与 --workers 同用：电站平均分给这么多个合作方',
+      }),
+      numberBetween(1, SCALING.workersMax),
+      1,
     )
     .option(
       '--stretch <factor>',
@@ -112,7 +122,7 @@ function numberBetween(min: number, max: number): (text: string) => number {
 }
 
 async function bench(options: CommandOptions, command: Command): Promise<void> {
-  const { months, history = 0, workers, stretch } = options;
+  const { months, history = 0, workers, partners, stretch } = options;
   if (history > 0 && (months < 2 || months > history))
     command.error(
       say({
@@ -123,7 +133,7 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
   const [
     { runBench },
     { jsonOf },
-    { summaryText },
+    { missesOf, summaryText },
     { prepareReport, reportOf, scalingReportOf },
     { measureScaling, scalingRows },
   ] = await Promise.all([
@@ -154,7 +164,16 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
     if (workers !== undefined) {
       const { databaseUrl, redisUrl, databaseVersion } = stack;
       const roofs = Math.max(...(options.roofs ?? [SCALING.roofs]));
-      const result = await measureScaling({ databaseUrl, redisUrl, workers, stretch, roofs, months, log });
+      const result = await measureScaling({
+        databaseUrl,
+        redisUrl,
+        workers,
+        partners,
+        stretch,
+        roofs,
+        months,
+        log,
+      });
       const [head, ...rows] = scalingRows(result);
       report('', ...table(head!, rows));
       if (options.json === true) console.log(JSON.stringify(result, null, 2));
@@ -176,7 +195,7 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
       report,
       log,
     });
-    log(summaryText(result).join('\n'));
+    log([...summaryText(result), ...missesOf(result)].join('\n'));
     if (options.json === true) console.log(JSON.stringify(jsonOf(result), null, 2));
     await writeReport?.(reportOf(result));
   } finally {

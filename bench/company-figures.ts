@@ -36,7 +36,7 @@ export async function measureCompanyFigures(company: Company, index: number) {
     });
   const complete = await poll(items[0]!.pushId, 'COMPLETE');
   await api.setPaused('bill-station', true);
-  const { pushId } = await confirmImport(api, await checkBills(company, partner, monthAt(index)));
+  const { pushId } = await confirmImport(api, await checkBills(partner, monthAt(index)));
   const inProgress = await poll(pushId!, 'IN_PROGRESS');
   return { inspectionsMs, polledRows: partner.roofs.length, pollsMs: { inProgress, complete } };
 }

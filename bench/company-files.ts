@@ -17,6 +17,13 @@ const PROJECT_COMPANIES = 5;
 /** In each project company, one of so many bills differs from ours, and the transfer of another one fails once. */
 const ONE_IN = 50;
 
+/** In a comparison of workers, each partner has so many numbers for its roofs, and project companies of its own. */
+const ROOFS_OF_BLOCK = 200_000;
+
+export function roofsOfBlock(block: number, roofs: number): number[] {
+  return Array.from({ length: roofs }, (_, roof) => block * ROOFS_OF_BLOCK + roof);
+}
+
 /** @param index from 0 */
 export function monthAt(index: number): string {
   return addMonths('2026-01', index);
@@ -128,7 +135,8 @@ function fileOf<Row>(
 
 const ownNo = (roof: number) => `WY-${String(roof + 1).padStart(7, '0')}`;
 const partnerNo = (roof: number) => `XY-${String(roof + 1).padStart(7, '0')}`;
-const companyNo = (roof: number) => 1 + (roof % PROJECT_COMPANIES);
+const companyNo = (roof: number) =>
+  1 + (roof % PROJECT_COMPANIES) + PROJECT_COMPANIES * Math.floor(roof / ROOFS_OF_BLOCK);
 const placeOf = (roof: number) => Math.floor(roof / PROJECT_COMPANIES) % ONE_IN;
 const holderOf = (roof: number) => `户主${roof}`;
 const roofOf = (transfer: Transfer) => Number(transfer.户名.replace('户主', ''));

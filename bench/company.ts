@@ -5,7 +5,15 @@ import { approvePayees, importFile } from '../examples/errands/errands.ts';
 import { until, untilIdle } from '../examples/errands/wait.ts';
 import { BANK_PRESETS } from '../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../src/store/owed/stale-stations.ts';
-import { type Basis, monthAt, PARTNERS, payeesFile, roofsOf, stationsFile } from './company-files.ts';
+import {
+  type Basis,
+  monthAt,
+  PARTNERS,
+  payeesFile,
+  roofsOf,
+  roofsOfBlock,
+  stationsFile,
+} from './company-files.ts';
 import type { BenchServer } from './server.ts';
 
 /** Nine o'clock in Shanghai. */
@@ -17,6 +25,8 @@ export interface Partner {
   readonly partnerOrgId: string;
   readonly paymentBasis: Basis;
   readonly roofs: readonly number[];
+  /** The API process that its clerk uses. */
+  readonly api: AdminClient;
 }
 
 export interface Company {
@@ -29,7 +39,7 @@ export interface Company {
 }
 
 export interface Watcher {
-  /** Must run the parts, one after another. Each is the work for one partner, and ends when the workers are idle. */
+  /** Must run the parts, one after another. Each is the work for one partner, in a cluster for all, and ends when the workers are idle. */
   step(name: string, parts: readonly { readonly basis?: Basis; run(): Promise<void> }[]): Promise<void>;
   /** Must run the work, which follows each part, and for which no person waits. */
   background?(work: () => Promise<void>): Promise<void>;
@@ -50,10 +60,11 @@ export function stepsOf({ server, partners }: Pick<Company, 'server' | 'partners
     work: (partner: Partner, at: number) => Promise<Result>,
   ): Promise<Result[]> => {
     const results: Result[] = [];
-    const parts = partners.map((partner, at) => ({
-      basis: partner.paymentBasis,
+    const together = server.workers.length > 0 ? [partners] : partners.map((partner) => [partner]);
+    const parts = together.map((some) => ({
+      basis: some[0]!.paymentBasis,
       async run() {
-        results.push(await work(partner, at));
+        results.push(...(await Promise.all(some.map((partner) => work(partner, partners.indexOf(partner))))));
         await untilIdle(server.store);
         // At its own pace, the job would fall into one step or another by chance.
         const renew = () => renewAllAccounts(server);
@@ -73,29 +84,34 @@ function renewAllAccounts({ call, store }: BenchServer): Promise<void> {
   });
 }
 
-/** @param alone one partner has all roofs, and these limits */
+/** @param equal so many partners share the roofs equally, are paid by rent, and have these limits */
 export async function setUpCompany(
   server: BenchServer,
   size: number,
   watcher: Watcher,
-  alone?: { readonly caps: object },
+  equal?: { readonly partners: number; readonly caps: object },
 ): Promise<Company> {
   const { api } = server;
-  const partners = alone
-    ? [{ ...PARTNERS[0], roofs: Array.from({ length: size }, (_, roof) => roof) }]
-    : PARTNERS.map((terms) => ({ ...terms, roofs: roofsOf(terms.paymentBasis, size) })).filter(
-        ({ roofs }) => roofs.length > 0,
-      );
+  const given = equal
+    ? Array.from({ length: equal.partners }, (_, at) => ({
+        ...PARTNERS[0],
+        partnerOrgId: String(Number(PARTNERS[0].partnerOrgId) + at),
+        roofs: roofsOfBlock(at, Math.ceil(size / equal.partners)),
+      }))
+    : PARTNERS.map((terms) => ({ ...terms, roofs: roofsOf(terms.paymentBasis, size) }));
+  const partners = given
+    .filter(({ roofs }) => roofs.length > 0)
+    .map((partner, at) => ({ ...partner, api: server.apis[at % server.apis.length]! }));
   for (const { partnerOrgId, paymentBasis } of partners)
     await api.post('/partners', {
       partnerOrgId,
-      orgCode: paymentBasis,
+      orgCode: `P${partnerOrgId}`,
       name: `Partner ${partnerOrgId}`,
       paymentFlow: 'ENABLED',
       paymentBasis,
       paymentCycle: paymentBasis === 'PROPOSAL' ? 'LAST_MONTH' : null,
       paysToPayees: true,
-      ...alone,
+      ...(equal && { caps: equal.caps }),
     });
   for (const job of ['move-cut-offs', 'inspect']) await server.call('runJob', job);
   const clerk = await api.asNewClerk('clerk');
@@ -119,7 +135,7 @@ async function addPayingAccounts(api: AdminClient, clerk: AdminClient): Promise<
   for (const { projectCompanyId, projectCompanyName: name } of items) {
     const { id } = await api.post<{ id: string }>(`/project-companies/${projectCompanyId}/paying-accounts`, {
       holder: name,
-      accountNo: `3705016188080000123${accounts.size}`,
+      accountNo: `370501618808000${12_300 + accounts.size}`,
       bankName: '建设银行',
     });
     await clerk.post(`/bank-accounts/${id}/approve`, {});

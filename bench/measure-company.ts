@@ -147,8 +147,11 @@ function watch(
     },
     async pages(after, paths) {
       for (const path of paths) {
-        const cost = await measureCost(server, () => server.api.text('GET', path));
-        pageResults.push({ path, after, cost });
+        let announcedMs: number | null = null;
+        const cost = await measureCost(server, async () => {
+          announcedMs = await server.api.getPatiently(path);
+        });
+        pageResults.push({ path, after, cost, announcedMs });
         if (digests || cost.tookMs > PAGE_MS_MAX)
           log(`    page: ${Math.round(cost.tookMs)} ms, ${cost.rowsRead} rows read: ${path}`);
       }

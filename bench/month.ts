@@ -3,7 +3,7 @@
  * when that month has ended. The benchmark and `test/growth/` run these steps, and measure each in their own way.
  */
 
-import { expectState } from '../examples/errands/client.ts';
+import { type AdminClient, expectState } from '../examples/errands/client.ts';
 import {
   approve,
   checkFile,
@@ -56,49 +56,50 @@ export async function runMonth(company: Company, index: number, watcher = UNWATC
 
 /** @throws Error if a step is refused, or if a household has not got exactly its rent */
 export async function payMonth(company: Company, index: number, watcher: Watcher): Promise<PaidMonth> {
-  const { api, call } = company.server;
+  const { call } = company.server;
   const [month, day] = [monthAt(index), payDayOf(index)];
   const step = stepsOf(company, watcher);
   const subjects: Subjects = {};
   const pages = (after: string, more: Subjects) =>
     showPages(company, watcher, { after, index }, Object.assign(subjects, more));
-  const answer = async (sent: readonly Transfer[], fails: (one: Transfer) => boolean) => {
+  const answer = async ({ api }: Partner, sent: readonly Transfer[], fails: (one: Transfer) => boolean) => {
     await importFile(api, 'kind=results', resultsFile(sent, day, fails));
     await call('runJob', 'reconcile');
     return sent.filter((one) => !fails(one));
   };
   await call('goTo', morningOf(day));
 
-  await step('our own bills', ({ partnerOrgId, roofs }) =>
+  await step('our own bills', ({ api, partnerOrgId, roofs }) =>
     importFile(api, `kind=own-bills&partner=${partnerOrgId}`, ownBillsFile(roofs, month)),
   );
-  const imports = await step('check the bills', (partner) => checkBills(company, partner, month));
-  const pushes = await step(PUSH_STEP, (_, at) => push(company, imports[at]!));
+  const imports = await step('check the bills', (partner) => checkBills(partner, month));
+  const pushes = await step(PUSH_STEP, ({ api }, at) => push(company, api, imports[at]!));
   await pages(PUSH_STEP, { imports: imports[0], pushes: pushes[0] });
 
-  const actions = await step('verify', async ({ partnerOrgId, roofs }) => {
+  const actions = await step('verify', async ({ api, partnerOrgId, roofs }) => {
     const differing = await verify(api, partnerOrgId, month, 'DIFFERING');
     return roofs.every(differs) ? differing : verify(api, partnerOrgId, month, 'MATCHED');
   });
-  const sessions = await step('select', ({ partnerOrgId }) => select(api, partnerOrgId, month));
+  const sessions = await step('select', ({ api, partnerOrgId }) => select(api, partnerOrgId, month));
   await pages('select', { 'bulk-actions': actions[0], 'payment-sessions': sessions[0] });
 
-  const orders = await step('submit', (_, at) => submit(api, sessions[at]!));
+  const orders = await step('submit', ({ api }, at) => submit(api, sessions[at]!));
   await pages('submit', { 'payment-orders': orders[0]!.paymentOrderId });
-  await step('audit', (_, at) => approve(api, orders[at]!));
-  await step('payment list', (_, at) => makePaymentList(api, orders[at]!));
-  const sent = await step('bank files', (_, at) => downloadBankFiles(api, orders[at]!));
+  await step('audit', ({ api }, at) => approve(api, orders[at]!));
+  await step('payment list', ({ api }, at) => makePaymentList(api, orders[at]!));
+  const sent = await step('bank files', ({ api }, at) => downloadBankFiles(api, orders[at]!));
   await pages('bank files', {});
-  const paid = await step('results', (_, at) => answer(sent[at]!, failsOnce));
+  const paid = await step('results', (partner, at) => answer(partner, sent[at]!, failsOnce));
   await pages('results', {});
 
-  const paidAgain = await step('pay the failed again', async ({ partnerOrgId }, at) => {
+  const paidAgain = await step('pay the failed again', async (partner, at) => {
+    const { api, partnerOrgId } = partner;
     if (!sent[at]!.some(failsOnce)) return [];
     const order = await submit(api, await select(api, partnerOrgId, month));
     await untilIdle(company.server.store);
     await approve(api, order);
     await makePaymentList(api, order);
-    return answer(await downloadBankFiles(api, order), () => false);
+    return answer(partner, await downloadBankFiles(api, order), () => false);
   });
   const transfers = [...paid, ...paidAgain].flat();
   await checkMoney(company, month, transfers);
@@ -110,7 +111,7 @@ export async function closeMonth(
   { index, subjects, transfers }: PaidMonth,
   watcher: Watcher,
 ): Promise<void> {
-  const { api, call } = company.server;
+  const { call } = company.server;
   const step = stepsOf(company, watcher);
   const bankMonth = monthAt(index + 1);
   await call('goTo', morningOf(`${monthAt(index + 2)}-01`));
@@ -119,7 +120,7 @@ export async function closeMonth(
     'cut-offs',
     async ({ paymentBasis }) => paymentBasis === 'PROPOSAL' && call('runJob', 'move-cut-offs'),
   );
-  await step('account statements', async ({ roofs }) => {
+  await step('account statements', async ({ api, roofs }) => {
     const names = new Set(roofs.map(companyOf));
     const accounts = [...company.accounts].filter(([name]) => names.has(name));
     const importOf = ([name, id]: [string, string]) =>
@@ -136,15 +137,14 @@ export async function closeMonth(
 
 /** @returns the id of the import */
 export function checkBills(
-  { server }: Company,
-  { partnerOrgId, roofs, paymentBasis }: Partner,
+  { api, partnerOrgId, roofs, paymentBasis }: Partner,
   month: string,
 ): Promise<string> {
-  return checkFile(server.api, `kind=bills&partner=${partnerOrgId}`, billsFile(roofs, month, paymentBasis));
+  return checkFile(api, `kind=bills&partner=${partnerOrgId}`, billsFile(roofs, month, paymentBasis));
 }
 
 /** @returns the id of the push */
-async function push({ server: { api, store } }: Company, importId: string): Promise<string> {
+async function push({ server: { store } }: Company, api: AdminClient, importId: string): Promise<string> {
   const { pushId } = await confirmImport(api, importId);
   // Each request for a push in progress would add up its rows (COV-4), and the rows read would depend on time.
   await untilPushesCompleted(store);

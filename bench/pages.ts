@@ -19,7 +19,7 @@ interface Parameter {
 
 /** Downloads, and the routes of single things that the benchmark's company does not have. */
 export const LEFT_OUT =
-  /\/(payment-list|bank-files|file|refused-rows|offset-months)$|^\/(import-kinds|station-mapping-imports)\/\{/;
+  /\/(payment-list|bank-files|file|refused-rows|offset-months)$|^\/(import-kinds|station-mapping-imports|late-answers)\/\{/;
 const NO_FILTERS = ['format', 'lang', 'wait', 'subjectKind'];
 /** The month of these routes is that of the payment. */
 const BY_PAY_MONTH = /^\/(statement|bank-|reconciliation|payment-journal)/;

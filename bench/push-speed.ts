@@ -7,7 +7,7 @@ import { until, untilIdle, untilPushesCompleted } from '../examples/errands/wait
 import { TaskStatus } from '../src/domain/tasks/task-status.ts';
 import { Task } from '../src/store/entities/engine.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
-import { type Cost, measureCost } from './cost.ts';
+import { type Cost, costOf, measureCost, sumCosts } from './cost.ts';
 import { type BenchPartner, billsOf, type PushedBills, type PushKind, pushBodyOf } from './push-data.ts';
 import { withBillTable, writeBillsOnly } from './references.ts';
 import type { BenchServer } from './server.ts';
@@ -15,6 +15,8 @@ import type { BenchServer } from './server.ts';
 const task = alias(Task);
 
 const STATIONS_OF_BULK_UPSERT = 50;
+/** A shorter run says more about the machine's moment than about its speed. */
+const UPSERT_MS_MIN = 5_000;
 
 /**
  * `upsert` and `bulk-upsert` write only the bills. `accept` is the request alone, `station` the stage that writes the
@@ -65,21 +67,24 @@ export async function measurePushSpeed(
   return { kind, stations, rounds };
 }
 
-/** The upserts are sent by this process, so their Node time is this process's. */
-function upsertAll(
+/** The mean of as many runs as fill the time. The upserts are sent by this process, so their Node time is this process's. */
+async function upsertAll(
   server: BenchServer,
   stations: number,
   months: readonly string[],
   stationsPerTransaction: number,
 ): Promise<Cost> {
-  return withBillTable(server.store, async () => {
+  const measure = async () => {
     const before = process.cpuUsage();
     const cost = await measureCost(server, () =>
       writeBillsOnly(server.store, stations, months, stationsPerTransaction),
     );
     const { user, system } = process.cpuUsage(before);
     return { ...cost, nodeMs: (user + system) / 1000 };
-  });
+  };
+  const runs: Cost[] = [];
+  while (sumCosts(runs).tookMs < UPSERT_MS_MIN) runs.push(await withBillTable(server.store, measure));
+  return costOf((name) => sumCosts(runs)[name] / runs.length);
 }
 
 export async function pushAll(

@@ -7,6 +7,7 @@ import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
 import {
   type BenchResult,
   type CompanyResult,
+  firstAnswerMsOf,
   type MonthResult,
   type OldCompanyResult,
   type PageResult,
@@ -28,6 +29,9 @@ export const COLUMNS = [
   'disk pages',
 ];
 export const PAGE_MS_MAX = 1_000;
+const MEMORY_MB_MAX = 512;
+/** A plan for a table that MySQL believes empty reads no more rows, so only time shows it. Short steps vary too much. */
+const FIRST_MONTH = { ratioMax: 3, processorMsMin: 1_000 };
 /** Jobs that read less than this share of all are shown as one line. */
 const JOB_SHARE_MIN = 0.03;
 /** Steps that read less for each roof are left out of ratios, because their rows are the scheduler's and the polls'. */
@@ -145,6 +149,27 @@ export function summaryText(result: Summarized): string[] {
   return ['', ...table(head!, rows), ...(largest === undefined ? [] : ['', millionText(largest)])];
 }
 
+/** Each slow page, each step that is much dearer in the first month, and too much memory. */
+export function missesOf({ companies }: Summarized): string[] {
+  return companies.flatMap((company) => {
+    const [first, second] = company.months;
+    const pages = pagesOf(company).filter((page) => firstAnswerMsOf(page) > PAGE_MS_MAX);
+    const steps = (second?.steps ?? []).flatMap(({ name, cost }, at) => {
+      const firstMs = processorMsOf(first!.steps[at]!.cost);
+      const ratio = firstMs / processorMsOf(cost);
+      const isMiss = ratio > FIRST_MONTH.ratioMax && firstMs >= FIRST_MONTH.processorMsMin;
+      return isMiss
+        ? `"${name}" costs ${figure(ratio, 1)} times as much in the first month as in the second`
+        : [];
+    });
+    const memory =
+      company.peakMemoryMb < MEMORY_MB_MAX ? [] : [`${figure(company.peakMemoryMb, 0)} MB of memory`];
+    return [...pages.map(pageText), ...steps, ...memory].map(
+      (text) => `Missed with ${grouped(company.roofs)} roofs: ${text}`,
+    );
+  });
+}
+
 export function sortedBySize(companies: readonly CompanyResult[]): CompanyResult[] {
   return companies.toSorted((one, other) => one.roofs - other.roofs);
 }
@@ -175,8 +200,12 @@ function companyTargets(bySize: readonly CompanyResult[]): string[][] {
       ? []
       : [['rows read, later month to first', '≤ 1.3', worstText(byAgeGrowth)]]),
     ...oldCompanyTargets(large),
-    ['slowest page', `≤ ${grouped(PAGE_MS_MAX)} ms`, `${figure(slowestOf(pages).cost.tookMs, 0)} ms`],
-    ['memory of the server', '< 400 MB', `${figure(memoryMb, 0)} MB`],
+    [
+      'slowest page',
+      `≤ ${grouped(PAGE_MS_MAX)} ms`,
+      `${figure(Math.max(...pages.map(firstAnswerMsOf)), 0)} ms`,
+    ],
+    ['memory of the server', `< ${MEMORY_MB_MAX} MB`, `${figure(memoryMb, 0)} MB`],
   ];
 }
 

@@ -17,6 +17,8 @@ export interface PageResult {
   /** The step after which the page was asked. */
   readonly after: string;
   readonly cost: Cost;
+  /** The time until a late answer was announced (CON-67). `cost` lasts until it has come. */
+  readonly announcedMs?: number | null;
 }
 
 export interface MonthResult {
@@ -63,6 +65,10 @@ export interface BenchResult {
   /** Only with `--json`. */
   readonly engine: EngineFigures | null;
   readonly companies: readonly CompanyResult[];
+}
+
+export function firstAnswerMsOf({ announcedMs, cost }: PageResult): number {
+  return announcedMs ?? cost.tookMs;
 }
 
 /** The processor time of the month's push. */

@@ -1,4 +1,4 @@
-/** Measures what more workers bring: the month of one large partner, and work whose answer is known. */
+/** Measures what more workers bring: the month of one or several partners, and work whose answer is known. */
 import { existsSync } from 'node:fs';
 import { grouped } from '../src/cli/output/figures.ts';
 import { STAGES } from '../src/domain/tasks/stage.ts';
@@ -25,6 +25,8 @@ export interface ScalingOptions extends Servers {
   /** 1: nothing is simulated. */
   readonly stretch: number;
   readonly roofs: number;
+  /** They share the roofs equally, and take each step at the same time. */
+  readonly partners: number;
   /** Only the last one is stretched and measured. With 0, only the method is checked. */
   readonly months: number;
   readonly log: (line: string) => void;
@@ -38,12 +40,12 @@ export interface Timing {
   readonly lockWaitMs: number;
 }
 
-export interface ScalingResult extends Pick<ScalingOptions, 'stretch' | 'roofs'> {
+export interface ScalingResult extends Pick<ScalingOptions, 'stretch' | 'roofs' | 'partners'> {
   readonly runs: readonly { readonly workers: number; readonly timings: readonly Timing[] }[];
 }
 
 export async function measureScaling(options: ScalingOptions): Promise<ScalingResult> {
-  const { stretch, roofs } = options;
+  const { stretch, roofs, partners } = options;
   const runs = [];
   // One value serves all runs, because the disk changes its speed.
   let commitMs: number | undefined;
@@ -57,12 +59,12 @@ export async function measureScaling(options: ScalingOptions): Promise<ScalingRe
     });
     runs.push({ workers, timings });
   }
-  return { stretch, roofs, runs };
+  return { stretch, roofs, partners, runs };
 }
 
 async function measureCluster(
   server: BenchServer,
-  { stretch, roofs, months, commitMs, log }: ScalingOptions & { readonly commitMs: number },
+  { stretch, roofs, partners, months, commitMs, log }: ScalingOptions & { readonly commitMs: number },
 ): Promise<Timing[]> {
   const { store, workers } = server;
   const timings: Timing[] = [];
@@ -84,14 +86,14 @@ async function measureCluster(
       const lockWaitMs = ((await readLockWaitMs(store)) - waitedMs) / stretch;
       await setStretch(1);
       timings.push({ name, tookMs, lockWaitMs });
-      if (STEPS_WITH_PREVIEW.includes(name))
+      if (partners === 1 && STEPS_WITH_PREVIEW.includes(name))
         timings.push({ name: AFTER_PREVIEW, tookMs: tookMs - server.api.previewMs / stretch, lockWaitMs });
       log(`${name}: ${seconds(tookMs)} s, and ${seconds(lockWaitMs)} s of lock waits`);
     },
   };
   if (months > 0) {
     const caps = Object.fromEntries(STAGES.map((stage) => [stage, workers.length]));
-    const company = await setUpCompany(server, roofs, UNWATCHED, { caps });
+    const company = await setUpCompany(server, roofs, UNWATCHED, { partners, caps });
     // New processes are slow until their code is compiled, and more workers would count this more often.
     for (let index = 0; index < months - 1; index++) await runMonth(company, index);
     await runMonth(company, months - 1, watcher);
@@ -144,11 +146,16 @@ async function readLockWaitMs(store: Store): Promise<number> {
 const seconds = (ms: number) => figure(ms / 1000, 1);
 
 /** The first row has the headings. Each run is compared with the first. */
-export function scalingRows({ stretch, roofs, runs: [first, ...others] }: ScalingResult): string[][] {
+export function scalingRows({
+  stretch,
+  roofs,
+  partners,
+  runs: [first, ...others],
+}: ScalingResult): string[][] {
   const last = others.at(-1) ?? first!;
   return [
     [
-      `${grouped(roofs)} roofs${stretch > 1 ? ', simulated' : ''}`,
+      `${grouped(roofs)} roofs${partners > 1 ? ` of ${partners} partners` : ''}${stretch > 1 ? ', simulated' : ''}`,
       `seconds with ${first!.workers}`,
       ...others.map(({ workers }) => `speed-up with ${workers}`),
       `lock waits with ${last.workers}, seconds`,

@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
 import { AdminClient } from '../examples/errands/client.ts';
+import type { Role } from '../src/main.ts';
 import { closeStore, openStore } from '../src/store/open-store.ts';
 import { identifier, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
@@ -23,16 +24,18 @@ export interface Servers {
 
 export interface BenchServer extends BenchProcess, AsyncDisposable {
   readonly api: AdminClient;
+  /** A cluster has as many API processes as workers. The first is `api`. */
+  readonly apis: readonly AdminClient[];
   readonly store: Store;
   /** Only in a cluster. */
   readonly workers: readonly BenchProcess[];
-  /** In a cluster, the API and the scheduler have a process each. */
+  /** In a cluster, the scheduler has a process of its own. */
   readonly processes: readonly BenchProcess[];
 }
 
 interface BenchProcess {
   readonly url: string;
-  /** Calls a function in the process. One call at a time. */
+  /** Calls a function in the process. The calls run one after another. */
   call<Name extends keyof ServerCalls>(
     name: Name,
     ...values: Parameters<ServerCalls[Name]>
@@ -76,9 +79,12 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
   const start = (roles: ProcessOptions['roles']) =>
     startProcess({ roles, startTime, isCore: cluster !== undefined }, env, cleanups);
   const main = await start(cluster ? ['scheduler'] : ['api', 'worker', 'scheduler']);
-  const front = cluster ? await start(['api']) : main;
-  const workers = await Promise.all(Array.from({ length: cluster?.workers ?? 0 }, () => start(['worker'])));
-  const others = cluster ? [front, ...workers] : [];
+  const startEach = (role: Role) =>
+    Promise.all(Array.from({ length: cluster?.workers ?? 0 }, () => start([role])));
+  const [fronts, workers] = [await startEach('api'), await startEach('worker')];
+  const others = [...fronts, ...workers];
+  const urls = (cluster ? fronts : [main]).map(({ url }) => url);
+  const apis = urls.map((url) => new AdminClient(url, { authorization: `Bearer ${token}` }));
   const alignCalendars = async () => {
     for (const other of others) await other.call('follow', await main.call('readOffset'));
   };
@@ -90,8 +96,9 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
     store,
     workers,
     processes: [main, ...others],
-    url: front.url,
-    api: new AdminClient(front.url, { authorization: `Bearer ${token}` }),
+    url: urls[0]!,
+    api: apis[0]!,
+    apis,
     call: (name, ...values) =>
       main.call(name, ...values).finally(() => (name === 'goTo' || name === 'skip') && alignCalendars()),
     crashed: Promise.race([main, ...others].map(({ crashed }) => crashed)),
@@ -125,11 +132,15 @@ async function startProcess(
     await exited;
   };
   cleanups.defer(stop);
+  let last: Promise<unknown> = Promise.resolve();
   return {
     url: await nextMessage<string>(child, exited),
     call(...message) {
-      child.send(message);
-      return nextMessage(child, exited);
+      last = last.then(() => {
+        child.send(message);
+        return nextMessage(child, exited);
+      });
+      return last as Promise<never>;
     },
     stop,
     crashed: exited.then((end) => (child.killed ? new Promise<never>(() => {}) : end)),

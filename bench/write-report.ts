@@ -7,17 +7,24 @@ import {
   cellsOf,
   figure,
   jobRows,
+  missesOf,
   pagesOf,
   pushSpeedSteps,
   sortedBySize,
   summaryRows,
   totalOf,
 } from './report.ts';
-import type { BenchResult, CompanyResult, OldCompanyResult, StepResult } from './results.ts';
+import {
+  type BenchResult,
+  type CompanyResult,
+  firstAnswerMsOf,
+  type OldCompanyResult,
+  type StepResult,
+} from './results.ts';
 import { type ScalingResult, scalingRows } from './scaling.ts';
 
 const END = '<!-- end -->';
-const PAGES_SHOWN = 3;
+const PAGES_SHOWN = 5;
 
 /**
  * Checks the document before the long run begins. Each kind of run has a place of its own.
@@ -61,6 +68,7 @@ export function reportOf(result: BenchResult): string[] {
   return [
     headOf(`${database}, ${settings}`),
     tableOf(summaryRows(result, { withTargets: false })),
+    ...missesOf(result).map((miss) => `- ${miss}`),
     ...(largest === undefined ? [] : companyOf(largest)),
     ...(pushSpeed === null ? [] : [stepTable(pushSpeed.stations, 'yardsticks', pushSpeedSteps(pushSpeed))]),
   ];
@@ -103,8 +111,18 @@ function pageTable(company: CompanyResult): string {
   const byRoute = Map.groupBy(pages, ({ path }) => path.replaceAll(/\?.*|\d+/g, ''));
   const slowest = [...byRoute.values()].slice(0, PAGES_SHOWN).map((ofRoute) => ofRoute[0]!);
   return tableOf([
-    [`slowest routes, of ${grouped(pages.length)} requests`, 'after the step', 'ms'],
-    ...slowest.map(({ path, after, cost }) => [`\`${path}\``, after, figure(cost.tookMs, 0)]),
+    [
+      `slowest routes, of ${grouped(pages.length)} requests`,
+      'after the step',
+      'first answer, ms',
+      'complete, ms',
+    ],
+    ...slowest.map((page) => [
+      `\`${page.path}\``,
+      page.after,
+      figure(firstAnswerMsOf(page), 0),
+      figure(page.cost.tookMs, 0),
+    ]),
   ]);
 }
 

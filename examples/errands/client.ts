@@ -1,6 +1,7 @@
 /** Sends the requests of the benchmark and of the demo's clerks to the operators' API. Every answer that is not a success is an error. */
 
 import { randomUUID } from 'node:crypto';
+import { type LateAnswer, RESPOND_ASYNC } from '../../src/domain/no-answer.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { POLL_MS, until } from './wait.ts';
 
@@ -57,6 +58,19 @@ export class AdminClient {
 
   async get<Answer>(path: string): Promise<Answer> {
     return JSON.parse(await this.text('GET', path));
+  }
+
+  /** Asks as the console does, which lets long work be answered late. @returns the ms until the first answer, if it was */
+  async getPatiently(path: string): Promise<number | null> {
+    const startedMs = performance.now();
+    const patient = new AdminClient(this.#url, { ...this.#credentials, prefer: RESPOND_ASYNC });
+    const text = await patient.text('GET', path);
+    if (!text.endsWith('"ended":null}')) return null;
+    const answeredMs = performance.now() - startedMs;
+    const { id }: LateAnswer = JSON.parse(text);
+    const { ended } = await this.poll<LateAnswer>(`/late-answers/${id}`, (late) => late.ended === null);
+    expectState(path, String(ended!.status), '200', ended!);
+    return answeredMs;
   }
 
   async post<Answer>(path: string, body: string | object): Promise<Answer> {

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { costOf } from '../../bench/cost.ts';
-import { summaryRows, summaryText } from '../../bench/report.ts';
+import { missesOf, summaryRows, summaryText } from '../../bench/report.ts';
 import type { MonthResult } from '../../bench/results.ts';
 import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
@@ -137,6 +137,18 @@ describe('texts for the terminal', () => {
       '100 ms',
       '250 MB',
     ]);
+    expect(missesOf(result)).to.deep.equal([]);
+
+    const [usual, slow] = [costOfRows(1), { ...costOfRows(1), tookMs: 1_001, nodeMs: 9_000 }];
+    const pages = [
+      { path: '/slow', after: 'push', cost: slow },
+      { path: '/late', after: 'push', cost: slow, announcedMs: 600 },
+    ];
+    const monthWith = (cost: typeof usual) => ({ ...monthOf(1, 1), steps: [{ name: 'audit', cost }] });
+    const missing = companyOf(2_048, [{ ...monthWith(slow), pages }, monthWith(usual)]);
+    expect(missesOf({ pushSpeed: null, companies: [missing] }).join('\n')).to.match(
+      /^.* 1,001 ms.*\/slow .*\n.*"audit" costs .* first month.*\n.* 512 MB of memory$/,
+    );
   });
 
   it('only an unexpected error is shown with its stack trace', () => {

@@ -14,7 +14,16 @@ describe('the benchmark with several workers', function () {
     // Other systems do not tell the processor time of a thread.
     const stretch = process.platform === 'linux' ? 2 : 1;
     const { databaseUrl, redisUrl } = getStack();
-    const options = { databaseUrl, redisUrl, workers: [2], stretch, roofs: 20, months: 1, log: () => {} };
+    const options = {
+      databaseUrl,
+      redisUrl,
+      workers: [2],
+      stretch,
+      roofs: 20,
+      partners: 2,
+      months: 1,
+      log: () => {},
+    };
     const result = await measureScaling(options);
     const { timings } = result.runs[0]!;
     expect(timings.map(({ name }) => name)).to.include.members(['our own bills', 'check the bills', 'push']);
@@ -30,7 +39,7 @@ describe('the benchmark with several workers', function () {
       scalingReportOf({ ...result, stretch: 2, runs }, 'MySQL'),
     );
     const text = await readFile(file, 'utf8');
-    expect(text).to.include('| 20 roofs, simulated | seconds with 2 | speed-up with 4 |');
+    expect(text).to.include('| 20 roofs of 2 partners, simulated | seconds with 2 | speed-up with 4 |');
     for (const name of ['whole month', 'plain upserts', 'upserts behind one lock'])
       expect(text).to.match(new RegExp(`\\| ${name} \\| [\\d.]+ \\| 2\\.0 \\|`));
   });

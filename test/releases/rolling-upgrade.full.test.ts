@@ -182,9 +182,15 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
     // 0.3.0 alone pays the first month.
     const old = await start(checkout, 'api');
     const [oldWorker, oldScheduler] = [await start(checkout, 'worker'), await start(checkout, 'scheduler')];
-    const server = { api: old.api, store, call: async () => {} } as unknown as BenchServer;
+    const server = {
+      api: old.api,
+      apis: [old.api],
+      workers: [],
+      store,
+      call: async () => {},
+    } as unknown as BenchServer;
     const withoutAccounts = { ...UNWATCHED, background: async () => {} };
-    await setUpCompany(server, ROOFS.length, withoutAccounts, { caps: {} });
+    await setUpCompany(server, ROOFS.length, withoutAccounts, { partners: 1, caps: {} });
     const { key } = await old.api.post<{ key: string }>(`/partners/${PARTNER}/credentials`, {});
     for (const month of [paid, duringMigration, withoutMarks]) await importOurs(old.api, month);
     await importFile(old.api, `kind=bills&partner=${PARTNER}`, billsFile(ROOFS, paid, 'RENT'));
