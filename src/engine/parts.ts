@@ -27,11 +27,12 @@ import {
   findWhole,
   isOtherPartUnderWay,
   listParts,
+  lockWhole,
   makeDueIfPending,
 } from '../store/tasks/parts.ts';
 import { recordProgressIfRunning } from '../store/tasks/running-tasks.ts';
 import { type Lane, setSlotCount } from '../store/tasks/slots.ts';
-import { lockTaskByCode, type TaskRow, type TaskSeed } from '../store/tasks/tasks.ts';
+import type { TaskRow, TaskSeed } from '../store/tasks/tasks.ts';
 import { cancelIfWaiting } from '../store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { acceptTasks } from './accept-tasks.ts';
@@ -127,14 +128,17 @@ async function stepOfPart(
   if (isWanted && (await (await open(whole.taskData)).stepOfPart(part.rowNos))) return { kind: 'continues' };
   tx.atEnd(async () => {
     // The lock lets parts end one after another, so that the last one knows that it is the last.
-    const locked = await lockTaskByCode(tx, part.whole);
+    const locked = await lockWhole(tx, part.whole);
     if (locked !== null && !(await isOtherPartUnderWay(tx, part.whole, task.id)))
-      await makeWholeDue(tx, locked);
+      await makeWholeDue(tx, { ...locked, stage: task.stage });
   });
   return { kind: 'succeeded', finalResult: isWanted ? 'FULL_SUCCESS' : 'PARTIAL_SUCCESS' };
 }
 
-export async function makeWholeDue(tx: Transaction, whole: TaskRow): Promise<void> {
+export async function makeWholeDue(
+  tx: Transaction,
+  whole: Pick<TaskRow, 'id' | 'stage' | 'partnerOrgId'>,
+): Promise<void> {
   await makeDueIfPending(tx, whole.id);
   tx.wake(whole.stage, whole.partnerOrgId);
 }

@@ -46,6 +46,13 @@ export function findWhole(db: Db, whole: string) {
   );
 }
 
+/** Leaves out the task's data, because all its parts wait for this lock. */
+export function lockWhole(db: Db, whole: string) {
+  return db.maybeOne(
+    sql`SELECT ${pick(t, 'id', 'partnerOrgId')} FROM ${t} WHERE ${t.taskCode} = ${whole} FOR UPDATE`,
+  );
+}
+
 /** For polling: unlike `findTaskByCode`, it leaves out the task's data, which can be large. */
 export function findTaskState(db: Db, taskCode: string) {
   return db.one(
