@@ -35,7 +35,7 @@ export interface BenchServer extends BenchProcess, AsyncDisposable {
 
 interface BenchProcess {
   readonly url: string;
-  /** Calls a function in the process. The calls run one after another. */
+  /** Calls a function in the process. The calls run one after another, and equal ones that wait together run once. */
   call<Name extends keyof ServerCalls>(
     name: Name,
     ...values: Parameters<ServerCalls[Name]>
@@ -133,14 +133,21 @@ async function startProcess(
   };
   cleanups.defer(stop);
   let last: Promise<unknown> = Promise.resolve();
+  const waiting = new Map<string, Promise<unknown>>();
   return {
     url: await nextMessage<string>(child, exited),
     call(...message) {
-      last = last.then(() => {
-        child.send(message);
-        return nextMessage(child, exited);
-      });
-      return last as Promise<never>;
+      const key = JSON.stringify(message);
+      const call =
+        waiting.get(key) ??
+        last.then(() => {
+          waiting.delete(key);
+          child.send(message);
+          return nextMessage(child, exited);
+        });
+      if (!waiting.has(key)) last = call;
+      waiting.set(key, call);
+      return call as Promise<never>;
     },
     stop,
     crashed: exited.then((end) => (child.killed ? new Promise<never>(() => {}) : end)),
