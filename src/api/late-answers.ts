@@ -6,11 +6,12 @@
 import { randomUUID } from 'node:crypto';
 import type { Response } from 'express';
 import { type LateAnswer, RESPOND_ASYNC } from '../domain/no-answer.ts';
+import type { Engine } from '../engine/engine.ts';
+import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { jsonIn, languageOf } from '../http/language.ts';
 import { problemHead, toProblem } from '../http/problem.ts';
 import { traceIdOf } from '../http/trace.ts';
 import { getOperator } from './access/authenticate.ts';
-import type { Context } from './route.ts';
 
 const WAIT_MS = 600;
 const RENEW_EVERY_MS = 500;
@@ -28,7 +29,7 @@ export function reportProgress(response: Response, share: number): void {
 
 /** @returns false if the caller must send the result of the work itself, because it came in time or Redis is away */
 export async function answerLate(
-  { leases, observer }: Context,
+  { leases, observer }: Engine & { readonly leases?: Pick<LeaseOptions, 'redis' | 'prefix'> },
   response: Response,
   work: Promise<unknown>,
 ): Promise<boolean> {
