@@ -61,7 +61,8 @@ async function workLong(task: ClaimedTask, run: LongWork): Promise<void> {
   if (stored === null) return;
   const kind = writerOf(stored);
   if (checkNo === undefined) {
-    if ('push' in kind && stored.endTime === null) await pushImport(run, stored, kind);
+    if (stored.endTime !== null) return;
+    await ('push' in kind ? pushImport(run, stored, kind) : kind.followUp?.(run, stored));
   } else if (isBeingChecked(stored, checkNo)) {
     await checkImport(run, stored);
     await removeOldImports(run.store);

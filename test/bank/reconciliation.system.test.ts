@@ -1,5 +1,6 @@
 /** How lines are matched, how differences end, and what the journal and the sign-off say. */
 import { expect } from 'chai';
+import { lockBankAccount } from '../../src/store/bank/accounts.ts';
 import { sql } from '../../src/store/statement.ts';
 import {
   codeOf,
@@ -14,8 +15,8 @@ import {
   transfersOf,
 } from '../payments/lists/transfers-set-up.ts';
 import { Differences, Mappings, Partners } from '../support/database/tables.ts';
-import { type Books, creditOf, debitOf, FEE, openBooks, PAY_DAY } from './bank-set-up.ts';
-import { type Moved, withBalances } from './statement-files.ts';
+import { APRIL, type Books, creditOf, debitOf, FEE, openBooks, PAY_DAY } from './bank-set-up.ts';
+import { type Moved, statementFile, withBalances } from './statement-files.ts';
 
 const JANUARY = ['2026-01'];
 const bare = (one: Moved): Moved => ({ ...one, text: '租金' });
@@ -268,6 +269,27 @@ describe('bank: the reconciliation', () => {
     await office.world.plane.ask('DELETE', `/bank-rules/${rule!.id}`);
     await books.work();
     await expectOpen(['UNKNOWN -1.50']);
+  });
+
+  it('REC-13 while another account is locked, a long statement is matched by its import, and signed off', async () => {
+    const { store } = office.world;
+    const { debits } = await sendPaid();
+    const fees = Array.from({ length: 100 }, () => FEE);
+    await books.addRule('remark', '手续费');
+    const { id } = (
+      await office.imports.upload(
+        'kind=bank-lines',
+        statementFile('CCB', withBalances([...debits, ...fees]), books.company.paying.accountNo),
+      )
+    ).body;
+    await office.imports.checkAgain(id, { bankStatement: { account: books.accountId, ...APRIL } });
+    const other = await openBooks(office, 1);
+    await store.transaction('test', async (tx) => {
+      await lockBankAccount(tx, other.accountId);
+      expect((await office.imports.start(id)).state).to.equal('DONE');
+      expect([await books.open(), (await books.lines('state=MATCHED')).length]).to.deep.equal([[], 2]);
+      expect(await books.signOff()).to.equal(200);
+    });
   });
 
   it('REC-4 equal rents without a reference find their own months', async () => {

@@ -21,6 +21,7 @@ import {
   listAccounts,
   listRules,
   listSignOffs,
+  lockBankAccount,
   lockReconciliation,
   reopenMonths,
 } from '../../store/bank/accounts.ts';
@@ -57,7 +58,7 @@ export async function getAccount(store: Store, id: string): Promise<Account> {
   return account;
 }
 
-/** @param work returns what the audit says about it */
+/** Only a sign-off is sure to concern no other account. @param work returns what the audit says about it */
 export function changeAccount(
   store: Store,
   account: Account,
@@ -66,7 +67,7 @@ export function changeAccount(
   work: (tx: Transaction) => Promise<object>,
 ): Promise<void> {
   return store.transaction('change reconciliation', async (tx) => {
-    await lockReconciliation(tx);
+    await (action === 'BANK_MONTH_SIGN_OFF' ? lockBankAccount(tx, account.id) : lockReconciliation(tx));
     const after = { accountNo: maskedAccount(account.lastFour), ...(await work(tx)) };
     await recordOperation(tx, { ...author, action, target: account.companyIds.at(-1)!, before: null, after });
   });

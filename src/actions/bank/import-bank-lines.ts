@@ -10,8 +10,9 @@ import { findPossibleReferences, findReferences } from '../../domain/payments/li
 import { compareAccount, lastFourIn } from '../../domain/payments/results/match-transfer.ts';
 import { isSameName } from '../../domain/payments/results/row-doubts.ts';
 import type { Text } from '../../domain/text.ts';
+import type { LongWork } from '../../engine/stage-handler.ts';
 import type { FileTable, Table, TableLayout } from '../../files/table.ts';
-import { type Account, listAccounts, lockReconciliation, reopenMonths } from '../../store/bank/accounts.ts';
+import { type Account, listAccounts, lockBankAccount, reopenMonths } from '../../store/bank/accounts.ts';
 import { findPayeeIds } from '../../store/bank/lines.ts';
 import {
   findBankStatement,
@@ -25,6 +26,7 @@ import {
   type StoredStatement,
 } from '../../store/bank/statements.ts';
 import { readToday } from '../../store/clock.ts';
+import type { StoredImport } from '../../store/imports/imports.ts';
 import { compareWithStored, fingerprintOf, openNumber } from '../../store/payees/account-numbers.ts';
 import { listLinesByReference } from '../../store/payments/lists/payment-list-lines.ts';
 import { listPayeesEndingIn } from '../../store/payments/results/report-holds.ts';
@@ -32,6 +34,7 @@ import { isGivenUp } from '../../store/secret-box.ts';
 import type { Store, Transaction } from '../../store/transaction.ts';
 import type { CheckedRow, ImportContext, RowEnd, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { readBankEvidence } from '../payments/hold/bank-evidence.ts';
+import { reconcile } from './reconcile.ts';
 import { accountNotNamed, disagrees, ofOtherAccount, statementsChanged, storedTwice } from './refusals.ts';
 import { BANK_LINE_COLUMNS, type BankColumn, type BankRow, partiesOf } from './statement-rows.ts';
 import { type SurveyedLine, statementOf, surveyLines } from './survey-statement.ts';
@@ -76,6 +79,7 @@ export const bankLinesKind: StepwiseKind<BankColumn, LineRequest> = {
   },
   check,
   write,
+  followUp,
   // A statement that lacks a line proves nothing, so the import fails instead of leaving one out.
   toKeep: (request) => request,
 };
@@ -266,8 +270,9 @@ async function write(
   { importId }: ImportContext,
   requests: readonly LineRequest[],
 ): Promise<RowEnd[]> {
-  await lockReconciliation(tx);
   const { statement, compared } = requests[0]!;
+  const accountId = (statement ?? (await findBankStatement(tx, importId)))?.accountId;
+  if (accountId !== undefined) await lockBankAccount(tx, accountId);
   // The check has chosen the new lines. They are right only while no other file of these days has come or gone.
   if (statement && importsIn(statement, await listBankStatements(tx, [statement.accountId])) === compared)
     await insertBankStatement(tx, { ...statement, importId });
@@ -285,4 +290,14 @@ async function write(
   );
   if (requests.at(-1)!.isLast) await markComplete(tx, importId, 1);
   return requests.map(({ line }) => ({ outcome: line ? 'CREATED' : 'UNCHANGED' }));
+}
+
+/** A shorter statement is left to the scheduler. */
+const LINES_MATCHED_BY_WORKER = 100;
+
+/** So the statements of several accounts are matched side by side (REC-13). */
+async function followUp({ store, signal }: LongWork, { id, rowCount }: StoredImport): Promise<void> {
+  const statement = rowCount! < LINES_MATCHED_BY_WORKER ? null : await findBankStatement(store, id);
+  // The lines are stored, so their import must end. The scheduler tries again, and logs a failure that lasts.
+  if (statement?.isComplete) await reconcile(store, signal, statement.accountId).catch(() => {});
 }

@@ -2,7 +2,7 @@
  * Brings the journal up to date, and judges each open line of the bank again (REC-4 to REC-6). It books nothing. Each
  * step is a transaction, and a run that was interrupted is simply repeated.
  *
- * Protected by: the lock of the reconciliation.
+ * Protected by: the lock of each account (REC-13).
  */
 import { REPORTED_ISSUES, SEARCHED_DAYS, type Sum, TURNS, turnOf } from '../../domain/bank/candidate.ts';
 import { matchLines } from '../../domain/bank/match-lines.ts';
@@ -10,7 +10,7 @@ import { addDays } from '../../domain/month.ts';
 import { inBackground } from '../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../engine/scheduler/scheduler.ts';
 import { HOUR_MS, watchChanges } from '../../engine/scheduler/watch-changes.ts';
-import { type Account, listAccounts, lockReconciliation } from '../../store/bank/accounts.ts';
+import { type Account, listAccounts, lockBankAccount } from '../../store/bank/accounts.ts';
 import { isJournalComplete, readChangeMark } from '../../store/bank/journal-sources.ts';
 import {
   type LineFilter,
@@ -43,9 +43,12 @@ export function reconcileRegularly(): BackgroundJob {
   });
 }
 
-/** @returns false if an account had to wait for the import or removal of a statement */
-export async function reconcile(store: Store, stopping?: AbortSignal): Promise<boolean> {
-  const accounts = await listAccounts(store);
+/**
+ * @param accountId default: all accounts
+ * @returns false if an account had to wait for the import or removal of a statement
+ */
+export async function reconcile(store: Store, stopping?: AbortSignal, accountId?: string): Promise<boolean> {
+  const accounts = (await listAccounts(store)).filter(({ id }) => id === (accountId ?? id));
   await writeJournal(store, accounts, stopping);
   const statements = Map.groupBy(
     await listBankStatements(
@@ -72,7 +75,7 @@ async function reconcileAccount(store: Store, account: Account, stopping?: Abort
   };
   const locked = (work: (tx: Transaction, lines: StoredLine[]) => Promise<void>) => (seen: StoredLine[]) =>
     store.transaction('match bank lines', async (tx) => {
-      await lockReconciliation(tx);
+      await lockBankAccount(tx, accountId);
       const now = new Map(
         (
           await listLinesBy(

@@ -19,6 +19,7 @@ import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Ties } from '../../domain/tasks/parts.ts';
 import type { Text } from '../../domain/text.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
+import type { LongWork } from '../../engine/stage-handler.ts';
 import type {
   FileColumn,
   FileTable,
@@ -212,6 +213,8 @@ export interface StepwiseKind<Name extends string = string, Request = unknown>
   tiesOf?(db: Db, requests: readonly Request[]): Promise<readonly Ties[]>;
   /** For rows that must not be lost: the request with which `write` only keeps a row that has failed alone. */
   toKeep?(request: Request): Request;
+  /** Long work outside a transaction. It is called before each step of a started import, also before its end. */
+  followUp?(run: LongWork, stored: StoredImport): Promise<void>;
 }
 
 /** A kind whose whole file becomes one push. */

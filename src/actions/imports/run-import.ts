@@ -27,7 +27,10 @@ import { withBetterAdvice } from './unknown-stations.ts';
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
 const ROWS_PER_STEP = 100;
 
-export type RowWriter = Pick<StepwiseKind, 'name' | 'rowsPerStep' | 'write' | 'toKeep' | 'tiesOf'>;
+export type RowWriter = Pick<
+  StepwiseKind,
+  'name' | 'rowsPerStep' | 'write' | 'toKeep' | 'tiesOf' | 'followUp'
+>;
 
 const NOT_SAVED: RowRefusal = {
   code: 'INTERNAL',

@@ -14,10 +14,27 @@ const lock = alias(ReconciliationLock);
 const rule = alias(BankRule);
 const signOff = alias(BankSignOff);
 
-export async function lockReconciliation(db: Db): Promise<void> {
+/** The row of the whole reconciliation. That of an account has its id plus one. */
+const WHOLE = 1n;
+
+async function lockRow(db: Db, id: bigint): Promise<void> {
   await db.change(
-    sql`${insertInto(ReconciliationLock, { id: 1 })} ON DUPLICATE KEY UPDATE ${lock.id} = ${lock.id}`,
+    sql`${insertInto(ReconciliationLock, { id: String(id) })} ON DUPLICATE KEY UPDATE ${lock.id} = ${lock.id}`,
   );
+}
+
+/** Keeps out all other changes of statements, matches and the journal (REC-13). */
+export function lockReconciliation(db: Db): Promise<void> {
+  return lockRow(db, WHOLE);
+}
+
+/** Like `lockReconciliation`, but other accounts go on meanwhile. */
+export async function lockBankAccount(db: Db, accountId: string): Promise<void> {
+  const shared = await db.maybeOne(
+    sql`SELECT 1 FROM ${lock} WHERE ${lock.id} = ${String(WHOLE)} LOCK IN SHARE MODE`,
+  );
+  if (shared === null) await lockReconciliation(db);
+  await lockRow(db, WHOLE + BigInt(accountId));
 }
 
 /** All versions that have one number. `id` is the first of them, and the names are those of the last. */

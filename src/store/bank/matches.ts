@@ -5,7 +5,7 @@ import { assert } from '../../errors/errors.ts';
 import type { Db } from '../db.ts';
 import { BankLine, JournalLine } from '../entities/bank.ts';
 import { alias, assign, type Columns, joined, pick, type Statement, sql, valueById } from '../statement.ts';
-import { reopenMonths } from './accounts.ts';
+import { lockBankAccount, reopenMonths } from './accounts.ts';
 import type { StoredEntry } from './journal.ts';
 import { listLinesBy, type StoredLine } from './lines.ts';
 
@@ -158,6 +158,9 @@ async function changeEntries(
   const days = await db.many(
     sql`SELECT DISTINCT ${pick(entry, 'accountId')}, ${entry.resultDay.as('day')} FROM ${entry} FORCE INDEX (${index}) WHERE ${condition}`,
   );
+  // A line may prove a payment of another account, whose month must not be signed off meanwhile.
+  for (const id of new Set(days.map(({ accountId }) => accountId)))
+    if (id !== '0') await lockBankAccount(db, id);
   await reopenMonths(db, days, 'MATCH_CHANGED');
   return db.change(sql`UPDATE ${entry} FORCE INDEX (${index}) SET ${values} WHERE ${condition}`);
 }

@@ -141,7 +141,7 @@ export const UnprovedPeriod = defineEntity({
   },
 });
 
-/** One row. It is locked before versions, orders and guards. */
+/** One row for all accounts, and one for each. They are locked before versions, orders and guards. */
 export const ReconciliationLock = defineEntity({
   name: 'ReconciliationLock',
   tableName: 'reconciliation_lock',
