@@ -14,6 +14,7 @@ import { type Account, listAccounts, lockBankAccount } from '../../store/bank/ac
 import { isJournalComplete, readChangeMark } from '../../store/bank/journal-sources.ts';
 import {
   type LineFilter,
+  listAccountsWithWork,
   listBankLines,
   listLinesBy,
   movementOf,
@@ -58,7 +59,9 @@ export async function reconcile(store: Store, stopping?: AbortSignal, accountId?
     (one) => one.accountId,
   );
   const ready = accounts.filter(({ id }) => statements.get(id)?.every(({ isComplete }) => isComplete === 1));
-  for (const account of ready) await reconcileAccount(store, account, stopping);
+  const withWork = await listAccountsWithWork(store, [...statements.keys()]);
+  for (const account of ready.filter(({ id }) => withWork.includes(id)))
+    await reconcileAccount(store, account, stopping);
   await forgetProvedPeriod(store);
   return ready.length === statements.size;
 }

@@ -18,6 +18,7 @@ import {
   adoptJournalLines,
   insertJournalLines,
   isJournalComplete,
+  listCompaniesToAdopt,
   listNewAccountRefunds,
   listNewEarlierPayments,
   listNewFacts,
@@ -47,7 +48,11 @@ export async function writeJournal(
       await reopenRoundTrips(tx, lines);
       return lines.length;
     });
-  for (const account of accounts)
+  const waiting = await listCompaniesToAdopt(
+    store,
+    accounts.flatMap((one) => one.presentCompanyIds),
+  );
+  for (const account of accounts.filter((one) => one.presentCompanyIds.some((id) => waiting.includes(id))))
     while (
       !stopping?.aborted &&
       (await store.transaction('give journal lines their account', (tx) =>

@@ -167,6 +167,15 @@ export async function insertJournalLines(db: Db, lines: readonly NewEntry[]): Pr
   await reopenMonths(db, lines, 'BOOKED');
 }
 
+/** Those of the companies that have lines from the time when they had no account. */
+export async function listCompaniesToAdopt(db: Db, companyIds: readonly string[]): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT DISTINCT ${pick(entry, 'projectCompanyId')} FROM ${entry} FORCE INDEX (idx_journal_company)
+         WHERE ${entry.projectCompanyId} IN (${companyIds}) AND ${entry.accountId} = 0`,
+  );
+  return rows.map(({ projectCompanyId }) => projectCompanyId);
+}
+
 /** Gives the account some lines from the time when their company had none. @returns whether more may be left */
 export async function adoptJournalLines(
   db: Db,

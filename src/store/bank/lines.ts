@@ -149,3 +149,15 @@ export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<
       (byEnd.get(one.lastFour) ?? []).filter(({ holder }) => isSameName(one.counterparty ?? '', holder)),
   }));
 }
+
+/** Those of the accounts that have open or reported lines. */
+export async function listAccountsWithWork(db: Db, accountIds: readonly string[]): Promise<string[]> {
+  const has = (index: Statement, condition: Statement) =>
+    sql`(SELECT 1 FROM ${line} FORCE INDEX (${index}) WHERE ${line.accountId} = ${named.id} AND ${condition} LIMIT 1)`;
+  const rows = await db.many(
+    sql`SELECT ${pick(named, 'id')} FROM ${named} FORCE INDEX (PRIMARY) WHERE ${named.id} IN (${accountIds})
+           AND (${has(sql`idx_bank_line_state`, sql`${line.state} = 'OPEN'`)}
+             OR ${has(sql`idx_bank_line_reported`, sql`${line.isReported} = 1`)})`,
+  );
+  return rows.map(({ id }) => id);
+}
