@@ -95,13 +95,19 @@ async function divide(tx: Transaction, whole: TaskRow, work: DivisibleWork): Pro
   const { stage, taskType, maxRetryCount, taskCode, runningAttempt } = whole;
   const common = { stage, taskType, maxRetryCount, businessKey: taskCode, pushId: NO_PUSH };
   const seeds: TaskSeed[] = [];
-  for (const [partnerOrgId, groups] of groupTiedRows(rows))
-    for (const rowNos of packParts(groups, await requireSlots(tx, { stage, partnerOrgId }))) {
+  const byPartner = groupTiedRows(rows);
+  for (const [partnerOrgId, groups] of byPartner) {
+    // Several partners keep the workers busy together, and each further part costs a turn.
+    const slots = Math.ceil(
+      ((await requireSlots(tx, { stage, partnerOrgId })) * groups.flat().length) / rows.length,
+    );
+    for (const rowNos of packParts(groups, slots)) {
       const data: Part = { whole: taskCode, rowNos };
       // Parts are claimed in the order of their codes. After a stop, a later attempt divides the rest anew.
       const code = `${taskCode}:PART:${runningAttempt}:${String(seeds.length + 1).padStart(4, '0')}`;
       seeds.push({ ...common, taskCode: code, partnerOrgId, data });
     }
+  }
   await acceptTasks(tx, seeds);
   return true;
 }
