@@ -111,6 +111,7 @@ function clusterSettings({ workers, stretch }: NonNullable<Servers['cluster']>):
   return {
     ROOFTALLY_ACTOR_CONCURRENCY: '1',
     ROOFTALLY_IMPORT_SLOTS: String(workers),
+    ROOFTALLY_BULK_SLOTS: String(workers),
     ROOFTALLY_SLICE_MS: String(200 * stretch),
     ROOFTALLY_SLICE_CONTENDED_MS: String(60 * stretch),
     ROOFTALLY_SLOT_LEASE_MS: '60000',

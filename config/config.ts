@@ -131,6 +131,7 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
       /** How many BullMQ jobs a process runs at once, for each stage. */
       actorConcurrency: env.ROOFTALLY_ACTOR_CONCURRENCY,
       importSlots: env.ROOFTALLY_IMPORT_SLOTS,
+      bulkSlots: env.ROOFTALLY_BULK_SLOTS,
       /** Whether new tasks wake a worker at once. Otherwise they wait for the scheduler's scan. */
       wakeEnabled: env.ROOFTALLY_KICK_ENABLED ?? env.ROOFTALLY_WAKE_ENABLED,
       /**

@@ -164,6 +164,11 @@ const work = {
     .describe(
       'How many files all workers together check or import at the same time, at most 64. Raise it with many workers, and give all API processes the same value.',
     ),
+  ROOFTALLY_BULK_SLOTS: between(1, 64)
+    .default(2)
+    .describe(
+      'The same for bulk actions, such as verifications, and for payment lists. Give the scheduler this value too.',
+    ),
   ROOFTALLY_SLOT_LEASE_MS: leaseDuration(
     5_000,
     30_000,

@@ -341,7 +341,7 @@ async function openParts(
   });
   cleanups.push({ what: 'queues', step: () => waker.close() });
   store.waker = waker;
-  store.sharedSlots = { import: config.tasks.importSlots };
+  store.sharedSlots = { import: config.tasks.importSlots, 'bulk-action': config.tasks.bulkSlots };
   store.combining = config.tasks.combineStages ? observer : null;
   const engine: Engine = {
     store,

@@ -61,6 +61,7 @@ const SETTINGS: readonly [path: string, name: string, text: string, value?: unkn
   ['tasks.actorConcurrency', 'ROOFTALLY_ACTOR_CONCURRENCY', '7'],
   ['tasks.combineStages', 'ROOFTALLY_COMBINE_STAGES', '0', false],
   ['tasks.importSlots', 'ROOFTALLY_IMPORT_SLOTS', '8'],
+  ['tasks.bulkSlots', 'ROOFTALLY_BULK_SLOTS', '7'],
   ['tasks.jobLockMs', 'ROOFTALLY_JOB_LOCK_MS', '5004'],
   ['tasks.sliceContendedMs', 'ROOFTALLY_SLICE_CONTENDED_MS', '61'],
   ['tasks.sliceMs', 'ROOFTALLY_SLICE_MS', '201'],
@@ -152,6 +153,7 @@ describe('settings', () => {
       ['DATABASE_POOL', 2, 1],
       ['ACTOR_CONCURRENCY', 1, 0],
       ['IMPORT_SLOTS', 64, 65],
+      ['BULK_SLOTS', 64, 65],
       ['STATION_LEASE_MS', 1_000, 999],
       // Must not exceed ROOFTALLY_SLICE_MS, whose default is 200.
       ['SLICE_CONTENDED_MS', 200, 201],
@@ -210,6 +212,7 @@ describe('settings', () => {
       'tasks.jobLockMs': 5_000,
       'tasks.actorConcurrency': 6,
       'tasks.importSlots': routeOf('import').capDefault,
+      'tasks.bulkSlots': routeOf('bulk-action').capDefault,
       'scheduler.leaderLeaseMs': 5_000,
       'retention.everyMs': 600_000,
       'retention.pauseMs': 20,
