@@ -62,8 +62,22 @@ export function joinStatement<Line extends FileLine>(
   const usual = pairings[0]!;
   const withoutTwins = { ...usual, lacking: usual.lacking.filter((one) => !usual.twins.has(one)) };
   const tried = [...pairings.map((one) => judge(one)), judge(withoutTwins, [...usual.twins])];
-  const [best] = tried.filter((one) => !one.difference).sort((one, other) => one.left - other.left);
+  // The balances of a day's parts allow both readings. Where one part goes on from another, they share no line.
+  const preferred = stored.statements.some((other) => areAdjacentParts(file, other)) ? tried.slice(1, 2) : [];
+  const [best] = [...preferred, ...tried]
+    .filter((one) => !one.difference)
+    .sort((one, other) => one.left - other.left);
   return best ?? tried[0]!;
+}
+
+function areAdjacentParts(one: BankStatement, other: BankStatement): boolean {
+  const isSame = (left: string, right: string) => toCents(left) === toCents(right);
+  const isPartOfDay = ({ firstDay, lastDay, opening, closing }: BankStatement) =>
+    firstDay === one.firstDay && lastDay === firstDay && !isSame(opening, closing);
+  return (
+    [one, other].every(isPartOfDay) &&
+    (isSame(one.opening, other.closing) || isSame(other.opening, one.closing))
+  );
 }
 
 /** `twins`: the stored lines that the file lacks, while it has an equal one of an earlier import. */
