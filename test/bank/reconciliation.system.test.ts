@@ -292,6 +292,15 @@ describe('bank: the reconciliation', () => {
     });
   });
 
+  it('REC-6 a transfer that another account has paid again holds all months of its payee', async () => {
+    const { debits } = await sendPaid();
+    await books.statement(debits);
+    const readDue = () => office.get(`/partners/${books.company.partnerOrgId}/due-payment`);
+    expect((await readDue()).bills).to.equal(4);
+    await (await openBooks(office, 1)).statement([debits[0]!]);
+    expect((await readDue()).bills).to.equal(2);
+  });
+
   it('REC-4 equal rents without a reference find their own months', async () => {
     const { debits } = await sendPaid();
     const { all } = await books.send(['2026-02']);

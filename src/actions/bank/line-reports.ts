@@ -46,7 +46,9 @@ export async function reportsOfLine(
       for (const { unpaid } of line.cents === -toCents(sum.amount) ? await listTransfersOf(db, sum) : [])
         for (const bill of unpaid) stationIds.add(bill.platformStationId);
   // A debit without a reference, or with a copied one, may be meant for any month of its payee.
-  const isOfAnyMonth = line.cents < 0n && (line.reference === null || line.issue === 'SECOND_DEBIT');
+  const isOfAnyMonth =
+    line.cents < 0n &&
+    (line.reference === null || line.issue === 'SECOND_DEBIT' || line.issue === 'OTHER_ACCOUNT');
   const holds = bills === undefined || isOfAnyMonth ? [...stationIds] : [];
   return reportsOf(line, bills, line.amount.replace('-', '')).map((one) => ({ ...one, holds }));
 }
