@@ -195,6 +195,8 @@ describe('control: all months', () => {
       isCountDue({ ageMs: ageS * 1_000, durationMs: durationS * 1_000 }, isRecent, quietS * 1_000);
     expect([isDue(9, 0, true, 0), isDue(10, 0, true, 0)]).to.deep.equal([false, true]);
     expect([isDue(59, 2, true, 0), isDue(60, 2, true, 0)]).to.deep.equal([false, true]);
+    const isDueWhenIdle = (ageMs: number) => isCountDue({ ageMs, durationMs: 4_000 }, true, 0, true);
+    expect([isDueWhenIdle(19_999), isDueWhenIdle(20_000)]).to.deep.equal([false, true]);
     expect([isDue(399, 2, false, 0), isDue(400, 2, false, 0)]).to.deep.equal([false, true]);
     expect([isDue(3_599, 2, true, 9_000), isDue(3_600, 2, true, 9_000)]).to.deep.equal([false, true]);
   });

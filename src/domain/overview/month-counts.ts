@@ -88,7 +88,7 @@ export function monthsToCount(withBills: readonly string[], defaultMonth: string
 
 const PAUSE_MIN_MS = 10_000;
 /** The pause after a count, in multiples of its duration. This limits the share of the database's time. */
-const PAUSE_FACTOR = { recent: 30, older: 200 };
+const PAUSE_FACTOR = { recentWhenIdle: 5, recent: 30, older: 200 };
 /** Work goes on for a while after the last known change: it is known only to five minutes, and tasks follow it. */
 const SETTLED_AFTER_MS = 15 * 60_000;
 /** A count of this age is confirmed or repeated. */
@@ -99,12 +99,20 @@ export interface CountAge {
   readonly durationMs: number;
 }
 
-/** @param quietMs the time since anything was last known to change */
-export function isCountDue(count: CountAge | undefined, isRecent: boolean, quietMs: number): boolean {
+/**
+ * @param quietMs the time since anything was last known to change
+ * @param isIdle the workers have ended their work, so a clerk now waits for its result
+ */
+export function isCountDue(
+  count: CountAge | undefined,
+  isRecent: boolean,
+  quietMs: number,
+  isIdle = false,
+): boolean {
   // A negative age means that the clock was set back.
   if (count === undefined || count.ageMs < 0 || count.ageMs >= AGE_MAX_MS) return true;
   if (wasQuietSince(count, quietMs)) return false;
-  const factor = isRecent ? PAUSE_FACTOR.recent : PAUSE_FACTOR.older;
+  const factor = isRecent ? PAUSE_FACTOR[isIdle ? 'recentWhenIdle' : 'recent'] : PAUSE_FACTOR.older;
   return count.ageMs >= Math.max(PAUSE_MIN_MS, count.durationMs * factor);
 }
 

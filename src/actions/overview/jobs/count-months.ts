@@ -29,6 +29,7 @@ import {
   saveCount,
 } from '../../../store/overview/month-counts.ts';
 import { listBillIds } from '../../../store/overview/today.ts';
+import { areWorkersBusy } from '../../../store/owed/stale-stations.ts';
 import { monotonicMs } from '../../../telemetry/clock.ts';
 import { countMonth } from '../count-month.ts';
 import { areAllCountedInRequests } from '../read-months.ts';
@@ -66,8 +67,9 @@ export async function countDueMonths(
   const isRecent = (month: string) => month <= defaultMonth && month >= addMonths(defaultMonth, -1);
   // People also open the two latest months before these have any bill.
   const open = [...new Set([...months, addMonths(current, -1), current])].filter((month) => !done.has(month));
-  const rested = open.filter((month) => isCountDue(ages.get(month), isRecent(month), 0));
-  const due = rested.filter((month) => isCountDue(ages.get(month), isRecent(month), quietMs));
+  const isIdle = !(await areWorkersBusy(db));
+  const rested = open.filter((month) => isCountDue(ages.get(month), isRecent(month), 0, isIdle));
+  const due = rested.filter((month) => isCountDue(ages.get(month), isRecent(month), quietMs, isIdle));
   const unchanged = await confirmUnchanged(db, new Map([...ages].filter(([month]) => due.includes(month))), {
     nowMs,
     quietMs,
