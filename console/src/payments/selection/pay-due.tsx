@@ -77,6 +77,15 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
   const loading = rows.filter(({ query }) => query.isFetching).length;
   const open = Object.values(outcomes).filter(({ orderId, refusal }) => !orderId && !refusal).length;
   const progress = useProgress('/due-payment');
+  const isMaking = rows.some(({ query }) => query.data?.submittingOrderIds.length);
+
+  // This page submits the partners one by one, so the browser asks before it closes it.
+  useEffect(() => {
+    if (open === 0) return;
+    const ask = (event: Event) => event.preventDefault();
+    addEventListener('beforeunload', ask);
+    return () => removeEventListener('beforeunload', ask);
+  }, [open]);
   const refused = rows.filter(({ outcome }) => outcome?.refusal).map(({ name }) => name);
 
   async function submitAll(): Promise<void> {
@@ -112,11 +121,9 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
   return (
     <>
       {loading + open + toPay.length === 0 ? (
-        <Next
-          hasPaid={rows.some(
-            ({ outcome, query }) => outcome?.orderId || query.data?.submittingOrderIds.length,
-          )}
-        />
+        isMaking ? null : (
+          <Next hasPaid={rows.some(({ outcome }) => outcome?.orderId)} />
+        )
       ) : (
         <Card size="small" className="payment-sum" aria-busy={loading + open > 0}>
           <Flex justify="space-between" align="center" gap={12} wrap>
@@ -235,8 +242,14 @@ function Submitted({ orderId, shown, onEnd }: SubmittedProps) {
   useEffect(() => {
     if (hasEnded) onEnd();
   }, [hasEnded, onEnd]);
-  if (!hasEnded)
-    return <Alert type="info" showIcon title={payments.due.making(formats.count(order?.locks.held ?? 0))} />;
+  if (!hasEnded) {
+    const held = order?.locks.held ?? 0;
+    const title = payments.due.making(formats.count(held));
+    const bar = shown && (
+      <Progress percent={Math.floor((99 * held) / shown.bills)} status="active" aria-label={title} />
+    );
+    return <Alert type="info" showIcon title={title} description={bar} />;
+  }
   const link = (
     <div>
       <Link to={orderPath(orderId)}>{payments.submit.open}</Link>

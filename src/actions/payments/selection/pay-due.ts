@@ -93,6 +93,7 @@ export async function payDue(
   if ((await countSnapshotsToCreate(store, partnerOrgId, months)) > 0) return null;
   if ((await createSnapshots(store, { partnerOrgId, months, source: 'PAYMENT_SESSION' })) > 0) return null;
 
+  report(0);
   // A session holds nothing until it is submitted, so a refusal below needs no clean-up.
   const requested = { mode: 'NEW', partnerOrgId, months, creatorUserId, paymentOrderId: null } as const;
   const { sessionId } = await openSession(store, requested, actor);
