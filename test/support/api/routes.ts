@@ -2,7 +2,7 @@
 
 import { BankAccount } from '../../../src/store/entities/bank-account.ts';
 import type { Statement } from '../../../src/store/statement.ts';
-import { alias, sql } from '../../../src/store/statement.ts';
+import { AS, alias, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/transaction.ts';
 import {
   BulkActions,
@@ -47,6 +47,8 @@ const ID_QUERIES: readonly (readonly [route: RegExp, statement: Statement<{ valu
     /\/tasks\/\{code\}/,
     sql`SELECT ${Tasks.taskCode.as('value')} FROM ${Tasks} ORDER BY ${Tasks.stage}, ${Tasks.id} LIMIT 200`,
   ],
+  // These are in Redis, and only while work takes long.
+  [/\/late-answers\/\{id\}/, sql`SELECT UUID() ${AS.text('value')}`],
   [/\{partnerOrgId\}/, sql`SELECT ${Partners.partnerOrgId.as('value')} FROM ${Partners}`],
   [/\/payment-sessions\/\{id\}/, sql`SELECT ${Sessions.id.as('value')} FROM ${Sessions}`],
   [/\/payment-orders\/\{id\}/, sql`SELECT ${Orders.id.as('value')} FROM ${Orders}`],
