@@ -163,19 +163,28 @@ describe('bank: the import of statements', () => {
     expect((await books.month()).figures.opening).to.equal(yuanOf(OPENING));
   });
 
-  for (const isReversed of [false, true])
-    it(`REC-2 an account’s first day in two files keeps an equal debit of each${isReversed ? ', the later file first' : ''}`, async () => {
+  for (const [how, isReversed, goesOn] of [
+    ['', false, false],
+    [', the later file first', true, false],
+    [', also if the later file has further days', false, true],
+    [', the later file with further days first', true, true],
+  ] as const)
+    it(`REC-2 an account’s first day in two files keeps an equal debit of each${how}`, async () => {
       const head = '交易时间,收入金额,支出金额,账户余额,对方账号,对方户名,交易用途';
       const files = [
         ['2026-04-10,,100.00,900.00,6222020000001234,张三,2月租金'],
         [
           '2026-04-10,,50.00,850.00,6222020000005678,李四,租金',
           '2026-04-10,,100.00,750.00,6222020000001234,张三,3月租金',
+          ...(goesOn ? ['2026-04-13,,7.00,743.00,6222020000009012,王五,租金'] : []),
         ],
       ];
       for (const rows of isReversed ? files.toReversed() : files)
         await books.importFile([head, ...rows].join('\n'), {});
-      expect((await books.month()).figures).to.include({ opening: '1000.00', debits: '-250.00' });
+      expect((await books.month()).figures).to.include({
+        opening: '1000.00',
+        debits: goesOn ? '-257.00' : '-250.00',
+      });
     });
 
   it('REC-2 a line that looks like a stored one is another if the balances say so', async () => {

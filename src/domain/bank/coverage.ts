@@ -34,7 +34,8 @@ export interface DaySum {
 
 /**
  * Walks through all statements of an account. A *base* is the balance before all stored lines, as one balance of a file
- * gives it. The two bases of a file are equal, unless it has only a part of its first or last day.
+ * gives it. The two bases of a file are equal, unless it has only a part of its first or last day. A file is *proved* if
+ * one of them is the account's.
  */
 export function followStatements(given: readonly BankStatement[], lines: readonly DaySum[]) {
   const days = [...Map.groupBy(lines, ({ day }) => day)].map(([day, own]) => ({ day, cents: total(own) }));
@@ -85,7 +86,8 @@ export function followStatements(given: readonly BankStatement[], lines: readonl
     }
     if (latest === undefined || lastDay >= latest.lastDay) latest = one;
   }
-  return { gaps, differences, bases, before, first: statements[0]?.file, latest };
+  const proved = statements.filter(({ file, start, end }) => [start, end].includes(bases.get(file)!)).length;
+  return { gaps, differences, bases, before, proved, first: statements[0]?.file, latest };
 }
 
 /**

@@ -42,7 +42,7 @@ export function joinStatement<Line extends FileLine>(
   const knownFaults = followStatements(stored.statements, stored.days).differences.length;
   const judge = ({ fresh, lacking }: ReturnType<typeof pair<Line>>, doubles: readonly KnownLine[] = []) => {
     const days = [...stored.days, ...fresh, ...negated(doubles)];
-    const { differences, bases, before } = followStatements([...stored.statements, file], days);
+    const { differences, bases, before, proved } = followStatements([...stored.statements, file], days);
     const changeOn = (day: string) => total([...fresh, ...negated(lacking)].filter((one) => one.day === day));
     const found = [
       ...daysOf(lacking).filter((day) => isInside(day, file)),
@@ -56,28 +56,18 @@ export function joinStatement<Line extends FileLine>(
     const earlier = total(lacking.filter((one) => one.day === file.firstDay));
     const cents = toCents(file.opening) - earlier - before(file.firstDay) - bases.get(file)!;
     if (cents !== 0n && file.firstDay < file.lastDay) faults.push({ day: file.firstDay, cents });
-    return { fresh, doubles, difference: faults[0], left: differences.length };
+    return { fresh, doubles, difference: faults[0], left: differences.length, proved };
   };
   const pairings = [[...SURE, ...LIKELY], SURE, []].map((passes) => pair(lines, stored.lines, passes));
   const usual = pairings[0]!;
   const withoutTwins = { ...usual, lacking: usual.lacking.filter((one) => !usual.twins.has(one)) };
   const tried = [...pairings.map((one) => judge(one)), judge(withoutTwins, [...usual.twins])];
-  // The balances of a day's parts allow both readings. Where one part goes on from another, they share no line.
-  const preferred = stored.statements.some((other) => areAdjacentParts(file, other)) ? tried.slice(1, 2) : [];
+  // Without an earlier day, the balances may allow a likely pair and also two lines. The reading that proves more files wins.
+  const preferred = tried[1]!.proved > tried[0]!.proved ? [tried[1]!] : [];
   const [best] = [...preferred, ...tried]
     .filter((one) => !one.difference)
     .sort((one, other) => one.left - other.left);
   return best ?? tried[0]!;
-}
-
-function areAdjacentParts(one: BankStatement, other: BankStatement): boolean {
-  const isSame = (left: string, right: string) => toCents(left) === toCents(right);
-  const isPartOfDay = ({ firstDay, lastDay, opening, closing }: BankStatement) =>
-    firstDay === one.firstDay && lastDay === firstDay && !isSame(opening, closing);
-  return (
-    [one, other].every(isPartOfDay) &&
-    (isSame(one.opening, other.closing) || isSame(other.opening, one.closing))
-  );
 }
 
 /** `twins`: the stored lines that the file lacks, while it has an equal one of an earlier import. */
