@@ -10,6 +10,9 @@ const found = picked(StationMappingTable, 'found');
 const mapping = alias(StationMappingTable, 'm');
 const part = alias(OwedPart, 'part');
 
+/** Up to so many parts name their stations. With more, testing each station fills a page soon. */
+const FEW_PARTS_MAX = 1_000;
+
 /** @param afterNo the partner's number of the last station of the page before */
 export async function listUnproposedRent(
   db: Db,
@@ -17,15 +20,25 @@ export async function listUnproposedRent(
   currentMonth: string,
   { afterNo, limit }: { readonly afterNo: string | null; readonly limit: number },
 ) {
+  const isUnproposed = sql`${part.partnerOrgId} = ${partnerOrgId} AND ${part.dueMonth} <= ${currentMonth}
+    AND ${part.reason} IN (${UNASKED_REASONS})`;
   const isUnproposedAt = (station: Columns<'platformStationId'>) =>
-    sql`${part.platformStationId} = ${station.platformStationId} AND ${part.partnerOrgId} = ${partnerOrgId}
-        AND ${part.dueMonth} <= ${currentMonth} AND ${part.reason} IN (${UNASKED_REASONS})`;
+    sql`${part.platformStationId} = ${station.platformStationId} AND ${isUnproposed}`;
+  const some = await db.many(
+    sql`SELECT ${pick(part, 'platformStationId')} FROM ${part} FORCE INDEX (idx_owed_part_sums)
+         WHERE ${isUnproposed} LIMIT ${FEW_PARTS_MAX + 1}`,
+  );
+  const candidates =
+    some.length > FEW_PARTS_MAX
+      ? sql`FORCE INDEX (uk_mapping_partner_station)
+             WHERE (SELECT 1 FROM ${part} FORCE INDEX (PRIMARY) WHERE ${isUnproposedAt(mapping)} LIMIT 1) IS NOT NULL`
+      : sql`FORCE INDEX (uk_mapping_partner_platform)
+             WHERE ${mapping.platformStationId} IN (${some.map((one) => one.platformStationId)})`;
   const rows = await db.many(
     sql`SELECT ${pick(found, 'partnerStationNo')}, ${pick(part, 'billYearMonth', 'dueMonth', 'reason', 'amount')}
           FROM (SELECT ${pick(mapping, 'partnerStationNo', 'platformStationId')}
-                  FROM ${mapping} FORCE INDEX (uk_mapping_partner_station)
-                 WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.partnerStationNo} > ${afterNo ?? ''}
-                   AND (SELECT 1 FROM ${part} FORCE INDEX (PRIMARY) WHERE ${isUnproposedAt(mapping)} LIMIT 1) IS NOT NULL
+                  FROM ${mapping} ${candidates}
+                   AND ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.partnerStationNo} > ${afterNo ?? ''}
                  ORDER BY ${mapping.partnerStationNo} LIMIT ${limit + 1}) found
           STRAIGHT_JOIN ${part} FORCE INDEX (PRIMARY) ON ${isUnproposedAt(found)}
          ORDER BY ${found.partnerStationNo}, ${part.billYearMonth}, ${part.partNo}`,

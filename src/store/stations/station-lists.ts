@@ -28,14 +28,17 @@ const LAST_MONTH = sql`'9999-12'`;
 const PAYEE_STATUS = payeeStatusOf(station.id, LAST_MONTH);
 const hasMapping = (condition: Statement) =>
   sql`${station.id} IN (SELECT ${mapping.platformStationId} FROM ${mapping} WHERE ${condition})`;
+const stationsWithVersion = (status: 'WAITING' | 'HELD' | 'REJECTED') =>
+  sql`SELECT ${account.subjectId} FROM ${account} FORCE INDEX (idx_bank_account_status)
+       WHERE ${account.status} = ${status} AND ${account.kind} = 'PAYEE'`;
 /** Only the few stations that have such a version are looked up. */
 const hasPayee = (status: 'WAITING' | 'HELD') =>
-  sql`${station.id} IN (SELECT ${account.subjectId} FROM ${account} FORCE INDEX (idx_bank_account_status)
-    WHERE ${account.status} = ${status} AND ${account.kind} = 'PAYEE') AND ${PAYEE_STATUS} = ${status}`;
-/** MySQL reads each list once, so only the few stations that may lack a payee are looked up. */
+  sql`${station.id} IN (${stationsWithVersion(status)}) AND ${PAYEE_STATUS} = ${status}`;
+/** MySQL reads each list once, and the long one from an index alone. Only the few stations that they leave are looked up. */
 const MAY_LACK_PAYEE = sql`(${station.id} IN (SELECT ${ownerChange.platformStationId} FROM ${ownerChange})
-  OR ${station.id} NOT IN (SELECT ${account.subjectId} FROM ${account}
-    WHERE ${account.kind} = 'PAYEE' AND ${account.ownerId} = 0 AND ${account.status} <> 'REJECTED'))`;
+  OR ${station.id} IN (${stationsWithVersion('REJECTED')})
+  OR ${station.id} NOT IN (SELECT ${account.subjectId} FROM ${account} FORCE INDEX (idx_bank_account_subject)
+    WHERE ${account.kind} = 'PAYEE' AND ${account.ownerId} = 0))`;
 const CASES: Readonly<Record<HouseholdCase, Statement>> = {
   NO_PARTNER: sql`NOT EXISTS (SELECT 1 FROM ${mapping} WHERE ${mapping.platformStationId} = ${station.id})`,
   NO_PAYEE: sql`IF(${MAY_LACK_PAYEE}, ${PAYEE_STATUS} IS NULL, FALSE)`,
