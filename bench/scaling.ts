@@ -1,5 +1,6 @@
 /** Measures what more workers bring: the month of one or several partners, and work whose answer is known. */
 import { existsSync } from 'node:fs';
+import { stretchPolling } from '../examples/errands/wait.ts';
 import { grouped } from '../src/cli/output/figures.ts';
 import { STAGES } from '../src/domain/tasks/stage.ts';
 import { AS, sql } from '../src/store/statement.ts';
@@ -68,8 +69,10 @@ async function measureCluster(
 ): Promise<Timing[]> {
   const { store, workers } = server;
   const timings: Timing[] = [];
-  const setStretch = (factor: number) =>
-    Promise.all(server.processes.map(({ call }) => call('stretch', { factor, commitMs })));
+  const setStretch = (factor: number) => {
+    stretchPolling(factor);
+    return Promise.all(server.processes.map(({ call }) => call('stretch', { factor, commitMs })));
+  };
   let backgroundMs = 0;
   const watcher: Watcher = {
     async background(work) {

@@ -9,7 +9,7 @@ import { openStore } from '../src/store/open-store.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { type Changed, inspectByDay, listRareWork, type RareWork, verify } from './rare-work.ts';
 import { writeShare } from './references.ts';
-import { simulateCore, takeOneTurnAtATime } from './simulation.ts';
+import { type Stretch, simulateCore, takeOneTurnAtATime } from './simulation.ts';
 
 /** These jobs run rarely or read much, so they would fall into one step or another by chance. They run only on a call. */
 const RARE_JOBS = [
@@ -42,6 +42,7 @@ let engine: Engine;
 let jobs: readonly SchedulerJob[];
 let rareWork: RareWork[] = [];
 let isSchedulerPaused = false;
+let jobStretch = 1;
 
 const calls = {
   readUsage() {
@@ -51,7 +52,10 @@ const calls = {
   goTo: (time: string) => calendar!.goTo(Date.parse(time)),
   readOffset: () => calendar!.offsetMs(),
   follow: (offsetMs: number) => calendar!.follow(offsetMs),
-  stretch: setStretch!,
+  stretch(given: Stretch) {
+    jobStretch = given.factor;
+    setStretch!(given);
+  },
   async upsert(share: Parameters<typeof writeShare>[1]) {
     ownStore ??= await openStore(
       mikroOrmOptions({ databaseUrl: config.databaseUrl, poolMax: 1, entities: [] }),
@@ -80,6 +84,19 @@ const calls = {
 };
 export type ServerCalls = typeof calls;
 
+/** A job does not run during a pause. While work is stretched, it runs as much less often. */
+function paced(job: SchedulerJob): SchedulerJob {
+  let ranMs = -Infinity;
+  return {
+    ...job,
+    async runOnce() {
+      if (isSchedulerPaused || performance.now() - ranMs < job.everyMs * (jobStretch - 1)) return;
+      ranMs = performance.now();
+      return job.runOnce(engine);
+    },
+  };
+}
+
 process.on('disconnect', () => process.exit());
 const { address } = await startRooftally({
   config,
@@ -87,9 +104,7 @@ const { address } = await startRooftally({
   logTo: process.stderr,
   chooseJobs(...given) {
     [jobs, engine] = given;
-    return jobs
-      .filter(({ name }) => !RARE_JOBS.includes(name))
-      .map((job) => ({ ...job, runOnce: async () => (isSchedulerPaused ? undefined : job.runOnce(engine)) }));
+    return jobs.filter(({ name }) => !RARE_JOBS.includes(name)).map(paced);
   },
 });
 // A call that fails ends the process, and with it the benchmark.

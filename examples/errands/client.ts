@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { type LateAnswer, RESPOND_ASYNC } from '../../src/domain/no-answer.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
-import { POLL_MS, until } from './wait.ts';
+import { pollMs, until } from './wait.ts';
 
 type Method = 'GET' | 'POST' | 'PUT';
 
@@ -39,17 +39,27 @@ export class AdminClient {
 
   /** @param body a string is sent as a file, an object as JSON */
   async bytes(method: Method, path: string, body?: string | object): Promise<Buffer> {
+    return (await this.#send(method, path, body)).bytes;
+  }
+
+  async #send(
+    method: Method,
+    path: string,
+    body?: string | object,
+    headers: Readonly<Record<string, string>> = {},
+  ) {
     const response = await fetch(`${this.#url}/admin/api/v1${path}`, {
       method,
       headers: {
         ...this.#credentials,
+        ...headers,
         'content-type': typeof body === 'string' ? 'text/csv' : 'application/json',
       },
       body: typeof body === 'object' ? JSON.stringify(body) : (body ?? null),
     });
     const bytes = Buffer.from(await response.arrayBuffer());
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${bytes.subarray(0, 500)}`);
-    return bytes;
+    return { bytes, headers: response.headers };
   }
 
   async text(method: Method, path: string, body?: string | object): Promise<string> {
@@ -63,11 +73,10 @@ export class AdminClient {
   /** Asks as the console does, which lets long work be answered late. @returns the ms until the first answer, if it was */
   async getPatiently(path: string): Promise<number | null> {
     const startedMs = performance.now();
-    const patient = new AdminClient(this.#url, { ...this.#credentials, prefer: RESPOND_ASYNC });
-    const text = await patient.text('GET', path);
-    if (!text.endsWith('"ended":null}')) return null;
+    const { bytes, headers } = await this.#send('GET', path, undefined, { prefer: RESPOND_ASYNC });
+    if (headers.get('preference-applied') !== RESPOND_ASYNC) return null;
     const answeredMs = performance.now() - startedMs;
-    const { id }: LateAnswer = JSON.parse(text);
+    const { id }: LateAnswer = JSON.parse(bytes.toString());
     const { ended } = await this.poll<LateAnswer>(`/late-answers/${id}`, (late) => late.ended === null);
     expectState(path, String(ended!.status), '200', ended!);
     return answeredMs;
@@ -90,7 +99,7 @@ export class AdminClient {
         answer = await this.get<Answer>(path);
         return !isInProgress(answer);
       },
-      POLL_MS,
+      pollMs(),
     );
     return answer!;
   }

@@ -4,7 +4,7 @@ import { parse } from 'csv-parse/sync';
 import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { daysOf } from '../../src/domain/month.ts';
 import { type AdminClient, expectState } from './client.ts';
-import { POLL_MS, until } from './wait.ts';
+import { pollMs, until } from './wait.ts';
 
 /** A line of a bank file in the layout of CCB. */
 export type Transfer = Readonly<Record<'账号' | '户名' | '金额' | '摘要', string>>;
@@ -124,7 +124,7 @@ export async function makePaymentList(
 ): Promise<void> {
   const body = { paymentOrderVersionId, language: 'zh', byWorker: true };
   const takeStep = () => api.post<{ status: string }>(`/payment-orders/${paymentOrderId}/payment-list`, body);
-  await until('the payment list', async () => (await takeStep()).status !== 'UNFINISHED', POLL_MS);
+  await until('the payment list', async () => (await takeStep()).status !== 'UNFINISHED', pollMs());
 }
 
 export async function downloadBankFiles(api: AdminClient, { paymentOrderId }: Order): Promise<Transfer[]> {

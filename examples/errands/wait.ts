@@ -10,9 +10,17 @@ const slot = alias(StageSlot);
 const handover = alias(DiffHandover);
 
 /** Between two requests for progress. */
-export const POLL_MS = 250;
+const POLL_MS = 250;
 const IDLE_POLL_MS = 50;
 const DEADLINE_MINUTES = 60;
+
+let pollStretch = 1;
+export const pollMs = (): number => POLL_MS * pollStretch;
+
+/** Where all work takes a multiple of its time, requests for progress must be as much rarer. */
+export function stretchPolling(factor: number): void {
+  pollStretch = factor;
+}
 
 /** Waits until no task waits or runs. @throws Error if a task has failed, because then the figures are useless */
 export async function untilIdle(db: Db): Promise<void> {
@@ -43,12 +51,12 @@ export async function untilPushesCompleted(db: Db): Promise<void> {
 export async function until(
   what: string,
   isReached: () => Promise<boolean>,
-  pollMs = IDLE_POLL_MS,
+  everyMs = IDLE_POLL_MS,
 ): Promise<void> {
   const endMs = performance.now() + DEADLINE_MINUTES * 60_000;
   for (let polls = 1; !(await isReached()); polls++) {
     if (performance.now() > endMs) throw new Error(`Waited ${DEADLINE_MINUTES} minutes for ${what}`);
     // Short work ends soon, and is not rounded up to a whole pause.
-    await pause(Math.min(pollMs, (polls * pollMs) / 10));
+    await pause(Math.min(everyMs, (polls * everyMs) / 10));
   }
 }
