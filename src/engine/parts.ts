@@ -13,6 +13,7 @@ import { routeOf } from '../../queues/route.ts';
 import { NO_PUSH } from '../domain/ids.ts';
 import {
   groupTiedRows,
+  PART_MARK,
   type Part,
   packParts,
   partIn,
@@ -104,7 +105,7 @@ async function divide(tx: Transaction, whole: TaskRow, work: DivisibleWork): Pro
     for (const rowNos of packParts(groups, slots)) {
       const data: Part = { whole: taskCode, rowNos };
       // Parts are claimed in the order of their codes. After a stop, a later attempt divides the rest anew.
-      const code = `${taskCode}:PART:${runningAttempt}:${String(seeds.length + 1).padStart(4, '0')}`;
+      const code = `${taskCode}${PART_MARK}${runningAttempt}:${String(seeds.length + 1).padStart(4, '0')}`;
       seeds.push({ ...common, taskCode: code, partnerOrgId, data });
     }
   }

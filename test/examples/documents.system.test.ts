@@ -16,7 +16,7 @@ import { type LoadedExample, loadExample } from '../../examples/demo/load-exampl
 import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { CLUSTER_SCENE } from '../../examples/demo/world.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
-import { areWorkersBusy } from '../../src/store/owed/stale-stations.ts';
+import { areWorkersBusy } from '../../src/store/tasks/busy-workers.ts';
 import { LOOPBACK } from '../events/receiver.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
 import { type Block, blocksOf, getBlock, PAGES, readPage } from '../support/checks/pages.ts';

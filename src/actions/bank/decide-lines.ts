@@ -21,7 +21,6 @@ import {
   listAccounts,
   listRules,
   listSignOffs,
-  lockBankAccount,
   lockReconciliation,
   reopenMonths,
 } from '../../store/bank/accounts.ts';
@@ -58,16 +57,17 @@ export async function getAccount(store: Store, id: string): Promise<Account> {
   return account;
 }
 
-/** Only a sign-off is sure to concern no other account. @param work returns what the audit says about it */
+/** @param work returns what the audit says about it @param lock may be narrower if the work concerns no other account */
 export function changeAccount(
   store: Store,
   account: Account,
   action: OperationAction,
   author: Author,
   work: (tx: Transaction) => Promise<object>,
+  lock: (tx: Transaction, accountId: string) => Promise<void> = lockReconciliation,
 ): Promise<void> {
   return store.transaction('change reconciliation', async (tx) => {
-    await (action === 'BANK_MONTH_SIGN_OFF' ? lockBankAccount(tx, account.id) : lockReconciliation(tx));
+    await lock(tx, account.id);
     const after = { accountNo: maskedAccount(account.lastFour), ...(await work(tx)) };
     await recordOperation(tx, { ...author, action, target: account.companyIds.at(-1)!, before: null, after });
   });

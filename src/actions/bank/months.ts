@@ -13,6 +13,7 @@ import {
   type Account,
   listAccounts,
   listSignOffs,
+  lockBankAccount,
   type SignOff,
   saveSignOff,
 } from '../../store/bank/accounts.ts';
@@ -24,7 +25,7 @@ import { listBankDays, listBankStatements, type StoredStatement } from '../../st
 import { readToday } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull } from '../../store/instant.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store, Transaction } from '../../store/transaction.ts';
 import { requireSecondPerson } from '../users/second-person.ts';
 import { type Author, changeAccount } from './decide-lines.ts';
 import { balanceDiffers, notCovered, openItemsUnexplained, stillMatching } from './refusals.ts';
@@ -227,7 +228,7 @@ export function signOffMonth(
   version: string,
   author: Author,
 ): Promise<void> {
-  return changeAccount(store, account, 'BANK_MONTH_SIGN_OFF', author, async (tx) => {
+  const sign = async (tx: Transaction) => {
     const { upToDay, gaps, isCurrent, openItems, figures, ...now } = await readReconciliation(
       tx,
       account,
@@ -255,5 +256,6 @@ export function signOffMonth(
       reason: author.reason,
     });
     return { lastDay: upToDay, closingBalance: figures.closing, openItems, signerPart };
-  });
+  };
+  return changeAccount(store, account, 'BANK_MONTH_SIGN_OFF', author, sign, lockBankAccount);
 }

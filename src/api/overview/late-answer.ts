@@ -1,6 +1,6 @@
 /** The answer to a request that got 202 because it took long (CON-67). */
 import { z } from 'zod';
-import { NO_ANSWER } from '../../domain/no-answer.ts';
+import { type LateAnswer, NO_ANSWER } from '../../domain/no-answer.ts';
 import { RefusedError, unavailable } from '../../errors/errors.ts';
 import { namedSchema, text } from '../fields.ts';
 import { lateAnswerKey } from '../late-answers.ts';
@@ -26,6 +26,6 @@ export const showLateAnswer = show('GET /late-answers/{id}', {
       throw unavailable('REDIS_AWAY', NO_ANSWER, cause);
     });
     if (kept === null) throw new RefusedError('not-found', 'NO_SUCH_ANSWER', NO_ANSWER);
-    return JSON.parse(kept);
+    return JSON.parse(kept) as LateAnswer;
   },
 });

@@ -1,6 +1,8 @@
 /** Divides the rows of large work into parts that several workers can do at the same time (ENG-23). */
 import { NO_PARTNER } from '../ids.ts';
 
+/** Stands in the code of a part, after the code of its whole. */
+export const PART_MARK = ':PART:';
 /** Work with at most so many rows is not divided. */
 export const UNDIVIDED_MAX = 1_000;
 /** Parts run side by side and hold their locks until they commit, so they are smaller than a step of undivided work. */

@@ -4,7 +4,7 @@
  */
 import { compareIds, NO_PARTNER } from '../../domain/ids.ts';
 import type { Db } from '../db.ts';
-import { StageSlot, StationGuard, Task } from '../entities/engine.ts';
+import { StationGuard } from '../entities/engine.ts';
 import { OwedWalk } from '../entities/owed.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { AS, alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
@@ -13,8 +13,6 @@ import { kindOf, periodOf, platformStationGuard } from '../tasks/guards.ts';
 const guard = alias(StationGuard);
 const mapping = alias(StationMappingTable, 'm');
 const partner = alias(PartnerTable);
-const slot = alias(StageSlot);
-const task = alias(Task);
 const walk = alias(OwedWalk);
 
 function isGuardOf(stationIds: readonly string[]): Statement {
@@ -89,15 +87,6 @@ export async function markStations(db: Db, stationIds: readonly string[], fromMo
     .map((id) => ({ ...platformStationGuard(id), owedFromMonth: fromMonth }));
   await db.change(sql`${insertInto(StationGuard, rows)} ON DUPLICATE KEY UPDATE
     ${guard.owedFromMonth} = LEAST(COALESCE(${guard.owedFromMonth}, ${fromMonth}), ${fromMonth})`);
-}
-
-/** Whether tasks wait or run. They will change their stations again soon. */
-export async function areWorkersBusy(db: Db): Promise<boolean> {
-  const { isBusy } = await db.one(
-    sql`SELECT EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1)
-            OR EXISTS (SELECT 1 FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL) ${AS.numeric('isBusy')}`,
-  );
-  return Number(isBusy) === 1;
 }
 
 export type Walk = Picked<typeof walk, 'id' | 'cause' | 'subjectId' | 'reached'> & {

@@ -16,6 +16,7 @@ import {
   PLACES_THAT_EXPLAIN,
   PLACES_THAT_MAY_GO_ON,
 } from '../../domain/retention/retention.ts';
+import { PART_MARK } from '../../domain/tasks/parts.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { OperationAudit, Task, TaskStopRequest } from '../entities/engine.ts';
@@ -312,7 +313,7 @@ export async function removeAgedTasks(
               < CAST(${now} AS DATETIME(3)) - INTERVAL ${days} DAY ${AS.numeric('aged')}
        FROM ${tasks} FORCE INDEX (idx_task_push)
       WHERE ${tasks.pushId} = ${NO_PUSH} AND ${tasks.stage} = ${stage} AND ${tasks.status} = ${TaskStatus.SUCCESS}
-        ${routeOf(stage).hasParts ? sql`AND ${tasks.taskCode} LIKE '%:PART:%'` : sql``}
+        ${routeOf(stage).hasParts ? sql`AND ${tasks.taskCode} LIKE ${`%${PART_MARK}%`}` : sql``}
       ORDER BY ${tasks.id}`,
   );
   const aged = agedOf(oldest);

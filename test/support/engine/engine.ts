@@ -12,7 +12,7 @@ import type { Db } from '../../../src/store/db.ts';
 import { AS, joined, pick, type Statement, sql } from '../../../src/store/statement.ts';
 import type { SlotKey } from '../../../src/store/tasks/slots.ts';
 import type { TaskSeed } from '../../../src/store/tasks/tasks.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store, Transaction } from '../../../src/store/transaction.ts';
 import { type Observer, silentObserver } from '../../../src/telemetry/metrics/observer.ts';
 import { openTestStore, type TestStore, type TestStoreOptions } from '../database/database.ts';
 import { plain } from '../database/plain-sql.ts';
@@ -268,11 +268,14 @@ export interface HeldRows {
 /**
  * Runs a locking statement in a transaction of this store, and keeps the transaction open until `release` is called.
  */
-export async function holdRows(store: Store, statement: Statement): Promise<HeldRows> {
+export async function holdRows(
+  store: Store,
+  lock: Statement | ((tx: Transaction) => Promise<unknown>),
+): Promise<HeldRows> {
   const held = signal();
   const releaseRequested = signal();
   const done = store.transaction('test', async (tx) => {
-    await tx.many(statement);
+    await (typeof lock === 'function' ? lock(tx) : tx.many(lock));
     held.give();
     await releaseRequested.given;
   });

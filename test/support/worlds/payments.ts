@@ -32,7 +32,7 @@ import {
   Tasks,
 } from '../database/tables.ts';
 import type { RecordingWake } from '../engine/engine.ts';
-import { type HeldRows, signal } from '../engine/engine.ts';
+import { type HeldRows, holdRows } from '../engine/engine.ts';
 import { turnWhereTasksAre, UNFINISHED } from '../engine/tasks.ts';
 import {
   type Columns,
@@ -399,18 +399,6 @@ export async function stateOf(store: Store, submit: OpenSubmit): Promise<SubmitS
 }
 
 /** No new order can begin until the result is released. */
-export async function holdOrderNumbers(store: Store): Promise<HeldRows> {
-  const [held, released] = [signal(), signal()];
-  const done = store.transaction('test', async (tx) => {
-    await takeOrderNo(tx);
-    held.give();
-    await released.given;
-  });
-  await Promise.race([held.given, done]);
-  return {
-    release() {
-      released.give();
-      return done;
-    },
-  };
+export function holdOrderNumbers(store: Store): Promise<HeldRows> {
+  return holdRows(store, takeOrderNo);
 }

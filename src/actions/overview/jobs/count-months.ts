@@ -29,7 +29,7 @@ import {
   saveCount,
 } from '../../../store/overview/month-counts.ts';
 import { listBillIds } from '../../../store/overview/today.ts';
-import { areWorkersBusy } from '../../../store/owed/stale-stations.ts';
+import { areWorkersBusy } from '../../../store/tasks/busy-workers.ts';
 import { monotonicMs } from '../../../telemetry/clock.ts';
 import { countMonth } from '../count-month.ts';
 import { areAllCountedInRequests } from '../read-months.ts';

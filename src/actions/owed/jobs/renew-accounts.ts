@@ -9,7 +9,6 @@ import { inSteps } from '../../../domain/in-steps.ts';
 import { inBackground } from '../../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
 import {
-  areWorkersBusy,
   listStaleStations,
   listStationsLockedAfter,
   listStationsOfWalk,
@@ -18,6 +17,7 @@ import {
   moveWalk,
   type Walk,
 } from '../../../store/owed/stale-stations.ts';
+import { areWorkersBusy } from '../../../store/tasks/busy-workers.ts';
 import { ALL_MONTHS, NO_MONTH } from '../../../store/tasks/guards.ts';
 import type { Store } from '../../../store/transaction.ts';
 import { monotonicMs } from '../../../telemetry/clock.ts';

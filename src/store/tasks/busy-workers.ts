@@ -1,0 +1,16 @@
+/** Lets background work wait until the workers are idle, because they will change their stations again soon. */
+import type { Db } from '../db.ts';
+import { StageSlot, Task } from '../entities/engine.ts';
+import { AS, alias, sql } from '../statement.ts';
+
+const slot = alias(StageSlot);
+const task = alias(Task);
+
+/** Whether tasks wait or run. */
+export async function areWorkersBusy(db: Db): Promise<boolean> {
+  const { isBusy } = await db.one(
+    sql`SELECT EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1)
+            OR EXISTS (SELECT 1 FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL) ${AS.numeric('isBusy')}`,
+  );
+  return Number(isBusy) === 1;
+}
