@@ -12,12 +12,10 @@ import { queryClient } from './api/query-client.ts';
 import { useMode } from './mode.ts';
 import { router } from './routes.tsx';
 import { ModeContext } from './shell/mode-context.ts';
-import { en } from './texts/en.ts';
+import { TEXTS } from './texts/all.ts';
 import { type Language, LanguageContext, LOCALES, readLanguage, saveLanguage } from './texts/language.ts';
-import { zh } from './texts/zh.ts';
 import { PALETTES, themeFor, variablesFor } from './theme.ts';
 
-const TEXTS = { zh, en };
 const ANTD_LOCALES = { zh: zhLocale, en: enLocale };
 /** Ant Design's own icon adds "loading" to the button's name for screen readers, sometimes after the loading too. */
 const BUTTONS = { autoInsertSpace: false, loadingIcon: <LoadingOutlined aria-hidden /> };

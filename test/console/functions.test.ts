@@ -163,7 +163,7 @@ describe('console: requests and texts', () => {
   });
 
   it('CON-62 nouns follow their number, and durations change their unit after a minute and after two hours', async () => {
-    const [{ en }, { zh }] = [await load('texts/en'), await load('texts/zh')];
+    const { en, zh } = (await load('texts/all')).TEXTS;
     expect([en.today.bills('1'), en.today.bills('0'), en.today.pushes('1,001')]).to.deep.equal([
       '1 bill',
       '0 bills',

@@ -20,8 +20,8 @@ import type { UserRole } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
 import { BILL_FILTERS } from '../ledger/bill-filters.tsx';
 import { withQuery } from '../links.ts';
+import type { Texts } from '../texts/all.ts';
 import { useTexts } from '../texts/language.ts';
-import type { Texts } from '../texts/zh.ts';
 import { useMe, useRunsSystem } from '../use-has-role.ts';
 import { useUnusedViews } from './unused-views.ts';
 

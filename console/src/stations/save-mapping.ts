@@ -11,8 +11,8 @@ import { putStationMapping, type WrittenStationMapping } from '../api/client.ts'
 import { optionalReason } from '../api/optional-reason.ts';
 import { RefusedError } from '../api/refused-error.ts';
 import { type Formats, useFormats } from '../formats.ts';
+import type { Texts } from '../texts/all.ts';
 import { useTexts } from '../texts/language.ts';
-import type { Texts } from '../texts/zh.ts';
 
 type Body = NonNullable<Parameters<typeof putStationMapping>[0]>['body'];
 export type MappingChange = Omit<NonNullable<Body>, 'allowOverlap' | 'reason'>;

@@ -1,6 +1,6 @@
 /** The language of the console: the user's choice, or else the first of the browser's languages that it has. */
 import { createContext, useContext } from 'react';
-import type { Texts } from './zh.ts';
+import type { Texts } from './all.ts';
 
 export type Language = 'zh' | 'en';
 

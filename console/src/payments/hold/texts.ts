@@ -1,0 +1,129 @@
+/** Texts for the hold of payments. */
+import { HOLD_CAUSE_WORDS, LOST_PAYMENT_WORDS } from '../../../../src/domain/payments/hold/payment-hold.ts';
+import type { Language } from '../../../../src/domain/text.ts';
+import { wordsIn } from '../../../../src/domain/words.ts';
+import type { Say } from '../../texts/say.ts';
+
+export const paymentHold = (t: Say, language: Language) => ({
+  title: t('Payment hold', '全部止付'),
+  about: t(
+    'While payments are held, nothing is submitted, no list or bank file is given out, and no callback about payments is sent. A restore begins a hold, and so can an admin.',
+    '全部止付期间，不能提交付款，不能生成或下载付款清单和银行文件，也不发送有关付款的回调。恢复数据后会自动止付，管理员也可以手动止付。',
+  ),
+  onHold: t('All payments are held', '已全部止付'),
+  whatToDo: t('What to do', '查看处理步骤'),
+  noHold: t('Payments are not held.', '当前未启用全部止付。'),
+  whenToHold: t(
+    'Hold them if nothing may go to the bank for now, or if data may be missing, as after a disk was set back to a snapshot.',
+    '如果需要暂停一切付款，或数据可能缺失（例如磁盘或整机回滚到了快照），请点“全部止付”。',
+  ),
+  hold: t('Hold payments', '全部止付'),
+  since: t(
+    'Data is missing since (Shanghai time; leave empty if none is missing)',
+    '数据缺失起始时间（北京时间，没有缺失则不填）',
+  ),
+  missingSince: (time: string) =>
+    t(
+      `Everything that was entered after ${time} may be missing, so paid months may look unpaid.`,
+      `${time} 之后录入的内容可能都已缺失，已付的账期可能显示为未付。`,
+    ),
+  stop: t('1. Stop the files that are on their way', '1. 拦下还没交给银行的文件'),
+  stopAbout: t(
+    'Ask the cashier which files have gone to the bank since then. Files that were made since then, and have not gone, must be deleted.',
+    '请向出纳确认此后有哪些文件已提交银行。此后生成但还没提交的文件必须删除。',
+  ),
+  orders: t('These orders may have been paid meanwhile:', '以下付款单可能已经付过款：'),
+  enter: t('2. Enter again what was lost', '2. 补录缺失的内容'),
+  enterAbout: t(
+    'Ask clerks, operators and partners what they have changed since then, and enter it in this order.',
+    '请向财务、运维和合作方了解此后做过哪些更改，并按以下顺序补录。',
+  ),
+  import: t('3. Import the bank’s files since then', '3. 导入此后的银行文件'),
+  importAbout: t(
+    'Import every result file, without choosing an order, and then the statement of each paying account. Rows of lost lists show as refused: confirm the import anyway. The statement shows whether a file is missing.',
+    '导入每一份回盘（不必选择付款单），再导入各付款账户的银行流水。已丢失清单的行会显示为“拒绝”，请照常确认导入。从流水可以看出是否漏了回盘。',
+  ),
+  results: t('Import payment results', '导入付款结果'),
+  statement: t('Import an account statement', '导入银行流水'),
+  reconciliation: t('Look at the reconciliation', '查看银行对账'),
+  book: t('4. Book the unknown payments', '4. 将找不到账单的付款入账'),
+  none: t('No unknown payment waits.', '没有待处理的付款。'),
+  payment: t('Payment', '付款'),
+  amount: t('Amount', '金额'),
+  months: t('Months that fit', '吻合的账期'),
+  verdict: t('Finding', '比对结果'),
+  byHand: t('Decide by hand', '手工处理'),
+  bookFitting: t('Book those that fit', '将吻合的付款入账'),
+  bookAbout: t(
+    'Each payment that fits exactly is booked to its months. Failures and outdated rows are dismissed. All others keep waiting.',
+    '完全吻合的付款将记入对应账期，付款失败和已过时的行将被忽略，其余继续等待处理。',
+  ),
+  takeOldest: t('If several months fit, take the oldest ones', '多个账期吻合时，记入最早的账期'),
+  done: (booked: number, dismissed: number, left: number) =>
+    t(
+      `Booked: ${booked}. Dismissed: ${dismissed}. Still waiting: ${left}.`,
+      `已入账 ${booked} 条，已忽略 ${dismissed} 条，仍待处理 ${left} 条。`,
+    ),
+  evidence: t('5. Compare with the bank’s statements', '5. 对照银行流水'),
+  period: (first: string, last: string) =>
+    t(
+      `Each paying account needs its statements from ${first} to ${last}, with no open debit.`,
+      `每个付款账户都需要 ${first} 至 ${last} 的银行流水，且没有未达的扣款。`,
+    ),
+  proved: t('The statements have no debit that the books lack.', '银行流水中没有账上缺少的扣款。'),
+  notProved: t(
+    'Statements are missing. Until they are imported, every audit shows “Not proved by the bank”.',
+    '银行流水不全。补齐之前，每次审核都会提示“未经银行流水证实”。',
+  ),
+  debitsOpen: t(
+    'The bank has made debits that the books lack. Import their result files and match them, or households may be paid twice.',
+    '银行有账上没有的扣款。请导入对应的回盘并勾对，否则农户可能被重复付款。',
+  ),
+  noAccounts: t(
+    'There is no paying account, so no statement can prove the books. Compare them with the bank yourself.',
+    '还没有付款账户，无法用银行流水证实。请自行与银行核实。',
+  ),
+  open: (debits: number, amount: string) =>
+    t(`Open debits: ${debits}, together ${amount}`, `未达扣款 ${debits} 笔，共 ${amount}`),
+  missingFrom: (day: string) => t(`No statement from ${day}`, `缺少 ${day} 起的流水`),
+  complete: t('Complete', '已齐全'),
+  explain: t('Explain the open debits', '说明未达的扣款'),
+  explainAbout: (debits: number, amount: string) =>
+    t(
+      `Open debits: ${debits}, together ${amount}. Say why none of them is rent that would be paid again.`,
+      `未达扣款 ${debits} 笔，共 ${amount}。请说明为什么其中没有会被重复支付的租金。`,
+    ),
+  explained: (actor: string, reason: string) =>
+    t(`${actor} has explained them: ${reason}`, `${actor} 已说明：${reason}`),
+  twoPeople: t(
+    'With open debits, a clerk must explain them, and another person resumes payments.',
+    '有未达的扣款时，须先由财务人员说明原因，再由另一人解除止付。',
+  ),
+  noLoss: t(
+    'No loss of data was named for this hold. An admin resumes payments when its cause is gone.',
+    '这次止付没有登记数据缺失。起因消除后，由管理员解除止付。',
+  ),
+  resumeNow: t(
+    'Orders can then be submitted, and lists and bank files downloaded.',
+    '解除后即可提交付款、下载付款清单和银行文件。',
+  ),
+  access: t('6. Check who has access', '6. 检查访问权限'),
+  accessAbout: t(
+    'These work now, with the passwords and roles of that time. Disable or revoke again what was taken away since then.',
+    '以下各项现在均有效，密码和角色也回到了当时的状态。此后停用或吊销过的，请重新停用或吊销。',
+  ),
+  users: t('Users', '用户'),
+  tokens: t('Program tokens', '程序令牌'),
+  keys: t('Partners’ keys', '合作方密钥'),
+  callbacks: t('Callbacks', '回调'),
+  end: t('7. An admin resumes payments', '7. 由管理员解除全部止付'),
+  waiting: (reports: number) =>
+    t(`Unknown payments that must be decided first: ${reports}.`, `须先处理 ${reports} 条找不到账单的付款。`),
+  resume: t('Resume payments', '解除全部止付'),
+  resumeAbout: t(
+    'Resume only if the books have every payment of the bank. Otherwise those households are paid twice.',
+    '请确认账上已有银行的每一笔付款再解除止付，否则这些农户会被重复付款。',
+  ),
+  causes: wordsIn(language, HOLD_CAUSE_WORDS),
+  verdicts: wordsIn(language, LOST_PAYMENT_WORDS),
+});
